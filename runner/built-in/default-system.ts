@@ -5,7 +5,7 @@ import {
 } from '../../scenarios/system/default-scenario.ts';
 import * as controllers from '../../exports/controllers.ts';
 import controllerCluster from '../../scenarios/index.ts';
-import { SEARCHED } from '../../scenarios/search/raft-systems.ts';
+import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/search/raft-systems.ts';
 import { scenarioFolder } from './scenario-folder.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 
@@ -32,7 +32,7 @@ export const DEFAULT_SYSTEM = {
   fallback: FALLBACK_SCENARIO,
   obstacleToDefault,
   /** The parts of the system that are small enough for a search of every order, by name. */
-  searched: SEARCHED,
+  searched: MODEL_CHECKED_SYSTEMS,
   /** The import path by which a user's module extends it, with its exports. */
   entryPoint: ['lockstep/controllers', controllers] as const,
 };

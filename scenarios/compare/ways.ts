@@ -1,11 +1,11 @@
-import type { AboveRaft } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import { SECOND } from '../../sim/index.ts';
 
 /** A variant of the controllers' failure detection, for a comparison. */
 export interface DetectionVariant {
   readonly name: string;
   /** Returns the controller settings with this variant applied. */
-  apply(controller: AboveRaft): AboveRaft;
+  apply(controller: ControllerLayerSettings): ControllerLayerSettings;
 }
 
 /** The heartbeat interval of the old variant. OpenZiti's channels send one every 10 s. */

@@ -6,7 +6,7 @@ import {
 } from '../../core/controller/index.ts';
 import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
-import type { AboveRaft } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { HeartbeatConfig, JoinConfig } from './settings.ts';
 import type {
@@ -19,7 +19,7 @@ import type {
 export { RAFT_DEFAULTS };
 
 /** The default settings of a controller: those of the articles, and otherwise OpenZiti's. */
-export const CONTROLLER_DEFAULTS: AboveRaft = {
+export const CONTROLLER_DEFAULTS: ControllerLayerSettings = {
   heartbeat: { interval: 250 * MILLISECOND, baseTimeout: 2 * SECOND, dynamicAdjustment: true },
   stateSyncInterval: 5 * SECOND,
   leaderless: { warnAfter: MINUTE, criticalAfter: 5 * MINUTE, settledAfter: 5 * SECOND },

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { play } from '../regressions/testing/play.ts';
+import { runScenarioText } from '../regressions/testing/play.ts';
 
 const FOLDER = new URL('.', import.meta.url);
 const files = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));
@@ -12,7 +12,7 @@ describe('correct behaviour that once caused a false alarm', () => {
     const [, property] = /^properties: \[([a-z0-9-]+)\]$/m.exec(text) ?? [];
     const [, command, seed] = /^# npm run sim -- --scenario (\S+) --seed (\d+)$/m.exec(text) ?? [];
     expect(command).toBe(`./scenarios/false-alarms/${name}`);
-    const result = play(name, text.replace(/^properties: .*$/m, 'properties: all'), Number(seed));
+    const result = runScenarioText(name, text.replace(/^properties: .*$/m, 'properties: all'), Number(seed));
     expect(result.violation).toBeNull();
     expect(result.properties.find(({ id }) => id === property)?.status).toBe('held');
   });

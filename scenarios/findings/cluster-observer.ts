@@ -25,7 +25,7 @@ export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObs
   return {
     watches: watching === null ? [finding.watch] : [finding.watch, watching.watch],
     findings(result) {
-      const operator = watching?.seen(result) ?? null;
+      const operator = watching?.result(result) ?? null;
       const collected = finding.result(result);
       if (collected === null) return {};
       const { found, attempts, facts } = collected;

@@ -1,6 +1,6 @@
 import type { FaultPlan, Micros } from '../../sim/index.ts';
 import type { ClusterMonitor, View } from '../properties/cluster.ts';
-import type { ClientOutcome, Verb } from '../raft-cluster/client-state.ts';
+import type { ClientOutcome, OperatorCommand } from '../raft-cluster/client-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asMember } from '../raft-cluster/types.ts';
@@ -219,7 +219,7 @@ function formatChange(change: MembershipChange, name: (node: number) => string):
   return { verb: 'join', request: formatJoin(node, change.as === 'learner' ? 'learner' : 'voter') };
 }
 
-function formatVerb(verb: Verb, name: (node: number) => string): RequestDescription {
+function formatVerb(verb: OperatorCommand, name: (node: number) => string): RequestDescription {
   if (verb.kind === 'join') return { verb: 'join', request: formatJoin(name(verb.node), verb.suffrage) };
   const { wish: operation } = verb;
   switch (operation.verb) {

@@ -4,7 +4,7 @@ import { CRITICAL_FACTOR } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { JoinConfig } from '../configuration/settings.ts';
 import type { Scenario } from '../file/scenario.ts';
-import type { AboveRaft } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import { statedOr, intIn } from './random-values.ts';
 import type { ClusterSize } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';
@@ -18,7 +18,7 @@ export function generateController(
   streams: Streams,
   timing: Timing,
   { voters, spares }: Pick<ClusterSize, 'voters' | 'spares'>,
-): AboveRaft | undefined {
+): ControllerLayerSettings | undefined {
   if (!isOfControllers(scenario, streams)) return undefined;
   const defaults = {
     ...DEFAULTS.controller,
@@ -74,7 +74,7 @@ export function generateController(
   };
 }
 
-function generateJoinTimes(stream: Stream, stated: JoinConfig | undefined): AboveRaft['join'] {
+function generateJoinTimes(stream: Stream, stated: JoinConfig | undefined): ControllerLayerSettings['join'] {
   const { join } = DEFAULTS.controller;
   return {
     timeout: statedOr(stream, stated?.timeout, () => join.timeout),
@@ -96,7 +96,7 @@ function isOfControllers({ system }: Scenario, streams: Streams): boolean {
 
 /** The controller settings that a swarm varies if the file omits them. */
 type SwarmSettings = Pick<
-  AboveRaft,
+  ControllerLayerSettings,
   'heartbeat' | 'stateSyncInterval' | 'leaderless' | 'preferredLeaders' | 'bootstrapExpect' | 'eviction'
 >;
 

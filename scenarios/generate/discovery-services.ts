@@ -5,7 +5,7 @@ import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { SeedMode } from '../file/scenario-words.ts';
 import { serviceNames } from '../raft-cluster/system.ts';
-import type { DiscoveryShape } from '../raft-cluster/system.ts';
+import type { DiscoveryLayout } from '../raft-cluster/system.ts';
 import { statedOr, intIn, shareIn } from './random-values.ts';
 import type { ClusterSize } from './cluster-size.ts';
 
@@ -16,7 +16,7 @@ const PERIOD_LENGTH = [5 * SECOND, 60 * SECOND] as const;
  * The generated seeds and services for discovery, and the requests that make the services respond wrongly.
  */
 interface GeneratedDiscovery {
-  readonly shape: DiscoveryShape;
+  readonly layout: DiscoveryLayout;
   readonly lies: readonly TimedRequest[];
 }
 
@@ -42,7 +42,7 @@ export function generateDiscovery(
   const lies = serviceNames(services).flatMap((name) => {
     return generateLies(name, nodes, shareIn(stream, discovery.lies ?? [0, 0]), truth, streams);
   });
-  return { shape: { seeds, services }, lies };
+  return { layout: { seeds, services }, lies };
 }
 
 function many(kind: ServiceKind, count: number): readonly ServiceKind[] {

@@ -16,7 +16,7 @@ import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
-import type { AboveRaft } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import { generateChaos, swarmEvery } from './chaos-faults.ts';
 import { generateBalancer, generateVisits } from './balancer-visits.ts';
 import { generateDiscovery } from './discovery-services.ts';
@@ -96,7 +96,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...(perNode.length === 0 ? {} : { perNode }),
     ...ifDefined('controller', controller),
     ...ifDefined('balancer', balancer),
-    ...ifDefined('discovery', discovery?.shape),
+    ...ifDefined('discovery', discovery?.layout),
     ...(scenario.workload?.through === 'balancer' ? { through: 'balancer' as const } : {}),
     profile,
     span: { chaos, recovery },
@@ -134,7 +134,7 @@ function recoveryFor(timing: Timing): Micros {
 interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
   readonly size: ClusterSize;
   readonly timing: Timing;
-  readonly controller: AboveRaft | undefined;
+  readonly controller: ControllerLayerSettings | undefined;
 }
 
 function generateActions(
@@ -187,7 +187,7 @@ function generateActions(
  * Returns the fewest voters that can exist without an operator's action: those that bootstrap the cluster, or
  * that evictions leave.
  */
-function fewestVoters({ voters }: ClusterSize, controller: AboveRaft | undefined): number {
+function fewestVoters({ voters }: ClusterSize, controller: ControllerLayerSettings | undefined): number {
   if (controller === undefined) return voters;
   const { bootstrapExpect, eviction } = controller;
   return Math.min(
@@ -200,7 +200,7 @@ function fewestVoters({ voters }: ClusterSize, controller: AboveRaft | undefined
  * Returns how many nodes may be blank at once. `bootstrapExpect` blank nodes would bootstrap a new cluster if
  * they could not reach the others.
  */
-function maxBlankNodes(controller: AboveRaft | undefined): number {
+function maxBlankNodes(controller: ControllerLayerSettings | undefined): number {
   const expected = controller?.bootstrapExpect ?? 0;
   return expected > 0 ? expected - 1 : Infinity;
 }

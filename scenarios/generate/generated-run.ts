@@ -2,7 +2,7 @@ import type { FaultPlan, Micros, Objectives, RunSpan, WorldProfile } from '../..
 import type { RaftOptions } from '../../core/raft/index.ts';
 import type { BalancerSettings } from '../balancer/balancer-settings.ts';
 import type { ClientFixed } from '../raft-cluster/client-state.ts';
-import type { AboveRaft, NodeSettings, DiscoveryShape } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings, NodeSettings, DiscoveryLayout } from '../raft-cluster/system.ts';
 
 /**
  * A scenario with everything settled that the seed decides: what a run is prepared from. JSON-serialisable: a trace
@@ -24,11 +24,11 @@ export interface GeneratedRun {
   /** Nodes that have something for themselves; absent: all are alike. */
   readonly perNode?: readonly NodeSettings[];
   /** What controllers do above Raft; absent where the members are plain Raft members. */
-  readonly controller?: AboveRaft;
+  readonly controller?: ControllerLayerSettings;
   /** The load balancer; absent where there is none. */
   readonly balancer?: BalancerSettings;
   /** Where controllers look for each other; absent: each node has all others as seeds. */
-  readonly discovery?: DiscoveryShape;
+  readonly discovery?: DiscoveryLayout;
   /** Whom clients ask; absent: the members. */
   readonly through?: 'balancer';
   readonly profile: WorldProfile;

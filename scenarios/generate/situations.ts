@@ -65,7 +65,7 @@ const SITUATIONS = {
 /** The situations for controllers only. Each defines its own cluster and chaos. */
 const CONTROLLER_SITUATIONS = {
   /** Blank controllers compete to bootstrap the cluster, and are cut off or crash meanwhile. */
-  founding: {
+  bootstrap: {
     cluster: { nodes: [3, 5], spares: [0, 0], starts: [0, 5 * SECOND] },
     config: {
       discovery: { bootstrapExpect: [3, 3], retry: { min: [SECOND, SECOND], max: [2 * SECOND, 4 * SECOND] } },

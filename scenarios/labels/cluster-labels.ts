@@ -6,20 +6,20 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { NodeNames } from './field-format.ts';
-import { MessageWords } from './message-labels.ts';
-import { operatorAnswers } from './operator-responses.ts';
+import { MessageFormatter } from './message-labels.ts';
+import { operatorResponses } from './operator-responses.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** Returns the report formatters of the controller cluster. `names` lists the node names by index. */
 export function clusterFormatters(names: readonly string[]): SystemWords {
-  const formatter = new MessageWords(names);
+  const formatter = new MessageFormatter(names);
   return {
-    message: (message: Parameters<MessageWords['message']>[0] | OperatorAction) =>
+    message: (message: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>
       isOperatorAction(message) ? formatAction(message) : formatter.message(message),
     note: (note: ControllerNote) => formatter.note(note),
     state: (state: ClusterTypes['State']) => formatState(state, names),
     subsystem: (violation) => subsystemOf(violation, new NodeNames(names)),
-    operator: (state: ClusterTypes['State'], now) => operatorAnswers(state, now, names),
+    operator: (state: ClusterTypes['State'], now) => operatorResponses(state, now, names),
   };
 }
 

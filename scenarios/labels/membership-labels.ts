@@ -60,19 +60,19 @@ function formatBootstrap(message: Of<`founding-${string}`>, names: NodeNames): s
       return `bootstrap promise (${ballot(message.ballot)}${accepted})`;
     }
     case 'founding-accept':
-      return `bootstrap proposal (${ballot(message.ballot)}, ${formatCharter(message.charter, names)})`;
+      return `bootstrap proposal (${ballot(message.ballot)}, ${formatInitialConfiguration(message.charter, names)})`;
     case 'founding-accepted':
       return `bootstrap acceptance (${ballot(message.ballot)})`;
     case 'founding-outbid':
       return `bootstrap rejection (${ballot(message.ballot)}, has promised ${ballot(message.promised)})`;
     case 'founding-chosen':
-      return `bootstrap decision (${formatCharter(message.charter, names)})`;
+      return `bootstrap decision (${formatInitialConfiguration(message.charter, names)})`;
     case 'founding-chosen-ack':
       return `acknowledgement of the bootstrap of cluster ${formatId(message.cluster)}`;
   }
 }
 
-function formatCharter({ cluster, founders }: InitialConfiguration, names: NodeNames): string {
+function formatInitialConfiguration({ cluster, founders }: InitialConfiguration, names: NodeNames): string {
   return `cluster ${formatId(cluster)} of ${names.list(founders.map(({ node }) => node))}`;
 }
 
@@ -174,7 +174,7 @@ function formatOutcome(outcome: OperatorOutcome): string {
   return `request done (entry ${outcome.index}${outcome.unchanged ? ', nothing changed' : ''})`;
 }
 
-/** A forwarded request names no term while its sender knows no leader. */
+/** Formats the term of a forwarded request, which has none while its sender knows no leader. */
 function forTerm(term: number): string {
   return term < 0 ? '' : ` (term ${term})`;
 }
@@ -198,7 +198,7 @@ export function formatMembershipNote(note: MembershipNote, names: NodeNames): st
     case 'rival-cluster':
       return `finds ${names.of(note.node)} in another cluster, ${formatId(note.cluster)}`;
     case 'founding-chosen':
-      return `learns of the bootstrap of ${formatCharter(note.charter, names)}`;
+      return `learns of the bootstrap of ${formatInitialConfiguration(note.charter, names)}`;
     case 'founding-conflict':
       return `learns of the bootstrap of cluster ${formatId(note.told)}, but knows cluster ${formatId(note.known)}`;
     case 'founding-mismatch':

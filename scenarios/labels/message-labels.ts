@@ -11,11 +11,11 @@ import { formatMembershipNote, formatMembershipPayload, formatVerb } from './mem
 
 type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
-/** Most entries of one append that are told one by one. */
+/** The maximum number of entries of one append that are listed individually. */
 const MAX_ENTRIES_SHOWN = 3;
 
-/** What a service is told to answer. */
-const LIE_WORDS: Readonly<Record<Lie, string>> = {
+/** The description of each kind of wrong response that a discovery service can be told to give. */
+const LIE_LABELS: Readonly<Record<Lie, string>> = {
   stale: 'respond with nodes that are gone',
   partial: 'respond with some nodes only',
   missing: 'respond with no nodes',
@@ -23,16 +23,16 @@ const LIE_WORDS: Readonly<Record<Lie, string>> = {
   wrong: 'respond with nodes of other deployments',
 };
 
-/** What members and clients of the cluster send and observe, in words; nodes by name. */
-export class MessageWords {
+/** Formats the messages and notes of the cluster's members and clients, with nodes by name. */
+export class MessageFormatter {
   private readonly names: NodeNames;
 
-  /** `names`: those of the nodes, by their index. */
+  /** `names` lists the node names by index. */
   constructor(names: readonly string[]) {
     this.names = new NodeNames(names);
   }
 
-  /** A message, request or response; undefined where its data are told as they are. */
+  /** Formats a message, request or response. Returns undefined if the raw data should be shown. */
   message(payload: Payload): string | undefined {
     if (isMembershipPayload(payload)) return formatMembershipPayload(payload, this.names);
     switch (payload.kind) {
@@ -116,7 +116,7 @@ export class MessageWords {
       case 'api-outage':
         return `API down for ${formatDuration(payload.for)}`;
       case 'lie':
-        return `${LIE_WORDS[payload.lie]}, for ${payload.for / 1_000_000} s`;
+        return `${LIE_LABELS[payload.lie]}, for ${payload.for / 1_000_000} s`;
       case 'operation':
         return this.operation(payload);
       case 'outcome':
@@ -124,7 +124,10 @@ export class MessageWords {
     }
   }
 
-  /** What a member has observed of itself, after its name; undefined where its data are told as they are. */
+  /**
+   * Formats a member's note, as text that follows its name. Returns undefined if the raw data should be
+   * shown.
+   */
   note(note: ControllerNote): string | undefined {
     if (isMembershipNote(note)) return formatMembershipNote(note, this.names);
     switch (note.kind) {
@@ -184,8 +187,8 @@ export class MessageWords {
   }
 
   private entries(entries: readonly Entry<Replicated>[]): string {
-    const told = entries.slice(0, MAX_ENTRIES_SHOWN).map((entry) => this.entry(entry));
-    return entries.length > told.length ? `${told.join(', ')}, …` : told.join(', ');
+    const listed = entries.slice(0, MAX_ENTRIES_SHOWN).map((entry) => this.entry(entry));
+    return entries.length > listed.length ? `${listed.join(', ')}, …` : listed.join(', ');
   }
 
   private entry(entry: Entry<Replicated>): string {

@@ -5,7 +5,7 @@ import { openScenario } from '../generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
 import { clusterFormatters } from './cluster-labels.ts';
 
-it('says what each controller lists, whether it leads, and what it warns of', () => {
+it("shows each controller's list, whether it leads, and its warnings", () => {
   const world = createWorld(prepare(generateRun(openScenario('leaderless-warning'), 1)));
   const { view } = world;
   const nodes = Array.from({ length: view.nodeCount }, (_, node) => node);

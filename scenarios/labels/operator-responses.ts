@@ -5,8 +5,11 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 
 const REQUEST = { kind: 'http', tag: 0, method: 'GET' } as const;
 
-/** What a controller answers to an operator; undefined for other nodes. `now`: its own clock. */
-export function operatorAnswers(
+/**
+ * Returns a controller's responses to an operator's commands and health checks, or undefined for other nodes.
+ * `now` is its own clock.
+ */
+export function operatorResponses(
   state: ClusterTypes['State'],
   now: number,
   names: readonly string[],

@@ -1,28 +1,31 @@
 /**
- * What a known bug breaks, in the words of Raft's own correctness argument, and the properties that say it here.
- * Several stand behind each word: the sentence itself, which often shows only long after the fault, and the steps that
- * it rests on, which show at once. A mutant's file may name a single property instead, by its id.
+ * Maps each guarantee of Raft's correctness argument to the properties that check it. A known bug's file
+ * names the guarantees that it breaks, or single properties by id.
+ *
+ * Each list has the guarantee itself, whose violation often appears only long after the bug, and the lemmas
+ * that it rests on, whose violations appear immediately.
  */
 export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
-  /** Election safety: a term has one leader. */
+  /** Election safety: a term has at most one leader. */
   ES: [
     'one-leader-per-term',
-    // Votes are given once, kept on disk, and counted where they were given.
+    // A vote is granted once per term, is saved to disk, and counts only for its candidate.
     'vote-sound',
     'elected-by-majority',
     'term-vote-monotonic',
     'durable-before-send',
     'candidacy-starts-alone',
     'votes-count-once',
-    // Two majorities have a voter in common only if both are majorities of voters, of configurations one step apart.
+    // Two majorities intersect only if both are majorities of voters, in configurations that differ by at
+    // most one change.
     'campaigns-only-as-voter',
     'counts-only-members',
     'configuration-discipline',
     'snapshot-configuration',
-    // A leader that was not elected lacks what another one has committed.
+    // A leader that was not properly elected can lack entries that another has committed.
     'leader-completeness',
   ],
-  /** Log matching: two logs with the same entry at an index are the same up to there. */
+  /** Log matching: two logs with the same entry at an index are identical up to that index. */
   LM: [
     'log-matching',
     'terms-monotone-along-log',
@@ -30,42 +33,45 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'truncation-discipline',
     'appends-take-effect',
     'snapshots-take-effect',
-    // What a leader believes of a peer's log.
+    // The leader's record of a peer's log must be correct.
     'match-index-sound',
   ],
-  /** Leader completeness: what is committed is in the log of every later leader. */
+  /** Leader completeness: every committed entry is in the log of every later leader. */
   LC: [
     'leader-completeness',
     'state-machine-safety',
     'acknowledged-is-durable',
-    // Who may win: a node that lacks committed entries gets no vote, and a voter never returns to an earlier term.
+    // A node that lacks committed entries gets no vote, and a voter never returns to an earlier term.
     'votes-for-up-to-date',
     'votes-are-answered',
     'term-vote-monotonic',
     'tells-stale-leaders',
-    // What counts as committed: an entry of the own term, on the disks of a majority, which keep it.
+    // An entry is committed only if it is from the leader's own term and on the disks of a majority, which
+    // keep it.
     'commit-own-term',
     'durable-quorum',
     'durable-before-send',
     'match-index-sound',
     'truncation-discipline',
-    // The voters who commit and those who elect have one in common.
+    // The quorum that commits and the quorum that elects must intersect.
     'counts-only-members',
     'configuration-discipline',
     'snapshot-configuration',
   ],
-  /** State machine safety: all apply the same at an index, once. */
+  /** State machine safety: all members apply the same command at an index, and only once. */
   SMS: [
     'state-machine-safety',
     'state-digest',
     'commit-applied-monotonic',
     'index-order',
-    // A snapshot stands for what was applied, sessions and configuration included.
+    // A snapshot equals the applied entries, including sessions and the configuration.
     'snapshot-fold',
     'snapshot-sessions',
     'snapshot-configuration',
   ],
-  /** Linearizability: to its clients the cluster is one machine that serves one request after the other. */
+  /**
+   * Linearizability: to its clients, the cluster behaves like one machine that serves requests sequentially.
+   */
   LIN: [
     'exactly-once',
     'acknowledged-is-durable',
@@ -75,7 +81,7 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'reads-return-the-state',
     'read-your-writes',
     'linearizable',
-    // A retry is known for one by its session.
+    // Retries are recognized by their session.
     'snapshot-sessions',
   ],
   /** While a leader holds a lease, no other node can be elected. */
@@ -84,15 +90,15 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'lease-covered',
     'lease-sound',
     'reads-by-lease',
-    // A lease rests on the guards of a majority of voters.
+    // A lease rests on the vote guards of a majority of voters.
     'vote-guard',
     'counts-only-members',
   ],
-  /** What the health endpoint answers a load balancer. */
+  /** The health endpoint's responses to a load balancer are correct. */
   endpoint: ['one-answer-200', 'endpoint-exact'],
-  /** What never goes back. */
+  /** Terms and indexes never decrease. */
   monotonicity: ['commit-applied-monotonic', 'match-monotonic', 'term-vote-monotonic', 'index-order'],
-  /** Liveness: a cluster that can work does, and soon. */
+  /** Liveness: a cluster that can make progress does so within a time bound. */
   LIVE: [
     'leader-returns',
     'catches-up',
@@ -102,21 +108,21 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'answered',
     'no-storm',
     'bounded-resends',
-    // An election that can be won is won: no node understates its log, campaigns against the candidate that it has just
-    // voted for, or can neither vote for itself nor for another.
+    // An election that can be won is won: no node understates its log, campaigns against the candidate that
+    // it has just voted for, or is unable to vote at all.
     'votes-for-up-to-date',
     'waits-after-vote',
     'vote-kept-until-committed',
-    // Elections begin at random times, and a new leader makes itself known.
+    // Elections begin at random times, and a new leader announces itself.
     'timers-as-configured',
     'leadership-starts-afresh',
-    // A leader that cannot work gives way.
+    // A leader that cannot make progress steps down.
     'leader-forgotten',
     'leader-steps-down',
     'tells-stale-leaders',
     'counts-only-members',
     'transfer-ends',
-    // A leader that can work is not deposed by those who have no say, nor keeps calling them.
+    // A working leader is not deposed by non-members, and stops contacting them.
     'heeds-only-members',
     'departed-are-left',
   ],

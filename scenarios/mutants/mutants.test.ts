@@ -5,18 +5,21 @@ import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { FAMILIES } from './families.ts';
 
-/** A known bug as a small change of `core`'s sources. */
+/** A known bug: a small patch of the sources in `core`. */
 interface Mutant {
   readonly id: string;
-  /** What the wrong code does, in a sentence. */
+  /** A one-sentence description of the bug. */
   readonly summary: string;
-  /** The scenario that is meant to find it: a name, or the path of a regression where no seed of another shows it soon. */
+  /**
+   * The scenario that should find the bug: a name, or the path of a regression if no other scenario finds it
+   * quickly.
+   */
   readonly scenario: string;
-  /** What it breaks: families of properties, or properties by their ids. */
+  /** The families of properties, or the ids of properties, that the bug violates. */
   readonly family?: readonly string[];
-  /** The property that is meant to find it, where it is one alone. */
+  /** The property that should find the bug, if there is exactly one. */
   readonly property?: string;
-  /** Applied in their order; each text stands in its file exactly once by then. */
+  /** The patches, which are applied in order. Each `find` text must then occur exactly once in its file. */
   readonly patches: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
 }
 
@@ -38,11 +41,11 @@ const mutants = readdirSync(fileURLToPath(FOLDER))
   }));
 
 describe('the known bugs', () => {
-  it('are there', () => {
+  it('exist', () => {
     expect(mutants.length).toBeGreaterThan(120);
   });
 
-  it.each(mutants)('$name says what it is', ({ name, mutant }) => {
+  it.each(mutants)('$name has a complete description', ({ name, mutant }) => {
     expect(`${mutant.id}.json`).toBe(name);
     const fields = Object.keys(mutant);
     expect(fields).toEqual(FIELDS.filter((field) => fields.includes(field)));
@@ -55,7 +58,7 @@ describe('the known bugs', () => {
     expect(mutant.family ?? mutant.property).toBeDefined();
   });
 
-  it.each(mutants)('$name fits the sources as they are', ({ mutant }) => {
+  it.each(mutants)('$name applies to the current sources', ({ mutant }) => {
     const texts = new Map<string, string>();
     for (const { file, find, replace } of mutant.patches) {
       expect(file).toMatch(/^core\/.*\.ts$/);
@@ -71,7 +74,7 @@ describe('the known bugs', () => {
 });
 
 describe('the families', () => {
-  it.each(Object.entries(FAMILIES))('%s names properties that there are, each once', (_family, ids) => {
+  it.each(Object.entries(FAMILIES))('%s names only existing properties, each once', (_family, ids) => {
     expect(ids.length).toBeGreaterThan(0);
     expect(ids.filter((id) => !PROPERTY_IDS.includes(id))).toEqual([]);
     expect(new Set(ids).size).toBe(ids.length);

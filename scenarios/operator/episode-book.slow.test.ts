@@ -23,7 +23,7 @@ function episodesOf(text: string): OperatorView['episodes'] {
 }
 
 describe('leaderless episodes as operators see them (S4.5)', () => {
-  it('are listed with the ongoing one first, however serious it has become', () => {
+  it('are listed with the ongoing one first, whatever its level', () => {
     const { shown, total } = episodesOf(quorumLost(''));
     const [first, ...rest] = shown;
     expect(first).toMatchObject({ node: 'ctrl3', ending: 'ongoing', at: 10 * MINUTE, level: 'critical' });
@@ -32,7 +32,7 @@ describe('leaderless episodes as operators see them (S4.5)', () => {
     expect(total).toBe(4);
   });
 
-  it('end with the node that stops in the middle of one', () => {
+  it('end when the node stops', () => {
     const { shown } = episodesOf(quorumLost('  - { at: 8m, crash: ctrl3 }'));
     expect(shown[0]).toMatchObject({ node: 'ctrl3', ending: 'stopped', at: 8 * MINUTE, level: 'critical' });
     expect(shown[0]?.length).toBeGreaterThan(7 * MINUTE);
@@ -51,7 +51,7 @@ faults:
     expect(shown.at(-1)).toMatchObject({ node: 'ctrl1', ending: 'removed' });
   });
 
-  it('end when a leader is first known, not when it has stayed', () => {
+  it('end when a leader is first known, and not when it counts as stable', () => {
     const { shown } = episodesOf(quorumLost(''));
     const founding = shown.at(-1);
     // There is no leader before the first election.

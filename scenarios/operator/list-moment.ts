@@ -5,28 +5,30 @@ import type { View } from '../properties/cluster.ts';
 import type { EntryVerdict, ListedRow, ListMoment, ObservedList } from './operator-view.ts';
 import type { ListTruth } from './list-truth.ts';
 
-/** All controllers that run at one moment; their states never change, so this costs next to nothing. */
-export interface Snapshot {
+/** The states of all running controllers at one time. It is cheap to take, because states are immutable. */
+export interface ListSnapshot {
   readonly at: number;
-  /** How many entries of all lists are not what is true. */
+  /** The number of entries in all lists that differ from the true status. */
   readonly wrong: number;
-  /** How many controllers have a list that is not empty. */
+  /** The number of controllers whose list is not empty. */
   readonly observers: number;
-  /** How many entries of their lists are judged. */
+  /** The number of entries whose true status is known, so that they can be checked. */
   readonly judged: number;
   readonly states: readonly (ControllerState | undefined)[];
   readonly connections: ConnectionTimes;
-  /** By observer, then by controller: what it ought to list; undefined where that is not judged. */
+  /**
+   * The true status, indexed by observer and then by controller. It is undefined where it cannot be checked.
+   */
   readonly truth: readonly (readonly (boolean | undefined)[])[];
 }
 
-/** The present moment, when these controllers run, each in this state. */
+/** Takes a snapshot of the given controller states and their true statuses at the current time. */
 export function snapshotOf(
   states: readonly (ControllerState | undefined)[],
   view: View,
   truth: ListTruth,
   connections: ConnectionTimes,
-): Snapshot {
+): ListSnapshot {
   const nodes = states.map((_, node) => node);
   const lists = states.map((state) => (state === undefined ? [] : listControllers(state)));
   return {
@@ -42,8 +44,8 @@ export function snapshotOf(
   };
 }
 
-/** What the lists of a moment say, those that say the same as one. */
-export function listMoment(snapshot: Snapshot, title: string, view: View): ListMoment {
+/** Returns the controller lists of a snapshot, with identical lists merged. */
+export function listMoment(snapshot: ListSnapshot, title: string, view: View): ListMoment {
   const lists = new Map<string, { observers: string[]; rows: readonly ListedRow[] }>();
   snapshot.states.forEach((state, observer) => {
     if (state === undefined) return;
@@ -54,25 +56,26 @@ export function listMoment(snapshot: Snapshot, title: string, view: View): ListM
     const rows = listed
       .map((each) => rowOf(each, truth[each.id], connected[each.id] ?? -1, view))
       .sort(byName);
-    const said = rows.map(
+    const rowKeys = rows.map(
       ({ id, role, online, verdict, isPreferredLeader }) =>
         `${id} ${role} ${String(online)} ${verdict} ${String(isPreferredLeader)}`,
     );
-    const key = said.join();
+    const key = rowKeys.join();
     const same = lists.get(key);
     if (same === undefined) lists.set(key, { observers: [view.name(observer)], rows });
     else same.observers.push(view.name(observer));
   });
   const observed: ObservedList[] = [...lists.values()];
   observed.sort((a, b) => b.observers.length - a.observers.length);
-  const wrong = entriesThat('wrong', observed);
-  return { at: snapshot.at, title, wrong, unjudged: entriesThat('unjudged', observed), lists: observed };
+  const wrong = countEntries('wrong', observed);
+  return { at: snapshot.at, title, wrong, unjudged: countEntries('unjudged', observed), lists: observed };
 }
 
-/** How many entries of all lists are that, each list as often as it was seen. */
-function entriesThat(verdict: EntryVerdict, lists: readonly ObservedList[]): number {
-  const those = (rows: readonly ListedRow[]): number => rows.filter((row) => row.verdict === verdict).length;
-  return lists.reduce((sum, { observers, rows }) => sum + observers.length * those(rows), 0);
+/** Counts the entries with the given verdict, over all observers. */
+function countEntries(verdict: EntryVerdict, lists: readonly ObservedList[]): number {
+  const countIn = (rows: readonly ListedRow[]): number =>
+    rows.filter((row) => row.verdict === verdict).length;
+  return lists.reduce((sum, { observers, rows }) => sum + observers.length * countIn(rows), 0);
 }
 
 function rowOf(
@@ -91,10 +94,13 @@ function byName(a: ListedRow, b: ListedRow): number {
   return a.id.length - b.id.length || (a.id < b.id ? -1 : 1);
 }
 
-/** By observer, then by controller: when it connected last; undefined if it has not since the observer started. */
+/**
+ * The time of the last connection, indexed by observer and then by controller. It is undefined if there was
+ * none since the observer started.
+ */
 type ConnectionTimes = readonly (readonly (Micros | undefined)[])[];
 
-/** When each controller last saw each other one connect. */
+/** Records when each controller last saw each other one connect. */
 export class LastConnected {
   private readonly times: (Micros | undefined)[][] = [];
 
@@ -102,20 +108,20 @@ export class LastConnected {
     for (let node = 0; node < nodeCount; node += 1) this.times.push([]);
   }
 
-  /** A controller knows of no connection but its own from before. */
-  started(node: number, now: Micros): void {
+  /** Resets a starting controller's times, because it remembers no earlier connections. */
+  onStart(node: number, now: Micros): void {
     const own: (Micros | undefined)[] = [];
     own[node] = now;
     this.times[node] = own;
   }
 
-  heard(node: number, { eventType, peers }: ClusterEvent, now: Micros): void {
+  onEvent(node: number, { eventType, peers }: ClusterEvent, now: Micros): void {
     const own = this.times[node];
     if (eventType !== 'peer.connected' || own === undefined) return;
     for (const { id } of peers ?? []) own[id] = now;
   }
 
-  /** As of now. */
+  /** A copy of the current times. */
   get now(): ConnectionTimes {
     return this.times.map((own) => [...own]);
   }

@@ -4,7 +4,7 @@ import type { View, ClusterContext } from '../properties/cluster.ts';
 import { StatusTruth } from '../properties/status-convergence/truth.ts';
 import type { Fault, Reporter } from '../../sim/index.ts';
 
-/** What every list ought to say at present, kept up to date by what a monitor is told. */
+/** Tracks the true status that each controller's list should show, from the events of a monitor. */
 export class ListTruth {
   private readonly view: View;
   private readonly truth: StatusTruth;
@@ -14,7 +14,7 @@ export class ListTruth {
     this.truth = new StatusTruth(context, view, report);
   }
 
-  fault(fault: Fault, ended: boolean): void {
+  onFault(fault: Fault, ended: boolean): void {
     this.truth.onFault(fault, ended);
   }
 
@@ -22,12 +22,12 @@ export class ListTruth {
     return this.truth.refresh();
   }
 
-  stopped(node: number): void {
+  onStop(node: number): void {
     if (this.truth.updateLease(node)) this.refresh();
   }
 
-  /** A controller has taken a step. Returns whether the truth may be another. */
-  stepped(node: number, was: ControllerState | undefined, now: ControllerState): boolean {
+  /** Updates the true statuses after a controller's step. Returns whether they may have changed. */
+  onStep(node: number, was: ControllerState | undefined, now: ControllerState): boolean {
     if (was === undefined) {
       this.truth.updateLease(node);
       return this.refresh();
@@ -41,17 +41,20 @@ export class ListTruth {
     return (settled || before.configuration.members !== after.configuration.members) && this.refresh();
   }
 
-  /** Some leases may have ended. Returns whether the truth may be another. */
-  woken(): boolean {
+  /** Updates the true statuses after leases may have expired. Returns whether they may have changed. */
+  onWake(): boolean {
     return this.truth.wake() && this.refresh();
   }
 
-  /** Whether A ought to list B as online; undefined where that is not judged. */
+  /** Whether controller `a` should list `b` as online, or undefined if that cannot be checked. */
   of(a: number, b: number): boolean | undefined {
     return this.truth.of(a, b)?.online;
   }
 
-  /** How many entries of all lists are not what is true, where these controllers run. What is not judged is not counted. */
+  /**
+   * Counts the list entries of the given controllers that differ from the true status. Entries that cannot be
+   * checked are ignored.
+   */
   wrongEntries(states: readonly (ControllerState | undefined)[]): number {
     const { view } = this;
     let wrong = 0;

@@ -13,13 +13,13 @@ function boundOf(of: GeneratedRun, results: Parameters<typeof measureBounds>[1])
   return measureBounds(of, results).find(({ measure }) => measure === 'statusConvergenceMs');
 }
 
-describe('what is promised of the measures of a run (S1.6)', () => {
-  it('is 3 s where its property was checked', () => {
+describe('the bound on status convergence in the report (S1.6)', () => {
+  it('is 3 s if its property was checked', () => {
     expect(boundOf(generated, held)).toEqual({ measure: 'statusConvergenceMs', bound: 3000 });
     expect(boundOf(generated, [])).toEqual({ measure: 'statusConvergenceMs', bound: null });
   });
 
-  it('is nothing with other settings than the articles’, and that is said', () => {
+  it('is absent with other settings than the articles’, and the report says why', () => {
     const { controller } = generated;
     if (controller === undefined) throw new Error('the scenario has no controllers');
     const heartbeat = { ...controller.heartbeat, baseTimeout: 10_000_000 };

@@ -22,13 +22,13 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     await expect(text(lines)).toMatchFileSnapshot('golden/operator.txt');
   });
 
-  it('fits into 110 columns, but for the lines of logs, which are OpenZiti’s to the byte', () => {
+  it('fits into 110 columns, except for log lines, which match OpenZiti’s exactly', () => {
     const own = lines.filter((line) => !line.includes('WARNING raft:'));
     expect(Math.max(...own.map((line) => line.length))).toBeLessThanOrEqual(110);
     expect(lines).toContain(`    ${sampleOperator.warnings.shown[0]?.line ?? ''}`);
   });
 
-  it('says held, missed, or that it is reported only, and nothing of what was not measured', () => {
+  it('marks each measure as held, missed or reported only, and omits those that were not measured', () => {
     const verdictOf = (told: readonly string[], measure: string): string | undefined =>
       told
         .find((line) => line.startsWith(`  ${measure}`))
@@ -46,7 +46,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(verdictOf(late, 'status convergence')).toBe('MISSED');
   });
 
-  it('says that every entry is right only where each was judged, and says when there are no lists', () => {
+  it('says that every entry is correct only if each was checked, and says when there are no lists', () => {
     const sample = sampleOperator.moments[0];
     const titleOf = (moment: Partial<ListMoment>): string | undefined =>
       operatorReport({ ...sampleOperator, moments: [{ ...sample, ...moment } as ListMoment] }, {}, layout)
@@ -59,7 +59,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(titleOf({ lists: [] })).toBe('no running controller lists any other');
   });
 
-  it('says so where there was nothing to see', () => {
+  it('says so if there was nothing to see', () => {
     const none = { shown: [], total: 0 };
     const view = {
       moments: [],
@@ -75,7 +75,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     );
   });
 
-  it('stands in the reports of runs that were watched, passed or not, and in no document', () => {
+  it('appears in the text reports of watched runs, passed or not, but not in JSON', () => {
     const heading = 'What an operator would have seen';
     expect(runReport(passedReport, plainPaint)).not.toContain(heading);
     expect(runReport({ ...passedReport, operator }, plainPaint)).toContain(heading);

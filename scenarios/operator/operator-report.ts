@@ -22,7 +22,10 @@ import {
   percentage,
 } from '../../sim/format/text/number-format.ts';
 
-/** What operators would have seen: lists, warnings, audit, episodes, and the measures against their bounds. */
+/**
+ * Formats what operators would have seen: controller lists, warnings, the audit trail, episodes, and the
+ * measures against their bounds.
+ */
 export function operatorReport(
   view: OperatorView,
   measures: Readonly<Record<string, Measure>>,
@@ -41,13 +44,13 @@ export function operatorReport(
   ];
 }
 
-/** Widest line of what is said of a moment. */
+/** The maximum line width of a snapshot's title. */
 const TITLE_WIDTH = 96;
 
-/** Most lists of a moment that are shown. */
+/** The maximum number of lists that are shown for one snapshot. */
 const LISTS_SHOWN = 4;
 
-/** OpenZiti's columns, and then what else is known here. */
+/** The columns of a controller list: OpenZiti's, followed by Lockstep's own. */
 const LIST: readonly Column[] = [
   ...['ID', 'Name', 'Last Connected', 'IsOnline', 'Preferred Leader'],
   ...['Role', 'Local', 'Cluster'],
@@ -58,15 +61,15 @@ function momentLines(seen: ListMoment, text: ReportLayout): string[] {
   const { at, title, lists } = seen;
   const shown = lists.slice(0, LISTS_SHOWN);
   const more = lists.length - shown.length;
-  const told = wrapped(`${title}; ${rightness(seen)}`, TITLE_WIDTH).map((line) => `  ${line}`);
-  const lines = ['', `  ${paint.bold(`list controllers at ${moment(at)}`)}`, ...told];
+  const summary = wrapped(`${title}; ${accuracySummary(seen)}`, TITLE_WIDTH).map((line) => `  ${line}`);
+  const lines = ['', `  ${paint.bold(`list controllers at ${moment(at)}`)}`, ...summary];
   for (const list of shown) lines.push(...listLines(list, text));
   if (more > 0) lines.push(`  and ${formatCount(more, 'other list')}`);
   return lines;
 }
 
-/** How much of what is listed is true: what is not judged counts as neither right nor wrong. */
-function rightness({ wrong, unjudged, lists }: ListMoment): string {
+/** Summarizes how many list entries are correct. Unchecked entries count as neither correct nor wrong. */
+function accuracySummary({ wrong, unjudged, lists }: ListMoment): string {
   const all = lists.reduce((sum, { observers, rows }) => sum + observers.length * rows.length, 0);
   if (all === 0) return 'no running controller lists any other';
   if (unjudged === all) return 'no entry can be checked (marked with ?)';
@@ -82,15 +85,15 @@ function listLines({ observers, rows }: ObservedList, { paint, columns }: Report
   return [`  ${paint.dim(`as seen from ${observers.join(', ')}`)}`, ...columns(LIST, cells, paint.dim)];
 }
 
-/** Simulated controllers are called by their id. */
+/** Formats one row of a list. A simulated controller's name is its id. */
 function rowCells(row: ListedRow, paint: Paint): Cell[] {
   const { id, lastConnected, online, isPreferredLeader, role, local, cluster, verdict } = row;
   const since = lastConnected < 0 ? 'never' : moment(lastConnected);
-  const isOnline = judgedCell(String(online), online, verdict, paint);
-  return [id, id, since, isOnline, String(isPreferredLeader), role, word(local), word(cluster)];
+  const isOnline = statusCell(String(online), online, verdict, paint);
+  return [id, id, since, isOnline, String(isPreferredLeader), role, statusLabel(local), statusLabel(cluster)];
 }
 
-function judgedCell(text: string, online: boolean, verdict: EntryVerdict, paint: Paint): Cell {
+function statusCell(text: string, online: boolean, verdict: EntryVerdict, paint: Paint): Cell {
   switch (verdict) {
     case 'right':
       return { text, paint: online ? paint.green : paint.yellow };
@@ -101,7 +104,7 @@ function judgedCell(text: string, online: boolean, verdict: EntryVerdict, paint:
   }
 }
 
-function word(online: boolean): string {
+function statusLabel(online: boolean): string {
   return online ? 'online' : 'offline';
 }
 
@@ -110,7 +113,7 @@ function warningLines({ shown, total }: Excerpt<LoggedLine>, paint: Paint): stri
   return [
     '',
     `  ${paint.bold('Warnings')}${restOf(shown.length, total)}`,
-    // The lines are OpenZiti's to the byte, so they are neither broken nor indented further.
+    // The lines match OpenZiti's exactly, so they are not wrapped.
     ...shown.flatMap(({ at, node, line }) => [`  ${paint.dim(`${node}, at ${moment(at)}`)}`, `    ${line}`]),
   ];
 }
@@ -185,11 +188,11 @@ function eventLines({ events }: OperatorView, { paint, columns }: ReportLayout):
   const types = Object.keys(events).sort();
   if (types.length === 0) return [];
   const layout: Column[] = [{ title: '', align: 'left', maxWidth: 96 }];
-  const told = types.map((type) => `${type} ${count(events[type] ?? 0)}`).join(', ');
+  const summary = types.map((type) => `${type} ${count(events[type] ?? 0)}`).join(', ');
   return [
     '',
     `  ${paint.bold('Cluster events')}, as all controllers have reported them`,
-    ...columns(layout, [[told]], paint.dim),
+    ...columns(layout, [[summary]], paint.dim),
   ];
 }
 
@@ -203,7 +206,7 @@ const BOUNDS: readonly Column[] = [
   { title: '', align: 'left' },
 ];
 
-/** Each measure that is here against what was promised of it. */
+/** Formats each recorded measure against its guaranteed bound. */
 function boundLines(
   { bounds }: OperatorView,
   measures: Readonly<Record<string, Measure>>,
@@ -213,17 +216,17 @@ function boundLines(
   for (const { measure: name, bound, why } of bounds) {
     const measure = measures[name];
     if (measure === undefined) continue;
-    const words = formatMeasure(name);
+    const label = formatMeasure(name);
     if (isShare(measure)) {
       const { n, right, share } = measure;
       const verdict = verdictCell(bound, bound !== null && share >= bound, why, paint);
-      const least = bound === null ? '' : `≥ ${percentage(bound)}`;
-      rows.push([words, count(n), '', '', exactPercentage(right, n), least, verdict]);
+      const lowerBound = bound === null ? '' : `≥ ${percentage(bound)}`;
+      rows.push([label, count(n), '', '', exactPercentage(right, n), lowerBound, verdict]);
     } else {
       const { n, p50, p99, max } = measure;
       const verdict = verdictCell(bound, bound !== null && max <= bound, why, paint);
-      const most = bound === null ? '' : `≤ ${duration(bound)}`;
-      rows.push([words, count(n), duration(p50), duration(p99), duration(max), most, verdict]);
+      const upperBound = bound === null ? '' : `≤ ${duration(bound)}`;
+      rows.push([label, count(n), duration(p50), duration(p99), duration(max), upperBound, verdict]);
     }
   }
   if (rows.length === 0) return [];

@@ -1,58 +1,60 @@
 import type { Micros } from '../../sim/index.ts';
 
-/** What operators of the simulated cluster would have seen: kept for single runs, beside the verdict. */
+/** What operators of the simulated cluster would have seen. It is recorded only for single runs. */
 export interface OperatorView {
-  /** `list controllers` at chosen moments, in the order of time. */
+  /** The output of `list controllers` at selected times, in order. */
   readonly moments: readonly ListMoment[];
   /** The warnings in the logs, in the order of time. */
   readonly warnings: Excerpt<LoggedLine>;
   /** The changes of the agreed records, in the order of time. */
   readonly audit: Excerpt<AuditedChange>;
-  /** How many of those there were, by cause. */
+  /** The number of changes of the agreed records, by cause. */
   readonly causes: Readonly<Record<string, number>>;
-  /** How many cluster events all controllers have reported, by type. */
+  /** The number of cluster events that all controllers reported, by type. */
   readonly events: Readonly<Record<string, number>>;
-  /** Leaderless episodes: the ongoing ones first, then the others; each part the longest first. */
+  /** The leaderless episodes: the ongoing ones first and then the others, each sorted longest first. */
   readonly episodes: Excerpt<SeenEpisode>;
-  /** What was promised of what is measured. */
+  /** The guaranteed bounds of the measures. */
   readonly bounds: readonly MeasureBound[];
 }
 
-/** Some of a list, and how many there are in all. */
+/** The items of a list that are shown, and its total length. */
 export interface Excerpt<T> {
   readonly shown: readonly T[];
   readonly total: number;
 }
 
-/** `list controllers` at one moment, as all that can answer it do. */
+/** The output of `list controllers` on all running controllers at one time. */
 export interface ListMoment {
   readonly at: Micros;
-  /** Why this moment: `before the first fault`. */
+  /** The reason why this time was selected, such as `before the first fault`. */
   readonly title: string;
-  /** How many entries of all lists are not what is true. */
+  /** The number of entries in all lists that differ from the true status. */
   readonly wrong: number;
-  /** Of how many it is not said what would be true: see {@link EntryVerdict}. */
+  /** The number of entries whose true status is unknown: see {@link EntryVerdict}. */
   readonly unjudged: number;
-  /** Observers with the same list share one; the list of most is first. */
+  /** The distinct lists, the one with the most observers first. */
   readonly lists: readonly ObservedList[];
 }
 
-/** One answer to `list controllers`. */
+/** One distinct output of `list controllers`, with the controllers that gave it. */
 export interface ObservedList {
   readonly observers: readonly string[];
   readonly rows: readonly ListedRow[];
 }
 
 /**
- * Whether `online` is true at that moment. It is not judged where the right status is unknown, such as on a node that does
- * not know of its removal, or over links that are too bad to count as working.
+ * Whether an entry's `online` matches the true status. It is `unjudged` if that is unknown, as on a node that
+ * does not know of its removal, or over links that are too bad to count as working.
  */
 export type EntryVerdict = 'right' | 'wrong' | 'unjudged';
 
-/** One controller in it. `lastConnected`, `local` and `cluster` are the first observer's. */
+/** One row of a controller list. `lastConnected`, `local` and `cluster` are the first observer's. */
 export interface ListedRow {
   readonly id: string;
-  /** When it connected last; -1 if it has not since the first observer started. */
+  /**
+   * The time of the controller's last connection, or -1 if there was none since the first observer started.
+   */
   readonly lastConnected: Micros;
   readonly isPreferredLeader: boolean;
   /** `leader`, `voter` or `learner`. */
@@ -70,7 +72,7 @@ export interface LoggedLine {
   readonly line: string;
 }
 
-/** One audit record, when the first controller had applied it. */
+/** An audit record, with the time at which the first controller applied it. */
 export interface AuditedChange {
   readonly at: Micros;
   readonly number: number;
@@ -78,27 +80,30 @@ export interface AuditedChange {
   readonly before: string;
   readonly after: string;
   readonly cause: string;
-  /** Age of the evidence in microseconds; -1 for none at all. */
+  /** The age of the evidence in microseconds, or -1 if there was none. */
   readonly evidenceAge: Micros;
 }
 
-/** A time that one controller has known no leader. */
+/** A period in which one controller knew no leader. */
 export interface SeenEpisode {
   readonly node: string;
-  /** How it ended: the controller knew a leader again, or stopped, or learned that it was removed. */
+  /** How the episode ended: the controller knew a leader again, stopped, or learned of its removal. */
   readonly ending: 'ongoing' | 'leader-known' | 'stopped' | 'removed';
-  /** When it ended; of an ongoing one the end of the run. */
+  /** The time at which the episode ended, or the end of the run for an ongoing one. */
   readonly at: Micros;
   readonly length: Micros;
   readonly level: string;
 }
 
-/** What was promised of a measure. */
+/** The guaranteed bound of a measure. */
 export interface MeasureBound {
-  /** Its name, as in {@link RunResult.measures}. */
+  /** The measure's name, as in {@link RunResult.measures}. */
   readonly measure: string;
-  /** In the unit of the measure, the least share of one; null where nothing is promised: it is reported only. */
+  /**
+   * The upper bound in the measure's unit, or the lower bound of a share. Null if the measure is only
+   * reported.
+   */
   readonly bound: number | null;
-  /** Why nothing is promised, where that is not how it always is. */
+  /** The reason why there is no bound, if the measure normally has one. */
   readonly why?: string;
 }

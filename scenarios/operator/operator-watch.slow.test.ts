@@ -13,7 +13,7 @@ interface Watched {
   readonly view: OperatorView;
 }
 
-/** Three controllers in the documented conditions, and what becomes of them. */
+/** Runs three controllers under the documented conditions, and returns the operator view. */
 function watched(at: number, fault: Fault, duration = MINUTE): Watched {
   return watchedPlan({ faults: [{ at, fault }], requests: [] }, duration);
 }
@@ -25,7 +25,7 @@ function watchedPlan(plan: GeneratedRun['plan'], duration: number): Watched {
   const world = createWorld({ ...prepare(fixed), watch: watching.watch });
   while (world.step());
   const result = world.result();
-  const view = watching.seen(result);
+  const view = watching.result(result);
   if (view === null) throw new Error('the run has no view');
   return { result, view };
 }
@@ -35,7 +35,7 @@ const isolation = { kind: 'isolate', node: 'ctrl3', for: 20 * SECOND } as const;
 describe('the operators’ view of a run', () => {
   const { result, view } = watched(30 * SECOND, isolation);
 
-  it('changes nothing of it', () => {
+  it('does not affect the run', () => {
     const generated = generateRun(openScenario('status-convergence'), 7, { nodes: 3, duration: MINUTE });
     const unwatched = createWorld(
       prepare({ ...generated, plan: { faults: [{ at: 30 * SECOND, fault: isolation }], requests: [] } }),
@@ -44,7 +44,7 @@ describe('the operators’ view of a run', () => {
     expect(unwatched.result()).toEqual(result);
   });
 
-  it('looks at the lists before the fault, at the worst moment, once they have followed, and in the end', () => {
+  it('samples the lists before the fault, at their worst, after they have converged, and at the end', () => {
     expect(view.moments.map(({ title }) => title)).toEqual([
       'before the first fault',
       'at its worst, after: isolate ctrl3 for 20 s',
@@ -63,7 +63,7 @@ describe('the operators’ view of a run', () => {
     expect(marked).toHaveLength(worst?.wrong ?? 0);
   });
 
-  it('says when each controller has connected last, as the observer saw it', () => {
+  it('shows when each controller last connected, as the observer saw it', () => {
     const [before, , , end] = view.moments;
     const times = (moment: typeof before): (number | undefined)[] =>
       moment?.lists[0]?.rows.map(({ lastConnected }) => lastConnected) ?? [];
@@ -75,7 +75,7 @@ describe('the operators’ view of a run', () => {
     expect(times(end)[2]).toBeGreaterThan(50 * SECOND);
   });
 
-  it('shows what was listed before the first fault even where that takes a controller down', () => {
+  it('shows the lists before the first fault even if that fault takes a controller down', () => {
     for (const fault of [
       { kind: 'crash', node: 'ctrl3', for: 5 * SECOND },
       { kind: 'diskWipe', node: 'ctrl3', for: 5 * SECOND },
@@ -92,7 +92,7 @@ describe('the operators’ view of a run', () => {
     }
   });
 
-  it('calls no entry right whose truth is unknown, and waits for the first list', () => {
+  it('calls no entry correct whose true status is unknown, and waits for the first list', () => {
     const slow = { kind: 'diskSlow', node: 'ctrl3', latency: [SECOND, 2 * SECOND] } as const;
     const isolated = { at: 40 * SECOND, fault: { ...isolation, node: 'ctrl2' } };
     const both = [{ at: 30 * SECOND, fault: slow }, isolated];
@@ -121,7 +121,7 @@ describe('the operators’ view of a run', () => {
     expect(onlineOf(1)).toEqual([false, false, true]);
   });
 
-  it('reads each audit record once, and counts all that are not shown (S1.4)', () => {
+  it('records each audit record once, and counts those that are not shown (S1.4)', () => {
     const { shown, total } = view.audit;
     expect(new Set(shown.map(({ number }) => number)).size).toBe(shown.length);
     expect(total).toBeGreaterThanOrEqual(shown.length);
@@ -138,7 +138,7 @@ describe('the operators’ view of a run', () => {
     expect(result.verdict).toBe('passed');
   });
 
-  it('has the warnings of a controller without a leader for too long, as the log has them (S4.2)', () => {
+  it("shows the log's warnings of a controller that has been leaderless for too long (S4.2)", () => {
     const long = watched(30 * SECOND, { kind: 'isolate', node: 'ctrl3', for: 2 * MINUTE }, 3 * MINUTE);
     expect(long.view.warnings.total).toBe(1);
     expect(long.view.warnings.shown[0]?.line).toMatch(

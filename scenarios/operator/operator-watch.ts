@@ -10,45 +10,49 @@ import { contextOf } from '../system/prepare.ts';
 import { hasDocumentedSettings } from '../properties/status-convergence/status-convergence.ts';
 import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
-import { EpisodeBook } from './episode-book.ts';
+import { EpisodeRecorder } from './episode-book.ts';
 import { LastConnected, listMoment, snapshotOf } from './list-moment.ts';
-import type { Snapshot } from './list-moment.ts';
+import type { ListSnapshot } from './list-moment.ts';
 import { ListTruth } from './list-truth.ts';
 
 type Warning = Extract<ControllerNote, { readonly kind: 'leaderless' }>;
 
-/** Most lines of each sort that are shown; the memory for them is bounded, too. */
-const SHOWN = { warnings: 6, audit: 12 } as const;
+/** The maximum numbers of warnings and audit records that are shown. The memory for them is bounded too. */
+const MAX_SHOWN = { warnings: 6, audit: 12 } as const;
 const AUDIT_KEPT = 2_000;
 
 /**
- * Watches one run as its operators would: looks at `list controllers` in steady state, where it is wrong in most entries
- * after the first fault that matters, once all is right again, and in the end; and reads logs and audit.
+ * Observes a run as its operators would. It samples `list controllers` in the steady state, at its worst
+ * after the first relevant fault, after it has converged, and at the end. It also collects the logs and the
+ * audit trail.
  */
 class OperatorWatch implements ClusterMonitor {
   private readonly view: View;
   private readonly truth: ListTruth;
-  private readonly taken: { readonly snapshot: Snapshot; readonly title: string }[] = [];
+  private readonly taken: { readonly snapshot: ListSnapshot; readonly title: string }[] = [];
   private readonly warnings: LoggedLine[] = [];
   private warned = 0;
   private readonly audit: AuditedChange[] = [];
   private audited = 0;
   private readonly causes: Record<string, number> = {};
   private readonly events: Record<string, number> = {};
-  private readonly episodes: EpisodeBook;
+  private readonly episodes: EpisodeRecorder;
   private readonly connections: LastConnected;
   private phase: 'steady' | 'waiting' | 'wrong' | 'over' = 'steady';
   private lastFault = '';
-  private worst: Snapshot | null = null;
-  /** By node: its state, if it runs and is not paused. Kept here, for a fault is told of when it has struck already. */
+  private worst: ListSnapshot | null = null;
+  /**
+   * The state of each node that is running and not paused. It is cached here, because a fault is reported
+   * only after it has taken effect.
+   */
   private readonly states: (ControllerState | undefined)[] = [];
-  /** The moment just before the node went down that did so last, as long as nothing has struck. */
-  private beforeStop: Snapshot | null = null;
+  /** The snapshot from just before the last node went down, until the first fault is reported. */
+  private beforeStop: ListSnapshot | null = null;
 
   constructor(context: ClusterContext, view: View, report: Pick<Reporter, 'wakeAt'>) {
     this.view = view;
     this.truth = new ListTruth(context, view, report);
-    this.episodes = new EpisodeBook(view);
+    this.episodes = new EpisodeRecorder(view);
     this.connections = new LastConnected(view.nodeCount);
     for (let node = 0; node < view.nodeCount; node += 1) this.states.push(undefined);
   }
@@ -61,7 +65,7 @@ class OperatorWatch implements ClusterMonitor {
       this.phase = 'waiting';
     }
     if (!ended && this.phase === 'waiting') this.lastFault = formatFault(fault);
-    this.truth.fault(fault, ended);
+    this.truth.onFault(fault, ended);
   }
 
   onConditions(): void {
@@ -69,14 +73,14 @@ class OperatorWatch implements ClusterMonitor {
     for (let node = 0; node < view.nodeCount; node += 1)
       states[node] = view.isMember(node) && !view.isPaused(node) ? asController(view.state(node)) : undefined;
     this.truth.refresh();
-    this.look();
+    this.sampleLists();
   }
 
   onStop(node: number): void {
     if (this.phase === 'steady') this.beforeStop = this.snapshot();
-    this.episodes.stopped(node, this.states[node]);
+    this.episodes.onStop(node, this.states[node]);
     this.states[node] = undefined;
-    this.truth.stopped(node);
+    this.truth.onStop(node);
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -84,29 +88,29 @@ class OperatorWatch implements ClusterMonitor {
     if (now === undefined) return;
     this.states[node] = now;
     const was = asController(before);
-    if (was === undefined) this.connections.started(node, this.view.now);
-    this.episodes.stepped(node, was, now);
-    if (this.truth.stepped(node, was, now) || (this.phase === 'wrong' && was?.status !== now.status))
-      this.look();
+    if (was === undefined) this.connections.onStart(node, this.view.now);
+    this.episodes.onStep(node, was, now);
+    if (this.truth.onStep(node, was, now) || (this.phase === 'wrong' && was?.status !== now.status))
+      this.sampleLists();
   }
 
   onWake(): void {
-    if (this.truth.woken()) this.look();
+    if (this.truth.onWake()) this.sampleLists();
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'leaderless') this.warns(node, note);
-    else if (note.kind === 'leaderless-ended') this.episodes.ended(node, note.episode);
-    else if (note.kind === 'audit') this.changed(note.audit);
+    if (note.kind === 'leaderless') this.recordWarning(node, note);
+    else if (note.kind === 'leaderless-ended') this.episodes.onEnded(node, note.episode);
+    else if (note.kind === 'audit') this.recordAudit(note.audit);
     else if (note.kind === 'cluster-event') {
-      this.connections.heard(node, note.event, this.view.now);
+      this.connections.onEvent(node, note.event, this.view.now);
       const { eventType } = note.event;
       this.events[eventType] = (this.events[eventType] ?? 0) + 1;
     }
   }
 
-  /** What was seen; asked once, when the run is over. */
-  seen(bounds: OperatorView['bounds']): OperatorView {
+  /** Returns the operator view. It is called once, after the run. */
+  result(bounds: OperatorView['bounds']): OperatorView {
     const last = this.snapshot();
     if (this.phase === 'wrong' && this.worst !== null)
       this.taken.push({ snapshot: this.worst, title: this.worstTitle() });
@@ -114,7 +118,7 @@ class OperatorWatch implements ClusterMonitor {
     return {
       moments: moments.map(({ snapshot, title }) => listMoment(snapshot, title, this.view)),
       warnings: { shown: this.warnings, total: this.warned },
-      audit: { shown: this.tellingAudit(), total: this.audited },
+      audit: { shown: this.selectAudit(), total: this.audited },
       causes: this.causes,
       events: this.events,
       episodes: this.episodes.excerpt(),
@@ -122,16 +126,16 @@ class OperatorWatch implements ClusterMonitor {
     };
   }
 
-  private warns(node: number, { level, timeSinceLeader }: Warning): void {
+  private recordWarning(node: number, { level, timeSinceLeader }: Warning): void {
     const { view } = this;
     this.warned += 1;
-    if (this.warnings.length >= SHOWN.warnings) return;
+    if (this.warnings.length >= MAX_SHOWN.warnings) return;
     const line = printLogLine(leaderlessLine(level, timeSinceLeader), view.localClock(node));
     this.warnings.push({ at: view.now, node: view.name(node), line });
   }
 
-  /** Everybody applies the same audit: told is the first time. */
-  private changed({ number, node, before, after, cause, evidenceAge }: StatusAudit): void {
+  /** Records an audit record when the first controller applies it. All the others apply the same one. */
+  private recordAudit({ number, node, before, after, cause, evidenceAge }: StatusAudit): void {
     if (number <= this.audited) return;
     this.audited = number;
     this.causes[cause] = (this.causes[cause] ?? 0) + 1;
@@ -140,14 +144,14 @@ class OperatorWatch implements ClusterMonitor {
     this.audit.push({ at: now, number, node: this.view.name(node), before, after, cause, evidenceAge });
   }
 
-  /** The changes between the moments that are shown, and the newest. */
-  private tellingAudit(): AuditedChange[] {
-    const half = SHOWN.audit / 2;
+  /** Selects the audit records to show: those around the sampled lists, and the newest. */
+  private selectAudit(): AuditedChange[] {
+    const half = MAX_SHOWN.audit / 2;
     const from = this.taken[1]?.snapshot.at ?? Infinity;
     const after = this.audit.filter(({ at }) => at >= from).slice(0, half);
     const newest = this.audit
       .filter((change) => !after.includes(change))
-      .slice(-(SHOWN.audit - after.length));
+      .slice(-(MAX_SHOWN.audit - after.length));
     return [...after, ...newest].sort((a, b) => a.number - b.number);
   }
 
@@ -155,11 +159,11 @@ class OperatorWatch implements ClusterMonitor {
     return `at its worst, after: ${this.lastFault}`;
   }
 
-  private snapshot(): Snapshot {
+  private snapshot(): ListSnapshot {
     return snapshotOf(this.states, this.view, this.truth, this.connections.now);
   }
 
-  private look(): void {
+  private sampleLists(): void {
     if (this.phase === 'steady' || this.phase === 'over') return;
     const wrong = this.truth.wrongEntries(this.states);
     if (this.phase === 'waiting') {
@@ -167,49 +171,54 @@ class OperatorWatch implements ClusterMonitor {
       this.phase = 'wrong';
     }
     if (wrong > 0) {
-      // Of equally bad moments the last: it shows how long it took.
+      // Keep the last of equally bad snapshots, because it shows how long the lists were wrong.
       if (wrong >= (this.worst?.wrong ?? 0)) this.worst = this.snapshot();
       return;
     }
-    const followed = this.snapshot();
-    // Without a running controller, or a judged entry, it is unknown whether the lists have followed.
-    if (followed.judged === 0) return;
+    const converged = this.snapshot();
+    // Without a running controller or a checkable entry, it is unknown whether the lists have converged.
+    if (converged.judged === 0) return;
     this.phase = 'over';
     if (this.worst !== null) this.taken.push({ snapshot: this.worst, title: this.worstTitle() });
-    this.taken.push({ snapshot: followed, title: 'all lists have followed' });
+    this.taken.push({ snapshot: converged, title: 'all lists have followed' });
   }
 }
 
-/** A watch of a run as its operators would see it. */
-interface Watching {
-  /** To be given to the run. */
+/** A watch that records the operator view of a run. */
+interface OperatorWatchHandle {
+  /** The watch to attach to the run. */
   readonly watch: Watch<ClusterTypes>;
-  /** What was seen, once the run is over; null if it never began. */
-  seen(result: RunResult): OperatorView | null;
+  /** Returns the operator view after the run, or null if the run never started. */
+  result(result: RunResult): OperatorView | null;
 }
 
-/** Watches a run that was generated like this. */
-export function operatorWatch(generated: GeneratedRun): Watching {
-  let made: OperatorWatch | null = null;
+/** Creates the watch that records the operator view of a generated run. */
+export function operatorWatch(generated: GeneratedRun): OperatorWatchHandle {
+  let monitor: OperatorWatch | null = null;
   return {
     watch: (view, report) => {
-      made = new OperatorWatch(contextOf(generated), view, report);
-      return made;
+      monitor = new OperatorWatch(contextOf(generated), view, report);
+      return monitor;
     },
-    seen: (result) => made?.seen(measureBounds(generated, result.properties)) ?? null,
+    result: (result) => monitor?.result(measureBounds(generated, result.properties)) ?? null,
   };
 }
 
-/** The bound of requirement S1.6, and how far behind its threshold a leaderless warning may come. Milliseconds. */
-const CONVERGED = 3_000;
-const WARNED = 1_000;
-
-/** With loss; without any, every single observation has to be right (S1.6). */
-const ACCURATE = 0.999;
+/**
+ * The bound of requirement S1.6, and the maximum delay of a leaderless warning after its threshold, in
+ * milliseconds.
+ */
+const CONVERGENCE_BOUND_MS = 3_000;
+const WARNING_DELAY_BOUND_MS = 1_000;
 
 /**
- * What was promised of the measures of a run: a bound counts where the property that stands for it was checked and
- * exercised in this run; elsewhere its measure is reported only.
+ * The minimum accuracy of statuses with message loss. Without loss, every observation must be correct (S1.6).
+ */
+const MIN_ACCURACY = 0.999;
+
+/**
+ * Returns the bounds of a run's measures. A bound applies only if its property was checked and exercised in
+ * this run; otherwise the measure is only reported.
  */
 export function measureBounds(
   generated: GeneratedRun,
@@ -220,11 +229,11 @@ export function measureBounds(
   const when = (id: string, bound: number): number | null => (tested(id) ? bound : null);
   const { loss } = generated.profile.network;
   const articles = generated.controller !== undefined && hasDocumentedSettings(generated.controller);
-  const accurate = articles && loss <= WORKING_LOSS ? ACCURATE : null;
+  const accurate = articles && loss <= WORKING_LOSS ? MIN_ACCURACY : null;
   // With other settings, a missing bound must not look like one that holds.
   const why = articles || generated.controller === undefined ? {} : { why: 'not the documented settings' };
   return [
-    { measure: 'statusConvergenceMs', bound: when('converges-in-3s', CONVERGED), ...why },
+    { measure: 'statusConvergenceMs', bound: when('converges-in-3s', CONVERGENCE_BOUND_MS), ...why },
     {
       measure: 'statusAccuracy',
       bound: loss === 0 ? when('converges-in-3s', 1) : accurate,
@@ -233,7 +242,7 @@ export function measureBounds(
     { measure: 'failoverMs', bound: null },
     { measure: 'longestClientWaitMs', bound: null },
     { measure: 'loadBalancerFailoverMs', bound: null },
-    { measure: 'leaderlessWarningDelayMs', bound: when('warns-when-leaderless', WARNED) },
+    { measure: 'leaderlessWarningDelayMs', bound: when('warns-when-leaderless', WARNING_DELAY_BOUND_MS) },
     { measure: 'joinMs', bound: null },
     { measure: 'foundedMs', bound: null },
   ];

@@ -20,7 +20,7 @@ import type {
 } from '../../sim/index.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { BalancerSettings } from '../balancer/balancer-settings.ts';
-import type { AboveRaft } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 
 /** A member's Raft state after a released step, that is, a step whose saves are durable. */
 export type MemberState = RaftState<Replicated>;
@@ -74,7 +74,7 @@ export interface ClusterContext {
   /** The network, disk and clock conditions in the absence of faults. */
   readonly profile: WorldProfile;
   /** The settings of the controller layer above Raft. Unset if the members are plain Raft members. */
-  readonly controller?: AboveRaft;
+  readonly controller?: ControllerLayerSettings;
   /** The nodes that are configured to join as learners, regardless of the common settings. Default: none. */
   readonly learners?: readonly NodeIndex[];
   /** The settings of the load balancer in front of the members. Unset if there is none. */

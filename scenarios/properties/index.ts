@@ -1,5 +1,5 @@
 import type { PropertyFamily } from '../../sim/index.ts';
-import type { AboveRaft } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { catchingUp } from './catching-up/catching-up.ts';
 import { clusterEventsFamily } from './cluster-events/cluster-events.ts';
@@ -40,7 +40,7 @@ export function clusterFamilies(context: ClusterContext): readonly PropertyFamil
 /** Returns the families of properties about the controller layer above Raft. */
 function controllerFamilies(
   context: ClusterContext,
-  controller: AboveRaft,
+  controller: ControllerLayerSettings,
 ): readonly PropertyFamily<ClusterTypes>[] {
   return [
     statusConvergence(context, controller),

@@ -9,7 +9,7 @@ import type { Key, Value } from '../../core/key-value/index.ts';
 import type { MembershipChange, Refusal } from '../../core/raft/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
-/** What the plan asks of a client, or of the operator. */
+/** An operation that the plan gives to a client, or to the operator. */
 export type ClientOperation =
   | { readonly kind: 'operation'; readonly op: 'put'; readonly key: Key; readonly value: number }
   | {
@@ -22,18 +22,21 @@ export type ClientOperation =
   | { readonly kind: 'operation'; readonly op: 'get'; readonly key: Key }
   | { readonly kind: 'operation'; readonly op: 'change'; readonly change: MembershipChange }
   | { readonly kind: 'operation'; readonly op: 'transfer'; readonly target: NodeIndex | null }
-  /** What is asked of controllers instead of the two before: any of them finds the leader, and answers in time. */
-  | { readonly kind: 'operation'; readonly op: 'verb'; readonly verb: Verb };
+  /**
+   * An operator command for controllers, which replaces `change` and `transfer`. Any controller forwards it
+   * to the leader, and responds within a timeout.
+   */
+  | { readonly kind: 'operation'; readonly op: 'verb'; readonly verb: OperatorCommand };
 
-/** An operator's verb. */
-export type Verb = Omit<JoinRequest, 'tag'> | Omit<OperateRequest, 'tag'>;
+/** An operator command for controllers: a join or another membership operation, without its tag. */
+export type OperatorCommand = Omit<JoinRequest, 'tag'> | Omit<OperateRequest, 'tag'>;
 
-/** Why a controller has not done what an operator's verb asked for. */
-type VerbRefusal = JoinRefusalCode | OperatorRefusalCode;
+/** The error code with which a controller refuses an operator command. */
+type CommandRefusal = JoinRefusalCode | OperatorRefusalCode;
 
 /**
- * How an operation ended for the client. `unknown`: it may or may not have taken effect, or may still.
- * `failed`: it certainly has not, and will not.
+ * The outcome of a client's operation. `unknown`: it may have taken effect, or may still. `failed`: it
+ * definitely has not, and never will.
  */
 export type ClientOutcome =
   | {
@@ -47,37 +50,37 @@ export type ClientOutcome =
   | {
       readonly kind: 'outcome';
       readonly status: 'unknown';
-      readonly reason: Refusal | VerbRefusal | 'TIMEOUT';
+      readonly reason: Refusal | CommandRefusal | 'TIMEOUT';
     }
   | {
       readonly kind: 'outcome';
       readonly status: 'failed';
-      readonly reason: Refusal | VerbRefusal | 'OVERLOADED' | 'TIMEOUT';
+      readonly reason: Refusal | CommandRefusal | 'OVERLOADED' | 'TIMEOUT';
     };
 
-/** An operation that waits or is being carried out. */
+/** An operation that is queued or in progress. */
 export interface PendingOperation {
-  /** Id of the plan's request, to be answered. */
+  /** The id of the plan's request, to which the client responds. */
   readonly request: number;
   readonly operation: ClientOperation;
-  /** Own clock when it arrived. */
+  /** The time of the operation's arrival, on the client's clock. */
   readonly arrivedAt: Micros;
 }
 
-/** Everything one client knows. One operation at a time; the others wait in order. */
+/** The state of a client. It executes one operation at a time, and queues the others. */
 export interface ClientState {
   readonly fixed: ClientFixed;
-  /** The first is being carried out. At most {@link ClientFixed.maxQueue}. */
+  /** The queue of operations, whose first is in progress. It holds at most {@link ClientFixed.maxQueue}. */
   readonly operations: readonly PendingOperation[];
-  /** Position in `fixed.servers` of the server asked last. */
+  /** The index in `fixed.servers` of the server that was contacted last. */
   readonly server: number;
-  /** The open session, or 0. */
+  /** The id of the open session, or 0. */
   readonly session: number;
-  /** Number of the last command sent in the session. */
+  /** The sequence number of the last command in the session. */
   readonly sequence: number;
-  /** Names what is being asked at present; every answer echoes it. */
+  /** The tag of the current request, which every response echoes. */
   readonly tag: number;
-  /** How often the present command was sent; 0 while it has not been (say, while the session is being opened). */
+  /** The number of times that the current command was sent. It is 0 while the session is being opened. */
   readonly sends: number;
   readonly phase: 'idle' | 'opening-session' | 'asking';
 }
@@ -85,15 +88,17 @@ export interface ClientState {
 /** A client's settings. Durations are microseconds. */
 export interface ClientFixed {
   readonly self: NodeIndex;
-  /** The number unique to this start: by it, a leader tells a repeated request for a session from another client's. */
+  /**
+   * The client's incarnation. It lets a leader distinguish a repeated session request from another client's.
+   */
   readonly incarnation: number;
-  /** The members it may ask. */
+  /** The members that the client may contact. */
   readonly servers: readonly NodeIndex[];
-  /** How long it waits for one answer before it asks the next server. */
+  /** The time that the client waits for a response before it tries the next server. */
   readonly attemptTimeout: Micros;
-  /** It waits a time from this range before it asks again after a refusal that names no other server. */
+  /** The range of the delay before a retry, after a refusal that names no other server. */
   readonly backoff: readonly [min: Micros, max: Micros];
-  /** It gives an operation up, outcome unknown, after this long. */
+  /** The timeout of a whole operation, after which its outcome is unknown. */
   readonly patience: Micros;
   readonly maxQueue: number;
 }

@@ -1,17 +1,20 @@
 import type { ClientTerms } from '../../sim/index.ts';
 import type { ClientOperation } from './client-state.ts';
 
-const ASKS: Readonly<Partial<Record<ClientOperation['op'], string>>> = {
+const OPERATION_LABELS: Readonly<Partial<Record<ClientOperation['op'], string>>> = {
   put: 'write',
   cas: 'write',
   get: 'read',
 };
 
-/** What clients ask for: reads and writes. All else is an operator's. */
+/**
+ * Classifies the cluster's requests: reads and writes come from clients, and everything else from the
+ * operator.
+ */
 export const clientTerms: ClientTerms = {
   asks(request) {
     const { kind, op } = request as Partial<ClientOperation>;
-    return (kind === 'operation' && op !== undefined ? ASKS[op] : undefined) ?? null;
+    return (kind === 'operation' && op !== undefined ? OPERATION_LABELS[op] : undefined) ?? null;
   },
-  isServed: (answer) => !('reason' in (answer as object)),
+  isServed: (response) => !('reason' in (response as object)),
 };

@@ -8,7 +8,7 @@ import type { ClusterTypes } from './types.ts';
 const put: ClientOperation = { kind: 'operation', op: 'put', key: 1, value: 7 };
 const get: ClientOperation = { kind: 'operation', op: 'get', key: 1 };
 
-/** A client beside three servers, with everything it does written down. */
+/** A test harness for a client with three servers. It records all effects. */
 function standing(patience = 1_000_000) {
   const done: string[] = [];
   const out: Outbox<ClusterTypes> = {
@@ -34,7 +34,7 @@ function standing(patience = 1_000_000) {
       if (client === undefined) throw new Error('not a client');
       return client;
     },
-    /** Takes one step and returns what was done in it. */
+    /** Takes one step and returns its effects. */
     step(input: Input<ClusterTypes>, now = 0): string[] {
       done.length = 0;
       state = process.step(state, input, now, out);
@@ -82,14 +82,14 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     );
   });
 
-  it('waits before it asks the next server when no leader is known', () => {
+  it('backs off before it tries the next server if no leader is known', () => {
     const setup = standing();
     setup.step(ask(1, get));
     expect(setup.step(from(0, notLeader(1, null)))).toEqual(['timer 1 10..20']);
     expect(setup.step({ kind: 'timer', timer: 1 })[0]).toContain('→1');
   });
 
-  it('asks the next server under the same session and sequence when an answer does not come', () => {
+  it('retries at the next server with the same session and sequence number if there is no response', () => {
     const setup = standing();
     setup.step(ask(1, put));
     const first = setup.step(from(0, { kind: 'session', tag: 1, session: 5 }))[0];
@@ -97,14 +97,14 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     expect(second).toBe(first?.replace('→0', '→1'));
   });
 
-  it('takes an answer to what it no longer asks for nothing', () => {
+  it('ignores a response to an earlier request', () => {
     const setup = standing();
     setup.step(ask(1, get));
     expect(setup.step(from(0, { kind: 'answer', tag: 7, index: 3, answer: 1 }))).toEqual([]);
     expect(setup.client().phase).toBe('asking');
   });
 
-  it('gives a write up as unknown once its patience has ended, and goes on with the next operation', () => {
+  it('reports a write as unknown after its timeout, and continues with the next operation', () => {
     const setup = standing(150);
     setup.step(ask(1, put));
     setup.step(from(0, { kind: 'session', tag: 1, session: 5 }));
@@ -115,7 +115,7 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     expect(setup.client().operations.map((pending) => pending.request)).toEqual([2]);
   });
 
-  it('knows that a write which was never sent has failed', () => {
+  it('reports a write that was never sent as failed', () => {
     const setup = standing(50);
     setup.step(ask(1, put));
     expect(setup.step({ kind: 'timer', timer: 0 }, 100)).toEqual([
@@ -123,7 +123,7 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     ]);
   });
 
-  it('opens a new session when the old one has expired, does not send the command twice, and knows nothing of it: another copy may have arrived first', () => {
+  it('opens a new session after expiry, and reports the command as unknown without resending it, because a copy may have been applied', () => {
     const setup = standing();
     setup.step(ask(1, put));
     setup.step(from(0, { kind: 'session', tag: 1, session: 5 }));
@@ -139,7 +139,7 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     expect(setup.client().session).toBe(0);
   });
 
-  it('asks again, under the same sequence, after its load balancer has closed the connection or has no server', () => {
+  it('retries with the same sequence number after its load balancer has closed the connection or has no server', () => {
     for (const reason of ['CLOSED', 'NO_SERVER'] as const) {
       const setup = standing();
       setup.step(ask(1, put));

@@ -11,16 +11,17 @@ import type {
 import { asClient, asRaftResponse } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
-/** The clients' timers, by position in {@link clientProcess}. */
+/** The indexes of the client's timers in {@link clientProcess}. */
 const ATTEMPT = 0;
 const BACKOFF = 1;
 
 type Out = Outbox<ClusterTypes>;
 
 /**
- * A client that serves one operation after the other: it asks one server at a time, follows hints to the leader, tries
- * again under the same session and sequence number until it is answered, and gives up, outcome unknown, when its
- * patience ends (dissertation, 6.2 and 6.3). The operator is a client too, whose operations change the membership.
+ * Returns a client that executes operations sequentially (dissertation, 6.2 and 6.3). It contacts one server
+ * at a time, follows hints to the leader, and retries with the same session and sequence number until it gets
+ * a response. After its timeout, it reports the outcome as unknown. The operator is a client too, whose
+ * operations change the membership.
  */
 export function clientProcess(settings: Omit<ClientFixed, 'self' | 'incarnation'>): Process<ClusterTypes> {
   return {
@@ -35,7 +36,7 @@ export function clientProcess(settings: Omit<ClientFixed, 'self' | 'incarnation'
         patience: settings.patience,
         maxQueue: settings.maxQueue,
       };
-      // Clients need not all start at the same server.
+      // Spread the clients' first requests over the servers.
       const server = incarnation % settings.servers.length;
       return { fixed, operations: [], server, session: 0, sequence: 0, tag: 0, sends: 0, phase: 'idle' };
     },
@@ -60,8 +61,8 @@ export function clientProcess(settings: Omit<ClientFixed, 'self' | 'incarnation'
 }
 
 function onTimer(client: ClientState, timer: number, now: Micros, out: Out): ClientState {
-  if (timer === BACKOFF) return ask(client, now, out);
-  return ask(withServer(client, (client.server + 1) % client.fixed.servers.length), now, out);
+  if (timer === BACKOFF) return sendRequest(client, now, out);
+  return sendRequest(withServer(client, (client.server + 1) % client.fixed.servers.length), now, out);
 }
 
 function enqueue(
@@ -80,7 +81,7 @@ function enqueue(
   return client.phase === 'idle' ? begin(queued, now, out) : queued;
 }
 
-/** Starts on the first operation of the queue, if there is one. */
+/** Starts the first operation of the queue, if there is one. */
 function begin(client: ClientState, now: Micros, out: Out): ClientState {
   const first = client.operations[0];
   if (first === undefined) {
@@ -91,15 +92,15 @@ function begin(client: ClientState, now: Micros, out: Out): ClientState {
   const writes = isWrite(first.operation);
   const opening = writes && client.session === 0;
   const sequence = writes && !opening ? client.sequence + 1 : client.sequence;
-  return ask(
+  return sendRequest(
     withPhase(client, opening ? 'opening-session' : 'asking', sequence, client.tag + 1, 0),
     now,
     out,
   );
 }
 
-/** Sends what is being asked to the current server, or gives the operation up when patience has ended. */
-function ask(client: ClientState, now: Micros, out: Out): ClientState {
+/** Sends the current request to the current server, or gives the operation up if it has timed out. */
+function sendRequest(client: ClientState, now: Micros, out: Out): ClientState {
   const first = client.operations[0];
   const server = client.fixed.servers[client.server];
   if (first === undefined || server === undefined) return client;
@@ -149,7 +150,9 @@ function receive(client: ClientState, received: ClusterTypes['Message'], now: Mi
     return client.phase === 'idle' || received.tag !== client.tag ? client : backOff(client, out);
   }
   if (received.kind === 'joined' || received.kind === 'operated') {
-    return client.phase === 'idle' || received.tag !== client.tag ? client : told(client, received, now, out);
+    return client.phase === 'idle' || received.tag !== client.tag
+      ? client
+      : onCommandResponse(client, received, now, out);
   }
   const message = asRaftResponse(received);
   if (client.phase === 'idle' || message === undefined || message.tag !== client.tag) return client;
@@ -176,12 +179,12 @@ function receive(client: ClientState, received: ClusterTypes['Message'], now: Mi
     case 'transferred':
       return finish(client, { kind: 'outcome', status: 'done' }, now, out);
     case 'refused':
-      return refused(client, message.reason, message.leader, now, out);
+      return onRefusal(client, message.reason, message.leader, now, out);
   }
 }
 
-/** A controller has done what an operator asked for, or says why not. */
-function told(
+/** Handles a controller's response to an operator command. */
+function onCommandResponse(
   client: ClientState,
   { outcome }: Extract<ClusterTypes['Message'], { kind: 'joined' | 'operated' }>,
   now: Micros,
@@ -196,7 +199,7 @@ function told(
   return finish(client, ended, now, out);
 }
 
-function refused(
+function onRefusal(
   client: ClientState,
   reason: Refusal,
   leader: NodeIndex | null,
@@ -208,7 +211,7 @@ function refused(
   switch (reason) {
     case 'NOT_LEADER': {
       const hinted = leader === null ? -1 : client.fixed.servers.indexOf(leader);
-      if (hinted >= 0 && hinted !== client.server) return ask(withServer(client, hinted), now, out);
+      if (hinted >= 0 && hinted !== client.server) return sendRequest(withServer(client, hinted), now, out);
       const next = (client.server + 1) % client.fixed.servers.length;
       return backOff(withServer(client, next), out);
     }
@@ -223,7 +226,7 @@ function refused(
       return finish(client, { kind: 'outcome', status: 'failed', reason }, now, out);
     case 'SESSION_EXPIRED':
     case 'STALE_SEQUENCE':
-      // Another send of the same command, or another copy of the only one, may have been applied before the session was dropped.
+      // An earlier send or a duplicate of the command may have been applied before the session expired.
       return giveUp(withSession(client, 0), reason, now, out);
   }
 }
@@ -240,7 +243,7 @@ function giveUp(client: ClientState, reason: Refusal | 'TIMEOUT', now: Micros, o
   return finish(client, { kind: 'outcome', status, reason }, now, out);
 }
 
-/** Answers the operation and goes on with the next. */
+/** Responds to the current operation, and starts the next. */
 function finish(client: ClientState, outcome: ClientOutcome, now: Micros, out: Out): ClientState {
   const first = client.operations[0];
   if (first !== undefined) out.respond(first.request, outcome);
@@ -261,7 +264,7 @@ function withServer(client: ClientState, server: number): ClientState {
   return { fixed, operations, server, session, sequence, tag, sends, phase };
 }
 
-/** Numbers of commands count from 1 in each session. */
+/** Returns the client with a new session. Sequence numbers restart in each session. */
 function withSession(client: ClientState, session: number): ClientState {
   const { fixed, operations, server, tag, sends, phase } = client;
   return { fixed, operations, server, session, sequence: 0, tag, sends, phase };

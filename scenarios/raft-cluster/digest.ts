@@ -4,7 +4,7 @@ import { isMembershipPayload, MEMBERSHIP_KINDS } from './membership-words.ts';
 import type { MembershipPayload } from './membership-words.ts';
 import type { ClusterTypes } from './types.ts';
 
-/** Anything that goes over the cluster's network. */
+/** A message, request or response of the cluster. */
 type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
 /** The kinds of payload, in the order of {@link kindOf}. */
@@ -49,7 +49,10 @@ const kindIndex: ReadonlyMap<string, number> = new Map(payloadKinds.map((kind, i
 
 const HEARTBEAT = payloadKinds.indexOf('heartbeat');
 
-/** Position of the payload's kind in {@link payloadKinds}. The hottest kinds are asked first. */
+/**
+ * Returns the index of the payload's kind in {@link payloadKinds}. The most frequent kinds are checked first,
+ * for speed.
+ */
 export function kindOf(payload: Payload): number {
   if (payload.kind === 'heartbeat') return HEARTBEAT;
   if (payload.kind === 'append') return 2;
@@ -57,7 +60,7 @@ export function kindOf(payload: Payload): number {
   return kindIndex.get(payload.kind) ?? payloadKinds.length;
 }
 
-/** A 32-bit digest of what a payload says. */
+/** Returns a 32-bit digest of a payload's content. */
 export function digestOf(payload: Payload): number {
   const { kind } = payload;
   const hot = kind === 'append' || kind === 'append-response' || kind === 'heartbeat';
@@ -65,8 +68,8 @@ export function digestOf(payload: Payload): number {
   switch (payload.kind) {
     case 'heartbeat': {
       const digest = mix(mix(mix(mix(22, payload.sentAt), payload.echo), payload.latest), payload.held);
-      const said = payload.preferred ? mix(digest, 1) : digest;
-      return payload.view === null ? said : mixView(said, payload.view);
+      const withPreference = payload.preferred ? mix(digest, 1) : digest;
+      return payload.view === null ? withPreference : mixView(withPreference, payload.view);
     }
     case 'append': {
       let digest = mix(mix(mix(2, payload.term), payload.prevIndex), payload.prevTerm);
@@ -161,7 +164,10 @@ export function digestOf(payload: Payload): number {
   }
 }
 
-/** Gossip never ends, and is told by its numbers; everything else about membership is rare. */
+/**
+ * Returns the digest of a membership payload. Gossip is frequent, and has a fast path; all other kinds are
+ * rare.
+ */
 function digestOfMembership(payload: MembershipPayload): number {
   const { kind } = payload;
   if (kind !== 'gossip-ping' && kind !== 'gossip-ack' && kind !== 'gossip-ping-request') {
@@ -169,9 +175,9 @@ function digestOfMembership(payload: MembershipPayload): number {
   }
   const about = payload.kind === 'gossip-ping-request' ? payload.target : (payload.relay?.sequence ?? -1);
   let digest = mix(mix(mix(31, kind.length), payload.sequence), about);
-  for (const rumour of payload.rumours) {
-    digest = mix(mix(mix(digest, rumour.node), rumour.refutation), rumour.standing.length);
-    digest = mix(mix(digest, rumour.incarnation), rumour.cluster);
+  for (const update of payload.rumours) {
+    digest = mix(mix(mix(digest, update.node), update.refutation), update.standing.length);
+    digest = mix(mix(digest, update.incarnation), update.cluster);
   }
   return digest;
 }
@@ -212,16 +218,17 @@ function mixMembers(digest: number, members: readonly Member[], removed: readonl
 }
 
 /**
- * Mixes one integer into a 32-bit digest: another value gives another digest. One multiplication (FNV's) and no more,
- * because a delivery waits for half a dozen in a row; scrambling the bits is left to the world's hash.
+ * Mixes one integer into a 32-bit digest, so that different values give different digests. It uses a single
+ * FNV multiplication, because each delivery needs half a dozen in sequence. The world's hash does the
+ * avalanche.
  */
 function mix(digest: number, value: number): number {
   return Math.imul(digest ^ (value | 0), 0x01000193);
 }
 
 /**
- * Mixes any plain value into a digest, whatever its shape: objects by their sorted keys. For messages that are rare; those
- * that come by the million have digests of their own.
+ * Mixes any plain value into a digest, with object keys in sorted order. It is for rare messages; frequent
+ * ones have faster digests.
  */
 function mixValue(digest: number, value: unknown): number {
   switch (typeof value) {
@@ -253,12 +260,15 @@ function mixValue(digest: number, value: unknown): number {
   }
 }
 
-/** What any payload takes with its kind, term and addresses; an entry or a session; a key with its value. Rough figures. */
+/**
+ * The approximate encoded sizes: of a payload's header, of an entry or a session, and of a key with its
+ * value.
+ */
 const ENVELOPE_BYTES = 64;
 const ENTRY_BYTES = 40;
 const VALUE_BYTES = 12;
 
-/** Size of a payload in bytes, as a compact encoding would have it: for links with limited bandwidth. */
+/** Returns the size of a payload in bytes with a compact encoding, for links with limited bandwidth. */
 export function sizeOf(payload: Payload): number {
   if (payload.kind === 'append') return ENVELOPE_BYTES + payload.entries.length * ENTRY_BYTES;
   if (payload.kind !== 'snapshot') return ENVELOPE_BYTES;

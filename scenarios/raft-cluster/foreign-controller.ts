@@ -2,10 +2,10 @@ import type { FaultPlan, Outbox, Process } from '../../sim/index.ts';
 import { asController, asForeign } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
-/** Name of the initialized controller of another cluster. A run has it if its plan asks to join it. */
+/** The name of the initialized controller of another cluster. A run has it if its plan requests its join. */
 export const FOREIGN = 'foreign';
 
-/** Whether the plan asks to join {@link FOREIGN}. */
+/** Whether the plan requests the join of {@link FOREIGN}. */
 export function joinsForeign({ requests }: FaultPlan): boolean {
   return requests.some(({ body }) => {
     const { kind, node } = body as { readonly kind: string; readonly node?: unknown };
@@ -26,9 +26,9 @@ const MUTED: Outbox<ClusterTypes> = {
 };
 
 /**
- * A controller of another cluster, as a joining leader sees it: the real process starts from `durable` and answers the
- * checks of a join. Its own cluster is not simulated, and its state is wrapped, so that properties about the members,
- * such as one leader per term, do not count it.
+ * Returns a controller of another cluster, as a leader sees it during a join. The real process starts from
+ * `durable` and responds to the join's checks. Its own cluster is not simulated. Its state is wrapped, so
+ * that properties about members, such as one leader per term, ignore it.
  */
 export function foreignController(
   controller: Process<ClusterTypes>,
@@ -47,7 +47,7 @@ export function foreignController(
       const foreign = asForeign(state);
       if (foreign === undefined || input.kind !== 'receive' || input.message.kind !== 'join-check')
         return state;
-      // A check changes nothing in the node that answers it.
+      // A check does not change the state of the node that responds to it.
       controller.step(foreign, input, now, {
         ...MUTED,
         send(to, message) {

@@ -5,7 +5,7 @@ import type {
   MembershipResponse,
 } from '../../core/controller/index.ts';
 
-/** Whatever controllers, operators and services say about membership. */
+/** A message, request or response about membership, from a controller, an operator or a discovery service. */
 export type MembershipPayload = MembershipMessage | MembershipRequest | MembershipResponse;
 
 /** The kinds of {@link MembershipPayload}. */
@@ -55,7 +55,7 @@ export const MEMBERSHIP_KINDS = [
 
 const PAYLOADS: ReadonlySet<string> = new Set(MEMBERSHIP_KINDS);
 
-/** Whether something that goes over the network is about membership, of which Raft's properties know nothing. */
+/** Whether a payload is about membership. Raft's properties ignore such payloads. */
 export function isMembershipPayload<P extends { readonly kind: string }>(
   payload: P | MembershipPayload,
 ): payload is MembershipPayload {
@@ -80,7 +80,7 @@ const NOTES: ReadonlySet<string> = new Set<MembershipNote['kind']>([
   'rival-cluster',
 ]);
 
-/** Whether an observation is about membership. */
+/** Whether a note is about membership. */
 export function isMembershipNote<N extends { readonly kind: string }>(
   note: N | MembershipNote,
 ): note is MembershipNote {

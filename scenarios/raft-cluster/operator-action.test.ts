@@ -14,17 +14,17 @@ const controllers = raftCluster({ ...shape, controller: DEFAULTS.controller });
 const plain = raftCluster(shape);
 const world = new FakeWorld(4, 2);
 
-/** The position of the operator: after the members and the client. */
+/** The operator's node index, which follows the members and the client. */
 const OPERATOR = 5;
 
-describe('what an operator asks of controllers (S0.3, S2.1)', () => {
-  it('is asked at the controller itself where one is named: the joiner too', () => {
+describe("an operator's request to controllers (S0.3, S2.1)", () => {
+  it('goes directly to the named controller, which may be the joining node', () => {
     const asked = controllers.translate('operator', { kind: 'join', node: 'ctrl4', via: 'ctrl4' }, world);
     const address = 'tls:ctrl4.lockstep:1280';
     expect(asked).toEqual({ node: 3, body: { kind: 'join', tag: 0, node: 3, address, suffrage: 'voter' } });
   });
 
-  it('has the address that the operator takes it to have', () => {
+  it('carries the address that the operator states', () => {
     const body = { kind: 'join', node: 'ctrl4', via: 'ctrl1', address: 'ctrl4', as: 'learner' };
     const asked = controllers.translate('operator', body, world);
     expect(asked?.body).toEqual({ kind: 'join', tag: 0, node: 3, address: 'ctrl4', suffrage: 'learner' });
@@ -37,14 +37,14 @@ describe('what an operator asks of controllers (S0.3, S2.1)', () => {
     expect(anywhere).toEqual({ node: OPERATOR, body: { kind: 'operation', op: 'verb', verb } });
   });
 
-  it('founds a cluster at that controller', () => {
+  it('bootstraps a cluster at the named controller', () => {
     expect(controllers.translate('operator', { kind: 'init', node: 'ctrl4' }, world)).toEqual({
       node: 3,
       body: { kind: 'init' },
     });
   });
 
-  it('is dropped if no node matches, or members are plain', () => {
+  it('is dropped if no node matches, or if the members are plain Raft members', () => {
     expect(
       controllers.translate('operator', { kind: 'join', node: 'ctrl4', via: '@leader' }, world),
     ).toBeNull();

@@ -4,17 +4,18 @@ import { asImage } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 import type { Micros, NodeIndex, NodeRef, WorldView } from '../../sim/index.ts';
 
-/** What an operator does at a controller itself, with no client in between. */
+/** A request that an operator makes directly at a controller, without a client. */
 interface DirectRequest {
   readonly node: NodeIndex;
   readonly body: ControllerRequest;
 }
 
-/** What an operator can be told to do in a plan, as JSON. Nodes are named, or symbols such as `@leader`. */
+/** An operator's action in a plan, as JSON. Nodes are given by name, or by a symbol such as `@leader`. */
 export type OperatorAction =
   /**
-   * Adds a running node: as a voter once it has caught up, or, with `as: learner`, for good as a learner. Controllers can
-   * be asked for it one by one, `via` the joiner itself too, and with another address than the node has.
+   * Adds a running node: as a voter once it has caught up, or with `as: learner` as a permanent learner. For
+   * controllers, `via` selects the one that receives the request, which may be the joining node, and
+   * `address` overrides the node's real address.
    */
   | {
       readonly kind: 'join';
@@ -23,7 +24,7 @@ export type OperatorAction =
       readonly via?: NodeRef;
       readonly address?: string;
     }
-  /** Founds a cluster with this controller alone. */
+  /** Bootstraps a cluster with this controller alone. */
   | { readonly kind: 'init'; readonly node: NodeRef }
   /** Takes a controller's API down while its Raft port stays up. */
   | { readonly kind: 'apiDown'; readonly node: NodeRef; readonly for: Micros }
@@ -32,7 +33,10 @@ export type OperatorAction =
   | { readonly kind: 'demote'; readonly node: NodeRef }
   | { readonly kind: 'transfer'; readonly to?: NodeRef };
 
-/** The operator's action as an operation of the client that carries it out, or null if it makes no sense at present. */
+/**
+ * Converts an operator's action to a client operation for plain Raft members. Returns null if it cannot be
+ * performed now.
+ */
 export function operationOf(
   action: OperatorAction,
   find: (ref: NodeRef) => NodeIndex | undefined,
@@ -47,7 +51,7 @@ export function operationOf(
   if (id === undefined) return null;
   switch (action.kind) {
     case 'join': {
-      // The operator reads the incarnation off the node itself, as it would off its log.
+      // The operator reads the incarnation from the node itself, as a real one would from its log.
       const incarnation = asImage(view.durable(id))?.incarnation;
       if (incarnation === undefined) return null;
       const as = action.as ?? 'staging';
@@ -59,19 +63,19 @@ export function operationOf(
       return { kind: 'operation', op: 'change', change: { kind: action.kind, id } };
     case 'init':
     case 'apiDown':
-      // The cluster of plain members is there from the start, and they have no API.
+      // A cluster of plain members exists from the start, and they have no API.
       return null;
   }
 }
 
-/** Whether the operator does it at one controller itself, with no client in between. */
+/** Whether the operator performs an action directly at one controller, without a client. */
 export function isDirectRequest(action: OperatorAction): boolean {
   return action.kind === 'join'
     ? action.via !== undefined
     : action.kind === 'init' || action.kind === 'apiDown';
 }
 
-/** The action as it is carried out at one controller itself; null if it makes no sense at present. */
+/** Converts an action to a direct request at one controller. Returns null if it cannot be performed now. */
 export function directRequest(
   action: OperatorAction,
   find: (ref: NodeRef) => NodeIndex | undefined,
@@ -94,8 +98,11 @@ export function directRequest(
   return { node: via, body: { kind: 'join', tag: 0, node, address, suffrage } };
 }
 
-/** The same as a verb of controllers: nothing is known of incarnations, the node is named with its address. */
-export function verbOf(
+/**
+ * Converts an operator's action to a command for controllers, which identifies a node by its address and not
+ * by its incarnation. Returns null if it cannot be performed now.
+ */
+export function commandOf(
   action: OperatorAction,
   find: (ref: NodeRef) => NodeIndex | undefined,
   addressOf: (node: NodeIndex) => string,

@@ -24,7 +24,7 @@ function scenarioOf(cluster: string, faults: readonly string[]): Scenario {
   return parsed.scenario;
 }
 
-/** The learners that the first controller lists at the end. */
+/** Returns the learners that the first controller lists at the end. */
 function learnersOf(scenario: Scenario, seed = 1): readonly number[] {
   const world = createWorld(prepare(generateRun(scenario, seed)));
   while (world.step());
@@ -34,7 +34,7 @@ function learnersOf(scenario: Scenario, seed = 1): readonly number[] {
 }
 
 describe('a controller that the plan joins as a learner (S0.3)', () => {
-  it('joins as a learner and stays one, although it finds the cluster before an operator asks', () => {
+  it("joins as a learner and stays one, although it finds the cluster before the operator's request", () => {
     const faults = ['{ at: 10s, start: ctrl4 }', '{ at: 15s, join: { node: ctrl4, as: learner } }'];
     expect(learnersOf(scenarioOf('{ nodes: 3, spares: 1 }', faults))).toEqual([3]);
   });
@@ -48,7 +48,7 @@ describe('a controller that the plan joins as a learner (S0.3)', () => {
     expect(learnersOf(scenarioOf('{ nodes: 4 }', faults))).toEqual([1]);
   });
 
-  it('joins as a voter where the first join says nothing else', () => {
+  it('joins as a voter if the first join does not specify a learner', () => {
     const faults = ['{ at: 10s, start: ctrl4 }', '{ at: 15s, join: { node: ctrl4 } }'];
     expect(learnersOf(scenarioOf('{ nodes: 3, spares: 1 }', faults))).toEqual([]);
   });

@@ -1,17 +1,18 @@
 import type { FaultPlan, NodeIndex } from '../../sim/index.ts';
-import type { ClusterRequest, ClusterShape } from './system.ts';
+import type { ClusterRequest, ClusterLayout } from './system.ts';
 import { memberName } from './system.ts';
 
 /**
- * The controllers that the plan is to join as learners. A blank controller joins the first cluster that it finds, before any
- * operator asks for it, so its own settings have to say that it joins as a learner. The first thing that an operator asks
- * about the node's membership decides: one that is promoted or demoted before it is joined was a member already.
+ * Returns the controllers that the plan joins as learners. A blank controller joins the first cluster that it
+ * finds, before any operator request, so its own settings must specify the learner role. The operator's first
+ * request about a node decides: one that is promoted or demoted before it is joined was already a member.
  *
- * Where the cluster is still to be founded, that goes for the spares alone: every other node is blank at first, and a voter.
+ * If the cluster has yet to be bootstrapped, this applies only to the spares, because every other node starts
+ * blank and is a voter.
  */
 export function plannedLearners(
   { requests }: FaultPlan,
-  { voters, spares, controller }: Pick<ClusterShape, 'voters' | 'spares' | 'controller'>,
+  { voters, spares, controller }: Pick<ClusterLayout, 'voters' | 'spares' | 'controller'>,
 ): readonly NodeIndex[] {
   const decided = new Map<string, boolean>();
   for (const { body } of requests) {

@@ -6,7 +6,7 @@ const SERVED_BY: readonly (readonly [property: string, subjects: RegExp])[] = [
   ['join-rejects-initialised', /^join/],
 ];
 
-/** The documented property that depends on a timer or a kind of message, if there is exactly one. */
+/** Returns the documented property that depends on a timer or a kind of message, if there is exactly one. */
 export function propertyServedBy(subject: string): string | undefined {
   return SERVED_BY.find(([, subjects]) => subjects.test(subject))?.[0];
 }

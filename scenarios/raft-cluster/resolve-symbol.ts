@@ -5,9 +5,13 @@ import { asImage, asMember } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
 /**
- * `@leader`: the running leader of the highest term. `@follower`, `@learner`: running members of that kind; which of
- * them comes first changes with the run, so that a plan does not always hit the same one. `@removed`: members, running or
- * not, that were removed, whether they know it or not: an operator wipes their disks before they can join again.
+ * Resolves a role symbol to nodes.
+ *
+ * - `@leader`: the running leader of the highest term.
+ * - `@follower`, `@learner`: the running members of that kind. Their order rotates, so that a plan does not
+ *   always hit the same one.
+ * - `@removed`: the removed members, whether or not they are running or know of their removal. An operator
+ *   wipes their disks before they can join again.
  */
 export function resolveSymbol(
   symbol: NodeRef,
@@ -17,7 +21,7 @@ export function resolveSymbol(
   let leader = -1;
   let leaderTerm = -1;
   const followers: NodeIndex[] = [];
-  // What strikes a follower that stands still may change nothing.
+  // Paused followers come last, because a fault on them may have no effect.
   const stalled: NodeIndex[] = [];
   const learners: NodeIndex[] = [];
   const configuration = symbol === '@removed' ? latestCommitted(view, memberCount) : undefined;
@@ -55,7 +59,7 @@ export function resolveSymbol(
   }
 }
 
-/** The latest configuration that any running member knows to be committed. */
+/** Returns the latest configuration that any running member knows to be committed. */
 function latestCommitted(view: WorldView<ClusterTypes>, memberCount: number): Configuration | undefined {
   let latest: Configuration | undefined;
   for (let node = 0; node < memberCount; node++) {

@@ -20,7 +20,7 @@ const YAML = [
   'faults: [{ at: 20s, crash: ctrl1, for: 9s }]',
 ].join('\n');
 
-/** Every step of a short run. */
+/** Collects every step of a short run. */
 function stepsOf(): readonly (readonly [State, State])[] {
   const parsed = parseScenario('parts', YAML, { properties: [] });
   if (!parsed.ok) throw new Error('the scenario cannot be read');
@@ -39,7 +39,7 @@ describe('the parts of a state', () => {
   const changedIn = (part: string, [before, after]: readonly [State, State]): boolean =>
     (stateParts.changed(before, after) & (1 << stateParts.names.indexOf(part))) !== 0;
 
-  it('change in the steps that make them others, and in no other', () => {
+  it('are reported as changed in exactly the steps that change them', () => {
     const parts: readonly (readonly [string, (state: State) => unknown])[] = [
       ['status', (state) => asController(state)?.status],
       ['membership', (state) => asController(state)?.membership],
@@ -59,7 +59,7 @@ describe('the parts of a state', () => {
     }
   });
 
-  it('of Raft leave what each heartbeat changes to parts of their own', () => {
+  it('separate the Raft state that every heartbeat changes from the rest', () => {
     const ofHeartbeats = ['heardAt', 'progress', 'round', 'quorumSentAt'];
     const ofRaft = (state: State): readonly unknown[] => {
       const raft = asController(state)?.raft;
@@ -81,7 +81,7 @@ describe('the parts of a state', () => {
     );
   });
 
-  it('of clients are one, which is called raft: nothing above it ever changes', () => {
+  it('of a client are the single part raft', () => {
     const clients = steps.filter(([before]) => asController(before) === undefined);
     expect(clients.length).toBeGreaterThan(10);
     for (const [before, after] of clients) {

@@ -6,7 +6,10 @@ type State = ClusterTypes['State'];
 type Raft = ControllerState['raft'];
 type Progress = Extract<Raft['role'], { kind: 'leader' }>['progress'];
 
-/** A controller's parts, each with its bit. Plain members have only those of Raft, nodes that are no members only the first. */
+/**
+ * The bits of a controller's state parts. Plain members have only those of Raft, and non-members only the
+ * first.
+ */
 const RAFT = 1 << 0;
 const STATUS = 1 << 1;
 const MEMBERSHIP = 1 << 2;
@@ -16,16 +19,22 @@ const CLUSTER = 1 << 5;
 const SAVED = 1 << 6;
 const VIEW = 1 << 7;
 const PEERS = 1 << 8;
-const RUMOURS = 1 << 9;
+const GOSSIP = 1 << 9;
 const CONTACT = 1 << 10;
 const PROGRESS = 1 << 11;
 
 /**
- * What properties of a cluster may be about. `raft`: all of Raft's state but what changes with heartbeats. Of that,
- * `contact` is when a quorum answered its leader last, and `progress` the round and what a leader knows of its peers' logs.
- * When a follower heard its leader, or a leader each peer, properties read when they need it. `decisions`: what a leader has committed,
- * and foundings of others; `saved`: what a controller keeps beside its Raft's image; `peers`: who is seen, and who prefers
- * to lead; `rumours`: what the gossip holds of the others.
+ * The state parts that the cluster's monitors can subscribe to.
+ *
+ * - `raft`: all Raft state except what heartbeats change.
+ * - `contact`: the time at which a quorum last responded to the leader.
+ * - `progress`: the heartbeat round, and the leader's knowledge of its peers' logs.
+ * - `decisions`: a leader's commits, role changes, and the bootstrap state.
+ * - `saved`: a controller's durable state apart from Raft's image.
+ * - `peers`: which peers are online, and which are preferred leaders.
+ * - `rumours`: the gossip entries about other nodes.
+ *
+ * The last contact between a follower and its leader is in no part; properties read it on demand.
  */
 export const stateParts: StateParts<ClusterTypes> = {
   names: [
@@ -55,7 +64,7 @@ function changedInController(before: ControllerState, after: ControllerState): n
   let parts = 0;
   if (before.status !== after.status) {
     parts |= STATUS;
-    if (haveTurned(before.status.peers, after.status.peers)) parts |= PEERS;
+    if (havePeersChanged(before.status.peers, after.status.peers)) parts |= PEERS;
   }
   const was = before.membership;
   const is = after.membership;
@@ -63,7 +72,7 @@ function changedInController(before: ControllerState, after: ControllerState): n
     parts |= MEMBERSHIP;
     if (was.discovery !== is.discovery) parts |= DISCOVERY;
     if (was.bootstrap !== is.bootstrap) parts |= DECISIONS;
-    if (was.gossip.entries !== is.gossip.entries) parts |= RUMOURS;
+    if (was.gossip.entries !== is.gossip.entries) parts |= GOSSIP;
   }
   if (before.raft !== after.raft) {
     parts |= changedInRaft(before.raft, after.raft);
@@ -102,7 +111,10 @@ function changedInRole(was: Raft['role'], is: Raft['role']): number {
   return parts;
 }
 
-/** Whether a leader knows something else of a peer's log, or of its membership: most answers only say that it is there. */
+/**
+ * Whether a leader's knowledge of a peer's log or membership has changed. Most responses only confirm that
+ * the peer is alive.
+ */
 function haveProgressed(was: Progress, is: Progress): boolean {
   if (was === is) return false;
   if (was.length !== is.length) return true;
@@ -129,7 +141,7 @@ function haveProgressed(was: Progress, is: Progress): boolean {
 type Peers = ControllerState['status']['peers'];
 
 /** Whether a peer was added or removed, or its status or preference changed: most heartbeats change neither. */
-export function haveTurned(was: Peers, is: Peers): boolean {
+export function havePeersChanged(was: Peers, is: Peers): boolean {
   if (was === is) return false;
   if (was.length !== is.length) return true;
   for (let id = 0; id < is.length; id += 1) {

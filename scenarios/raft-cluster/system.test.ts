@@ -12,7 +12,7 @@ const system = raftCluster({
   client: { attemptTimeout: 1, backoff: [1, 1], patience: 1, maxQueue: 1 },
 });
 
-/** Members 0 and 1 hold the removal of member 2 in their logs; it is committed at member 0, or not. */
+/** Members 0 and 1 have the removal of member 2 in their logs. It may or may not be committed at member 0. */
 function world(committed: boolean): FakeWorld {
   const view = new FakeWorld(4);
   const removal = configure(1, voters(3).slice(0, 2), [{ id: 2, incarnation: 3 }]);
@@ -26,14 +26,14 @@ function world(committed: boolean): FakeWorld {
 }
 
 describe('@removed', () => {
-  it('is a member whose removal is committed, whether it knows it or not, running or not', () => {
+  it('matches a member whose removal is committed, whether or not it is running or knows it', () => {
     expect(system.resolve('@removed', world(true))).toEqual([2]);
     const down = world(true);
     down.node(2).state = undefined;
     expect(system.resolve('@removed', down)).toEqual([2]);
   });
 
-  it('is a member that knows it, although no other node runs', () => {
+  it('matches a member that knows of its removal, even if no other node is running', () => {
     const view = world(false);
     view.node(0).state = undefined;
     view.node(1).state = undefined;
@@ -41,7 +41,7 @@ describe('@removed', () => {
     expect(system.resolve('@removed', view)).toEqual([2]);
   });
 
-  it('is no node while the removal is not committed, or once the disk is another', () => {
+  it('matches no node while the removal is uncommitted, or once the disk has been replaced', () => {
     expect(system.resolve('@removed', world(false))).toEqual([]);
     const wiped = world(true);
     wiped.node(2).durable = { ...preparedDisk(2), incarnation: 77 };

@@ -11,7 +11,7 @@ import type { ClientFixed, ClientOperation } from './client-state.ts';
 import { clientProcess } from './client.ts';
 import { digestOf, kindOf, payloadKinds, sizeOf } from './digest.ts';
 import { FOREIGN, foreignController } from './foreign-controller.ts';
-import { isDirectRequest, directRequest, operationOf, verbOf } from './operator-action.ts';
+import { isDirectRequest, directRequest, operationOf, commandOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
 import { propertyServedBy } from './property-served-by.ts';
 import { resolveSymbol } from './resolve-symbol.ts';
@@ -19,62 +19,79 @@ import { stateParts } from './state-parts.ts';
 import type { ClusterTypes } from './types.ts';
 
 /** The size and the settings of a simulated Raft cluster. */
-export interface ClusterShape {
-  /** Members at the start: `ctrl1` … `ctrlN`, all voters, with prepared disks. */
+export interface ClusterLayout {
+  /** The number of initial members, `ctrl1` to `ctrlN`. All are voters with prepared disks. */
   readonly voters: number;
-  /** Further nodes with blank disks, not started: `ctrlN+1` …; a plan starts them and joins them. */
+  /**
+   * The number of further nodes, from `ctrlN+1` on. They have blank disks, and are off until a plan starts
+   * and joins them.
+   */
   readonly spares: number;
-  /** Nodes whose settings say that they join as learners; absent: none. */
+  /** The nodes that are configured to join as learners. Default: none. */
   readonly learners?: readonly NodeIndex[];
-  /** Whether there is also an initialized controller of another cluster, named `foreign`; absent: no. */
+  /** Whether there is also an initialized controller of another cluster, named `foreign`. Default: false. */
   readonly foreign?: boolean;
-  /** `client1` …; beside them there is always one `operator`. */
+  /** The number of clients, from `client1` on. There is always one `operator` as well. */
   readonly clients: number;
-  /** The plan powers the first members on; absent: they are on from the start. */
+  /** Set if the plan powers on the initial members. By default, they run from the start. */
   readonly staggered?: true;
   readonly options: RaftOptions;
-  /** Nodes that have something for themselves. */
+  /** The settings that individual nodes override. */
   readonly perNode?: readonly NodeSettings[];
-  /** What the members do above Raft; absent: nothing, they are plain Raft members. */
-  readonly controller?: AboveRaft;
+  /** The controllers' settings above Raft. Absent for plain Raft members. */
+  readonly controller?: ControllerLayerSettings;
   readonly client: Omit<ClientFixed, 'self' | 'incarnation' | 'servers'>;
-  /** A load balancer in front of the members, named `balancer`; absent: none. Only controllers can be asked for health. */
+  /**
+   * The settings of a load balancer named `balancer`, if there is one. Only controllers respond to health
+   * checks.
+   */
   readonly balancer?: BalancerSettings;
-  /** Where controllers look for each other; absent: each node has all others as seeds, and there is no service. */
-  readonly discovery?: DiscoveryShape;
-  /** Whom clients ask: the members, or the balancer alone. The operator always asks members. */
+  /**
+   * The seeds and discovery services. By default, each node has all others as seeds, and there is no service.
+   */
+  readonly discovery?: DiscoveryLayout;
+  /**
+   * The destination of the clients' requests: the members, or only the balancer. The operator always contacts
+   * members.
+   */
   readonly through?: 'members' | 'balancer';
 }
 
-/** What one node has for itself. */
+/** The settings that one node overrides. */
 export interface NodeSettings {
   readonly node: NodeIndex;
   readonly options: Partial<
     Pick<RaftOptions, 'snapshotThreshold' | 'trailingLogs' | 'maxInflight' | 'maxPending'>
   >;
-  /** Absent: as the cluster's settings say. */
+  /** Whether the node is a preferred leader. Default: as in the cluster's settings. */
   readonly preferredLeader?: boolean;
 }
 
-/** Where controllers look for each other. */
-export interface DiscoveryShape {
-  /** By node: the seeds that its settings name. */
+/** The seeds and services through which controllers discover each other. */
+export interface DiscoveryLayout {
+  /** The seeds of each node, by index. */
   readonly seeds: readonly (readonly NodeIndex[])[];
-  /** `dns1`, `registry1`, … in this order. */
+  /** The kind of each discovery service, in order. They are named `dns1`, `registry1`, and so on. */
   readonly services: readonly ServiceKind[];
 }
 
 /** A controller's settings, apart from Raft's. */
-export type AboveRaft = Omit<ControllerSettings, 'raft' | 'address' | 'discovery' | 'preferredLeader'> & {
-  /** How many blank nodes found a cluster together. */
+export type ControllerLayerSettings = Omit<
+  ControllerSettings,
+  'raft' | 'address' | 'discovery' | 'preferredLeader'
+> & {
+  /** The number of blank nodes that bootstrap a cluster together. */
   readonly bootstrapExpect: number;
-  /** How many of the voters at the start are preferred as leaders: the last ones. */
+  /** The number of initial voters, counted from the last, that are preferred leaders. */
   readonly preferredLeaders: number;
-  /** Between two attempts to find the others, to found a cluster, to be joined. */
+  /** The backoff between attempts at discovery, bootstrap and joining. */
   readonly retry: DiscoverySettings['retry'];
 };
 
-/** What a plan asks of a cluster: a client's operation, an operator's action, an HTTP request to a member, or a service's lie. */
+/**
+ * The body of a plan's request: a client's operation, an operator's action, an HTTP request to a member, or
+ * an order to a discovery service to respond wrongly.
+ */
 export type ClusterRequest = ClientOperation | OperatorAction | HttpRequest | LieRequest;
 
 /** Name of the node that carries out operators' actions. */
@@ -83,17 +100,17 @@ export const OPERATOR = 'operator';
 /** Name of the load balancer, if there is one. */
 export const BALANCER = 'balancer';
 
-/** The name of the i-th member or spare, counting from 0. */
+/** Returns the name of the member or spare with the given zero-based index. */
 export function memberName(index: number): string {
   return `ctrl${String(index + 1)}`;
 }
 
-/** The name of the i-th client, counting from 0. */
+/** Returns the name of the client with the given zero-based index. */
 export function clientName(index: number): string {
   return `client${String(index + 1)}`;
 }
 
-/** The names of the services, in order: each kind is counted from 1. */
+/** Returns the names of the discovery services. Each kind is numbered from 1. */
 export function serviceNames(services: readonly ServiceKind[]): readonly string[] {
   return services.map((kind, at) => {
     const before = services.slice(0, at).filter((each) => each === kind).length;
@@ -102,52 +119,54 @@ export function serviceNames(services: readonly ServiceKind[]): readonly string[
 }
 
 /**
- * A cluster of plain Raft members that replicate a key-value store, with clients and an operator, as a system to
- * simulate. The disks of the first members are prepared with the configuration of all of them; incarnations of
- * prepared disks are 1 … N (the world's own are far larger).
+ * Builds the system for a cluster of Raft members or controllers that replicate a key-value store, with
+ * clients and an operator. The disks of the initial members are prepared with their common configuration.
+ * Their incarnations are 1 to N, far below those that the world assigns.
  */
-export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
-  const memberCount = shape.voters + shape.spares;
-  const members = Array.from({ length: shape.voters }, (_, id) => {
+export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
+  const memberCount = layout.voters + layout.spares;
+  const members = Array.from({ length: layout.voters }, (_, id) => {
     return { id, incarnation: id + 1, suffrage: 'voter' as const };
   });
   const nodes: NodeSpec<ClusterTypes>[] = [];
   for (let id = 0; id < memberCount; id++) {
-    const first = id < shape.voters;
-    // Where nodes found their cluster themselves, all are blank.
-    const prepared = first && (shape.controller?.bootstrapExpect ?? 0) === 0;
+    const first = id < layout.voters;
+    // If the nodes bootstrap the cluster themselves, all start blank.
+    const prepared = first && (layout.controller?.bootstrapExpect ?? 0) === 0;
     nodes.push({
       name: memberName(id),
       group: 'member',
-      process: memberProcess(shape, id, memberCount),
-      disk: prepared ? { kind: 'durable', durable: preparedDisk(shape, members, id + 1) } : { kind: 'blank' },
-      autostart: first && shape.staggered === undefined,
+      process: memberProcess(layout, id, memberCount),
+      disk: prepared
+        ? { kind: 'durable', durable: preparedDisk(layout, members, id + 1) }
+        : { kind: 'blank' },
+      autostart: first && layout.staggered === undefined,
     });
   }
   const servers = Array.from({ length: memberCount }, (_, id) => id);
-  const balanced = shape.balancer !== undefined && shape.through === 'balancer';
+  const balanced = layout.balancer !== undefined && layout.through === 'balancer';
   const settings = {
-    attemptTimeout: shape.client.attemptTimeout,
-    backoff: shape.client.backoff,
-    patience: shape.client.patience,
-    maxQueue: shape.client.maxQueue,
+    attemptTimeout: layout.client.attemptTimeout,
+    backoff: layout.client.backoff,
+    patience: layout.client.patience,
+    maxQueue: layout.client.maxQueue,
   };
   const direct = clientProcess({ servers, ...settings });
   // The balancer comes after all clients and the operator.
   const behind = balanced
-    ? clientProcess({ servers: [memberCount + shape.clients + 1], ...settings })
+    ? clientProcess({ servers: [memberCount + layout.clients + 1], ...settings })
     : direct;
-  for (let i = 0; i < shape.clients; i++) nodes.push(clientNode(clientName(i), behind));
+  for (let i = 0; i < layout.clients; i++) nodes.push(clientNode(clientName(i), behind));
   nodes.push(clientNode(OPERATOR, direct));
-  if (shape.balancer !== undefined) {
-    const balancer = balancerProcess({ servers, settings: shape.balancer }, servers.map(memberName));
+  if (layout.balancer !== undefined) {
+    const balancer = balancerProcess({ servers, settings: layout.balancer }, servers.map(memberName));
     nodes.push(clientNode(BALANCER, balancer));
   }
-  // The services come last: they stand wherever the balancer leaves off.
-  const services = shape.discovery?.services ?? [];
-  const addressOf = (id: NodeIndex): string => addressIn(shape, id);
+  // The discovery services follow the balancer.
+  const services = layout.discovery?.services ?? [];
+  const addressOf = (id: NodeIndex): string => addressIn(layout, id);
   const addresses = servers.map(addressOf);
-  const lifetime = REGISTRATION_WAITS * (shape.controller?.retry.max ?? 0);
+  const lifetime = REGISTRATION_WAITS * (layout.controller?.retry.max ?? 0);
   serviceNames(services).forEach((name, at) => {
     const kind = services[at];
     if (kind === undefined) return;
@@ -155,15 +174,15 @@ export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
       kind,
       deployment: DEPLOYMENT,
       addresses,
-      named: shape.voters,
+      named: layout.voters,
       lifetime,
     });
     nodes.push({ name, group: 'service', process, disk: { kind: 'blank' }, autostart: true });
   });
-  if (shape.foreign === true) {
+  if (layout.foreign === true) {
     const id = nodes.length;
-    const durable = preparedDisk(shape, [{ id, incarnation: id + 1, suffrage: 'voter' }], id + 1);
-    const process = foreignController(memberProcess(shape, id, memberCount), durable);
+    const durable = preparedDisk(layout, [{ id, incarnation: id + 1, suffrage: 'voter' }], id + 1);
+    const process = foreignController(memberProcess(layout, id, memberCount), durable);
     nodes.push({ name: FOREIGN, group: 'service', process, disk: { kind: 'blank' }, autostart: true });
   }
 
@@ -182,7 +201,7 @@ export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
       const request = body as ClusterRequest;
       if (request.kind === 'http') {
         const index = byName.get(node);
-        if (shape.controller === undefined || index === undefined || index >= memberCount) return null;
+        if (layout.controller === undefined || index === undefined || index >= memberCount) return null;
         return { node: index, body: request };
       }
       if (request.kind === 'operation' || request.kind === 'lie') {
@@ -194,44 +213,55 @@ export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
       const carrier = named !== undefined && named >= memberCount ? named : byName.get(OPERATOR);
       const find = (ref: NodeRef): NodeIndex | undefined =>
         ref.startsWith('@') ? resolveSymbol(ref, view, memberCount)[0] : byName.get(ref);
-      if (shape.controller !== undefined && isDirectRequest(request))
+      if (layout.controller !== undefined && isDirectRequest(request))
         return directRequest(request, find, addressOf);
       const operation =
-        shape.controller === undefined ? operationOf(request, find, view) : verbOf(request, find, addressOf);
+        layout.controller === undefined
+          ? operationOf(request, find, view)
+          : commandOf(request, find, addressOf);
       return carrier === undefined || operation === null ? null : { node: carrier, body: operation };
     },
   };
 }
 
-/** An entry of a registry outlives so many of the longest waits before it is told again. */
+/** The lifetime of a registry entry, as a multiple of the longest backoff between registrations. */
 const REGISTRATION_WAITS = 3;
 
-/** The one deployment that there is. */
+/** The name of the only simulated deployment. */
 const DEPLOYMENT = 'lockstep';
 
-/** The only controller after the members and spares is the foreign one. */
-function addressIn({ voters, spares }: ClusterShape, id: NodeIndex): string {
+/** Returns a controller's address. The only controller after the members and spares is the foreign one. */
+function addressIn({ voters, spares }: ClusterLayout, id: NodeIndex): string {
   return `tls:${id < voters + spares ? memberName(id) : FOREIGN}.lockstep:1280`;
 }
 
 function memberProcess(
-  shape: ClusterShape,
+  layout: ClusterLayout,
   id: NodeIndex,
   memberCount: number,
 ): NodeSpec<ClusterTypes>['process'] {
-  const { options: shared, perNode, controller: above, voters, spares, clients, balancer, discovery } = shape;
+  const {
+    options: shared,
+    perNode,
+    controller: above,
+    voters,
+    spares,
+    clients,
+    balancer,
+    discovery,
+  } = layout;
   const own = perNode?.find(({ node }) => node === id);
   const options = { ...shared, ...own?.options };
   if (above === undefined) return raft(options, replicatedMachine);
   const all = Array.from({ length: memberCount }, (_, node) => node).filter((node) => node !== id);
-  // After the members, the clients, the operator and the balancer.
+  // The first service follows the members, the clients, the operator and the balancer.
   const first = voters + spares + clients + 1 + (balancer === undefined ? 0 : 1);
   return controller({
     raft: options,
     heartbeat: above.heartbeat,
     stateSyncInterval: above.stateSyncInterval,
     leaderless: above.leaderless,
-    address: addressIn(shape, id),
+    address: addressIn(layout, id),
     discovery: {
       deployment: DEPLOYMENT,
       seeds: discovery?.seeds[id] ?? all,
@@ -240,7 +270,7 @@ function memberProcess(
       retry: above.retry,
     },
     gossip: above.gossip,
-    joinAs: shape.learners?.includes(id) === true ? 'learner' : above.joinAs,
+    joinAs: layout.learners?.includes(id) === true ? 'learner' : above.joinAs,
     join: above.join,
     operate: above.operate,
     eviction: above.eviction,
@@ -251,20 +281,20 @@ function memberProcess(
 }
 
 /** Whether a node is preferred as leader. */
-function isPreferred(voters: number, { preferredLeaders }: AboveRaft, id: NodeIndex): boolean {
+function isPreferred(voters: number, { preferredLeaders }: ControllerLayerSettings, id: NodeIndex): boolean {
   return id < voters && id >= voters - preferredLeaders;
 }
 
 function preparedDisk(
-  shape: ClusterShape,
+  layout: ClusterLayout,
   members: readonly Member[],
   incarnation: number,
 ): ClusterTypes['Durable'] {
   const durable = initialDurable(members, incarnation, replicatedMachine);
-  if (shape.controller === undefined) return durable;
-  // As a founding leaves it: the cluster is named after the first founder.
+  if (layout.controller === undefined) return durable;
+  // Prepare the disk as a bootstrap would leave it: the cluster's id is the incarnation of the first member.
   const founders = members.map(({ id, incarnation: each }) => {
-    return { node: id, incarnation: each, address: addressIn(shape, id) };
+    return { node: id, incarnation: each, address: addressIn(layout, id) };
   });
   const decided = { cluster: founders[0]?.incarnation ?? incarnation, founders };
   const founding = { promised: NO_BALLOT, accepted: null, decided, untold: [] };

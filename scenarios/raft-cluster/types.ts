@@ -25,7 +25,7 @@ import type { ClientOperation, ClientOutcome, ClientState } from './client-state
 import { isMembershipPayload } from './membership-words.ts';
 import type { MembershipPayload } from './membership-words.ts';
 
-/** A member of the plain Raft cluster, which replicates what controllers do. */
+/** The process types of a plain Raft member, which replicates the same state machine as a controller. */
 interface MemberTypes {
   readonly State: RaftState<Replicated>;
   readonly Durable: Durable<Replicated>;
@@ -35,7 +35,10 @@ interface MemberTypes {
   readonly Note: RaftNote;
 }
 
-/** A client (or the operator): it sends Raft requests, which reach members as requests, and receives their responses. */
+/**
+ * The process types of a client or the operator. It sends Raft requests to members, and receives their
+ * responses.
+ */
 interface ClientTypes {
   readonly State: ClientState;
   /** Clients keep nothing on disk. */
@@ -49,7 +52,7 @@ interface ClientTypes {
   readonly Note: never;
 }
 
-/** A controller: a member with everything that it does above Raft. */
+/** The process types of a controller: a Raft member with all the layers above it. */
 interface ControllerTypes {
   readonly State: ControllerState;
   readonly Durable: ControllerDurable;
@@ -59,7 +62,10 @@ interface ControllerTypes {
   readonly Note: ControllerNote;
 }
 
-/** A load balancer: it asks members for their health, and passes on what clients ask and are answered. */
+/**
+ * The process types of a load balancer. It health-checks members, and forwards clients' requests and their
+ * responses.
+ */
 interface BalancerTypes {
   readonly State: BalancerState;
   /** Balancers keep nothing on disk. */
@@ -70,7 +76,7 @@ interface BalancerTypes {
   readonly Note: never;
 }
 
-/** A DNS or a registry: what it says to controllers, they say to each other too. */
+/** The process types of a DNS or a registry. Its messages are a subset of those between controllers. */
 interface ServiceTypes {
   readonly State: ServiceState;
   /** Services keep nothing on disk. */
@@ -84,7 +90,10 @@ interface ServiceTypes {
   readonly Note: never;
 }
 
-/** Everything that is simulated: the members of a cluster are all of one kind, plain ones or controllers. */
+/**
+ * The union of all simulated process types. The members of one cluster are either all plain members or all
+ * controllers.
+ */
 export interface ClusterTypes {
   readonly State:
     | MemberTypes['State']
@@ -108,57 +117,60 @@ export interface ClusterTypes {
   readonly Note: MemberTypes['Note'] | ControllerTypes['Note'];
 }
 
-/** The state of a member's Raft, or undefined if it is a client's or a balancer's (or there is none). */
+/** Returns the Raft state of a member or controller, or undefined for any other node. */
 export function asMember(state: ClusterTypes['State'] | undefined): RaftState<Replicated> | undefined {
   if (state === undefined) return undefined;
   if ('raft' in state) return state.raft;
   return 'durable' in state ? state : undefined;
 }
 
-/** The state as a controller's, or undefined if it is no controller's (or there is none). */
+/** Returns the state if it is a controller's, or else undefined. */
 export function asController(state: ClusterTypes['State'] | undefined): ControllerState | undefined {
   return state !== undefined && 'raft' in state ? state : undefined;
 }
 
-/** A controller that belongs to no cluster yet takes no part in Raft, even where a configuration names it as a founder. */
+/**
+ * Whether the state is that of a controller without a cluster. It takes no part in Raft, even if a
+ * configuration names it as an initial member.
+ */
 export function isBlank(state: ClusterTypes['State'] | undefined): boolean {
   return asController(state)?.cluster === 0;
 }
 
-/** The state as a client's, or undefined if it is a member's (or there is none). */
+/** Returns the state if it is a client's, or else undefined. */
 export function asClient(state: ClusterTypes['State'] | undefined): ClientState | undefined {
   return state !== undefined && 'operations' in state ? state : undefined;
 }
 
-/** The state as a balancer's, or undefined if it is another's (or there is none). */
+/** Returns the state if it is a load balancer's, or else undefined. */
 export function asBalancer(state: ClusterTypes['State'] | undefined): BalancerState | undefined {
   return state !== undefined && 'backends' in state ? state : undefined;
 }
 
-/** The state as a service's, or undefined if it is another's (or there is none). */
+/** Returns the state if it is a discovery service's, or else undefined. */
 export function asService(state: ClusterTypes['State'] | undefined): ServiceState | undefined {
   return state !== undefined && 'service' in state ? state : undefined;
 }
 
-/** The state of the controller of another cluster, or undefined if it is another node's (or there is none). */
+/** Returns the state of the controller of another cluster, or undefined for any other node. */
 export function asForeign(state: ClusterTypes['State'] | undefined): ControllerState | undefined {
   return state !== undefined && 'foreign' in state ? state.foreign : undefined;
 }
 
-/** What a member's disk holds of Raft. */
+/** Returns the Raft part of a member's durable image. */
 export function asImage(durable: ClusterTypes['Durable']): Durable<Replicated>;
-/** What a member's disk holds of Raft; undefined where it is blank or corrupt. */
+/** Returns the Raft part of a member's durable image, or undefined for a blank or corrupt disk. */
 export function asImage(durable: ClusterTypes['Durable'] | undefined): Durable<Replicated> | undefined;
 export function asImage(durable: ClusterTypes['Durable'] | undefined): Durable<Replicated> | undefined {
   return durable !== undefined && 'raft' in durable ? durable.raft : durable;
 }
 
-/** What a controller's disk holds; undefined where it is blank or corrupt, or the node is no controller. */
+/** Returns a controller's durable image, or undefined for a blank or corrupt disk or another kind of node. */
 export function diskOf(durable: ClusterTypes['Durable'] | undefined): ControllerDurable | undefined {
   return durable !== undefined && 'membership' in durable ? durable : undefined;
 }
 
-/** What is asked of a member's Raft, or undefined if it is something else. */
+/** Returns the body if it is a Raft request, or else undefined. */
 export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replicated> | undefined {
   if (isMembershipPayload(body)) return undefined;
   switch (body.kind) {
@@ -179,7 +191,7 @@ export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replic
   }
 }
 
-/** What a member's Raft answers, or undefined if it is something else. */
+/** Returns the body if it is a Raft response, or else undefined. */
 export function asRaftResponse(
   body: ClusterTypes['Message'] | ClusterTypes['Response'],
 ): RaftResponse<Replicated> | undefined {

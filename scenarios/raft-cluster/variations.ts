@@ -3,7 +3,7 @@ import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
 import type { Variation } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 
-/** Settings that are lengths of time. */
+/** The settings that are durations. */
 const TIMES: ReadonlySet<string> = new Set<keyof RaftOptions>([
   'heartbeatInterval',
   'heartbeatTimeout',
@@ -12,11 +12,14 @@ const TIMES: ReadonlySet<string> = new Set<keyof RaftOptions>([
   'applyDelay',
 ]);
 
-/** The run with each of Raft's settings at its default that has another value, and with more voters. */
+/**
+ * Returns variations of a run: one for each non-default Raft setting with that setting reset, and one with
+ * more voters.
+ */
 export function variationsOf(run: GeneratedRun): readonly Variation[] {
   const { options, voters } = run;
   const names = Object.keys(RAFT_DEFAULTS).sort() as (keyof RaftOptions)[];
-  // An even number of them bears no more failures than the odd one below it.
+  // An even number of voters tolerates no more failures than the odd number below it.
   const more = voters % 2 === 0 ? voters + 1 : voters + 2;
   const larger: GeneratedRun = { ...run, voters: more };
   return [
@@ -27,14 +30,14 @@ export function variationsOf(run: GeneratedRun): readonly Variation[] {
         value: RAFT_DEFAULTS[setting],
         isTime: TIMES.has(setting),
         isDefault: true,
-        input: { ...run, options: consistent({ ...options, [setting]: RAFT_DEFAULTS[setting] }) },
+        input: { ...run, options: makeConsistent({ ...options, [setting]: RAFT_DEFAULTS[setting] }) },
       })),
     { setting: 'nodes', value: more, isTime: false, isDefault: false, input: larger },
   ];
 }
 
-/** A lease ends before others look for a new leader, and is renewed in time. */
-function consistent(options: RaftOptions): RaftOptions {
+/** Adjusts the options so that a lease ends before followers start an election, and is renewed in time. */
+function makeConsistent(options: RaftOptions): RaftOptions {
   const leaderLeaseTimeout = Math.min(options.leaderLeaseTimeout, options.heartbeatTimeout);
   const heartbeatInterval = Math.min(options.heartbeatInterval, Math.floor(leaderLeaseTimeout / 2));
   return { ...options, leaderLeaseTimeout, heartbeatInterval };

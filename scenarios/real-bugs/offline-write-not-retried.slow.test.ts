@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('read in OpenZiti: the offline write fails because the lost peer was the quorum, and is never tried again', () => {
-  it.each([1, 2, 3, 4, 5])('quorum comes back, and the record is written after all (seed %i)', (seed) => {
-    const run = provoked(
+describe("from OpenZiti's code: an offline record that fails for lack of a quorum is never retried", () => {
+  it.each([1, 2, 3, 4, 5])('writes the record once the quorum is back (seed %i)', (seed) => {
+    const run = reproduce(
       {
         nodes: 3,
         faults: ["{ at: 20s, crash: '@follower', for: 60s }", "{ at: 20s, crash: '@follower', for: 12s }"],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #1523: a seed that cannot be reached at first is never tried again', () => {
   it.each([1, 2, 3])(
-    'a node joins once its seeds are in reach, eight minutes after it started (seed %i)',
+    'a node joins once its seeds become reachable, eight minutes after it started (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           spares: 1,
@@ -27,8 +27,8 @@ describe('OpenZiti #1523: a seed that cannot be reached at first is never tried 
     },
   );
 
-  it('a member that comes back to an empty network finds the others when they come, seeds or not', () => {
-    const run = provoked(
+  it('a member that restarts alone finds the others when they return, with or without seeds', () => {
+    const run = reproduce(
       {
         nodes: 3,
         duration: '5m',

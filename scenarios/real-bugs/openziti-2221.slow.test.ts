@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 import { twoClusters } from './testing/two-clusters.ts';
 
 describe('OpenZiti #2221: a join fails, and a removal "succeeds" and does nothing', () => {
   it.each([1, 2, 3])(
-    'what is acknowledged is to be seen, and what is refused has changed nothing (seed %i)',
+    'an acknowledged change is visible, and a refused one has changed nothing (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         twoClusters(
           '{ at: 20s, join: { node: ctrl4, via: ctrl1 } }',
           '{ at: 30s, remove: ctrl4 }',
@@ -21,16 +21,16 @@ describe('OpenZiti #2221: a join fails, and a removal "succeeds" and does nothin
       const outcomes = run.notes.flatMap(({ note }) => (note.kind === 'operator-wish' ? [note] : []));
       expect(outcomes.map(({ outcome }) => outcome.kind)).not.toContain('refused');
       expect(run.configurationOf('ctrl1')).toEqual(['ctrl1', 'ctrl2']);
-      // The cluster that was not asked has not changed.
+      // The cluster that got no request has not changed.
       expect(run.configurationOf('ctrl4')).toEqual(['ctrl4']);
       run.end('join-rejects-initialised', 'join-refusals-explained');
     },
   );
 
   it.each([1, 2, 3])(
-    'within one cluster too: who was refused is removed in vain, who is a member for good (seed %i)',
+    'within one cluster, removing a refused node changes nothing, and removing a member is permanent (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           spares: 1,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #2532: a change of suffrage is ignored', () => {
-  it.each([1, 2, 3])('who is asked to vote votes, who is asked not to does not (seed %i)', (seed) => {
-    const run = provoked(
+  it.each([1, 2, 3])('a promoted node votes, and a demoted one does not (seed %i)', (seed) => {
+    const run = reproduce(
       {
         nodes: 3,
         spares: 1,
@@ -20,7 +20,7 @@ describe('OpenZiti #2532: a change of suffrage is ignored', () => {
     expect(run.until(49).suffrageOf('ctrl4', 'ctrl1')).toBe('learner');
     expect(run.until(69).suffrageOf('ctrl4', 'ctrl1')).toBe('voter');
     const joined = run.joinsOf('ctrl4').length;
-    // A join does not change it on the quiet: it is refused, with what to do instead.
+    // A join does not silently change the suffrage: it is refused, with a hint.
     expect(run.until(85).joinsOf('ctrl4').slice(joined)).toEqual(['ALREADY_INITIALIZED']);
     expect(run.suffrageOf('ctrl4', 'ctrl1')).toBe('voter');
     run.end('join-rejects-initialised', 'wish-is-committed', 'suffrage-is-asked-for');

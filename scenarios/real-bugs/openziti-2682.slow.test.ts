@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #2682: a cluster "did not bootstrap in time"', () => {
-  it.each([1, 2, 3, 4])('nodes that start minutes apart found theirs within its bound (seed %i)', (seed) => {
-    const run = provoked(
+  it.each([1, 2, 3, 4])('nodes that start minutes apart bootstrap within the bound (seed %i)', (seed) => {
+    const run = reproduce(
       {
         nodes: 3,
         starts: '0s..4m',
@@ -14,7 +14,7 @@ describe('OpenZiti #2682: a cluster "did not bootstrap in time"', () => {
       },
       seed,
     );
-    // The last one is there after four minutes at the most; two waits and an election later there is a leader.
+    // The last node starts within four minutes. After two backoffs and an election there is a leader.
     run.until(240 + 60);
     expect(run.leader).not.toBe('');
     expect(new Set(['ctrl1', 'ctrl2', 'ctrl3'].map((name) => run.clusterOf(name))).size).toBe(1);
@@ -22,8 +22,8 @@ describe('OpenZiti #2682: a cluster "did not bootstrap in time"', () => {
     run.end('forms', 'one-cluster-id', 'founding-agrees');
   });
 
-  it('one node alone waits for the others for as long as it takes, and founds nothing meanwhile', () => {
-    const run = provoked(
+  it('a single node waits for the others indefinitely, and does not bootstrap alone', () => {
+    const run = reproduce(
       {
         nodes: 3,
         starts: '0s..0s',

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('OpenZiti #2684: the event of a gained leadership twice', () => {
+describe('OpenZiti #2684: the leadership-gained event is reported twice', () => {
   it.each([1, 2, 3])(
-    'leaders hand over, crash and are cut off: each says it once in its term (seed %i)',
+    'each leader reports it once per term, despite transfers, crashes and isolation (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           faults: [
             '{ at: 10s, transfer: {} }',

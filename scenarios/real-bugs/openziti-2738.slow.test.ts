@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('OpenZiti #2738, #4160: a request without a leader gets the wrong error, or no answer at all', () => {
+describe('OpenZiti #2738, #4160: a request without a leader gets the wrong error, or no response', () => {
   it.each([1, 2, 3])(
-    'clients ask all through two leaderless gaps, and each request ends (seed %i)',
+    'every request completes, although clients send throughout two leaderless periods (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           workload: '{ clients: 3, rate: 4/s }',
           faults: [

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #2906: a controller that was removed stays listed', () => {
   it.each([1, 2, 3, 4, 5])(
     'the leader changes in the middle of the removal, and the lists agree (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           faults: ['{ at: 20s, remove: ctrl3 }', "{ at: 20300ms, crash: '@leader', for: 20s }"],
         },

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { parseAddress } from '../../core/controller/discovery/index.ts';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #2922: a malformed address is accepted', () => {
   it.each(['ctrl4', 'tls:ctrl4', 'tls:ctrl4.lockstep:99999', 'tls::1280', 'tls:ctrl4 .lockstep:1280'])(
-    '%s is refused at once, and only addresses are ever recorded',
+    '%s is refused immediately, and only valid addresses are ever recorded',
     (address) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           spares: 1,
           faults: [
-            // It runs already, and could be asked for its own address; but it has not yet asked for a join itself.
+            // The node is already running and knows its own address, but has not yet requested a join itself.
             '{ at: 9900ms, start: ctrl4 }',
             `{ at: 10s, join: { node: ctrl4, via: ctrl2, address: '${address}' } }`,
             '{ at: 20s, join: { node: ctrl4, via: ctrl2 } }',

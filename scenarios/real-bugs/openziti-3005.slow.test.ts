@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 import { twoClusters } from './testing/two-clusters.ts';
 
-describe('OpenZiti #3005: a node that cannot be reached is not asked whether it is initialised', () => {
-  it.each([1, 2, 3])('a node that does not answer cannot join (seed %i)', (seed) => {
-    const run = provoked(
+describe('OpenZiti #3005: an unreachable node is not checked for being initialised', () => {
+  it.each([1, 2, 3])('a node that does not respond cannot join (seed %i)', (seed) => {
+    const run = reproduce(
       twoClusters(
-        // Every leader's probe is lost; what the node sends arrives.
+        // Every leader's probe is lost, but the node's own messages arrive.
         ...['ctrl1', 'ctrl2', 'ctrl3'].map(
           (from) => `{ at: 20s, cut: { from: ${from}, to: ctrl4, for: 20s } }`,
         ),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('OpenZiti #3178: an event in a leaderless gap that is dropped', () => {
+describe('OpenZiti #3178: an event in a leaderless period is dropped', () => {
   it.each([1, 2, 3, 4, 5])(
     'a controller comes back while there is no leader, and is online everywhere (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 5,
           faults: [

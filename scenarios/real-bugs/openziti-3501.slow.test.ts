@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('OpenZiti #3501, #2683: the members that a controller knows are not those of its Raft, after a snapshot or a restart', () => {
+describe("OpenZiti #3501, #2683: after a snapshot or a restart, a controller's members differ from those of its Raft", () => {
   it.each([1, 2, 3, 4, 5])(
-    'one learns of a newcomer by a snapshot, all restart, and all still know it (seed %i)',
+    'a member learned from a snapshot is still known after all controllers restart (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           spares: 1,
@@ -15,7 +15,7 @@ describe('OpenZiti #3501, #2683: the members that a controller knows are not tho
           faults: [
             '{ at: 10s, crash: ctrl3, for: 30s }',
             '{ at: 12s, start: ctrl4 }',
-            // Around the entries of the configuration: one restarts as each is on its way to the disk.
+            // Restart one controller while each configuration entry is being saved.
             '{ at: 12s, crash: ctrl2, for: 1s, onSave: 3 }',
             '{ at: 70s, crash: ctrl1, for: 2s }',
             '{ at: 70s, crash: ctrl2, for: 3s }',
@@ -35,7 +35,7 @@ describe('OpenZiti #3501, #2683: the members that a controller knows are not tho
       for (const name of four) expect([name, run.configurationOf(name)]).toEqual([name, four]);
       run.until(76);
       expect(run.up).toEqual(four);
-      // Each knows it from its own disk: the snapshot, and what is left of the log.
+      // Each controller recovers the member from its own disk: the snapshot and the rest of the log.
       for (const name of four) expect([name, run.configurationOf(name)]).toEqual([name, four]);
       run.until(99);
       for (const name of four) expect([name, run.membersOf(name)]).toEqual([name, four]);

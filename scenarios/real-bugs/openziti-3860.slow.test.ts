@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #3860: the index starts at 0 after a restart', () => {
   it.each([1, 2, 3])(
-    'all nodes restart at once: each begins at its snapshot and gets back to where it was (seed %i)',
+    'after all nodes restart at once, each begins at its snapshot and catches up to its previous index (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           raft: '{ snapshotThreshold: 5, trailingLogs: 2 }',
@@ -33,7 +33,7 @@ describe('OpenZiti #3860: the index starts at 0 after a restart', () => {
       run.until(60);
       for (const [node, name] of names.entries())
         expect(applied(name)).toBeGreaterThan(before[node] ?? Infinity);
-      // What is told to the outside has an index too, and never that of an empty log.
+      // Reported events also carry an index, which is never that of an empty log.
       for (const { note } of run.notes) {
         if (note.kind !== 'cluster-event' || note.event.eventType !== 'members.changed') continue;
         expect(note.event.index).toBeGreaterThan(0);

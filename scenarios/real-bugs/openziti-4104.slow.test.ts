@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('OpenZiti #4104: a cluster is founded while connected to another: split brain', () => {
+describe('OpenZiti #4104: a controller bootstraps a cluster while connected to another (split brain)', () => {
   it.each([1, 2, 3, 4, 5])(
     'init is refused by members, by newcomers, and after restarts (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           spares: 1,
@@ -13,7 +13,7 @@ describe('OpenZiti #4104: a cluster is founded while connected to another: split
             '{ at: 10s, init: ctrl2 }',
             '{ at: 20s, start: ctrl4 }',
             '{ at: 20700ms, init: ctrl4 }',
-            // It restarts in the middle of its join, and once it has joined, and is told to found a cluster each time.
+            // The node restarts during its join and again after it, and receives an init request each time.
             '{ at: 20800ms, crash: ctrl4, for: 500ms }',
             '{ at: 22s, init: ctrl4 }',
             '{ at: 40s, crash: ctrl4, for: 500ms }',

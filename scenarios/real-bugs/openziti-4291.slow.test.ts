@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
 describe('OpenZiti #4291: a write that takes effect on one controller only', () => {
   it.each([1, 2, 3])(
-    'a leader that is cut off takes writes that it can never commit, and none takes effect there (seed %i)',
+    'the writes that an isolated leader accepts but cannot commit never take effect there (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           workload: '{ clients: 3, rate: 8/s, mix: { put: 3, cas: 1, get: 1 } }',
@@ -19,7 +19,7 @@ describe('OpenZiti #4291: a write that takes effect on one controller only', () 
       const alone = run.stateOf(cut)?.raft;
       if (alone === undefined) throw new Error(`${cut} is down`);
       const { log, snapshot } = alone.durable;
-      // It has written some of them to its log, and waits.
+      // The leader has appended some of them to its log, and is waiting for a quorum.
       expect(snapshot.index + log.length).toBeGreaterThan(alone.commit);
       expect(alone.replica.applied).toBeLessThanOrEqual(alone.commit);
       run.end('state-digest', 'acknowledged-is-durable', 'state-machine-safety', 'recovers');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('OpenZiti fabric#487, #481: a follower answers before it has applied what the leader has', () => {
+describe("OpenZiti fabric#487, #481: a follower responds before it has applied the leader's entries", () => {
   it.each([1, 2, 3])(
-    'entries are applied late, disks and links of followers are slow, and clients read at once what they have written (seed %i)',
+    'clients read their own writes although entries are applied late and followers are slow (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           // Entries are applied one by one, a while after they are committed.
@@ -15,7 +15,7 @@ describe('OpenZiti fabric#487, #481: a follower answers before it has applied wh
           faults: [
             "{ at: 10s, diskSlow: { node: '@follower', latency: 300ms..1s, for: 30s } }",
             "{ at: 20s, slow: { node: '@follower', latency: 300ms..800ms, for: 20s } }",
-            // Who was behind may have to lead, and to answer.
+            // A lagging node may become leader, and must then respond correctly.
             '{ at: 45s, transfer: {} }',
             "{ at: 55s, diskSlow: { node: '@follower', latency: 300ms..1s, for: 15s } }",
             "{ at: 60s, crash: '@leader', for: 10s }",
@@ -29,7 +29,7 @@ describe('OpenZiti fabric#487, #481: a follower answers before it has applied wh
         const applied = run.up.map((name) => run.stateOf(name)?.raft.replica.applied ?? 0);
         behind = Math.max(behind, Math.max(...applied) - Math.min(...applied));
       }
-      // Some node really lags, and could answer too early.
+      // Some node really lags, and could respond too early.
       expect(behind).toBeGreaterThan(0);
       run.end('read-your-writes', 'read-index-sound', 'reads-return-the-state', 'acknowledged-is-durable');
     },

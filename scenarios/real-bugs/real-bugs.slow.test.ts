@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isSeenBy } from './testing/with-mutant.ts';
+import { isDetectedBy } from './testing/with-mutant.ts';
 
 const folder = new URL('.', import.meta.url);
 const [provoked = ''] = readFileSync(new URL('../../docs/real-bugs.md', import.meta.url), 'utf8').split(
@@ -30,12 +30,12 @@ describe('docs/real-bugs.md', () => {
     expect(bugs).toHaveLength(properties.length);
   });
 
-  it.each(breaks)('$file fails by $property with $bug in the code', { timeout: 120_000 }, async (broken) => {
-    expect(await isSeenBy(broken.property, broken.bug, broken.file)).toBe(true);
+  it.each(breaks)('$file violates $property with $bug in the code', { timeout: 120_000 }, async (broken) => {
+    expect(await isDetectedBy(broken.property, broken.bug, broken.file)).toBe(true);
   });
 });
 
-/** The cells of a page's only table, without its head. */
+/** Returns the cells of a page's only table, without its header. */
 function tableOf(page: string): string[][] {
   return page
     .split('\n')

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('read in OpenZiti: a stale leader answers 200 for 3 s, and two nodes answer 200 at once', () => {
+describe("from OpenZiti's code: a stale leader responds with 200 for 3 s, so two nodes do at once", () => {
   it.each([1, 2, 3])(
-    'leaders are cut off while a balancer asks all nodes: no two answer 200 (seed %i)',
+    'no two nodes respond with 200 while leaders are isolated and a balancer checks all nodes (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         {
           nodes: 3,
           network: '{ latency: 1ms..50ms, clientLatency: 1ms..20ms }',

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { provoked } from './testing/provoke.ts';
+import { reproduce } from './testing/provoke.ts';
 
-describe('read in OpenZiti: connect and disconnect are handled out of order, and a connected node stays offline', () => {
+describe("from OpenZiti's code: connect and disconnect are handled out of order, so a connected node stays offline", () => {
   it.each([1, 2, 3, 4, 5])(
     'a node flaps for a minute, and is online everywhere afterwards (seed %i)',
     (seed) => {
-      const run = provoked(
+      const run = reproduce(
         { faults: ['{ at: 15s, flap: { node: ctrl3, up: 1500ms, down: 3s, for: 60s } }'] },
         seed,
       ).until(85);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { withBug } from '../mutants/testing/with-bug.ts';
-import type { play } from './testing/play.ts';
+import type { runScenarioText } from './testing/play.ts';
 
 const page = readFileSync(new URL('../../docs/counterexamples.md', import.meta.url), 'utf8');
 const commands = [
@@ -18,6 +18,6 @@ it.each(commands)('$file of the manual still loses a committed entry', async ({ 
   const { play: playWithBug } = (await withBug(mutant, {
     contents: `export { play } from './testing/play.ts';`,
     resolveDir: fileURLToPath(new URL('.', import.meta.url)),
-  })) as { readonly play: typeof play };
+  })) as { readonly play: typeof runScenarioText };
   expect(playWithBug(file, text, seed).violation?.property).toBe('leader-completeness');
 });

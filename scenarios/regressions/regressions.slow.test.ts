@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN } from '../../sim/index.ts';
 import { withBug } from '../mutants/testing/with-bug.ts';
-import { play } from './testing/play.ts';
+import { runScenarioText } from './testing/play.ts';
 
 const FOLDER = new URL('.', import.meta.url);
 const files = readdirSync(FOLDER)
@@ -12,23 +12,26 @@ const files = readdirSync(FOLDER)
 const regressions = tableOf(readFileSync(new URL('README.md', FOLDER), 'utf8'));
 
 describe('the regressions', () => {
-  it('are eight at least, each a file of the folder with a row in README.md', () => {
+  it('are at least eight, and each has a file in the folder and a row in README.md', () => {
     expect(files.length).toBeGreaterThanOrEqual(8);
     expect(regressions.map(({ name }) => name)).toEqual(files.sort());
   });
 
-  it.each(regressions)('$name has its name, and checks its property alone', ({ name, property }) => {
-    const text = textOf(name);
-    expect(text).toContain(`\nname: ${name}\n`);
-    // What every run is held to is named by no file.
-    const named = BUILT_IN.some(({ id }) => id === property) ? '' : property;
-    expect(text).toContain(`\nproperties: [${named}]\n`);
-  });
+  it.each(regressions)(
+    '$name is named after its file, and checks only its property',
+    ({ name, property }) => {
+      const text = textOf(name);
+      expect(text).toContain(`\nname: ${name}\n`);
+      // The built-in properties of every run are not listed in any file.
+      const named = BUILT_IN.some(({ id }) => id === property) ? '' : property;
+      expect(text).toContain(`\nproperties: [${named}]\n`);
+    },
+  );
 
-  it.each(regressions)('$name holds on the code as it is, and puts $property to the test', (row) => {
+  it.each(regressions)('$name passes with the current code, and exercises $property', (row) => {
     const { name, seed, property } = row;
     const everything = textOf(name).replace(/^properties: .*$/m, 'properties: all');
-    const result = play(`${name}.yaml`, everything, seed);
+    const result = runScenarioText(`${name}.yaml`, everything, seed);
     expect(result.violation).toBeNull();
     expect(result.properties.find(({ id }) => id === property)?.status).toBe('held');
   });
@@ -38,17 +41,17 @@ describe('the regressions', () => {
     const { play: playWithBug } = (await withBug(mutant, {
       contents: `export { play } from './testing/play.ts';`,
       resolveDir: fileURLToPath(FOLDER),
-    })) as { readonly play: typeof play };
+    })) as { readonly play: typeof runScenarioText };
     expect(playWithBug(`${name}.yaml`, textOf(name), seed).violation?.property).toBe(property);
   });
 });
 
-/** What README.md says of each file. */
+/** The row of README.md for each file. */
 interface Regression {
   readonly name: string;
   readonly seed: number;
   readonly property: string;
-  /** The known bug that puts the failure back. */
+  /** The known bug that reproduces the failure. */
   readonly mutant: string;
 }
 

@@ -15,12 +15,12 @@ const validate = new Ajv({ strict: true, strictRequired: false }).compile(scenar
 const base = { name: 'x', summary: 'y' };
 
 describe('the JSON schema of scenario files', () => {
-  it('is the one in the repository (npx vitest run scenarios/schema -u)', async () => {
+  it('matches the file in the repository (npx vitest run scenarios/schema -u)', async () => {
     const text = await formatted('scenario.schema.json', JSON.stringify(scenarioSchema()));
     await expect(text).toMatchFileSnapshot('scenario.schema.json');
   });
 
-  it('is what docs/scenario-reference.md says (npx vitest run scenarios/schema -u)', async () => {
+  it('matches docs/scenario-reference.md (npx vitest run scenarios/schema -u)', async () => {
     await expect(scenarioReference(scenarioSchema())).toMatchFileSnapshot('../../docs/scenario-reference.md');
   });
 
@@ -30,7 +30,7 @@ describe('the JSON schema of scenario files', () => {
     expect(validate.errors).toBeNull();
   });
 
-  it('accepts whatever can be written', () => {
+  it('accepts every scenario that can be printed', () => {
     fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
         validate(scenarioShape.print(scenario));
@@ -40,12 +40,12 @@ describe('the JSON schema of scenario files', () => {
     );
   });
 
-  it.each(patterns())('refuses a long text at once that begins like %s', (pattern) => {
+  it.each(patterns())('quickly rejects a long text that begins like %s', (pattern) => {
     const expression = new RegExp(pattern, 'u');
     fc.assert(
       fc.property(fc.stringMatching(expression), (text) => {
         const long = `${text.repeat(50)}\n`;
-        // Only from outside can an expression be stopped that tries one way after the other.
+        // A regular expression that backtracks can only be interrupted from outside.
         expect(runInNewContext('expression.test(long)', { expression, long }, { timeout: 10_000 })).toBe(
           false,
         );
@@ -69,12 +69,12 @@ describe('the JSON schema of scenario files', () => {
     ['neither link nor node', { ...base, faults: [{ at: '1s', flap: { up: '1s', down: '1s' } }] }],
     ['a scenario without a name', { summary: 'y' }],
     ['a list', []],
-  ])('refuses %s', (_what, value) => {
+  ])('rejects %s', (_what, value) => {
     expect(validate(value)).toBe(false);
   });
 });
 
-/** The regular expressions of the schema that must match all of a text. */
+/** Returns the schema's regular expressions that must match a whole text. */
 function patterns(): readonly string[] {
   const found = new Set<string>();
   JSON.stringify(scenarioSchema(), (key, value: unknown) => {

@@ -10,8 +10,8 @@ import type { Entry, Machine, RaftResponse, RaftState } from '../../core/raft/in
 import { always } from '../../sim/index.ts';
 import type { InvariantDetails, StateView, ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 
-/** A state machine that shows every command which was applied, and in which order. */
-export interface Words {
+/** The types of a state machine that records every applied command in order. */
+export interface CommandLog {
   readonly State: readonly string[];
   readonly Command: string;
   readonly Result: number;
@@ -19,24 +19,24 @@ export interface Words {
   readonly Answer: number;
 }
 
-/** It answers with the number of its words. */
-export const WORDS: Machine<Words> = {
+/** A state machine that appends each command to a list. Commands and queries return the list's length. */
+export const COMMAND_LOG: Machine<CommandLog> = {
   initial: [],
   apply: (state, command) => ({ state: [...state, command], result: state.length + 1 }),
   query: (state) => state.length,
 };
 
-type Member = RaftState<Words>;
+type Member = RaftState<CommandLog>;
 type World = StateView<Member>;
 type Family = PropertyFamily<ProcessTypes>;
 
-interface Running {
+interface RunningMember {
   readonly name: string;
   readonly state: Member;
 }
 
-function running(world: World): readonly Running[] {
-  const found: Running[] = [];
+function runningMembers(world: World): readonly RunningMember[] {
+  const found: RunningMember[] = [];
   for (const name of world.nodes) {
     const state = world.state(name);
     if (state !== undefined) found.push({ name, state });
@@ -44,23 +44,23 @@ function running(world: World): readonly Running[] {
   return found;
 }
 
-/** An invariant of each running member: `wrong` says what is, or returns null. */
+/** Declares an invariant of each running member. `wrong` describes the violation, or returns null. */
 function ofEach(
   sentence: string,
-  wrong: (own: Running, all: readonly Running[], world: World) => string | null,
+  wrong: (own: RunningMember, all: readonly RunningMember[], world: World) => string | null,
 ): Family {
   return always<Member>(sentence, (world) =>
-    firstWrong(running(world), (own, all) => wrong(own, all, world)),
+    firstWrong(runningMembers(world), (own, all) => wrong(own, all, world)),
   );
 }
 
-/** An invariant of each two running members, in both orders. */
+/** Declares an invariant of every ordered pair of running members. */
 function ofPairs(
   sentence: string,
-  wrong: (one: Running, other: Running, world: World) => string | null,
+  wrong: (one: RunningMember, other: RunningMember, world: World) => string | null,
 ): Family {
   return always<Member>(sentence, (world) => {
-    const all = running(world);
+    const all = runningMembers(world);
     for (const one of all)
       for (const other of all) {
         const seen = one === other ? null : wrong(one, other, world);
@@ -71,8 +71,8 @@ function ofPairs(
 }
 
 function firstWrong(
-  all: readonly Running[],
-  wrong: (own: Running, all: readonly Running[]) => string | null,
+  all: readonly RunningMember[],
+  wrong: (own: RunningMember, all: readonly RunningMember[]) => string | null,
 ): true | InvariantDetails {
   for (const own of all) {
     const seen = wrong(own, all);
@@ -81,13 +81,13 @@ function firstWrong(
   return true;
 }
 
-function isSame(one: Entry<Words>, other: Entry<Words>): boolean {
+function isSame(one: Entry<CommandLog>, other: Entry<CommandLog>): boolean {
   if (one.term !== other.term || one.kind !== other.kind) return false;
   return one.kind !== 'command' || other.kind !== 'command' || one.command === other.command;
 }
 
 /** Whether a member has the entry that another one has at an index, or a snapshot that includes it. */
-function has({ state }: Running, { state: { durable } }: Running, index: number): boolean {
+function has({ state }: RunningMember, { state: { durable } }: RunningMember, index: number): boolean {
   const { log } = state.durable;
   if (index > lastIndex(state)) return false;
   if (index < log.baseIndex || index < durable.log.baseIndex) return true;
@@ -96,15 +96,18 @@ function has({ state }: Running, { state: { durable } }: Running, index: number)
   return isSame(entryAt(log, index), entryAt(durable.log, index));
 }
 
-/** The first of the entries up to `last` of one member that another one lacks; null if there is none. */
-function firstMissing(one: Running, of: Running, last: number): number | null {
+/** Returns the first index up to `last` at which `one` lacks the entry of `of`, or null if there is none. */
+function firstMissing(one: RunningMember, of: RunningMember, last: number): number | null {
   for (let index = of.state.durable.log.baseIndex; index <= last; index += 1)
     if (!has(one, of, index)) return index;
   return null;
 }
 
-/** The safety of Raft (figure 3 of the paper), and what leads to it, as far as the present states show it. */
-export const OF_STATES: readonly Family[] = [
+/**
+ * Raft's safety properties (figure 3 of the paper) and their lemmas, as far as the current states alone can
+ * show them.
+ */
+export const STATE_INVARIANTS: readonly Family[] = [
   ofPairs('a term has at most one leader', ({ name, state }, other) =>
     state.role.kind === 'leader' &&
     other.state.role.kind === 'leader' &&
@@ -156,7 +159,7 @@ export const OF_STATES: readonly Family[] = [
   ofPairs('members apply the same commands', ({ name, state: { replica } }, other) => {
     const theirs = other.state.replica;
     if (replica.applied > theirs.applied) return null;
-    const fits = replica.machine.every((word, at) => word === theirs.machine[at]);
+    const fits = replica.machine.every((command, at) => command === theirs.machine[at]);
     if (fits && (replica.applied < theirs.applied || replica.machine.length === theirs.machine.length))
       return null;
     return `${name} has [${replica.machine.join()}] at ${replica.applied}, ${other.name} [${theirs.machine.join()}] at ${theirs.applied}`;
@@ -169,17 +172,20 @@ export const OF_STATES: readonly Family[] = [
   }),
 ];
 
-/** What a member has shown of itself, by its position. */
-interface Shown {
+/** The highest term, vote and commit index that a member has had. */
+interface MemberHistory {
   readonly term: number;
   readonly vote: number;
-  /** 0 while it is down: a crash forgets what is committed. */
+  /** The commit index, which is 0 while the member is down, because a crash loses it. */
   readonly commit: number;
 }
 
-/** What only the past shows. It tells few states apart that the members' own states do not. */
-export const OF_THE_PAST: readonly Family[] = [
-  always<Member, readonly Shown[]>('no member takes back its term, its vote or a commit', {
+/**
+ * The invariants that need history. They add few states beyond those that the members' own states
+ * distinguish.
+ */
+export const HISTORY_INVARIANTS: readonly Family[] = [
+  always<Member, readonly MemberHistory[]>('no member takes back its term, its vote or a commit', {
     initial: [],
     remember: (world, memory) =>
       world.nodes.map((name, node) => {
@@ -191,18 +197,19 @@ export const OF_THE_PAST: readonly Family[] = [
         return { term: kept.term, vote: kept.vote, commit: Math.max(commit, state.commit) };
       }),
     holds: (world, memory) =>
-      firstWrong(running(world), ({ name, state: { fixed, durable, commit } }) => {
-        const shown = memory[fixed.self];
-        if (shown === undefined) return null;
-        if (durable.term < shown.term) return `${name} is back in term ${durable.term}, after ${shown.term}`;
-        if (durable.vote !== shown.vote) return `${name} has given up its vote in term ${shown.term}`;
-        return commit < shown.commit ? `${name} has committed ${commit}, after ${shown.commit}` : null;
+      firstWrong(runningMembers(world), ({ name, state: { fixed, durable, commit } }) => {
+        const history = memory[fixed.self];
+        if (history === undefined) return null;
+        if (durable.term < history.term)
+          return `${name} is back in term ${durable.term}, after ${history.term}`;
+        if (durable.vote !== history.vote) return `${name} has given up its vote in term ${history.term}`;
+        return commit < history.commit ? `${name} has committed ${commit}, after ${history.commit}` : null;
       }),
   }),
 ];
 
-/** What changes of the membership keep to. */
-export const OF_MEMBERSHIP: readonly Family[] = [
+/** The invariants of membership changes. */
+export const MEMBERSHIP_INVARIANTS: readonly Family[] = [
   ofEach('a member goes by the last configuration that it has', ({ name, state }) => {
     const { index } = configurationAt(state.durable.log, state.durable.snapshot, lastIndex(state));
     return index === state.configuration.index
@@ -226,8 +233,8 @@ export const OF_MEMBERSHIP: readonly Family[] = [
   }),
 ];
 
-/** What leases promise. */
-export const OF_LEASES: readonly Family[] = [
+/** The invariants of leases. */
+export const LEASE_INVARIANTS: readonly Family[] = [
   ofPairs('no later term has a leader while a lease lasts', ({ name, state }, other, world) =>
     other.state.role.kind === 'leader' &&
     other.state.durable.term > state.durable.term &&
@@ -237,9 +244,9 @@ export const OF_LEASES: readonly Family[] = [
   ),
 ];
 
-/** What clients are promised. */
-export const OF_READS: readonly Family[] = [
-  always<Member, RaftResponse<Words>>(
+/** The invariants of clients' reads. */
+export const READ_INVARIANTS: readonly Family[] = [
+  always<Member, RaftResponse<CommandLog>>(
     'a read shows every write that was confirmed before it',
     ({ responses }) => {
       let isChecked = false;
@@ -247,7 +254,10 @@ export const OF_READS: readonly Family[] = [
         for (const { response: write, answeredAt } of responses) {
           if (read.kind !== 'answer' || write.kind !== 'result' || answeredAt >= askedAt) continue;
           if (read.answer < write.result)
-            return { nodes: [node], seen: `${node} reads ${read.answer} words after word ${write.result}` };
+            return {
+              nodes: [node],
+              seen: `${node} reads ${read.answer} commands after command ${write.result}`,
+            };
           isChecked = true;
         }
       return isChecked || null;

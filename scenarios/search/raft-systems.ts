@@ -2,26 +2,33 @@ import { NO_SESSION, RAFT_DEFAULTS, initialDurable, raft } from '../../core/raft
 import type { RaftOptions, RaftRequest, RaftState, Suffrage } from '../../core/raft/index.ts';
 import { defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, PropertyFamily, SearchBounds } from '../../sim/index.ts';
-import { OF_LEASES, OF_MEMBERSHIP, OF_READS, OF_STATES, OF_THE_PAST, WORDS } from './raft-invariants.ts';
-import type { Words } from './raft-invariants.ts';
+import {
+  LEASE_INVARIANTS,
+  MEMBERSHIP_INVARIANTS,
+  READ_INVARIANTS,
+  STATE_INVARIANTS,
+  HISTORY_INVARIANTS,
+  COMMAND_LOG,
+} from './raft-invariants.ts';
+import type { CommandLog } from './raft-invariants.ts';
 
-/** What sets one small cluster apart. */
+/** The parameters of one small cluster for the model checker. */
 interface SmallCluster {
-  /** Default: three voters. */
+  /** The suffrage of each member. Default: three voters. */
   readonly members?: readonly Suffrage[];
   readonly options?: Partial<RaftOptions>;
-  readonly requests: readonly RaftRequest<Words>[];
-  /** Beside those of the present states. */
+  readonly requests: readonly RaftRequest<CommandLog>[];
+  /** The properties to check in addition to the state invariants. */
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
-  /** Elections that can take place. */
+  /** The number of elections that can take place. */
   readonly terms: number;
   readonly bounds: SearchBounds;
 }
 
-/** The cluster is founded in term 1. */
+/** The term in which the cluster is bootstrapped. */
 const FIRST_TERM = 1;
 
-/** Members of `core/raft` as they ship, with nothing around them. */
+/** Defines a system of unmodified `core/raft` members, without clients or controllers. */
 function smallCluster(cluster: SmallCluster): DefinedSystem {
   const {
     members: suffrages = ['voter', 'voter', 'voter'],
@@ -32,21 +39,24 @@ function smallCluster(cluster: SmallCluster): DefinedSystem {
     bounds,
   } = cluster;
   const members = suffrages.map((suffrage, id) => ({ id, incarnation: id + 1, suffrage }));
-  const process = raft({ ...RAFT_DEFAULTS, ...options }, WORDS);
+  const process = raft({ ...RAFT_DEFAULTS, ...options }, COMMAND_LOG);
   const nameOf = (id: number): string => `member${id + 1}`;
   const nodes = members.map(({ id, incarnation }) => {
-    const disk = { kind: 'durable', durable: initialDurable(members, incarnation, WORDS) } as const;
+    const disk = { kind: 'durable', durable: initialDurable(members, incarnation, COMMAND_LOG) } as const;
     return [nameOf(id), { process, disk }] as const;
   });
   return defineSystem({
     nodes: Object.fromEntries(nodes),
     requests: Object.fromEntries(members.map(({ id }) => [nameOf(id), requests])),
-    properties: [...OF_STATES, ...properties],
-    explore: { ...bounds, within: ({ durable }: RaftState<Words>) => durable.term <= FIRST_TERM + terms },
+    properties: [...STATE_INVARIANTS, ...properties],
+    explore: {
+      ...bounds,
+      within: ({ durable }: RaftState<CommandLog>) => durable.term <= FIRST_TERM + terms,
+    },
   });
 }
 
-const write = (command: string): RaftRequest<Words> => ({
+const write = (command: string): RaftRequest<CommandLog> => ({
   kind: 'command',
   tag: 0,
   session: NO_SESSION,
@@ -55,8 +65,8 @@ const write = (command: string): RaftRequest<Words> => ({
 });
 const READ = { kind: 'read', tag: 0, query: null } as const;
 
-/** The Raft core in clusters that are small enough for a search of every order, by name. */
-export const SEARCHED: ReadonlyMap<string, () => DefinedSystem> = new Map([
+/** The Raft clusters that are small enough for the model checker, by name. */
+export const MODEL_CHECKED_SYSTEMS: ReadonlyMap<string, () => DefinedSystem> = new Map([
   [
     'raft',
     () =>
@@ -73,7 +83,7 @@ export const SEARCHED: ReadonlyMap<string, () => DefinedSystem> = new Map([
       smallCluster({
         options: { maxAppendEntries: 1 },
         requests: [write('a'), write('b')],
-        properties: OF_THE_PAST,
+        properties: HISTORY_INVARIANTS,
         terms: 4,
         bounds: { requests: 3, crashes: 2, timers: 12 },
       }),
@@ -84,7 +94,7 @@ export const SEARCHED: ReadonlyMap<string, () => DefinedSystem> = new Map([
       smallCluster({
         options: { snapshotThreshold: 1, trailingLogs: 0 },
         requests: [write('a'), write('b')],
-        properties: OF_THE_PAST,
+        properties: HISTORY_INVARIANTS,
         terms: 3,
         bounds: { requests: 4, crashes: 1, timers: 12 },
       }),
@@ -101,7 +111,7 @@ export const SEARCHED: ReadonlyMap<string, () => DefinedSystem> = new Map([
           { kind: 'change', tag: 0, change: { kind: 'demote', id: 1 } },
           { kind: 'change', tag: 0, change: { kind: 'remove', id: 2 } },
         ],
-        properties: [...OF_THE_PAST, ...OF_MEMBERSHIP],
+        properties: [...HISTORY_INVARIANTS, ...MEMBERSHIP_INVARIANTS],
         terms: 3,
         bounds: { requests: 4, crashes: 1, timers: 12 },
       }),
@@ -111,7 +121,7 @@ export const SEARCHED: ReadonlyMap<string, () => DefinedSystem> = new Map([
     () =>
       smallCluster({
         requests: [write('a'), READ, { kind: 'transfer', tag: 0, target: null }],
-        properties: [...OF_LEASES, ...OF_READS],
+        properties: [...LEASE_INVARIANTS, ...READ_INVARIANTS],
         terms: 3,
         bounds: { requests: 6, crashes: 1, timers: 10 },
       }),
@@ -122,7 +132,7 @@ export const SEARCHED: ReadonlyMap<string, () => DefinedSystem> = new Map([
       smallCluster({
         options: { reads: 'read-index' },
         requests: [write('a'), READ],
-        properties: OF_READS,
+        properties: READ_INVARIANTS,
         terms: 3,
         bounds: { requests: 6, crashes: 0, timers: 10 },
       }),

@@ -1,12 +1,12 @@
 import { rounderTimes } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { scenariosTried } from './candidate.ts';
+import { tryScenarios } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
 import { keysAt, settingAt, withSetting } from './settings.ts';
 import type { SettingPath } from './settings.ts';
 
-/** Sections that are tried to be left out as a whole, before their keys are, one by one. */
+/** The sections that the shrinker tries to remove as a whole, before it tries their keys one by one. */
 const SECTIONS: readonly SettingPath[] = [
   ['discovery'],
   ['cluster', 'starts'],
@@ -21,7 +21,7 @@ const SECTIONS: readonly SettingPath[] = [
   ['clocks'],
 ];
 
-/** Records of which each key is tried to be left out. */
+/** The sections whose keys the shrinker tries to remove one by one. */
 const RECORDS: readonly SettingPath[] = [
   ['discovery'],
   ['cluster', 'perNode'],
@@ -34,18 +34,21 @@ const RECORDS: readonly SettingPath[] = [
   ['network'],
 ];
 
-/** Keys of the clients that have a default. */
+/** The workload keys that have a default. */
 const CLIENT_KEYS = ['keys', 'visits', 'queue', 'patience', 'backoff', 'attemptTimeout'];
 
-/** Delays that need not be drawn anew for each message or save. */
+/** The latency ranges that the shrinker tries to replace with constants. */
 const DELAYS: readonly SettingPath[] = [
   ['network', 'latency'],
   ['network', 'clientLatency'],
   ['disk', 'latency'],
 ];
 
-/** The settings that hold anyway, a quiet network, disks that take no time. */
-export const calmer: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
+/**
+ * A pass that simplifies the settings: towards the defaults, a network without loss or jitter, and instant
+ * saves.
+ */
+export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   yield* withoutBalancer(scenario);
   const gone = [
     ...SECTIONS,
@@ -63,7 +66,7 @@ export const calmer: RunPass = scenariosTried(function* ({ candidate: { scenario
   }
 });
 
-/** Clients ask members instead. */
+/** Yields the scenario without its balancer, so that clients contact the members directly. */
 function* withoutBalancer(scenario: Scenario): Generator<Scenario> {
   const { balancer, ...rest } = scenario;
   if (balancer !== undefined) yield withSetting(rest, ['workload', 'through'], undefined);
@@ -81,7 +84,7 @@ function isConstant(range: Range | undefined): boolean {
   return range !== undefined && range[0] === range[1];
 }
 
-/** Settings that are times. */
+/** The settings that are durations. */
 const TIMES: readonly SettingPath[] = [
   ...DELAYS,
   ['cluster', 'config', 'raft', 'electionTimeout'],
@@ -92,8 +95,8 @@ const TIMES: readonly SettingPath[] = [
   ['workload', 'attemptTimeout'],
 ];
 
-/** Rounder settings, for the reader. */
-export const rounderSettings: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
+/** A pass that rounds the settings, which only makes the result easier to read. */
+export const rounderSettings: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   for (const path of TIMES) {
     const range = settingAt(scenario, path) as Range | undefined;
     if (range === undefined || !isConstant(range)) continue;

@@ -3,17 +3,17 @@ import type { NodeRef, Violation } from '../../sim/index.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
-import { scenariosTried } from './candidate.ts';
+import { tryScenarios } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
 import { withSetting } from './settings.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import { exactRange } from '../configuration/defaults.ts';
 
 /**
- * Fewer members: only the most important ones, as few as possible; then without each in turn. The rest are renumbered,
- * and actions that name no remaining node are dropped.
+ * A pass that removes members. It first tries keeping as few of the most relevant ones as possible, and then
+ * removing each in turn. The rest are renumbered, and actions that name a removed node are dropped.
  */
-export const fewerNodes: RunPass = scenariosTried(function* ({ candidate: { scenario }, failure }) {
+export const fewerNodes: RunPass = tryScenarios(function* ({ candidate: { scenario }, failure }) {
   const voters = votersOf(scenario);
   const all = voters + sparesOf(scenario);
   if (all < 2) return;
@@ -27,17 +27,20 @@ export const fewerNodes: RunPass = scenariosTried(function* ({ candidate: { scen
   }
 });
 
-/** The number of voters at the start of a frozen scenario. */
+/** Returns the number of initial voters of a frozen scenario. */
 export function votersOf({ cluster }: Scenario): number {
   return cluster?.nodes?.[0] ?? 1;
 }
 
-/** The number of spares of a frozen scenario. */
+/** Returns the number of spares of a frozen scenario. */
 export function sparesOf({ cluster }: Scenario): number {
   return cluster?.spares?.[0] ?? 0;
 }
 
-/** The members: first those that the violation names, then those that faults name most often. */
+/**
+ * Sorts the members by relevance: first those that the violation names, then those that faults name most
+ * often.
+ */
 function byWeight(scenario: Scenario, { node, others }: Violation, count: number): readonly number[] {
   const weights = Array.from({ length: count }, (_, index) => {
     const name = memberName(index);
@@ -47,12 +50,12 @@ function byWeight(scenario: Scenario, { node, others }: Violation, count: number
   return weights.toSorted((a, b) => b.weight - a.weight || a.index - b.index).map(({ index }) => index);
 }
 
-/** The nodes and roles that an action names. */
+/** Returns the nodes and roles that an action names. */
 export function namesIn(action: ScenarioAction): readonly NodeRef[] {
   return 'fault' in action ? nodesOfFault(action.fault) : nodesOfAction(action.operator);
 }
 
-/** The scenario with these members alone, numbered anew in the order in which they were. */
+/** Returns the scenario with only the `kept` members, renumbered in their original order. */
 export function withMembers(scenario: Scenario, kept: readonly number[]): Scenario {
   const left = kept.toSorted((a, b) => a - b);
   const voters = left.filter((node) => node < votersOf(scenario)).length;
@@ -85,14 +88,16 @@ export function withMembers(scenario: Scenario, kept: readonly number[]): Scenar
   if (preferredLeaders !== undefined && preferredLeaders[0] > voters) {
     fewer = withSetting(fewer, ['cluster', 'preferredLeaders'], exactRange(voters));
   }
-  const founders = config?.discovery?.bootstrapExpect?.[0] ?? 0;
-  if (founders > voters) {
+  const bootstrapExpect = config?.discovery?.bootstrapExpect?.[0] ?? 0;
+  if (bootstrapExpect > voters) {
     fewer = withSetting(fewer, ['cluster', 'config', 'discovery', 'bootstrapExpect'], exactRange(voters));
   }
   return fewer;
 }
 
-/** The action among the nodes that have a name; nothing if it makes no sense there. */
+/**
+ * Returns the action with its nodes renamed, or an empty list if it is meaningless without the removed ones.
+ */
 function actionAmong(action: ScenarioAction, nameOf: (ref: NodeRef) => NodeRef | null): ScenarioAction[] {
   if ('fault' in action) {
     const fault = mapNodes(action.fault, { node: nameOf });

@@ -3,11 +3,11 @@ import { VOCABULARY } from '../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { fileOf } from './shrink-run.ts';
-import { frozen } from './freeze.ts';
+import { freezeScenario } from './freeze.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 
-describe('a scenario with everything in it that a seed has drawn', () => {
+describe('a frozen scenario', () => {
   it.each([
     'chaos',
     'swarm',
@@ -24,11 +24,11 @@ describe('a scenario with everything in it that a seed has drawn', () => {
     const scenario = openScenario(name);
     for (const seed of SEEDS) {
       const generated = generateRun(scenario, seed);
-      const again = generateRun(frozen(scenario, generated, 'log-matching'), seed);
-      // What the seed drew is stated now, the timeouts included: they are no longer judged as drawn.
+      const again = generateRun(freezeScenario(scenario, generated, 'log-matching'), seed);
+      // The drawn timeouts are now stated, so properties no longer excuse them as drawn.
       const { skipped, ...plan } = generated.plan;
       expect(skipped === undefined || skipped.length > 0).toBe(true);
-      // Which faults the file states is for the report alone.
+      // The list of stated faults affects only the report.
       expect({ ...again, stated: undefined }).toEqual({
         ...generated,
         drawnTimeouts: undefined,
@@ -39,10 +39,10 @@ describe('a scenario with everything in it that a seed has drawn', () => {
     }
   });
 
-  it('draws no more settings, faults and requests with another seed', () => {
+  it('draws no further settings, faults or requests with another seed', () => {
     const scenario = openScenario('swarm');
     for (const seed of SEEDS) {
-      const still = frozen(scenario, generateRun(scenario, seed), 'log-matching');
+      const still = freezeScenario(scenario, generateRun(scenario, seed), 'log-matching');
       expect(generateRun(still, 'another')).toEqual({ ...generateRun(still, seed), seed: 'another' });
     }
   });
@@ -50,7 +50,10 @@ describe('a scenario with everything in it that a seed has drawn', () => {
   it('can be written to a file and read back', () => {
     const scenario = openScenario('swarm');
     for (const seed of SEEDS.slice(0, 4)) {
-      const candidate = { scenario: frozen(scenario, generateRun(scenario, seed), 'log-matching'), seed };
+      const candidate = {
+        scenario: freezeScenario(scenario, generateRun(scenario, seed), 'log-matching'),
+        seed,
+      };
       expect(fileOf(candidate, VOCABULARY)).toContain('requests:');
     }
   });

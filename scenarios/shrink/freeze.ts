@@ -6,39 +6,39 @@ import { BALANCER, memberName } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import type { Candidate } from './candidate.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
-import { aloneIfAny, stated, unless } from './settings.ts';
+import { optionalRange, omitUndefined, rangeUnlessDefault } from './settings.ts';
 import { exactRange } from '../configuration/defaults.ts';
 import type { WorkloadSettings } from '../file/section-shapes.ts';
 import { actionOf } from '../file/scenario.ts';
 
 /**
- * A scenario in which everything stands that a seed generates from another: settings, faults and requests, one by one. With
- * the same seed it gives the same run. It is held to one property: the run goes on where another one would have been found
- * violated first, and a smaller run need not keep all others.
+ * Freezes a scenario: returns one that states every setting, fault and request that the seed generated, and
+ * gives the same run with that seed. It checks only the given property, because a smaller run need not
+ * satisfy the others, and must not end at one of them first.
  *
- * What cannot be written down one by one is still drawn, from streams of its own: when nodes are powered on, the lies of
- * services, the requests of strangers.
+ * What cannot be listed item by item is still drawn from its own streams: the nodes' start times, the wrong
+ * responses of discovery services, and HTTP visits.
  */
-export function frozen(scenario: Scenario, generated: GeneratedRun, property: string): Scenario {
+export function freezeScenario(scenario: Scenario, generated: GeneratedRun, property: string): Scenario {
   const { network, disk, clocks } = generated.profile;
   const { balancer } = generated;
-  return stated<Scenario>({
+  return omitUndefined<Scenario>({
     name: scenario.name,
     summary: scenario.summary,
     system: generated.controller === undefined ? undefined : 'controllers',
-    cluster: stated({
+    cluster: omitUndefined({
       nodes: exactRange(generated.voters),
-      spares: unless(generated.spares, DEFAULTS.spares),
-      preferredLeaders: unless(generated.controller?.preferredLeaders ?? 0, 0),
+      spares: rangeUnlessDefault(generated.spares, DEFAULTS.spares),
+      preferredLeaders: rangeUnlessDefault(generated.controller?.preferredLeaders ?? 0, 0),
       starts: scenario.cluster?.starts,
       config: frozenConfiguration(generated),
       perNode: frozenPerNode(generated),
     }),
-    network: stated({
+    network: omitUndefined({
       latency: network.latency,
       clientLatency: network.clientLatency,
-      loss: unless(network.loss, 0),
-      duplicate: unless(network.duplicate, 0),
+      loss: rangeUnlessDefault(network.loss, 0),
+      duplicate: rangeUnlessDefault(network.duplicate, 0),
       order: network.order === 'any' ? undefined : network.order,
       bandwidth: network.bandwidth,
     }),
@@ -48,14 +48,14 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
     balancer:
       balancer === undefined
         ? undefined
-        : stated({
+        : omitUndefined({
             inter: exactRange(balancer.inter),
             fall: exactRange(balancer.fall),
             rise: exactRange(balancer.rise),
-            fastinter: aloneIfAny(balancer.fastinter),
-            downinter: aloneIfAny(balancer.downinter),
-            timeout: aloneIfAny(balancer.timeout),
-            connectTimeout: aloneIfAny(balancer.connectTimeout),
+            fastinter: optionalRange(balancer.fastinter),
+            downinter: optionalRange(balancer.downinter),
+            timeout: optionalRange(balancer.timeout),
+            connectTimeout: optionalRange(balancer.connectTimeout),
             check: balancer.check,
             balance: balancer.draws === undefined ? balancer.balance : (`random(${balancer.draws})` as const),
             mode: balancer.mode,
@@ -71,7 +71,7 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
   });
 }
 
-/** A frozen scenario with the seed, the plan and the span of another run. */
+/** Returns a frozen scenario with the seed, the plan and the span of another run. */
 export function withPlanOf({ scenario }: Candidate, generated: GeneratedRun): Candidate {
   const { seed, span } = generated;
   const plan = { faults: frozenActions(scenario, generated), requests: frozenRequests(generated) };
@@ -86,26 +86,29 @@ function frozenWorkload(
   { clients, clientSettings, through, plan }: GeneratedRun,
 ): WorkloadSettings {
   const { attemptTimeout, backoff, patience, maxQueue } = clientSettings;
-  // In the recovery clients ask of their own accord, for a key each, as long as there are keys.
-  const asked = plan.requests.flatMap(({ body }) => {
+  // In the recovery, each client automatically uses one key, so there must be enough keys.
+  const keys = plan.requests.flatMap(({ body }) => {
     const request = body as ClusterRequest;
     return request.kind === 'operation' && 'key' in request ? [request.key] : [];
   });
-  const highest = asked.slice(-4 * clients).reduce((key, other) => Math.max(key, other), 0);
-  return stated({
+  const highest = keys.slice(-4 * clients).reduce((key, other) => Math.max(key, other), 0);
+  return omitUndefined({
     clients: exactRange(clients),
     rate: exactRange(0),
-    keys: unless(highest + 1, DEFAULTS.keys),
+    keys: rangeUnlessDefault(highest + 1, DEFAULTS.keys),
     through,
     visits: scenario.workload?.visits,
     attemptTimeout: exactRange(attemptTimeout),
     backoff,
-    patience: unless(patience, DEFAULTS.patience),
-    queue: unless(maxQueue, DEFAULTS.queue),
+    patience: rangeUnlessDefault(patience, DEFAULTS.patience),
+    queue: rangeUnlessDefault(maxQueue, DEFAULTS.queue),
   });
 }
 
-/** The plan's faults, and operators' requests with their clients; `cluster` says when nodes are powered on. */
+/**
+ * Returns the plan's faults, and the operators' requests with their senders. Initial starts are omitted,
+ * because `cluster` states them.
+ */
 function frozenActions(scenario: Scenario, { plan, voters }: GeneratedRun): readonly ScenarioAction[] {
   const off = new Set(
     scenario.cluster?.starts === undefined
@@ -113,15 +116,15 @@ function frozenActions(scenario: Scenario, { plan, voters }: GeneratedRun): read
       : Array.from({ length: voters }, (_, index) => memberName(index)),
   );
   const faults = plan.faults.filter(({ fault }) => fault.kind !== 'start' || !off.delete(fault.node));
-  const asked = plan.requests.flatMap(({ at, node, body }): ScenarioAction[] => {
+  const requests = plan.requests.flatMap(({ at, node, body }): ScenarioAction[] => {
     const operator = actionOf(body as ClusterRequest);
     if (operator === undefined || node === BALANCER) return [];
     return [operator.kind === 'apiDown' ? { at, operator } : { at, operator, by: node }];
   });
-  return [...faults, ...asked].toSorted((a, b) => a.at - b.at);
+  return [...faults, ...requests].toSorted((a, b) => a.at - b.at);
 }
 
-/** What clients ask for before the recovery, in which they ask by themselves. */
+/** Returns the clients' requests before the recovery, whose requests are generated automatically. */
 function frozenRequests({ plan, span }: GeneratedRun): readonly ScenarioRequest[] {
   return plan.requests.flatMap(({ at, node, body }) => {
     const operation = body as ClusterRequest;

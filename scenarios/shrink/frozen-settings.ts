@@ -11,16 +11,16 @@ import type {
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { memberName } from '../raft-cluster/system.ts';
-import type { AboveRaft } from '../raft-cluster/system.ts';
-import { stated, unless, aloneIfAny, section, orNothing } from './settings.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
+import { omitUndefined, rangeUnlessDefault, optionalRange, optionalSection, nonEmpty } from './settings.ts';
 
-/** The settings that a run was generated with, as far as they are not what holds anyway. */
+/** Returns the settings that a run was generated with, without those that equal their defaults. */
 export function frozenConfiguration({
   options,
   controller,
 }: GeneratedRun): ControllerConfiguration | undefined {
-  return section<ControllerConfiguration>({
-    raft: orNothing({
+  return optionalSection<ControllerConfiguration>({
+    raft: nonEmpty({
       ...raftSettings(options),
       ...(controller === undefined ? {} : watchSettings(controller, options)),
     }),
@@ -30,7 +30,7 @@ export function frozenConfiguration({
   });
 }
 
-/** What single nodes have for themselves. */
+/** Returns the per-node settings that a run was generated with. */
 export function frozenPerNode({
   perNode,
 }: GeneratedRun): Readonly<Record<string, NodeConfiguration>> | undefined {
@@ -38,12 +38,12 @@ export function frozenPerNode({
   return Object.fromEntries(
     perNode.map(({ node, options, preferredLeader }) => {
       const { snapshotThreshold, trailingLogs, maxInflight, maxPending } = options;
-      const raft = stated<NonNullable<NodeConfiguration['raft']>>({
+      const raft = omitUndefined<NonNullable<NodeConfiguration['raft']>>({
         preferredLeader,
-        snapshotThreshold: aloneIfAny(snapshotThreshold),
-        trailingLogs: aloneIfAny(trailingLogs),
-        maxInflight: aloneIfAny(maxInflight),
-        maxPending: aloneIfAny(maxPending),
+        snapshotThreshold: optionalRange(snapshotThreshold),
+        trailingLogs: optionalRange(trailingLogs),
+        maxInflight: optionalRange(maxInflight),
+        maxPending: optionalRange(maxPending),
       });
       return [memberName(node), { raft }];
     }),
@@ -53,69 +53,76 @@ export function frozenPerNode({
 function raftSettings(options: RaftOptions): RaftSettings {
   const { raft } = DEFAULTS;
   const usualInterval = Math.round(options.heartbeatTimeout / HEARTBEATS_PER_TIMEOUT);
-  return stated<RaftSettings>({
-    electionTimeout: unless(options.electionTimeout, raft.electionTimeout),
-    heartbeatTimeout: unless(options.heartbeatTimeout, raft.heartbeatTimeout),
-    leaderLeaseTimeout: unless(options.leaderLeaseTimeout, options.heartbeatTimeout),
-    heartbeatInterval: unless(options.heartbeatInterval, usualInterval),
+  return omitUndefined<RaftSettings>({
+    electionTimeout: rangeUnlessDefault(options.electionTimeout, raft.electionTimeout),
+    heartbeatTimeout: rangeUnlessDefault(options.heartbeatTimeout, raft.heartbeatTimeout),
+    leaderLeaseTimeout: rangeUnlessDefault(options.leaderLeaseTimeout, options.heartbeatTimeout),
+    heartbeatInterval: rangeUnlessDefault(options.heartbeatInterval, usualInterval),
     clockDriftBound: options.clockDriftPpm === raft.clockDriftPpm ? undefined : options.clockDriftPpm,
     reads: options.reads === raft.reads ? undefined : options.reads,
-    maxAppendEntries: unless(options.maxAppendEntries, raft.maxAppendEntries),
-    maxInflight: unless(options.maxInflight, raft.maxInflight),
-    snapshotThreshold: unless(options.snapshotThreshold, raft.snapshotThreshold),
-    trailingLogs: unless(options.trailingLogs, raft.trailingLogs),
-    maxPending: unless(options.maxPending, raft.maxPending),
-    maxSessions: unless(options.maxSessions, raft.maxSessions),
-    maxApplyBatch: unless(options.maxApplyBatch, raft.maxApplyBatch),
-    applyDelay: unless(options.applyDelay, raft.applyDelay),
+    maxAppendEntries: rangeUnlessDefault(options.maxAppendEntries, raft.maxAppendEntries),
+    maxInflight: rangeUnlessDefault(options.maxInflight, raft.maxInflight),
+    snapshotThreshold: rangeUnlessDefault(options.snapshotThreshold, raft.snapshotThreshold),
+    trailingLogs: rangeUnlessDefault(options.trailingLogs, raft.trailingLogs),
+    maxPending: rangeUnlessDefault(options.maxPending, raft.maxPending),
+    maxSessions: rangeUnlessDefault(options.maxSessions, raft.maxSessions),
+    maxApplyBatch: rangeUnlessDefault(options.maxApplyBatch, raft.maxApplyBatch),
+    applyDelay: rangeUnlessDefault(options.applyDelay, raft.applyDelay),
   });
 }
 
-function watchSettings({ leaderless }: AboveRaft, { electionTimeout }: RaftOptions): RaftSettings {
+function watchSettings(
+  { leaderless }: ControllerLayerSettings,
+  { electionTimeout }: RaftOptions,
+): RaftSettings {
   const { warnAfter, criticalAfter, settledAfter } = leaderless;
-  return stated<
+  return omitUndefined<
     Pick<RaftSettings, 'warnWhenLeaderlessFor' | 'criticalWhenLeaderlessFor' | 'leaderlessEndsAfter'>
   >({
-    warnWhenLeaderlessFor: unless(warnAfter, DEFAULTS.controller.leaderless.warnAfter),
-    criticalWhenLeaderlessFor: unless(criticalAfter, CRITICAL_FACTOR * warnAfter),
-    leaderlessEndsAfter: unless(settledAfter, electionTimeout),
+    warnWhenLeaderlessFor: rangeUnlessDefault(warnAfter, DEFAULTS.controller.leaderless.warnAfter),
+    criticalWhenLeaderlessFor: rangeUnlessDefault(criticalAfter, CRITICAL_FACTOR * warnAfter),
+    leaderlessEndsAfter: rangeUnlessDefault(settledAfter, electionTimeout),
   });
 }
 
-function controllerSettings({ heartbeat, stateSyncInterval, join }: AboveRaft): ControllerConfig | undefined {
+function controllerSettings({
+  heartbeat,
+  stateSyncInterval,
+  join,
+}: ControllerLayerSettings): ControllerConfig | undefined {
   const { controller } = DEFAULTS;
   const { interval, baseTimeout, dynamicAdjustment } = heartbeat;
   const adjusts = controller.heartbeat.dynamicAdjustment === dynamicAdjustment;
-  return section<ControllerConfig>({
-    heartbeat: section<NonNullable<ControllerConfig['heartbeat']>>({
-      interval: unless(interval, controller.heartbeat.interval),
-      base_timeout: unless(baseTimeout, controller.heartbeat.baseTimeout),
+  return optionalSection<ControllerConfig>({
+    heartbeat: optionalSection<NonNullable<ControllerConfig['heartbeat']>>({
+      interval: rangeUnlessDefault(interval, controller.heartbeat.interval),
+      base_timeout: rangeUnlessDefault(baseTimeout, controller.heartbeat.baseTimeout),
       dynamic_adjustment: adjusts ? undefined : dynamicAdjustment,
     }),
-    state_sync_interval: unless(stateSyncInterval, controller.stateSyncInterval),
-    join: section<NonNullable<ControllerConfig['join']>>({
-      timeout: unless(join.timeout, controller.join.timeout),
-      stepTimeout: unless(join.stepTimeout, controller.join.stepTimeout),
-      bindTimeout: unless(join.bindTimeout, controller.join.bindTimeout),
-      reservationTime: unless(join.reservationTime, controller.join.reservationTime),
+    state_sync_interval: rangeUnlessDefault(stateSyncInterval, controller.stateSyncInterval),
+    join: optionalSection<NonNullable<ControllerConfig['join']>>({
+      timeout: rangeUnlessDefault(join.timeout, controller.join.timeout),
+      stepTimeout: rangeUnlessDefault(join.stepTimeout, controller.join.stepTimeout),
+      bindTimeout: rangeUnlessDefault(join.bindTimeout, controller.join.bindTimeout),
+      reservationTime: rangeUnlessDefault(join.reservationTime, controller.join.reservationTime),
     }),
   });
 }
 
-function discoverySettings({ bootstrapExpect, retry }: AboveRaft): DiscoveryConfig | undefined {
+function discoverySettings({ bootstrapExpect, retry }: ControllerLayerSettings): DiscoveryConfig | undefined {
   const { controller } = DEFAULTS;
-  return section<Pick<DiscoveryConfig, 'bootstrapExpect' | 'retry'>>({
-    bootstrapExpect: unless(bootstrapExpect, 0),
-    retry: section<NonNullable<DiscoveryConfig['retry']>>({
-      min: unless(retry.min, controller.retry.min),
-      max: unless(retry.max, controller.retry.max),
+  return optionalSection<Pick<DiscoveryConfig, 'bootstrapExpect' | 'retry'>>({
+    bootstrapExpect: rangeUnlessDefault(bootstrapExpect, 0),
+    retry: optionalSection<NonNullable<DiscoveryConfig['retry']>>({
+      min: rangeUnlessDefault(retry.min, controller.retry.min),
+      max: rangeUnlessDefault(retry.max, controller.retry.max),
     }),
   });
 }
 
-function evictionSettings({ eviction }: AboveRaft): EvictionConfig | undefined {
-  return section<EvictionConfig>({
+function evictionSettings({ eviction }: ControllerLayerSettings): EvictionConfig | undefined {
+  return optionalSection<EvictionConfig>({
     after: eviction.after === null ? undefined : exactRange(eviction.after),
-    minVoters: unless(eviction.minimumVoters, DEFAULTS.controller.eviction.minimumVoters),
+    minVoters: rangeUnlessDefault(eviction.minimumVoters, DEFAULTS.controller.eviction.minimumVoters),
   });
 }

@@ -2,13 +2,16 @@ import { farFewerItems, fewerItems, inTurn } from '../../sim/index.ts';
 import type { ListOf, Violation } from '../../sim/index.ts';
 import type { Scenario, ScenarioRequest } from '../file/scenario.ts';
 import { clientName } from '../raft-cluster/system.ts';
-import { scenariosTried } from './candidate.ts';
+import { tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { withSetting } from './settings.ts';
 import { exactRange } from '../configuration/defaults.ts';
 
-/** Fewer clients: none, one, and so on; then without each in turn. Who is left is numbered anew. */
-const fewerClients: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
+/**
+ * A pass that removes clients. It tries keeping none, one, and so on, and then removing each in turn. The
+ * rest are renumbered.
+ */
+const fewerClients: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   const count = clientsOf(scenario);
   const all = Array.from({ length: count }, (_, index) => index);
   for (let left = 0; left < count - 1; left++) yield withClients(scenario, all.slice(0, left));
@@ -25,18 +28,18 @@ const requestsOf: ListOf<Candidate, ScenarioRequest> = {
 };
 const fewerRequests = fewerItems<Candidate, Violation, ScenarioRequest>(requestsOf);
 
-/** The same in few tries. */
+/** A pass that removes large chunks of requests in few attempts. */
 export const farLessWork: RunPass = farFewerItems<Candidate, Violation, ScenarioRequest>(requestsOf);
 
-/** Fewer requests of fewer clients. */
+/** A pass that removes clients and requests. */
 export const lessWork: RunPass = inTurn(fewerClients, fewerRequests, fewerClients);
 
-/** No workload at all. */
-export const noWork: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
+/** A pass that removes the whole workload. */
+export const noWork: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   if (clientsOf(scenario) > 0 || scenario.workload?.visits !== undefined) yield withoutWorkload(scenario);
 });
 
-/** The scenario without clients and without visits of the health checks. */
+/** Returns the scenario without clients and without HTTP visits. */
 export function withoutWorkload(scenario: Scenario): Scenario {
   return withSetting(withClients(scenario, []), ['workload', 'visits'], undefined);
 }

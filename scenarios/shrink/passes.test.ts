@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, Shrinker } from '../../sim/index.ts';
 import type { Violation } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { calmer } from './calmer.ts';
-import { keyOf, scenariosTried } from './candidate.ts';
+import { simplerSettings } from './calmer.ts';
+import { keyOf, tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { withMembers } from './fewer-nodes.ts';
-import { lastMoments, contracted, trimmed } from './times.ts';
+import { lastActions, removeTime, truncateAtFailure } from './times.ts';
 import { lessWork } from './less-work.ts';
 import { sameFailure } from './shrink-run.ts';
 
@@ -45,7 +45,10 @@ const story: Scenario = {
   ],
 };
 
-/** What a pass makes of the story, where a candidate fails, at the same time, if `fails` says so; and all that it tried. */
+/**
+ * Runs a pass on the scenario, in which a candidate fails at the same time if `fails` accepts it. Returns the
+ * result and all tried candidates.
+ */
 function driven(
   pass: RunPass,
   fails: (scenario: Scenario) => boolean,
@@ -59,7 +62,7 @@ function driven(
   return { best: shrinker.best.candidate.scenario, tried };
 }
 
-describe('fewer members', () => {
+describe('the members that remain after shrinking', () => {
   it('are renumbered in faults and in their own settings', () => {
     const { cluster, faults } = withMembers(story, [2, 3]);
     expect(cluster?.perNode).toEqual({ ctrl1: { raft: { maxPending: [5, 5] } } });
@@ -69,7 +72,7 @@ describe('fewer members', () => {
     ]);
   });
 
-  it('are voters and spares as they were, and no more of them are expected or preferred than there are', () => {
+  it('keep their roles as voters and spares, and cap bootstrapExpect and preferredLeaders', () => {
     const { cluster } = withMembers(story, [0, 2, 3]);
     expect(cluster).toMatchObject({ nodes: [2, 2], spares: [1, 1], preferredLeaders: [2, 2] });
     expect(cluster?.config?.discovery?.bootstrapExpect).toEqual([2, 2]);
@@ -77,7 +80,7 @@ describe('fewer members', () => {
   });
 });
 
-describe('fewer clients', () => {
+describe('the clients that remain after shrinking', () => {
   it('are renumbered, and the operator takes over the requests of dropped clients', () => {
     const keepsSecond = ({ requests = [] }: Scenario): boolean =>
       requests.some(({ operation }) => operation.op === 'get' && operation.key === 1);
@@ -91,36 +94,36 @@ describe('fewer clients', () => {
   });
 });
 
-describe('less time', () => {
-  it('brings what comes later nearer, and shortens what lasts meanwhile', () => {
-    const { faults, requests, duration } = contracted(story, 11 * SECOND, 3 * SECOND);
+describe('shrinking time', () => {
+  it('moves later items earlier, and shortens the faults that span the removed time', () => {
+    const { faults, requests, duration } = removeTime(story, 11 * SECOND, 3 * SECOND);
     expect(faults?.[0]).toMatchObject({ at: 10 * SECOND, fault: { for: 5 * SECOND } });
     expect(faults?.[1]).toMatchObject({ at: 12 * SECOND, fault: { for: SECOND } });
     expect(requests?.map(({ at }) => at)).toEqual([11 * SECOND, 11 * SECOND]);
     expect(duration).toEqual([57 * SECOND, 57 * SECOND]);
   });
 
-  it('ends right after the violation, without a recovery and without what would come too late', () => {
-    const { best } = driven(trimmed, () => true);
+  it('ends the run right after the violation, without a recovery or later items', () => {
+    const { best } = driven(truncateAtFailure, () => true);
     expect(best).toMatchObject({ duration: [20 * SECOND + 1, 20 * SECOND + 1], recovery: 0 });
     const late = { ...violation, atMicros: 16 * SECOND - 1 };
-    const step = trimmed({ candidate: { scenario: story, seed: 1 }, failure: late }).next();
+    const step = truncateAtFailure({ candidate: { scenario: story, seed: 1 }, failure: late }).next();
     const { faults } = (step.value as Candidate).scenario;
     expect(faults).toHaveLength(2);
   });
 
-  it('is that of the last moment first, which is among what happens', () => {
-    const [first] = driven(lastMoments, () => false).tried;
+  it('tries the last actions alone first', () => {
+    const [first] = driven(lastActions, () => false).tried;
     expect(first?.faults?.map(({ at }) => at)).toEqual([10 * SECOND]);
     expect(first?.faults?.[0]).toHaveProperty('operator');
   });
 });
 
-describe('calmer settings', () => {
-  it('are tried each by itself, and sections as a whole', () => {
-    const { best } = driven(calmer, () => true);
+describe('simpler settings', () => {
+  it('are tried one by one, and as whole sections', () => {
+    const { best } = driven(simplerSettings, () => true);
     expect(best.cluster).toEqual({ nodes: [3, 3], spares: [1, 1] });
-    const { tried } = driven(calmer, () => false);
+    const { tried } = driven(simplerSettings, () => false);
     expect(tried.some(({ cluster }) => cluster?.perNode !== undefined && cluster.config === undefined)).toBe(
       true,
     );
@@ -128,9 +131,9 @@ describe('calmer settings', () => {
 });
 
 describe('a pass over scenarios', () => {
-  it('goes on at the same place of the list, and begins anew until a whole list has led to nothing', () => {
+  it('continues at the same position of the list, and restarts until a whole list yields nothing', () => {
     const lengths: number[] = [];
-    const shorter = scenariosTried(function* ({ candidate: { scenario } }) {
+    const shorter = tryScenarios(function* ({ candidate: { scenario } }) {
       const { recovery = 0 } = scenario;
       for (const less of [7, 3]) if (recovery > less) yield { ...scenario, recovery: recovery - less };
     });
@@ -143,7 +146,7 @@ describe('a pass over scenarios', () => {
 });
 
 describe('the same failure', () => {
-  it('is one of the same property, at the same kind of node, in the same words', () => {
+  it('has the same property, kind of node and message', () => {
     const alike = { ...violation, node: 'ctrl1', message: 'ctrl1 and ctrl2 differ at 8.' };
     expect(sameFailure(violation, alike)).toBe(true);
     expect(sameFailure(violation, { ...violation, property: 'vote-sound' })).toBe(false);

@@ -11,7 +11,7 @@ import type { Candidate } from './candidate.ts';
 import { scenarioForm } from '../system/scenario-form.ts';
 import { specOf } from './testing/candidate-spec.ts';
 
-/** Violated as soon as a member does anything after two seconds. */
+/** A property that is violated as soon as a member takes a step after two seconds. */
 const impatient: PropertyFamily<ClusterTypes> = {
   name: 'impatient',
   properties: [{ id: 'log-matching', sentence: 'Nothing happens.', requirements: [], kind: 'always' }],
@@ -23,13 +23,13 @@ const impatient: PropertyFamily<ClusterTypes> = {
   }),
 };
 
-/** Runs a candidate, and checks that alone. */
+/** Runs a candidate with only that property. */
 const impatiently = (candidate: Candidate): RunSpec<ClusterTypes> => ({
   ...specOf(candidate),
   families: [impatient],
 });
 
-it('a run is shrunk although what was drawn for it does not fit into a file', async () => {
+it('a run is shrunk even if its generated values cannot be written to a file', async () => {
   const sandbox = new Sandbox();
   const scenario = { ...openScenario('calm'), workload: { clients: [9, 9], rate: [100, 100] } } as const;
   const generated = generateRun(scenario, 1);

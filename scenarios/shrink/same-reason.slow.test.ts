@@ -4,11 +4,11 @@ import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { prepare } from '../system/prepare.ts';
-import { play } from '../regressions/testing/play.ts';
+import { runScenarioText } from '../regressions/testing/play.ts';
 import { scenarioForm } from '../system/scenario-form.ts';
 import { specOf } from './testing/candidate-spec.ts';
 
-/** Three voters, of whom an operator removes one before another one loses its disk: each by itself does no harm. */
+/** Three voters. An operator removes one, and then another loses its disk. Neither is harmful alone. */
 const TEXT = `
 name: two-steps
 summary: a cluster is made smaller, and then loses one disk
@@ -23,7 +23,7 @@ faults:
 properties: [serves]
 `;
 
-it('what is left of a run fails for the same reason, and not because a single node has lost its disk', () => {
+it('a shrunk run fails for the same cause, and not because a single node has lost its disk', () => {
   const parsed = parseScenario('two-steps.yaml', TEXT, VOCABULARY);
   if (!parsed.ok) throw new Error('the scenario does not parse');
   const generated = generateRun(parsed.scenario, 1);
@@ -33,7 +33,7 @@ it('what is left of a run fails for the same reason, and not because a single no
   const alone = TEXT.replace('nodes: 3', 'nodes: 1')
     .replace(/.*(transfer|remove).*\n/g, '')
     .replace('ctrl3', 'ctrl1');
-  const { violation: other } = play('alone.yaml', alone, 1);
+  const { violation: other } = runScenarioText('alone.yaml', alone, 1);
   expect(other).toMatchObject({ property: 'serves', message: found.message });
   expect(other !== null && reduction.isSame(other)).toBe(false);
   const shrinker = reduction.search({ candidate: reduction.start, failure: found });

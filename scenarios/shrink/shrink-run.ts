@@ -16,11 +16,18 @@ import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import type { Vocabulary } from '../file/check-scenario.ts';
 import { printScenario } from '../file/scenario-shape.ts';
-import { calmer, rounderSettings } from './calmer.ts';
-import { keyOf, otherDraws, withRoom } from './candidate.ts';
+import { simplerSettings, rounderSettings } from './calmer.ts';
+import { keyOf, otherSeeds, withExtraTime } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { fewerNodes } from './fewer-nodes.ts';
-import { lastMoments, lessWaiting, rounderMoments, roundLength, simplerActions, trimmed } from './times.ts';
+import {
+  lastActions,
+  shorterGaps,
+  rounderActionTimes,
+  roundLength,
+  simplerActions,
+  truncateAtFailure,
+} from './times.ts';
 import { farLessWork, lessWork, noWork } from './less-work.ts';
 import { FEW_FAULTS, smallRuns } from './small-runs.ts';
 
@@ -31,35 +38,38 @@ const actions: ListOf<Candidate, ScenarioAction> = {
 const fewerActions = fewerItems<Candidate, Violation, ScenarioAction>(actions);
 const farFewerActions = farFewerItems<Candidate, Violation, ScenarioAction>(actions);
 
-const trimmedAfter = (pass: RunPass): RunPass => inTurn(pass, trimmed);
+const thenTruncate = (pass: RunPass): RunPass => inTurn(pass, truncateAtFailure);
 
-/** Some other draws, while runs are long; many, when each is a moment's work. */
-const some = otherDraws(2, Infinity);
-const many = otherDraws(24, 600);
-/** What is left of a long story may need luck. */
-const plenty = otherDraws(60, 1500);
+/** Seed proposers: a few seeds while runs are long, and many once they are cheap. */
+const fewSeeds = otherSeeds(2, Infinity);
+const manySeeds = otherSeeds(24, 600);
+/** The last actions of a long run may fail only with a rare seed. */
+const mostSeeds = otherSeeds(60, 1500);
 
-/** The large cuts, one at a time. Each makes every further run quicker. */
+/** The passes that remove large parts, one at a time. Each makes all later runs faster. */
 const largeCuts: RunPass = inTurn(
-  trimmedAfter(redrawn(noWork, withRoom(some))),
-  trimmedAfter(redrawn(lastMoments, plenty)),
-  trimmedAfter(farFewerActions),
-  trimmedAfter(redrawn(fewerNodes, withRoom(some))),
-  repeated(inTurn(trimmedAfter(fewerActions), trimmedAfter(fewerNodes), trimmedAfter(lessWork), calmer), 3),
+  thenTruncate(redrawn(noWork, withExtraTime(fewSeeds))),
+  thenTruncate(redrawn(lastActions, mostSeeds)),
+  thenTruncate(farFewerActions),
+  thenTruncate(redrawn(fewerNodes, withExtraTime(fewSeeds))),
+  repeated(
+    inTurn(thenTruncate(fewerActions), thenTruncate(fewerNodes), thenTruncate(lessWork), simplerSettings),
+    3,
+  ),
 );
 
-/** The small cuts, which take many runs. */
+/** The passes that remove small parts, which take many runs. */
 const smallCuts: RunPass = repeated(
   inTurn(
-    trimmedAfter(redrawn(lastMoments, many)),
-    trimmedAfter(redrawn(noWork, withRoom(many))),
-    trimmedAfter(redrawn(fewerNodes, withRoom(many))),
-    trimmedAfter(redrawn(fewerActions, withRoom(many))),
-    trimmedAfter(redrawn(farLessWork, many)),
-    trimmedAfter(lessWork),
-    trimmedAfter(redrawn(calmer, some)),
-    trimmedAfter(simplerActions),
-    trimmedAfter(redrawn(lessWaiting, many)),
+    thenTruncate(redrawn(lastActions, manySeeds)),
+    thenTruncate(redrawn(noWork, withExtraTime(manySeeds))),
+    thenTruncate(redrawn(fewerNodes, withExtraTime(manySeeds))),
+    thenTruncate(redrawn(fewerActions, withExtraTime(manySeeds))),
+    thenTruncate(redrawn(farLessWork, manySeeds)),
+    thenTruncate(lessWork),
+    thenTruncate(redrawn(simplerSettings, fewSeeds)),
+    thenTruncate(simplerActions),
+    thenTruncate(redrawn(shorterGaps, manySeeds)),
   ),
 );
 
@@ -67,31 +77,34 @@ const smallCuts: RunPass = repeated(
 const QUICK_TRY = 10_000;
 const LONG_TRY = 80_000;
 
-/** First all large cuts at once, then one cut at a time, at last what is only easier to read. */
-const everything: RunPass = function* (from) {
-  const original = yield* inTurn(trimmed, trimmedAfter(noWork))(from);
-  const quickTry = trimmedAfter(smallRuns(original, () => QUICK_TRY));
-  const longTry = trimmedAfter(smallRuns(original, (faults) => (faults > FEW_FAULTS ? LONG_TRY : QUICK_TRY)));
+/**
+ * The complete strategy: first all large cuts at once, then one cut at a time, and finally the cosmetic
+ * passes.
+ */
+const allPasses: RunPass = function* (from) {
+  const original = yield* inTurn(truncateAtFailure, thenTruncate(noWork))(from);
+  const quickTry = thenTruncate(smallRuns(original, () => QUICK_TRY));
+  const longTry = thenTruncate(smallRuns(original, (faults) => (faults > FEW_FAULTS ? LONG_TRY : QUICK_TRY)));
   return yield* inTurn(
     quickTry,
     largeCuts,
-    // The small cuts can take all the time that there is, and seldom remove several faults.
+    // The small cuts can use up the whole time limit, and rarely remove several faults.
     followedBy(longTry, largeCuts),
     smallCuts,
     followedBy(quickTry, inTurn(largeCuts, smallCuts)),
     rounderSettings,
-    rounderMoments,
+    rounderActionTimes,
     roundLength,
   )(original);
 };
 
-/** A shrinker of runs: begins with one that fails, whose scenario leaves nothing to be drawn that could be written down. */
+/** Returns a shrinker for a failing run of a frozen scenario. */
 export function runShrinker(
   scenario: Scenario,
   seed: number | string,
   violation: Violation,
 ): Shrinker<Candidate, Violation> {
-  return new Shrinker({ candidate: { scenario, seed }, failure: violation }, everything, keyOf);
+  return new Shrinker({ candidate: { scenario, seed }, failure: violation }, allPasses, keyOf);
 }
 
 /** Whether a violation is of the same kind as another, and has the same cause. */
@@ -99,11 +112,13 @@ export function sameFailure(one: Violation, other: Violation): boolean {
   return signatureOf(withCause(one)) === signatureOf(withCause(other));
 }
 
-/** The candidate's file, with its seed; null if it would not be read back as the same run. */
+/** Returns the candidate's scenario file with its seed, or null if parsing it would not give the same run. */
 export function fileOf({ scenario, seed }: Candidate, vocabulary: Vocabulary): string | null {
   const text = printScenario({ ...scenario, seed });
   const parsed = parseScenario('shrunk.yaml', text, vocabulary);
   if (!parsed.ok || parsed.scenario.seed !== seed) return null;
-  const told = (generated: GeneratedRun): string => JSON.stringify(generated);
-  return told(generateRun(parsed.scenario, seed)) === told(generateRun(scenario, seed)) ? text : null;
+  const serialize = (generated: GeneratedRun): string => JSON.stringify(generated);
+  return serialize(generateRun(parsed.scenario, seed)) === serialize(generateRun(scenario, seed))
+    ? text
+    : null;
 }

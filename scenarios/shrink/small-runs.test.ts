@@ -57,7 +57,7 @@ function search(fails: (candidate: Candidate) => boolean): { best: Scenario; tri
 describe('small runs', () => {
   const { best, tried } = search(() => false);
 
-  it('have at most two faults and four voters, and a plan of which nothing is skipped', () => {
+  it('have at most two faults and four voters, and skip nothing in their plan', () => {
     for (const { scenario, seed } of tried) {
       const { plan, voters } = generateRun(scenario, seed);
       expect(plan.faults.length).toBeLessThanOrEqual(2);
@@ -66,7 +66,7 @@ describe('small runs', () => {
     }
   });
 
-  it('end with their budget, and are the same each time', () => {
+  it('stop at their budget, and are deterministic', () => {
     expect(best).toBe(long);
     expect(tried.length).toBeGreaterThan(100);
     const costs = tried.slice(0, -1).map(({ scenario }) => costOf(scenario));

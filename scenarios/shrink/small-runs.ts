@@ -12,14 +12,14 @@ import { withoutWorkload } from './less-work.ts';
 /** A small run has at most this many faults. */
 export const FEW_FAULTS = 2;
 
-/** The seeds of small runs are drawn from 1 to this number, so that they are short to write. */
+/** The seeds of small runs are drawn from 1 to this number, so that they are short. */
 const MAX_SEED = 99;
 
-/** The least that a run counts against a budget, in member-seconds. */
+/** The minimum cost that a run counts against a budget, in member-seconds. */
 const MIN_COST = 50;
 
-/** What is spent on small runs before giving up, in member-seconds, by the number of faults that are left. */
-type Budget = (faults: number) => number;
+/** Returns the budget for small runs in member-seconds, given the number of remaining faults. */
+type RunBudget = (faults: number) => number;
 
 /**
  * Makes all large cuts at once. It draws small runs from the parts of the `original` run and of the smallest one so far: at most
@@ -29,18 +29,18 @@ type Budget = (faults: number) => number;
  * Removing one part at a time gets stuck where the other faults only bring the cluster into the state that the failure needs,
  * for example by making a certain node the leader. A small run reaches that state by chance, and costs a fraction of a long one.
  */
-export function smallRuns(original: FailingRun, budget: Budget): RunPass {
+export function smallRuns(original: FailingRun, budget: RunBudget): RunPass {
   return repeated((from) => firstOf(from, drawnRuns([original, from], budget)));
 }
 
-/** The faults of a scenario, without its operator actions. */
+/** Returns the faults of a scenario, without its operator actions. */
 export function faultsOf({ faults = [] }: Scenario): readonly TimedFault[] {
   return faults.filter((action) => 'fault' in action);
 }
 
 function* drawnRuns(
   [original, best]: readonly [FailingRun, FailingRun],
-  budget: Budget,
+  budget: RunBudget,
 ): Generator<Candidate> {
   const faults = faultsOf(best.candidate.scenario).length;
   if (faults === 0) return;
@@ -78,7 +78,10 @@ function drawRun(
   return onFewNodes(stream.chance(0.3) ? withoutWorkload(moved) : moved, failure, stream);
 }
 
-/** The time within which a new cluster has a leader as a rule, even if the votes of its first round are split. */
+/**
+ * Returns the time within which a new cluster usually has a leader, even after a split vote in the first
+ * round.
+ */
 function firstElectionOf({ cluster }: Scenario): Micros {
   const { heartbeatTimeout, electionTimeout } = cluster?.config?.raft ?? {};
   const { raft } = DEFAULTS;
@@ -133,7 +136,10 @@ function isNamedBy({ node, others }: Violation, name: NodeRef): boolean {
   return node === name || others.includes(name);
 }
 
-/** The action, in half of the runs shorter or longer: one long fault can replace several that overlap. */
+/**
+ * Returns the action, with a shorter or longer duration in half of the runs. One long fault can replace
+ * several that overlap.
+ */
 function rescale(action: ScenarioAction, stream: Stream): ScenarioAction {
   if (!('fault' in action) || !('for' in action.fault) || action.fault.for === undefined) return action;
   const factor = stream.weighted([
@@ -145,8 +151,8 @@ function rescale(action: ScenarioAction, stream: Stream): ScenarioAction {
 }
 
 /**
- * Moves the actions to the start. Each follows the one before it as closely as it did, or at a drawn time: while that one
- * lasts, or soon after its end.
+ * Moves the actions to the start of the run. Each follows its predecessor at the original distance, or at a
+ * drawn time during or soon after it.
  */
 function reschedule(
   actions: readonly ScenarioAction[],
@@ -209,7 +215,10 @@ function onFewNodes(scenario: Scenario, failure: Violation, stream: Stream): Sce
   return withMembers({ ...scenario, faults: actions }, [...ranked.slice(0, count), ...spares]);
 }
 
-/** The fault, perhaps at the leader or a follower instead; always so if its node is `gone`. */
+/**
+ * Returns the fault, possibly retargeted at the leader or a follower. It is always retargeted if its node is
+ * `gone`.
+ */
 function retarget(fault: Fault, gone: ReadonlySet<NodeRef>, stream: Stream): Fault {
   if (fault.kind === 'start') return fault;
   const [first, ...others] = nodesOfFault(fault);

@@ -7,12 +7,12 @@ import { openScenario } from '../generate/testing/open-scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { printScenario } from '../file/scenario-shape.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { otherDraws } from './candidate.ts';
-import { since } from './times.ts';
+import { otherSeeds } from './candidate.ts';
+import { suffixFrom } from './times.ts';
 
 const SEEDS = Array.from({ length: 4 }, (_, index) => index + 1);
 
-/** Faults as seeds draw them: the first few of each kind with these fields. */
+/** The first few generated faults of each kind with the given fields. */
 function generatedFaults(): TimedFault[] {
   const found = new Map<string, TimedFault[]>();
   for (const name of ['chaos', 'isolation', 'one-way', 'lost-disks']) {
@@ -27,7 +27,7 @@ function generatedFaults(): TimedFault[] {
 }
 
 describe('simpler faults', () => {
-  it('are read back from a file as they are, down to the order of their fields, which the hash takes in', () => {
+  it('survive a round trip through a file, including the order of their fields, which the hash depends on', () => {
     const { cluster, duration = [0, 0] } = openScenario('swarm');
     const generated = generatedFaults();
     expect(new Set(generated.map(({ fault }) => fault.kind)).size).toBeGreaterThan(10);
@@ -60,18 +60,18 @@ const story: Scenario = {
 };
 
 describe('the last moments of a scenario', () => {
-  it('begin as late as one likes, and last as long as they did', () => {
-    const last = since(story, 50 * SECOND, 2 * SECOND);
+  it('can start at any time, and keep their durations', () => {
+    const last = suffixFrom(story, 50 * SECOND, 2 * SECOND);
     expect(last.faults).toEqual([
       { at: 2 * SECOND, fault: { kind: 'isolate', node: 'ctrl2', for: 3 * SECOND } },
     ]);
     expect(last.duration).toEqual([12 * SECOND, 12 * SECOND]);
   });
 
-  it('are tried with more draws the shorter they are', () => {
-    const draws = otherDraws(24, 600);
+  it('are tried with more seeds the shorter they are', () => {
+    const draws = otherSeeds(24, 600);
     expect([...draws({ scenario: story, seed: 'a' })]).toHaveLength(2);
-    const last = since(story, 50 * SECOND, 0);
+    const last = suffixFrom(story, 50 * SECOND, 0);
     expect([...draws({ scenario: last, seed: 'a' })]).toHaveLength(12);
   });
 });

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { scenarioForm } from './scenario-form.ts';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
 
-describe('the scenarios that come with the controller cluster', () => {
-  it('are those that the command promises', () => {
+describe('the built-in scenarios of the controller cluster', () => {
+  it('are those that the command documents', () => {
     expect(SCENARIO_NAMES).toEqual([
       'calm',
       'changes-at-elections',
@@ -44,7 +44,7 @@ describe('the scenarios that come with the controller cluster', () => {
     ]);
   });
 
-  it.each(SCENARIO_NAMES)('include %s, which is read without a problem and under its own name', (name) => {
+  it.each(SCENARIO_NAMES)('include %s, which parses without problems and is named after its file', (name) => {
     const reading = scenarioForm.read(`${name}.yaml`, scenarioText(name));
     expect(reading).toMatchObject({ value: { name } });
   });

@@ -4,18 +4,23 @@ import type { Micros, ScenarioChoices } from '../../sim/index.ts';
 /** The scenario that runs when none is named. */
 export const DEFAULT_SCENARIO = 'chaos';
 
-/** The mixture that runs under the default's name where options rule the default out: it takes any of them. */
+/**
+ * The scenario that runs under the default's name if the options rule the default out. It supports any
+ * options.
+ */
 export const FALLBACK_SCENARIO = 'swarm';
 
-/** The episodes of the default need this long with its longest timeouts. */
+/** The minimum duration of the default scenario, which its episodes need with its longest timeouts. */
 const MIN_DURATION: Micros = MINUTE;
 
-/** The cost of controllers grows with the square of their number. */
+/**
+ * The cluster sizes that the default scenario supports. The cost of a run grows with the square of the size.
+ */
 const NODES = { min: 2, max: 25 };
 
 /**
- * Why the default scenario cannot test what the options ask for, as a clause; null if it can. `exercised`: ids of the
- * properties that its runs exercise.
+ * Returns the reason why the default scenario cannot run with these options, as a clause, or null if it can.
+ * `exercised` lists the ids of the properties that its runs exercise.
  */
 export function obstacleToDefault(
   { nodes, durationMicros, properties }: ScenarioChoices,

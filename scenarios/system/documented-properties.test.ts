@@ -29,7 +29,10 @@ const CHECKED = HEADLINES.flatMap(propertiesUnder);
 
 const namesOf = (voters: number) => Array.from({ length: voters + SPARES }, (_, index) => memberName(index));
 
-/** Any node is asked to join: blank, a member, removed, down, or of another cluster. */
+/**
+ * Any node can be asked to join: a blank one, a member, a removed one, one that is down, or one of another
+ * cluster.
+ */
 function operatorActions(voters: number): fc.Arbitrary<OperatorAction> {
   const nodes = namesOf(voters);
   const spares = nodes.slice(voters);

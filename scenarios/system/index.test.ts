@@ -5,7 +5,7 @@ import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 
 it.each(['calm', 'leader-failover', 'lying-discovery'])(
-  'a run of %s counts the clients that were drawn, and no operator, balancer or service',
+  'a run of %s counts its generated clients, but not the operator, balancer or services',
   (name) => {
     const sandbox = new Sandbox();
     sandbox.remove();

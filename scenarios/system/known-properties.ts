@@ -15,7 +15,10 @@ const profile: WorldProfile = {
   clocks: { driftPpm: 0 },
 };
 
-/** All properties that there are, in the order of their families. The first are checked in every run. What they say depends on no setting. */
+/**
+ * All properties of the cluster, in the order of their families, starting with those that every run checks.
+ * Their descriptions do not depend on any setting.
+ */
 export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(
   [
     ...BUILT_IN,
@@ -34,30 +37,36 @@ function idsWith(above: Pick<ClusterContext, 'controller'>): readonly string[] {
 
 const RAFT_PROPERTIES = new Set(idsWith({}));
 
-/** The ids of those that only controllers have. */
+/** The ids of the properties that apply only to controllers. */
 const CONTROLLER_PROPERTIES: readonly string[] = idsWith({ controller: DEFAULTS.controller }).filter(
   (id) => !RAFT_PROPERTIES.has(id),
 );
 
-/** What the file of a scenario may speak of. */
+/** The property ids that a scenario file may name. */
 export const VOCABULARY: Vocabulary = {
   properties: ALL_PROPERTIES.map(({ id }) => id),
   ofControllers: CONTROLLER_PROPERTIES,
 };
 
-/** What can be checked of such a system, in the order in which it is, with what its clients are promised. */
+/**
+ * Returns the properties that can be checked for a kind of system, in checking order, including those of the
+ * given objectives.
+ */
 export function propertiesOf(system: SystemKind, objectives: Objectives = {}): readonly PropertyInfo[] {
-  return [...ALL_PROPERTIES.filter(({ id }) => has(system, id)), ...objectiveProperties(objectives)];
+  return [...ALL_PROPERTIES.filter(({ id }) => appliesTo(system, id)), ...objectiveProperties(objectives)];
 }
 
-/** What is wrong with the first id that no property of such a system has; null if there is none. `own`: a user's properties. */
-export function complaintAbout(
+/**
+ * Validates property ids for a kind of system. Returns an error message for the first unknown one, or null.
+ * `own` lists a user's additional properties.
+ */
+export function validatePropertyIds(
   ids: readonly string[],
   system: SystemKind,
   objectives: Objectives = {},
   own: readonly PropertyInfo[] = [],
 ): string | null {
-  const foreign = ids.find((id) => !has(system, id));
+  const foreign = ids.find((id) => !appliesTo(system, id));
   if (foreign !== undefined) {
     return `'${foreign}' is a property of controllers, and this scenario simulates plain Raft members`;
   }
@@ -68,6 +77,6 @@ export function complaintAbout(
   return `there is no property '${unknown}'${nearest === null ? '' : `: did you mean ${nearest}?`}`;
 }
 
-function has(system: SystemKind, id: string): boolean {
+function appliesTo(system: SystemKind, id: string): boolean {
   return system !== 'raft' || !CONTROLLER_PROPERTIES.includes(id);
 }

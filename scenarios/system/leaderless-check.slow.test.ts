@@ -5,7 +5,9 @@ import { generateRun } from '../generate/generate-run.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { prepare } from './prepare.ts';
 
-/** Five controllers whose leaders are cut off for some seconds, again and again; none is ever without one for 10 s. */
+/**
+ * Five controllers whose leaders are repeatedly isolated for a few seconds. None is ever leaderless for 10 s.
+ */
 const SCENARIO: Scenario = {
   name: 'short-gaps',
   summary: 'leaders come and go, and none is missed for long',
@@ -33,8 +35,8 @@ function hashWith(warnAfter: Micros, seed: number): { readonly hash: string; rea
   return { hash, gaps: properties.find(({ id }) => id === 'leader-fell')?.exercised ?? 0 };
 }
 
-describe('the watch for a missing leader (S4.4)', () => {
-  it('disturbs nothing: as long as no controller warns, a run is the same event by event, whatever the threshold', () => {
+describe('the leaderless check (S4.4)', () => {
+  it('does not affect the run: while no controller warns, the events are the same for any threshold', () => {
     for (const seed of [1, 2, 3]) {
       const sharp = hashWith(10 * SECOND, seed);
       expect(sharp.gaps).toBeGreaterThan(0);

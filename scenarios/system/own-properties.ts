@@ -22,7 +22,7 @@ import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { withSetting } from '../shrink/settings.ts';
-import { strangeRequest } from '../trace/plan-requests.ts';
+import { validateRequests } from '../trace/plan-requests.ts';
 import { clusterSystem } from './cluster-system.ts';
 import { ALL_PROPERTIES } from './known-properties.ts';
 import { clusterOf } from './prepare.ts';
@@ -33,7 +33,10 @@ export type ClusterProperty = PropertyFamily<ProcessTypes> | PropertyFamily<Clus
 
 /** A run of the cluster with a given plan. The scenario provides the settings, the network and the clients. */
 export interface PlannedRun {
-  /** Decides delays, timeouts, the clients' requests, and the settings for which the scenario has a range. */
+  /**
+   * The seed for delays, timeouts, the clients' requests, and the settings for which the scenario has a
+   * range.
+   */
   readonly seed: number | string;
   /** The number of voters at the start, which are named `ctrl1`, `ctrl2` and so on. */
   readonly nodes: number;
@@ -55,7 +58,7 @@ export interface ControllerCluster extends DefinedSystem {
   specOf(run: PlannedRun): RunSpec<ProcessTypes>;
 }
 
-/** A controller whose process runs. */
+/** A controller that is up, with its state. */
 export interface RunningController {
   /** The node's name, such as `ctrl1`. */
   readonly name: string;
@@ -73,9 +76,10 @@ export function controllersOf(world: StateView<unknown>): readonly RunningContro
 }
 
 /**
- * Defines a cluster of controllers that runs `scenario` and checks `properties` beside the built-in ones.
+ * Defines a cluster of controllers that runs `scenario`, and checks `properties` in addition to the built-in
+ * ones.
  *
- * @throws {TypeError} if one of them is no property, or has the id of another
+ * @throws {TypeError} if one of them is not a property, or has the id of another
  */
 export function withOwnProperties(
   scenario: Scenario,
@@ -122,7 +126,7 @@ function isFamily(value: unknown): boolean {
 }
 
 function plannedInput(base: Scenario, { seed, nodes, spares = 0, duration, plan }: PlannedRun): GeneratedRun {
-  const wrong = strangeRequest(plan.requests);
+  const wrong = validateRequests(plan.requests);
   if (wrong !== null) throw new SpecError('plan', wrong);
   const scenario: Scenario = {
     ...withSetting(base, ['chaos'], undefined),
@@ -137,7 +141,7 @@ function plannedInput(base: Scenario, { seed, nodes, spares = 0, duration, plan 
 }
 
 function operatorAction({ at, body }: TimedRequest): ScenarioAction {
-  // strangeRequest has checked the body.
+  // `validateRequests` has checked the body.
   const operator = actionOf(body as ClusterRequest);
   if (operator === undefined)
     throw new SpecError('plan', `${JSON.stringify(body)} is not an operator action`);

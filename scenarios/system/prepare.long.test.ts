@@ -15,8 +15,8 @@ function exercised(result: RunResult, id: string): number {
   return result.properties.find((property) => property.id === id)?.exercised ?? 0;
 }
 
-describe('a run that was drawn (C2)', () => {
-  it('has the same hash every time, also when what was drawn has been through JSON', () => {
+describe('a generated run (C2)', () => {
+  it('has the same hash every time, even after a round trip through JSON', () => {
     for (const seed of [1, 2, 'a text']) {
       const generated = generateRun(chaos, seed, { duration: MINUTE });
       const replayed = JSON.parse(JSON.stringify(generated)) as GeneratedRun;
@@ -26,20 +26,20 @@ describe('a run that was drawn (C2)', () => {
     }
   });
 
-  it('has another hash for every seed', () => {
+  it('has a different hash for every seed', () => {
     const hashes = Array.from({ length: 20 }, (_, seed) => {
       return run(prepare(generateRun(chaos, seed, { duration: MINUTE / 6 }))).hash;
     });
     expect(new Set(hashes).size).toBe(hashes.length);
   });
 
-  it('checks what the scenario names, or what is asked for instead', () => {
+  it("checks the scenario's properties, or those that are selected instead", () => {
     const generated: GeneratedRun = {
       ...generateRun(chaos, 1, { duration: MINUTE / 6 }),
       properties: ['log-matching', 'vote-sound'],
     };
     const ids = (result: RunResult) => result.properties.map(({ id }) => id).sort();
-    // That no process crashes is checked by the simulator, whatever else is.
+    // The simulator always checks that no process crashes.
     expect(ids(run(prepare(generated)))).toEqual(['log-matching', 'no-crash', 'no-storm', 'vote-sound']);
     expect(ids(run(prepare(generated, ['leader-returns'])))).toEqual([
       'leader-returns',
@@ -50,7 +50,7 @@ describe('a run that was drawn (C2)', () => {
 });
 
 describe('a scenario that simulates either system', () => {
-  it('may be asked for a property of controllers, which says nothing where plain members were drawn', () => {
+  it('accepts a property of controllers, which is ignored if the seed draws plain members', () => {
     const short = { duration: MINUTE / 6 };
     const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
     const plain = seeds
@@ -67,7 +67,7 @@ describe('a scenario that simulates either system', () => {
 });
 
 describe('a node with settings of its own', () => {
-  it('runs with them, and the others with those of all', () => {
+  it('runs with them, while the other nodes use the shared settings', () => {
     const scenario: Scenario = {
       name: 'x',
       summary: 'y',
@@ -81,7 +81,7 @@ describe('a node with settings of its own', () => {
       expect(optionsOf(other)).toMatchObject({ trailingLogs: 500, maxPending: 256 });
   });
 
-  it('is preferred as leader or not, whatever the configuration of all says', () => {
+  it('can override the shared preferred-leader setting', () => {
     const scenario: Scenario = {
       name: 'x',
       summary: 'y',
@@ -100,8 +100,8 @@ describe('a node with settings of its own', () => {
   });
 });
 
-describe('a narrow network', () => {
-  it('takes its time for every byte', () => {
+describe('a network with limited bandwidth', () => {
+  it('delays messages in proportion to their size', () => {
     const scenario: Scenario = { ...openScenario('calm'), cluster: { nodes: [3, 3] } };
     const wide = run(prepare(generateRun(scenario, 1, { duration: MINUTE })));
     const network = { latency: [1_000, 20_000] as const, bandwidth: 5_000 };
@@ -112,14 +112,14 @@ describe('a narrow network', () => {
 });
 
 describe.each(SCENARIO_NAMES)('the scenario %s', (name) => {
-  // The gate runs its campaigns besides.
+  // The gate also runs the scenario's campaigns.
   it('passes its first seed', () => {
     expect(run(prepare(generateRun(openScenario(name), 1))).violation).toBeNull();
   });
 });
 
 describe('swarm', () => {
-  it('has runs of all lengths up to five virtual minutes, and leaders fall and partitions heal in most', () => {
+  it('has runs of all lengths up to five virtual minutes, most with leader failures and healed partitions', () => {
     const runs = Array.from({ length: 24 }, (_, seed) => generateRun(chaos, seed));
     const lengths = runs.map(({ span }) => span.chaos).toSorted((a, b) => a - b);
     expect(lengths[0]).toBeGreaterThanOrEqual(MINUTE / 3);

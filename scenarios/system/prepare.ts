@@ -9,7 +9,10 @@ import { plannedLearners } from '../raft-cluster/planned-learners.ts';
 import { raftCluster } from '../raft-cluster/system.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 
-/** Everything that can be checked in a generated run: the cluster's properties, and the world's own. */
+/**
+ * Returns all property families of a generated run: the cluster's, the simulator's own, and those of its
+ * objectives.
+ */
 export function familiesOf(generated: GeneratedRun): readonly PropertyFamily<ClusterTypes>[] {
   const { objectives, profile, plan } = generated;
   return [
@@ -19,21 +22,21 @@ export function familiesOf(generated: GeneratedRun): readonly PropertyFamily<Clu
   ];
 }
 
-/** The context of a run for its properties and other observers. */
+/** Returns the context of a run for its properties and other observers. */
 export function contextOf(generated: GeneratedRun): ClusterContext {
   const { options, profile, clients, clientSettings, controller, balancer } = generated;
   const { patience: clientPatience, attemptTimeout: clientAttempt } = clientSettings;
   const above =
     controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) };
-  const asked = clients === 0 ? {} : { clientPatience, clientAttempt };
+  const clientTimeouts = clients === 0 ? {} : { clientPatience, clientAttempt };
   const before = balancer === undefined ? {} : { balancer };
   const chance = generated.drawnTimeouts === undefined ? {} : { drawnTimeouts: generated.drawnTimeouts };
-  return { options, profile, ...chance, ...above, ...before, ...asked };
+  return { options, profile, ...chance, ...above, ...before, ...clientTimeouts };
 }
 
 const clusters = new WeakMap<GeneratedRun, System<ClusterTypes>>();
 
-/** The nodes of a generated run. */
+/** Returns the system of a generated run. It is cached for each run. */
 export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
   const known = clusters.get(generated);
   if (known !== undefined) return known;
@@ -48,15 +51,16 @@ export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
     ...(through === undefined ? {} : { through }),
   };
   const staggered = generated.staggered === undefined ? {} : { staggered: generated.staggered };
-  const shape = { voters, spares, clients, options, ...above, ...staggered, client: clientSettings };
-  const cluster = raftCluster(shape);
+  const layout = { voters, spares, clients, options, ...above, ...staggered, client: clientSettings };
+  const cluster = raftCluster(layout);
   clusters.set(generated, cluster);
   return cluster;
 }
 
 /**
- * Prepares a run from what was generated: nothing is left to chance here, so the same input gives the same run. `properties`
- * are the ids to check instead of the scenario's; those of controllers say nothing where plain members were generated.
+ * Builds the run specification from a generated run. Nothing is random here, so the same input gives the same
+ * run. `properties` replaces the scenario's selection; properties of controllers are ignored for plain
+ * members.
  */
 export function prepare(generated: GeneratedRun, properties?: readonly string[]): RunSpec<ClusterTypes> {
   const { seed, profile, plan, span } = generated;
@@ -68,7 +72,7 @@ export function prepare(generated: GeneratedRun, properties?: readonly string[])
   };
 }
 
-/** Of the ids of properties those that can be checked in this run. */
+/** Returns those of the property ids that can be checked in this run. */
 function applicable(
   ids: readonly string[] | undefined,
   families: readonly PropertyFamily<ClusterTypes>[],

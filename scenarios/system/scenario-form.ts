@@ -8,11 +8,11 @@ import { checkPlanSize } from '../file/plan-size.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { VOCABULARY, complaintAbout, propertiesOf } from './known-properties.ts';
+import { VOCABULARY, validatePropertyIds, propertiesOf } from './known-properties.ts';
 import type { Candidate } from '../shrink/candidate.ts';
-import { frozen, withPlanOf } from '../shrink/freeze.ts';
+import { freezeScenario, withPlanOf } from '../shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
-import { strangeRequest } from '../trace/plan-requests.ts';
+import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
 import { withDefaults } from '../configuration/defaults.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-shape.ts';
@@ -33,10 +33,13 @@ const configuration: NodeConfiguration<Scenario> = {
   },
 };
 
-/** How a scenario of controllers, or of plain Raft members, becomes the input of a run, and back. */
+/** The scenario format of the cluster, which converts its scenarios to run inputs and back. */
 export const scenarioForm = clusterForm({ name: 'cluster', summary: 'The defaults.', system: 'either' }, []);
 
-/** The form of a cluster that runs `plainest` where no scenario is named, and has the properties of `own` too. */
+/**
+ * Returns the scenario format of a cluster that runs `plainest` if no scenario is named, and also has the
+ * properties in `own`.
+ */
 export function clusterForm(
   plainest: Scenario,
   own: readonly PropertyInfo[],
@@ -51,7 +54,12 @@ export function clusterForm(
       return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
     },
     complaintAbout(scenario, { properties, durationMicros }) {
-      const unknown = complaintAbout(properties ?? [], scenario.system ?? 'raft', scenario.objectives, own);
+      const unknown = validatePropertyIds(
+        properties ?? [],
+        scenario.system ?? 'raft',
+        scenario.objectives,
+        own,
+      );
       if (unknown !== null) return `--properties: ${unknown}`;
       const excess = durationMicros === null ? null : checkPlanSize(scenario, durationMicros);
       if (excess === null) return null;
@@ -62,10 +70,10 @@ export function clusterForm(
       ...propertiesOf(controller === undefined ? 'raft' : 'controllers', objectives),
       ...own,
     ],
-    // What the user left out is not asked for either; what the user has named is, whatever the scenario requires.
+    // The properties that the user has named are required in addition to the scenario's.
     required({ exercise = [], objectives = {} }, chosen) {
-      const promised = objectiveProperties(objectives).map(({ id }) => id);
-      return [...new Set([...exercise, ...promised, ...ownIds, ...(chosen ?? [])])];
+      const objectiveIds = objectiveProperties(objectives).map(({ id }) => id);
+      return [...new Set([...exercise, ...objectiveIds, ...ownIds, ...(chosen ?? [])])];
     },
     inputOf: (scenario, seed, { nodes, durationMicros }) =>
       generateRun(scenario, seed, {
@@ -79,9 +87,9 @@ export function clusterForm(
       };
       return {
         name: title.name,
-        // Everything in it that was generated.
+        // Shrinking starts from the frozen scenario, which states everything that was generated.
         start: {
-          scenario: { ...frozen(scenario, generated, violation.property), ...title },
+          scenario: { ...freezeScenario(scenario, generated, violation.property), ...title },
           seed: generated.seed,
         },
         inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
@@ -97,12 +105,12 @@ export function clusterForm(
     inputIn(header) {
       const found = runInputOf(header);
       if (typeof found === 'string') return found;
-      const strange = strangeRequest(header.plan.requests);
-      if (strange !== null) return `the header's plan cannot be executed: ${strange}`;
+      const invalid = validateRequests(header.plan.requests);
+      if (invalid !== null) return `the header's plan cannot be executed: ${invalid}`;
       const { generated, selected } = found;
       const checked = selected ?? generated.properties ?? [];
-      // Where a scenario simulates either, it may name properties that say nothing of what was generated.
-      const unknown = complaintAbout(checked, 'either', generated.objectives, own);
+      // A scenario with `system: either` may name properties that do not apply to the generated system.
+      const unknown = validatePropertyIds(checked, 'either', generated.objectives, own);
       if (unknown !== null) return unknown;
       return { input: generated, selected: checked.length === 0 ? null : checked };
     },
@@ -110,10 +118,10 @@ export function clusterForm(
 }
 
 /**
- * The scenario with every controller configured as a file says, with the defaults for what the file leaves out, so that a
- * swarm draws nothing of it. How the simulated nodes find each other stays the scenario's affair, and so does what it
- * states for single nodes. The controller's own address is left out: it has no effect, and may hold the value of a variable
- * of the environment, which no trace and no scenario file is to repeat.
+ * Returns the scenario with every controller configured by a file. The defaults are filled in, so that a
+ * swarm draws none of these settings. The scenario keeps its own discovery and per-node settings. The
+ * controller's address is omitted: it has no effect, and may contain the value of an environment variable,
+ * which must not leak into traces or scenario files.
  */
 function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
   const discovery = scenario.cluster?.config?.discovery ?? {};

@@ -4,33 +4,33 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { PropertyInfo, WorldProfile } from '../../sim/index.ts';
 import { BUILT_IN, objectiveProperties, worldFidelity } from '../../sim/index.ts';
 
-/** What each family is about, in a few sentences. */
+/** The introduction of each family's section in the document. */
 const ABOUT: Readonly<Record<string, string>> = {
   'in every run':
-    'They belong to the simulator, so that whatever it simulates has them; nothing deselects them. The limit of _no-storm_ is 100,000 events, and 2,000 more for each node, clients included, unless the run states another.',
+    'These properties belong to the simulator, so every system has them, and they cannot be deselected. The limit of _no-storm_ is 100,000 events, and 2,000 more for each node, clients included, unless the run states another.',
   objectives:
-    'What clients are promised, where a scenario or a system states it: see [Service-level objectives](objectives.md).',
+    'These properties check the objectives that a scenario or a system states: see [Service-level objectives](objectives.md).',
   'single-leader':
-    'A term never has two leaders, and at no instant would two nodes say that they lead. The second is the harder one: it rests on a lease that runs from the time its heartbeats were _sent_, that is shortened by the bound on clock drift, and that voters honour by granting nothing while it can be valid.\n\nSo _one-answer-200_, _lease-covered_, and likewise _lease-sound_ and _promoted-when-caught-up_, assume clocks that run: they are not judged while the rate of a clock is beyond `clockDriftBound` (`drift`), or a machine is suspended (`suspend`), nor for two heartbeat timeouts afterwards. A leader that wakes may tell a load balancer 200 for the rest of its lease, beside its successor.',
+    'A term never has two leaders, and at no instant do two nodes claim to lead. The second claim is the harder one: it rests on a lease that runs from the time its heartbeats were _sent_, that is shortened by the bound on clock drift, and that voters honour by granting nothing while it can be valid.\n\nSo _one-answer-200_, _lease-covered_, and likewise _lease-sound_ and _promoted-when-caught-up_, assume clocks that run: they are not checked while the rate of a clock is beyond `clockDriftBound` (`drift`), or a machine is suspended (`suspend`), nor for two heartbeat timeouts afterwards. A leader that wakes may respond to a load balancer with 200 for the rest of its lease, at the same time as its successor.',
   'raft-safety':
-    'Figure 3 of the Raft paper and what it needs, over history and not only over snapshots of a moment. Among them are ghosts, which find a bug long before data is lost: they compare what a node believes with what only the checker can see. States are _released_ states: those after steps whose saves are durable, so that a vote or entry lost with its unsynced save in a crash never happened.',
+    'These properties check figure 3 of the Raft paper and its lemmas, over the whole history and not only at one instant. Some use ghost state, and so find a bug long before data is lost: they compare what a node believes with what only the checker can see. States are _released_ states: those after steps whose saves are durable, so that a vote or entry lost with its unsynced save in a crash never happened.',
   steps:
-    'One table of rules about single steps. A step is a message, a timer, a request or a start, with the states before and after it and all that the member sends and sets. A rule finds a bug in the first step that goes wrong, also where harm would need a rare coincidence. A known bug breaks each rule.\n\nNine in ten steps repeat a routine, such as a heartbeat or the next write in order. Of each routine the first few steps are judged after every change of the conditions, or of the leader or the role of the member. All other steps are always judged.',
+    'One table of rules about single steps. A step is a message, a timer, a request or a start, with the states before and after it and all that the member sends and sets. A rule finds a bug in the first step that goes wrong, also where harm would need a rare coincidence. A known bug breaks each rule.\n\nNine in ten steps repeat a routine, such as a heartbeat or the next write in order. Of each routine the first few steps are checked after every change of the conditions, or of the leader or the role of the member. All other steps are always checked.',
   'catching-up':
-    'Only these two nodes have to work, not a majority: the leader has committed already what the member lacks.',
+    'Only these two nodes have to work, not a majority: the leader has already committed the entries that the member lacks.',
   'client-operations':
-    'What clients may rely on. A timeout means that the outcome is unknown: the operation may have taken effect, or may still. Clocks excuse nothing here: with `reads: lease`, a stale read that a leader serves after its machine was suspended, or with a clock whose rate is beyond `clockDriftBound`, is a violation.',
+    'These are the guarantees that clients may rely on. A timeout means that the outcome is unknown: the operation may have taken effect, or may still. Clocks excuse nothing here: with `reads: lease`, a stale read that a leader serves after its machine was suspended, or with a clock whose rate is beyond `clockDriftBound`, is a violation.',
   'one-cluster':
-    'Whether nodes that know only where to look for each other end up in one cluster, in whatever order they start.',
+    'These properties check that nodes which know only where to look for each other end up in one cluster, in whatever order they start.',
   'status-convergence':
-    "Who is online, as every controller lists it. The truth is the simulation's: with a leader that holds a lease in reach, whether that leader and the other work both ways; without one, whether the two themselves do. It is judged once everything that it follows from has been constant for the bound, in the documented conditions (delays of at most 200 ms, nothing lost, the settings as documented); elsewhere it is measured only.",
-  recovery: 'What must be true again after the chaos, when all is healed and restarted.',
+    "These properties check the online status in every controller's list against the simulation's true status. If the observer can reach a leader with a lease, a controller is online if it and that leader can communicate in both directions; otherwise, if it and the observer can. The status is checked once all its inputs have been constant for the bound, under the documented conditions (delays of at most 200 ms, no loss, the documented settings). Under other conditions it is only measured.",
+  recovery: 'These properties must hold after the chaos phase, when everything is healed and restarted.',
   serving:
-    'Most bounds hold only for timeouts, links and disks that leave a cluster time to work, with at most 5 % loss, no bandwidth limit, and saves of at most 100 ms; elsewhere what takes time is measured, and not judged. This one is judged for all settings that a scenario states: if no client is served with them, the run fails. Only timeouts that a swarm generates are excused where they are too short for the network and the disks. The share of served operations is judged from 40 of a kind.',
+    'Most bounds hold only for timeouts, links and disks that leave a cluster time to work, with at most 5 % loss, no bandwidth limit, and saves of at most 100 ms; under other conditions, times are measured but not checked. This property is checked for all settings that a scenario states: if no client is served with them, the run fails. Only timeouts that a swarm generates are excused where they are too short for the network and the disks. The share of served operations is checked once there are 40 of a kind.',
   coverage:
-    'What a campaign must have seen: they cannot be violated, only missed. A campaign without a truncated log has shown nothing about truncation.',
+    'These are the situations that a campaign must reach. They cannot be violated, only missed. A campaign without a truncated log has shown nothing about truncation.',
   'world-fidelity':
-    'The simulator itself, watched by books of its own: a verdict is worth no more than the world it was reached in.',
+    'This property checks the simulator itself against an independent model, because a verdict is only as reliable as the simulation behind it.',
 };
 
 const HEAD = `# The properties
@@ -43,10 +43,10 @@ Each is one object in \`scenarios/properties/\`, one folder a family; a run chec
 
 Every property counts how often it was _exercised_, that is, how often its antecedent was true. One that never was has shown nothing: a report says _not exercised_, and a campaign whose scenario requires it (\`exercise\` in the scenario's file) then ends with exit code 4.
 
-The checker sees everything: who runs, which links work, every state. Nothing of that is known to any node.
+The checker sees everything: which nodes run, which links work, and every state. No node has that knowledge.
 `;
 
-/** docs/properties.md: the sentences are the properties' own. */
+/** Generates docs/properties.md from the properties' own descriptions. */
 export function propertiesDocument(): string {
   const profile: WorldProfile = {
     network: { latency: DEFAULTS.latency, loss: 0, duplicate: 0, order: 'any' },

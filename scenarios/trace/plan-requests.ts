@@ -3,20 +3,24 @@ import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { LIES } from '../discovery/service-state.ts';
 import type { TimedRequest } from '../../sim/index.ts';
 
-/** What a field of a request must be; `?` where it may be left out. */
-type Demand = 'number' | 'number or null' | 'numbers' | 'text' | 'text?' | 'learner?' | 'lie';
+/** The required type of a request's field. A trailing `?` marks it as optional. */
+type FieldRule = 'number' | 'number or null' | 'numbers' | 'text' | 'text?' | 'learner?' | 'lie';
 
-type Demands = Readonly<Record<string, Demand>>;
+type FieldRules = Readonly<Record<string, FieldRule>>;
 
-/** Operations that a plan asks of clients; a change of the membership is asked for as an operator's action. */
-const OPERATIONS: Readonly<Record<Exclude<ClientOperation['op'], 'change' | 'transfer' | 'verb'>, Demands>> =
-  {
-    put: { key: 'number', value: 'number' },
-    cas: { key: 'number', expected: 'number or null', value: 'number' },
-    get: { key: 'number' },
-  };
+/**
+ * The fields of the client operations that a plan can contain. Membership changes are operator actions
+ * instead.
+ */
+const OPERATIONS: Readonly<
+  Record<Exclude<ClientOperation['op'], 'change' | 'transfer' | 'verb'>, FieldRules>
+> = {
+  put: { key: 'number', value: 'number' },
+  cas: { key: 'number', expected: 'number or null', value: 'number' },
+  get: { key: 'number' },
+};
 
-const ACTIONS: Readonly<Record<Exclude<ClusterRequest['kind'], 'operation'>, Demands>> = {
+const ACTIONS: Readonly<Record<Exclude<ClusterRequest['kind'], 'operation'>, FieldRules>> = {
   init: { node: 'text' },
   join: { node: 'text', as: 'learner?', via: 'text?', address: 'text?' },
   apiDown: { node: 'text', for: 'number' },
@@ -28,38 +32,40 @@ const ACTIONS: Readonly<Record<Exclude<ClusterRequest['kind'], 'operation'>, Dem
   lie: { lie: 'lie', nodes: 'numbers', for: 'number' },
 };
 
-/** What is wrong with the first invalid request of a plan from elsewhere; null if all are valid. */
-export function strangeRequest(requests: readonly TimedRequest[]): string | null {
+/**
+ * Validates the requests of an untrusted plan. Returns an error message for the first invalid one, or null.
+ */
+export function validateRequests(requests: readonly TimedRequest[]): string | null {
   for (const [position, { node, body }] of requests.entries()) {
     const path = `plan.requests[${position}]`;
     if (typeof node !== 'string') return `${path}.node: expected the name of a node`;
-    const wrong = wrongIn(body);
-    if (wrong !== null) return `${path}.body: found ${told(body)}, expected ${wrong}`;
+    const wrong = checkBody(body);
+    if (wrong !== null) return `${path}.body: found ${preview(body)}, expected ${wrong}`;
   }
   return null;
 }
 
-function wrongIn(body: unknown): string | null {
+function checkBody(body: unknown): string | null {
   if (typeof body !== 'object' || body === null) return 'an operation or an action';
   const kind: unknown = Reflect.get(body, 'kind');
-  if (kind !== 'operation') return demandsOf('kind', kind, ACTIONS, body);
-  return demandsOf('op', Reflect.get(body, 'op'), OPERATIONS, body);
+  if (kind !== 'operation') return checkFields('kind', kind, ACTIONS, body);
+  return checkFields('op', Reflect.get(body, 'op'), OPERATIONS, body);
 }
 
-function demandsOf(
+function checkFields(
   key: string,
-  word: unknown,
-  table: Readonly<Record<string, Demands>>,
+  kind: unknown,
+  table: Readonly<Record<string, FieldRules>>,
   body: object,
 ): string | null {
-  const demands = typeof word === 'string' && Object.hasOwn(table, word) ? table[word] : undefined;
-  if (demands === undefined) return `${key}: one of ${Object.keys(table).join(', ')}`;
-  const broken = Object.entries(demands).find(([name, demand]) => !meets(Reflect.get(body, name), demand));
+  const rules = typeof kind === 'string' && Object.hasOwn(table, kind) ? table[kind] : undefined;
+  if (rules === undefined) return `${key}: one of ${Object.keys(table).join(', ')}`;
+  const broken = Object.entries(rules).find(([name, rule]) => !meets(Reflect.get(body, name), rule));
   return broken === undefined ? null : `${broken[0]}: ${broken[1].replace('?', ' or nothing')}`;
 }
 
-function meets(value: unknown, demand: Demand): boolean {
-  switch (demand) {
+function meets(value: unknown, rule: FieldRule): boolean {
+  switch (rule) {
     case 'number':
       return Number.isSafeInteger(value);
     case 'number or null':
@@ -77,6 +83,6 @@ function meets(value: unknown, demand: Demand): boolean {
   }
 }
 
-function told(body: unknown): string {
+function preview(body: unknown): string {
   return body === undefined ? 'nothing' : JSON.stringify(body).slice(0, 60);
 }

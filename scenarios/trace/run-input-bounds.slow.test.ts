@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
-import { outOfBounds } from './run-input-bounds.ts';
+import { validateBounds } from './run-input-bounds.ts';
 
-/** What a seed of the scenario draws, through JSON as in a trace, with one value of it changed. */
+/** Returns a seed's generated run after a round trip through JSON, with one value changed. */
 function forged(scenario: string, path?: string, value?: unknown): unknown {
   const generated: unknown = JSON.parse(JSON.stringify(generateRun(openScenario(scenario), 1)));
   if (path === undefined) return generated;
@@ -16,11 +16,11 @@ function forged(scenario: string, path?: string, value?: unknown): unknown {
   return generated;
 }
 
-describe('what a trace asks for', () => {
-  it.each(SCENARIO_NAMES)('%s draws nothing that would be refused', (name) => {
+describe("the input in a trace's header", () => {
+  it.each(SCENARIO_NAMES)('is accepted for everything that %s generates', (name) => {
     for (let seed = 1; seed <= 20; seed += 1)
-      expect(outOfBounds(generateRun(openScenario(name), seed))).toBeNull();
-    expect(outOfBounds(forged(name))).toBeNull();
+      expect(validateBounds(generateRun(openScenario(name), seed))).toBeNull();
+    expect(validateBounds(forged(name))).toBeNull();
   });
 
   it.each([
@@ -38,8 +38,8 @@ describe('what a trace asks for', () => {
     ['profile.network.duplicate', -0.1],
     ['profile.network.loss', 'some'],
     ['voters', 0],
-  ])('is refused where %s is %s, by that name', (path, value) => {
-    expect(outOfBounds(forged('status-convergence', path, value))).toMatch(
+  ])('is rejected if %s is %s, with that path in the message', (path, value) => {
+    expect(validateBounds(forged('status-convergence', path, value))).toMatch(
       new RegExp(`^${path.replaceAll('.', '\\.')}: found .*, expected .+`),
     );
   });

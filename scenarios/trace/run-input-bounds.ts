@@ -1,13 +1,13 @@
 const MILLION = 1_000_000;
-/** A thousand hours in microseconds: as long as a scenario's longest run. */
+/** A thousand hours in microseconds, which is the longest run of a scenario. */
 const MAX_MICROS = 1000 * 3600 * MILLION;
 
-/** Of a number: the least and the greatest that it may be. */
+/** The path of a number, with its inclusive bounds. */
 type Bound = readonly [path: string, min: number, max: number];
 
 /**
- * The numbers that an input must have, with the least and the greatest that each may be: what a scenario's file may ask
- * for, and what is drawn where it leaves something out. A trace from elsewhere is held to them before anything is built.
+ * The required numbers of an input, with bounds that cover everything a scenario can state or generate. An
+ * untrusted trace is validated against them before anything is built.
  */
 const BOUNDS: readonly Bound[] = [
   ['voters', 1, 101],
@@ -40,7 +40,7 @@ const BOUNDS: readonly Bound[] = [
   ['profile.clocks.driftPpm', 0, 100_000],
 ];
 
-/** The same of what controllers do above Raft, where there are controllers. */
+/** The required numbers of the controllers' settings, with their bounds. */
 const CONTROLLER_BOUNDS: readonly Bound[] = [
   ['bootstrapExpect', 0, 101],
   ['preferredLeaders', 0, 101],
@@ -70,50 +70,53 @@ const CONTROLLER_BOUNDS: readonly Bound[] = [
   ['eviction.minimumVoters', 0, 101],
 ];
 
-/** Shares of messages that are lost, or come twice. */
+/** The paths of the loss and duplication rates. */
 const SHARES: readonly string[] = ['profile.network.loss', 'profile.network.duplicate'];
 
-/** What is wrong with the first value of an input that is out of bounds or missing; null if none is. */
-export function outOfBounds(generated: unknown): string | null {
+/**
+ * Validates the input of a trace. Returns an error message for the first missing or out-of-bounds value, or
+ * null.
+ */
+export function validateBounds(generated: unknown): string | null {
   for (const bound of BOUNDS) {
-    const wrong = outside(generated, bound);
+    const wrong = checkBound(generated, bound);
     if (wrong !== null) return wrong;
   }
   for (const path of SHARES) {
     const value = at(generated, path);
     const isShare = typeof value === 'number' && value >= 0 && value <= 1;
-    if (!isShare) return unlike(path, value, 'a number from 0 to 1');
+    if (!isShare) return mismatchMessage(path, value, 'a number from 0 to 1');
   }
-  return at(generated, 'controller') === undefined ? null : wrongWithControllers(generated);
+  return at(generated, 'controller') === undefined ? null : validateControllerBounds(generated);
 }
 
-function wrongWithControllers(generated: unknown): string | null {
+function validateControllerBounds(generated: unknown): string | null {
   for (const [path, min, max] of CONTROLLER_BOUNDS) {
-    const wrong = outside(generated, [`controller.${path}`, min, max]);
+    const wrong = checkBound(generated, [`controller.${path}`, min, max]);
     if (wrong !== null) return wrong;
   }
   const after = at(generated, 'controller.eviction.after');
-  const wrong = after === null ? null : outside(generated, ['controller.eviction.after', 1, MAX_MICROS]);
+  const wrong = after === null ? null : checkBound(generated, ['controller.eviction.after', 1, MAX_MICROS]);
   if (wrong !== null) return wrong;
   const adjusts = at(generated, 'controller.heartbeat.dynamicAdjustment');
   if (typeof adjusts !== 'boolean') {
-    return unlike('controller.heartbeat.dynamicAdjustment', adjusts, 'true or false');
+    return mismatchMessage('controller.heartbeat.dynamicAdjustment', adjusts, 'true or false');
   }
   const joinAs = at(generated, 'controller.joinAs');
   if (joinAs !== 'voter' && joinAs !== 'learner') {
-    return unlike('controller.joinAs', joinAs, '"voter" or "learner"');
+    return mismatchMessage('controller.joinAs', joinAs, '"voter" or "learner"');
   }
   const version = at(generated, 'controller.version');
-  return typeof version === 'string' ? null : unlike('controller.version', version, 'a string');
+  return typeof version === 'string' ? null : mismatchMessage('controller.version', version, 'a string');
 }
 
-function outside(generated: unknown, [path, min, max]: Bound): string | null {
+function checkBound(generated: unknown, [path, min, max]: Bound): string | null {
   const value = at(generated, path);
   if (typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max) return null;
-  return unlike(path, value, `a whole number from ${min} to ${max}`);
+  return mismatchMessage(path, value, `a whole number from ${min} to ${max}`);
 }
 
-function unlike(path: string, value: unknown, expected: string): string {
+function mismatchMessage(path: string, value: unknown, expected: string): string {
   const found = value === undefined ? 'nothing' : JSON.stringify(value).slice(0, 40);
   return `${path}: found ${found}, expected ${expected}`;
 }

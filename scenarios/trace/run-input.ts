@@ -1,47 +1,50 @@
 import type { TraceHeader } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { outOfBounds } from './run-input-bounds.ts';
+import { validateBounds } from './run-input-bounds.ts';
 
-/** What a run of the cluster is made from. */
+/** The input of a cluster's run, with the selected properties. */
 export interface RunInput {
   readonly generated: GeneratedRun;
-  /** Ids of the properties to check instead of the scenario's, or null. */
+  /** The ids of the properties to check instead of the scenario's, or null. */
   readonly selected: readonly string[] | null;
 }
 
 /**
- * What a header holds beside the names that every header has: the input without what stands there already. `drawn` is a
- * name in stored traces.
+ * The `configuration` of a trace's header: the input without the scenario, seed and plan, which the header
+ * already has. The key `drawn` is part of the stored format.
  */
-export interface Configuration {
+export interface TraceConfiguration {
   readonly system: typeof SYSTEM;
   readonly drawn: Omit<GeneratedRun, 'scenario' | 'seed' | 'plan'>;
   readonly selected: readonly string[] | null;
 }
 
-/** The system that a trace is of, so that another one's is not taken for it. */
+/** The name of the system in a trace, so that a trace of another system is rejected. */
 const SYSTEM = 'raft-cluster';
 
-/** What the header of a run's trace says beside scenario, seed and plan. */
+/** Returns the `configuration` for the header of a run's trace. */
 export function configurationOf(
-  generated: Configuration['drawn'],
+  generated: TraceConfiguration['drawn'],
   selected: RunInput['selected'],
-): Configuration {
+): TraceConfiguration {
   return { system: SYSTEM, drawn: generated, selected };
 }
 
-/** The input of a trace's header; a sentence if it is of another system, incomplete or out of bounds. */
+/**
+ * Extracts the run's input from a trace's header. Returns an error message if it is of another system,
+ * incomplete or out of bounds.
+ */
 export function runInputOf({ scenario, seed, plan, configuration }: TraceHeader): RunInput | string {
   if (!isConfiguration(configuration)) return `the header's configuration is not one of a ${SYSTEM}`;
   const { drawn: generated, selected } = configuration;
-  const excess = outOfBounds(generated);
+  const excess = validateBounds(generated);
   if (excess !== null) return `the header's configuration cannot be run: ${excess}`;
   return { generated: { ...generated, scenario, seed, plan }, selected };
 }
 
 const RECORDS = ['options', 'profile', 'span', 'clientSettings'];
 
-function isConfiguration(value: unknown): value is Configuration {
+function isConfiguration(value: unknown): value is TraceConfiguration {
   if (!isRecord(value) || value['system'] !== SYSTEM) return false;
   const { drawn: generated, selected } = value;
   if (!isRecord(generated) || !(selected === null || areTexts(selected))) return false;

@@ -316,10 +316,11 @@ function needsControllers(scenario: Scenario): boolean {
   if (ignoredSettingsOf(scenario).length > 0) return true;
   return (scenario.faults ?? []).some((each) => {
     if (!('operator' in each)) return false;
-    const { operator: asked } = each;
+    const { operator: operatorAction } = each;
     return (
-      asked.kind === 'init' ||
-      (asked.kind === 'join' && (asked.via !== undefined || asked.address !== undefined))
+      operatorAction.kind === 'init' ||
+      (operatorAction.kind === 'join' &&
+        (operatorAction.via !== undefined || operatorAction.address !== undefined))
     );
   });
 }

@@ -34,7 +34,7 @@ export function watchedScenario(text: string, seed: number): WatchedRun {
   const seen = attending.result(result);
   return {
     result,
-    view: watching?.seen(result) ?? null,
+    view: watching?.result(result) ?? null,
     attention: attentionIn(seen?.found ?? null),
     facts: seen?.facts ?? {},
   };

@@ -12,7 +12,7 @@ import type { MemberState } from '../../properties/cluster.ts';
 import { NONE, formatFlag, formatTime } from '../field-format.ts';
 import type { NodeNames } from '../field-format.ts';
 
-/** The state on which elections and leadership depend. */
+/** Returns the state fields on which elections and leadership depend. */
 export function electionState(member: MemberState, names: NodeNames): StateFields {
   const { role, durable, leader, configuration } = member;
   return {
@@ -27,7 +27,7 @@ export function electionState(member: MemberState, names: NodeNames): StateField
   };
 }
 
-/** The log's end, and the times from which leases and the vote guard are counted. */
+/** Returns the end of the log, and the times from which leases and the vote guard are counted. */
 export function electionDetails(member: MemberState, names: NodeNames, time: ClockFormat): StateFields {
   const { role, commit, heardAt, fixed } = member;
   const common = {

@@ -3,7 +3,10 @@ import type { ClockFormat, StateFields } from '../../../sim/index.ts';
 import { NONE, formatCluster, formatId, formatItems, formatTime } from '../field-format.ts';
 import type { NodeNames } from '../field-format.ts';
 
-/** A controller's state in each of its roles in a join: the leader, the joining node, and the forwarder of a request. */
+/**
+ * Returns a controller's state in each of its roles in a join: the leader, the joining node, and the
+ * forwarder of a request.
+ */
 export function joinState(
   { cluster, membership, raft }: ControllerState,
   names: NodeNames,
@@ -38,7 +41,7 @@ export function joinState(
   };
 }
 
-/** The deadlines of a join, and the Raft state that its checks read. */
+/** Returns the deadlines of a join, and the Raft state that its checks read. */
 export function joinDetails(
   { membership, raft }: ControllerState,
   names: NodeNames,

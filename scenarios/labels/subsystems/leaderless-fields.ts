@@ -4,7 +4,7 @@ import type { ClockFormat, StateFields } from '../../../sim/index.ts';
 import { NONE, formatFlag, formatTime } from '../field-format.ts';
 import type { NodeNames } from '../field-format.ts';
 
-/** The leaderless clock, and the inputs that start and stop it. */
+/** Returns the state of the leaderless clock, and the inputs that start and stop it. */
 export function leaderlessState(
   { raft, leaderless }: ControllerState,
   names: NodeNames,
@@ -26,7 +26,7 @@ export function leaderlessState(
   };
 }
 
-/** The thresholds of the leaderless clock, and the last contact with a leader. */
+/** Returns the thresholds of the leaderless clock, and the last contact with a leader. */
 export function leaderlessDetails({ fixed, raft }: ControllerState, time: ClockFormat): StateFields {
   const { warnAfter, criticalAfter, settledAfter } = fixed.settings.leaderless;
   return {

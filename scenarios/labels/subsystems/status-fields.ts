@@ -6,7 +6,10 @@ import type { ClockFormat, StateFields } from '../../../sim/index.ts';
 import { NONE, formatFlag, formatTime } from '../field-format.ts';
 import type { NodeNames } from '../field-format.ts';
 
-/** A controller's status list, and its three sources: its own evidence, the leader's view, and the agreed records. */
+/**
+ * Returns a controller's status list and its three sources: its own evidence, the leader's view, and the
+ * agreed records.
+ */
 export function statusState(controller: ControllerState, names: NodeNames): StateFields {
   const { status, raft } = controller;
   const { peers, leaderReport, view, proposed, syncRequested } = status;
@@ -24,11 +27,13 @@ export function statusState(controller: ControllerState, names: NodeNames): Stat
     peers: names.list(peers.flatMap((peer, id) => (peer === undefined ? [] : [id]))),
     'view as leader': view === null ? NONE : names.statuses(view.online),
     proposed: names.statuses(proposed.map((proposal) => proposal?.online)),
-    'sync requested for': names.list(syncRequested.flatMap((isAsked, id) => (isAsked === true ? [id] : []))),
+    'sync requested for': names.list(
+      syncRequested.flatMap((isRequested, id) => (isRequested === true ? [id] : [])),
+    ),
   };
 }
 
-/** The failure detector's times and settings. `isShown` selects the peers. */
+/** Returns the failure detector's times and settings. `isShown` selects the peers. */
 export function statusDetails(
   { status, fixed, raft }: ControllerState,
   names: NodeNames,

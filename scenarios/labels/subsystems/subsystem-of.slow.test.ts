@@ -12,7 +12,7 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-/** The report of a known bug in a small cluster without clients, with all whitespace collapsed. */
+/** Returns the report of a known bug in a small cluster without clients, with all whitespace collapsed. */
 function reportOf(mutant: string, seed: number, lines: readonly string[]): string {
   const common = ['name: small', 'summary: A small cluster.', 'system: controllers', 'recovery: 0s'];
   const scenario = [...common, 'workload: { clients: 0, rate: 0/s }', ...lines].join('\n');
@@ -66,7 +66,7 @@ it('ends in the step that did not request a sync, although the property notices 
   expect(report).toMatch(/· leader: none → ctrl\d State at the violation .*sync requested for: none/);
 });
 
-it("shows a join's stage, and its messages in words", () => {
+it("shows a join's stage, and describes its messages", () => {
   const report = reportOf('join-state-before-network', 1, [
     ...['cluster: { nodes: 1, spares: 1 }', 'duration: 10s', 'faults: [{ at: 3s, start: ctrl2 }]'],
   ]);

@@ -42,7 +42,7 @@ const RAFT_KINDS: readonly Kind[] = [
   ...(['configuration', 'truncated', 'compacted', 'snapshot-installed'] as const),
 ];
 
-/** What single properties read beyond the subsystem of their headline. */
+/** The further kinds of message that individual properties read, beyond the subsystem of their headline. */
 const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
   'endpoint-exact': ['http', 'http-response'],
   'reads-by-lease': ['read', 'answer'],
@@ -58,7 +58,10 @@ const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
   'verdicts-are-informed': startingWith('operate'),
 };
 
-/** The subsystem that a violated property reads. Undefined if it reads all of them, or is not one of the cluster's own. */
+/**
+ * Returns the subsystem that a violated property reads. Returns undefined if it reads all of them, or is not
+ * a built-in property of the cluster.
+ */
 export function subsystemOf(violation: Violation, names: NodeNames): Subsystem | undefined {
   const id = violation.protects ?? violation.property;
   const subject =
@@ -73,7 +76,9 @@ export function subsystemOf(violation: Violation, names: NodeNames): Subsystem |
   return { ...rest, includes: ({ kind }: { readonly kind: string }) => included.has(kind) };
 }
 
-/** The subsystems, by the title of their headline or by their key in {@link WITHOUT_HEADLINE}. */
+/**
+ * Returns the subsystems, keyed by the title of their headline or by their key in {@link WITHOUT_HEADLINE}.
+ */
 function definitions({ node, others }: Violation, names: NodeNames): Readonly<Record<string, Definition>> {
   const isInvolved = (name: string): boolean => others.length === 0 || name === node || others.includes(name);
   return {

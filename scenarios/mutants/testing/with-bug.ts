@@ -6,18 +6,18 @@ import type { Plugin } from 'esbuild';
 
 const ROOT = new URL('../../../', import.meta.url);
 
-/** What is bundled, and how. */
-export interface Entry {
-  /** The source of a module, whose exports are what one gets. */
+/** The entry point and options of a bundle. */
+export interface BundleEntry {
+  /** The source of the entry module, whose exports are returned. */
   readonly contents: string;
-  /** The folder that its imports start from. */
+  /** The directory from which its imports are resolved. */
   readonly resolveDir: string;
   readonly define?: Readonly<Record<string, string>>;
   readonly plugins?: readonly Plugin[];
 }
 
-/** The exports of a module that is bundled with a known bug in `core`, as `--mutant` does it. */
-export async function withBug(mutant: string, entry: Entry): Promise<unknown> {
+/** Bundles a module with a known bug in `core`, as `--mutant` does, and returns its exports. */
+export async function withBug(mutant: string, entry: BundleEntry): Promise<unknown> {
   const { contents, resolveDir, define = {}, plugins = [] } = entry;
   const result = await build({
     stdin: { contents, resolveDir },
@@ -28,14 +28,14 @@ export async function withBug(mutant: string, entry: Entry): Promise<unknown> {
     globalName: 'bundled',
     logLevel: 'silent',
     define: { ...define },
-    plugins: [...plugins, patched(mutant)],
+    plugins: [...plugins, patchPlugin(mutant)],
   });
   const [output] = result.outputFiles;
   return runInThisContext(`(() => { ${output?.text ?? ''}\nreturn bundled; })()`);
 }
 
-/** Has the sources read as the known bug has them. */
-function patched(mutant: string): Plugin {
+/** Returns an esbuild plugin that applies a known bug's patches while the sources are loaded. */
+function patchPlugin(mutant: string): Plugin {
   const description = new URL(`scenarios/mutants/${mutant}.json`, ROOT);
   const { patches } = JSON.parse(readFileSync(description, 'utf8')) as {
     readonly patches: readonly { readonly file: string; readonly find: string; readonly replace: string }[];

@@ -8,7 +8,7 @@ const row = (id: string, role: string, online: boolean, verdict: EntryVerdict = 
   return { id, lastConnected, isPreferredLeader, role, online, local: online, cluster: true, verdict };
 };
 
-/** What operators saw of three controllers, one of which was cut off for a while. */
+/** A sample operator view of three controllers, one of which was cut off for a while. */
 export const sampleOperator: OperatorView = {
   moments: [
     {
@@ -98,14 +98,14 @@ export const sampleOperator: OperatorView = {
   ],
 };
 
-/** What was measured in the meantime. */
+/** The measures that go with the sample view. */
 export const sampleMeasures: Readonly<Record<string, Measure>> = {
   statusConvergenceMs: { n: 12, min: 0, p50: 590, p99: 2_241, max: 2_241, mean: 900 },
   statusAccuracy: { n: 9_000, right: 8_990, share: 8_990 / 9_000 },
   failoverMs: { n: 1, min: 1_400, p50: 1_400, p99: 1_400, max: 1_400, mean: 1_400 },
 };
 
-/** The same, a convergence later than its bound. */
+/** The sample measures, with a convergence time above its bound. */
 export const lateMeasures: Readonly<Record<string, Measure>> = Object.fromEntries(
   Object.entries(sampleMeasures).map(([name, measure]) => [
     name,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../sim/index.ts';
-import { play } from '../../regressions/testing/play.ts';
+import { runScenarioText } from '../../regressions/testing/play.ts';
 
 /** Suspends a leader for 10 s. As it resumes, it receives a read of a key that its successor has changed. */
 function woken(
@@ -26,7 +26,7 @@ requests:
   - { at: 30.1s, client: client2, get: { key: 0 } }
 properties: ${properties}
 `;
-  return play('suspended-leader.yaml', text, seed);
+  return runScenarioText('suspended-leader.yaml', text, seed);
 }
 
 describe('a leader that was suspended', () => {

@@ -1,7 +1,7 @@
 import { compareBallots } from '../../../core/controller/index.ts';
 import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import type { Disk, PropertyInfo } from '../../../sim/index.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import {
@@ -27,7 +27,7 @@ const BOOTSTRAP_AGREEMENT: readonly PropertyInfo[] = [
  * Returns the family with the property that a bootstrap follows single-decree Paxos, as the disks show
  * (requirement S0.5).
  */
-export function bootstrapAgreement(controller: AboveRaft): ClusterFamily {
+export function bootstrapAgreement(controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'agreeing',
     properties: BOOTSTRAP_AGREEMENT,

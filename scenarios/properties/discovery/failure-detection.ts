@@ -1,6 +1,6 @@
 import type { GossipSettings } from '../../../core/controller/index.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
@@ -19,7 +19,10 @@ const FAILURE_DETECTION: readonly PropertyInfo[] = [
 ];
 
 /** Returns the family with the property that gossip declares stopped nodes dead (requirement S0.2). */
-export function failureDetection(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function failureDetection(
+  context: ClusterContext,
+  controller: ControllerLayerSettings,
+): ClusterFamily {
   return {
     name: 'burying',
     properties: FAILURE_DETECTION,
@@ -72,7 +75,7 @@ class FailureDetectionMonitor implements ClusterMonitor {
   private readonly beliefs = new Map<number, (Belief | undefined)[]>();
   private readonly scheduleCheck: () => void;
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);

@@ -1,7 +1,7 @@
 import { isMember } from '../../../core/raft/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
@@ -29,7 +29,7 @@ const EXTRA_PROBES = 30;
 /**
  * Returns the family with the property that gossip makes all nodes known to each other (requirement S0.2).
  */
-export function gossip(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function gossip(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'spreading',
     properties: GOSSIP_SPREADS,
@@ -54,7 +54,7 @@ class GossipMonitor implements ClusterMonitor {
   private since = 0;
   private checkedPeriod = -1;
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);

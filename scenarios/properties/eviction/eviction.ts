@@ -2,7 +2,7 @@ import { leaseUntil } from '../../../core/raft/index.ts';
 import type { Disk, Fault, Micros, PropertyInfo } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -57,7 +57,7 @@ const EVICTION: readonly PropertyInfo[] = [
  * Returns the family of properties about which members are removed, and why (requirements S0.3, S0.4 and
  * S0.8).
  */
-export function eviction(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function eviction(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'eviction',
     properties: EVICTION,
@@ -98,7 +98,7 @@ class EvictionMonitor implements ClusterMonitor {
   private readonly local: Micros[] = [];
   private readonly at: Micros[] = [];
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     const { after, minimumVoters } = controller.eviction;
     this.view = view;
     this.report = report;

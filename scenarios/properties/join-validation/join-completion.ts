@@ -2,7 +2,7 @@ import type { ControllerState } from '../../../core/controller/index.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, ViolationDetail } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { isLivenessChecked, longestRoundTrip } from '../bounds.ts';
 import type { Member, Reporter, View, ClusterContext } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
@@ -68,7 +68,7 @@ export class JoinCompletion {
 
   constructor(
     context: ClusterContext,
-    controller: AboveRaft,
+    controller: ControllerLayerSettings,
     view: View,
     report: Reporter,
     connectivity: Connectivity,

@@ -41,7 +41,7 @@ import type { MembershipNote } from '../../../core/controller/index.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import { asController, diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -141,7 +141,7 @@ type Durable = ClusterTypes['Durable'];
 type JoinEndNote = Extract<MembershipNote, { kind: 'join-ended' }>;
 
 /** Returns the family of properties about validating and joining controllers (requirement S2). */
-export function joinValidation(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function joinValidation(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'join-validation',
     properties: JOIN_VALIDATION,
@@ -181,7 +181,7 @@ class JoinValidationMonitor implements ClusterMonitor {
   private readonly times: JoinTimes;
   private readonly suffrage: JoinSuffrage;
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.connectivity = Connectivity.of(context, view);
     this.view = view;
     this.requests = OperatorRequests.of(view);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isShare } from '../../../sim/index.ts';
 import type { RunResult } from '../../../sim/index.ts';
-import { play } from '../../regressions/testing/play.ts';
+import { runScenarioText } from '../../regressions/testing/play.ts';
 
 const isolated = `
 name: isolated-leader
@@ -21,7 +21,7 @@ function highest({ measures }: RunResult, name: string): number {
 
 describe('a failover from an isolated leader', () => {
   it('lasts as long as no leader can commit, and clients wait longer than that', () => {
-    const result = play('isolated-leader.yaml', isolated, 1);
+    const result = runScenarioText('isolated-leader.yaml', isolated, 1);
     expect(result.verdict).toBe('passed');
     // The others wait for the heartbeat timeout of 3 s. The last response came up to one heartbeat before the
     // fault.

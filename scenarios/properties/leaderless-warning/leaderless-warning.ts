@@ -40,7 +40,7 @@
 import type { PropertyInfo, PropertyKind } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -121,7 +121,10 @@ type State = ClusterTypes['State'];
  * Returns the family of properties that ensure that controllers without a leader warn once and in time, and
  * that no others warn (requirement S4).
  */
-export function leaderlessWarning(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function leaderlessWarning(
+  context: ClusterContext,
+  controller: ControllerLayerSettings,
+): ClusterFamily {
   return {
     name: 'leaderless-warning',
     properties: LEADERLESS_WARNING,
@@ -156,7 +159,7 @@ class LeaderlessWarningMonitor implements ClusterMonitor {
   /** One record per controller, indexed by node. Controllers have the lowest node indices. */
   private readonly controllers: ControllerRecord[] = [];
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);

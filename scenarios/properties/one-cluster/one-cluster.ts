@@ -2,7 +2,7 @@ import type { PropertyInfo } from '../../../sim/index.ts';
 import { isMember } from '../../../core/raft/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { leaderReturnsWithin, areTimeoutsSufficient } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
@@ -40,7 +40,7 @@ const CHECK_INTERVAL = 10_000_000;
  * Returns the family of properties that ensure that the nodes of a deployment form exactly one cluster
  * (requirement S0.5).
  */
-export function oneCluster(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function oneCluster(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'one-cluster',
     properties: ONE_CLUSTER,
@@ -78,7 +78,7 @@ class OneClusterMonitor implements ClusterMonitor {
   /** The nodes that were removed and have become blank. Whether they return is up to the operator. */
   private readonly left = new Set<number>();
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);

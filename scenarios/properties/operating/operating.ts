@@ -1,7 +1,7 @@
 import type { PropertyInfo, Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -69,7 +69,7 @@ type State = ClusterTypes['State'];
  * Returns the family of properties that ensure that operators' requests are carried out and get truthful
  * responses (requirement S0.3).
  */
-export function operating(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function operating(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'operating',
     properties: OPERATING,
@@ -96,7 +96,7 @@ class OperatingMonitor implements ClusterMonitor {
    */
   private readonly pending = new Map<number, PendingOperation & { deadline: Micros }>();
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     const connectivity = Connectivity.of(context, view);

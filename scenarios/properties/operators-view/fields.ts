@@ -1,6 +1,6 @@
 import { listMembers } from '../../../core/controller/index.ts';
 import type { ControllerState, ListedMember } from '../../../core/controller/index.ts';
-import { haveTurned } from '../../raft-cluster/state-parts.ts';
+import { havePeersChanged } from '../../raft-cluster/state-parts.ts';
 import type { View } from '../cluster.ts';
 import { memberOf, settledConfiguration } from '../log-reading.ts';
 
@@ -126,7 +126,7 @@ export function mayChangeReports(before: ControllerState, after: ControllerState
     if (was.durable.removed !== now.durable.removed) return true;
   }
   if (before.view?.connected.length !== after.view?.connected.length) return true;
-  return haveTurned(before.status.peers, after.status.peers) || hasGossipChanged(before, after);
+  return havePeersChanged(before.status.peers, after.status.peers) || hasGossipChanged(before, after);
 }
 
 function hasGossipChanged(before: ControllerState, after: ControllerState): boolean {

@@ -2,7 +2,7 @@ import type { Replicated } from '../../../core/controller/index.ts';
 import type { RaftState } from '../../../core/raft/index.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { leadersAreSteady, isLivenessChecked } from '../bounds.ts';
@@ -43,7 +43,7 @@ const MAX_BACKOFF = 64;
  * Returns the family of properties that ensure that preferred controllers become leaders, and that
  * unrequested transfers go only to them.
  */
-export function preferredLeader(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function preferredLeader(context: ClusterContext, controller: ControllerLayerSettings): ClusterFamily {
   return {
     name: 'preferred-leader',
     properties: PREFERRED_LEADER,
@@ -92,7 +92,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   private readonly commits: (readonly [latest: number, before: number])[] = [];
   private readonly scheduleCheck: () => void;
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);

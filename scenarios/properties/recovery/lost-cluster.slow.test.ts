@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { play } from '../../regressions/testing/play.ts';
+import { runScenarioText } from '../../regressions/testing/play.ts';
 
 const violatedBy = (cluster: string, mix: string, faults: readonly string[]): string | undefined => {
   const text = `
@@ -13,7 +13,7 @@ duration: 2m
 faults:
 ${faults.map((fault) => `  - ${fault}`).join('\n')}
 `;
-  return play('lost.yaml', text, 1).violation?.property;
+  return runScenarioText('lost.yaml', text, 1).violation?.property;
 };
 
 const READS = 'mix: { put: 0, cas: 0, get: 1 }';

@@ -2,7 +2,7 @@ import { isOnline, isOnlineLocally } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
@@ -33,7 +33,7 @@ const MAX_DRIFT = 50_000;
  * Returns whether the run has a slow network without loss, and heartbeat settings at least as tolerant as the
  * documented ones.
  */
-function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: AboveRaft): boolean {
+function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: ControllerLayerSettings): boolean {
   const { network, disk } = profile;
   return (
     network.latency[1] > MAX_DOCUMENTED_LATENCY &&
@@ -52,7 +52,7 @@ function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: AboveRaft)
  * When the next proof arrives, the previous one is at most two heartbeat intervals, one round trip and a few
  * saves old.
  */
-function isCalm({ profile }: ClusterContext, { heartbeat }: AboveRaft): boolean {
+function isCalm({ profile }: ClusterContext, { heartbeat }: ControllerLayerSettings): boolean {
   const { network, disk } = profile;
   const oldest = 2 * heartbeat.interval + 2 * network.latency[1] + 4 * disk.latency[1] + MAX_DRIFT;
   return (
@@ -99,7 +99,7 @@ export class SlowNetwork {
 
   constructor(
     context: ClusterContext,
-    controller: AboveRaft,
+    controller: ControllerLayerSettings,
     view: View,
     report: Reporter,
     truth: StatusTruth,

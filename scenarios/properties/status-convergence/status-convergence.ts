@@ -46,7 +46,7 @@
 import { BEAT } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Fault, Input, PropertyInfo } from '../../../sim/index.ts';
-import type { AboveRaft } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { WORKING_LOSS } from '../bounds.ts';
@@ -152,7 +152,10 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
 type State = ClusterTypes['State'];
 
 /** Returns the family of properties that ensure correct and timely lists of controllers (requirement S1). */
-export function statusConvergence(context: ClusterContext, controller: AboveRaft): ClusterFamily {
+export function statusConvergence(
+  context: ClusterContext,
+  controller: ControllerLayerSettings,
+): ClusterFamily {
   return {
     name: 'status-convergence',
     properties: STATUS_CONVERGENCE,
@@ -178,7 +181,7 @@ function isMeasured({ profile }: ClusterContext): boolean {
  * Returns whether the 3 s bound applies to a measured run: no messages are lost, and the settings are the
  * documented ones.
  */
-function isBoundChecked({ profile }: ClusterContext, controller: AboveRaft): boolean {
+function isBoundChecked({ profile }: ClusterContext, controller: ControllerLayerSettings): boolean {
   return profile.network.loss === 0 && hasDocumentedSettings(controller);
 }
 
@@ -186,7 +189,7 @@ function isBoundChecked({ profile }: ClusterContext, controller: AboveRaft): boo
  * Returns whether the base timeout, the dynamic adjustment and the state sync interval have their documented
  * values (requirement S1.7).
  */
-export function hasDocumentedSettings({ heartbeat, stateSyncInterval }: AboveRaft): boolean {
+export function hasDocumentedSettings({ heartbeat, stateSyncInterval }: ControllerLayerSettings): boolean {
   return (
     heartbeat.baseTimeout === 2_000_000 && heartbeat.dynamicAdjustment && stateSyncInterval === 5_000_000
   );
@@ -216,7 +219,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
    */
   private readonly delayedAt: number[] = [];
 
-  constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
+  constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
     this.parts = [Connectivity.of(context, view)];
     this.truth = new StatusTruth(context, view, report);

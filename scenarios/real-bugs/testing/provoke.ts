@@ -13,35 +13,41 @@ import { memberName } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 
-/** The properties to be checked alone, where a known bug is put into the code (see {@link isSeenBy}). */
+/** The only properties to check when a known bug is injected (see {@link isDetectedBy}). */
 declare const __LOCKSTEP_CHECKED__: readonly string[] | undefined;
 
-/** What differs from a run of five controllers with the articles' settings in the documented conditions. YAML. */
-export interface Provocation {
+/**
+ * A reproduction of a real bug, as its differences from a run of five controllers with the articles' settings
+ * under the documented conditions. The strings are YAML.
+ */
+export interface Reproduction {
   readonly nodes?: number;
   readonly spares?: number;
   readonly raft?: string;
-  /** Of the controllers' configuration: `{ bootstrapExpect: 3 }`. */
+  /** The controllers' `discovery` settings, such as `{ bootstrapExpect: 3 }`. */
   readonly discovery?: string;
-  /** When each node is powered on for the first time, if not at the start. */
+  /** The range in which each node is first powered on. Default: at the start. */
   readonly starts?: string;
   readonly network?: string;
   readonly workload?: string;
-  /** Further keys of the file, each on a line of its own. */
+  /** Further keys of the scenario file, one per line. */
   readonly more?: string;
   readonly duration?: string;
-  /** What is checked, where not all can be: those of Raft know of one cluster alone. */
+  /** The properties to check, if not all apply. Raft's properties assume a single cluster. */
   readonly properties?: readonly string[];
-  /** The fixed plan, an entry each. */
+  /** The fixed plan, with one item per fault or action. */
   readonly faults: readonly string[];
 }
 
-/** A fixed plan, drawn for a seed: what is left to chance is how long messages take, and who stands first. */
-export function provoked(provocation: Provocation, seed: number): Provoked {
-  return new Provoked(scenarioOf(provocation), seed);
+/**
+ * Starts the run of a reproduction. The plan is fixed, and the seed decides only message delays and election
+ * timeouts.
+ */
+export function reproduce(reproduction: Reproduction, seed: number): ReproductionRun {
+  return new ReproductionRun(scenarioOf(reproduction), seed);
 }
 
-function scenarioOf({ nodes = 5, spares = 0, raft = '{}', faults, ...rest }: Provocation): Scenario {
+function scenarioOf({ nodes = 5, spares = 0, raft = '{}', faults, ...rest }: Reproduction): Scenario {
   const {
     network = '{ latency: 50ms..200ms }',
     workload = '{ clients: 2, rate: 1/s }',
@@ -69,9 +75,9 @@ ${faults.map((fault) => `  - ${fault}`).join('\n')}
   throw new Error(parsed.problems.map(describeProblem).join('\n'));
 }
 
-/** One such run, to be looked at on its way. */
-class Provoked {
-  /** What controllers have noted, with the time. */
+/** The run of a reproduction, which a test advances and inspects step by step. */
+class ReproductionRun {
+  /** The controllers' notes so far, with their times. */
   readonly notes: { readonly at: number; readonly node: string; readonly note: ControllerNote }[] = [];
   private readonly world: World<ClusterTypes>;
 
@@ -82,19 +88,19 @@ class Provoked {
       ...spec,
       watch: (view) => ({
         onNote: (node, note) => {
-          this.notes.push({ at: view.now, node: view.name(node), note: note });
+          this.notes.push({ at: view.now, node: view.name(node), note });
         },
       }),
     });
   }
 
-  /** Goes on until that many seconds have passed. */
+  /** Runs until the given number of seconds has passed. */
   until(seconds: number): this {
     while (this.world.view.now < seconds * SECOND && this.world.step());
     return this;
   }
 
-  /** Goes on to the end: nothing may be violated, and these must have been exercised. */
+  /** Runs to the end, and asserts that nothing is violated and that the given properties were exercised. */
   end(...exercised: readonly string[]): RunResult {
     while (this.world.step());
     const result = this.world.result();
@@ -106,17 +112,17 @@ class Provoked {
     return result;
   }
 
-  /** Everybody who is up. */
+  /** The names of the members that are up. */
   get up(): string[] {
     return this.members().flatMap(({ name, state }) => (state === undefined ? [] : [name]));
   }
 
-  /** Everybody who is not. */
+  /** The names of the members that are down. */
   get down(): string[] {
     return this.members().flatMap(({ name, state }) => (state === undefined ? [name] : []));
   }
 
-  /** The running leader of the highest term; empty for none. */
+  /** The name of the running leader of the highest term, or an empty string. */
   get leader(): string {
     let leader = '';
     let term = -1;
@@ -128,12 +134,14 @@ class Provoked {
     return leader;
   }
 
-  /** The cluster that a controller belongs to; 0 for a blank one, and for one that is down. */
+  /** Returns the id of a controller's cluster, or 0 if it is blank or down. */
   clusterOf(name: string): number {
     return this.members().find((member) => member.name === name)?.state?.cluster ?? 0;
   }
 
-  /** What all running controllers list about one: `online`, and the record. */
+  /**
+   * Returns the listed status and the agreed record of one controller, as each running controller has them.
+   */
   listed(about: string): { readonly online: readonly boolean[]; readonly records: readonly boolean[] } {
     const node = this.nodeOf(about);
     const states = this.members().flatMap(({ state }) => (state === undefined ? [] : [state]));
@@ -143,19 +151,22 @@ class Provoked {
     };
   }
 
-  /** What a controller is in the configuration that another one has; undefined for no member. */
+  /**
+   * Returns a controller's suffrage in the configuration of the controller `at`, or undefined if it is not a
+   * member.
+   */
   suffrageOf(name: string, at: string): string | undefined {
     const node = this.nodeOf(name);
     return this.stateOf(at)?.raft.configuration.members.find(({ id }) => id === node)?.suffrage;
   }
 
-  /** The names in the configuration that a controller has. */
+  /** Returns the names in a controller's configuration. */
   configurationOf(name: string): string[] {
     const state = this.stateOf(name);
     return state === undefined ? [] : state.raft.configuration.members.map(({ id }) => memberName(id));
   }
 
-  /** How joins of a controller have ended so far, in order, as logged. */
+  /** Returns the logged outcomes of a controller's joins so far, in order. */
   joinsOf(name: string): string[] {
     const target = this.nodeOf(name);
     return this.notes.flatMap(({ note }) =>
@@ -163,7 +174,7 @@ class Provoked {
     );
   }
 
-  /** The names on a controller's list of members. */
+  /** Returns the names in a controller's list of members. */
   membersOf(name: string): string[] {
     const state = this.stateOf(name);
     return state === undefined ? [] : listMembers(state).map(({ id }) => memberName(id));

@@ -1,14 +1,20 @@
-import type { Provocation } from './provoke.ts';
+import type { Reproduction } from './provoke.ts';
 
-/** A second cluster, of the fourth controller alone, is founded out of sight of the first three, and then seen. */
+/**
+ * A plan in which the fourth controller bootstraps a second cluster while it is partitioned from the first
+ * three.
+ */
 const SECOND_CLUSTER: readonly string[] = [
   '{ at: 5s, partition: [[ctrl1, ctrl2, ctrl3], [ctrl4]], for: 10s }',
   '{ at: 6s, start: ctrl4 }',
   '{ at: 8s, init: ctrl4 }',
 ];
 
-/** Three controllers and that fourth one, with the properties that know of more than one cluster. */
-export function twoClusters(...faults: readonly string[]): Provocation {
+/**
+ * Returns a reproduction with three controllers and that second cluster. It checks only the properties that
+ * allow for several clusters.
+ */
+export function twoClusters(...faults: readonly string[]): Reproduction {
   return {
     nodes: 3,
     spares: 1,

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { withBug } from '../../mutants/testing/with-bug.ts';
 
-/** What a case's file is bundled with in place of the test runner: nothing is expected, violations are written down. */
+/** A stub of the test runner for bundling a case's file. It asserts nothing, and records the violations. */
 const RUNNER = `
 export const cases = [];
 export const violated = [];
@@ -20,15 +20,15 @@ export const expect = (value) => {
 
 interface Bundled {
   readonly cases: readonly (() => void)[];
-  /** Properties that the runs of the cases have violated so far. */
+  /** The properties that the cases' runs have violated so far. */
   readonly violated: readonly string[];
 }
 
 /**
- * Whether a case in this folder sees a property violated, with a known bug in the code. It is checked alone: another one
- * that the bug breaks as well would end a run early, and say nothing of this one.
+ * Whether a case in this folder violates a property with a known bug in the code. Only that property is
+ * checked, because another one that the bug also breaks could end the run early.
  */
-export async function isSeenBy(property: string, mutant: string, file: string): Promise<boolean> {
+export async function isDetectedBy(property: string, mutant: string, file: string): Promise<boolean> {
   const bundled = (await withBug(mutant, {
     contents: `import './${file}.slow.test.ts'; export { cases, violated } from 'vitest';`,
     resolveDir: fileURLToPath(new URL('..', import.meta.url)),

@@ -6,8 +6,8 @@ import { parseScenario } from '../../file/parse-scenario.ts';
 import { prepare } from '../../system/prepare.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 
-/** The run that a scenario's text and a seed make. */
-export function play(file: string, text: string, seed: number): RunResult {
+/** Runs a scenario's text with a seed, and returns the result. */
+export function runScenarioText(file: string, text: string, seed: number): RunResult {
   const parsed = parseScenario(file, text, VOCABULARY);
   if (!parsed.ok) throw new Error(parsed.problems.map(describeProblem).join('\n'));
   return run(prepare(generateRun(parsed.scenario, seed)));

@@ -11,8 +11,8 @@ import { SHARE_PATTERN } from '../../../sim/index.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
 import { anyNode, requester, member } from '../../file/node-shapes.ts';
 
-/** What the page uses of a JSON schema. */
-interface Part {
+/** The parts of a JSON schema that the reference page uses. */
+interface SchemaNode {
   readonly description?: string;
   readonly type?: string;
   readonly const?: string;
@@ -21,21 +21,21 @@ interface Part {
   readonly examples?: readonly string[];
   readonly minimum?: number;
   readonly maximum?: number;
-  readonly items?: Part;
-  readonly anyOf?: readonly Part[];
+  readonly items?: SchemaNode;
+  readonly anyOf?: readonly SchemaNode[];
   readonly required?: readonly string[];
-  readonly properties?: Parts;
-  readonly patternProperties?: Parts;
+  readonly properties?: SchemaNodes;
+  readonly patternProperties?: SchemaNodes;
 }
 
-type Parts = Readonly<Record<string, Part>>;
+type SchemaNodes = Readonly<Record<string, SchemaNode>>;
 
-/** Parts that another page describes. */
+/** The keys that another page describes, with links to it. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
   'cluster.config': '[settings](configuration.md)',
 };
 
-/** How the values are called whose schema is a regular expression. */
+/** The display names of the values whose schema is a regular expression. */
 const NOTATIONS = new Map([
   ...(
     [
@@ -56,13 +56,13 @@ const NOTATIONS = new Map([
   ['^\\d+(\\.\\.\\d+)?$', 'a range'],
 ]);
 
-/** `docs/scenario-reference.md`: every key of a scenario file, from the schema that editors have. */
+/** Generates `docs/scenario-reference.md`, which lists every key of a scenario file, from the JSON schema. */
 export function scenarioReference(schema: JsonSchema): string {
-  const keys = Object.entries((schema as Part).properties ?? {});
+  const keys = Object.entries((schema as SchemaNode).properties ?? {});
   const sections = keys.filter(([, part]) => isSection(part));
   return [
     '# Reference of scenario files',
-    'Every key of a [scenario file](scenario-format.md), which says how values are written. The page is made from the [schema](../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
+    'Every key of a [scenario file](scenario-format.md), which explains how values are written. The page is generated from the [schema](../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
     '## The file',
     table(
       ['key', 'takes', 'meaning', 'default'],
@@ -84,24 +84,27 @@ export function scenarioReference(schema: JsonSchema): string {
     .concat('\n');
 }
 
-function isSection({ properties, items }: Part): boolean {
+function isSection({ properties, items }: SchemaNode): boolean {
   return properties !== undefined || items?.anyOf !== undefined;
 }
 
-function firstSentence({ description = '' }: Part): string {
+function firstSentence({ description = '' }: SchemaNode): string {
   return /^.*?\.(?=\s|$)/.exec(description)?.[0] ?? description;
 }
 
-/** The keys of a section, those of mappings inside it too, and in one line those that are read for OpenZiti's sake alone. */
-function keysOf(section: string, part: Part): readonly string[] {
+/**
+ * Formats the keys of a section, including nested ones. Keys that are accepted only for OpenZiti's sake are
+ * listed in one line.
+ */
+function keysOf(section: string, part: SchemaNode): readonly string[] {
   const rows: string[][] = [];
-  const idle = new Map<string, string[]>();
-  const collect = (path: string, parts: Parts): void => {
+  const unused = new Map<string, string[]>();
+  const collect = (path: string, parts: SchemaNodes): void => {
     for (const [key, value] of Object.entries(parts)) {
       const name = `${path}${key}`;
       const inner = value.properties ?? (value.patternProperties && named(value.patternProperties));
       if (/\bNo effect\b/.test(value.description ?? ''))
-        idle.set(path, [...(idle.get(path) ?? []), `\`${key}\``]);
+        unused.set(path, [...(unused.get(path) ?? []), `\`${key}\``]);
       else if (inner === undefined || isWeights(value) || ELSEWHERE[`${section}.${name}`] !== undefined) {
         rows.push(row(name, value, ELSEWHERE[`${section}.${name}`]));
       } else {
@@ -111,18 +114,20 @@ function keysOf(section: string, part: Part): readonly string[] {
     }
   };
   collect('', part.properties ?? {});
-  const notes = [...idle].map(
+  const notes = [...unused].map(
     ([path, keys]) => `Read in \`${path.slice(0, -1)}\`, and without an effect: ${keys.join(', ')}.`,
   );
   return [table(['key', 'takes', 'meaning', 'default'], rows), ...notes];
 }
 
-/** Keys that are names of nodes. */
-function named(parts: Parts): Parts {
-  return Object.values(parts)[0]?.properties === undefined ? {} : { NODE: Object.values(parts)[0] as Part };
+/** Returns the schema of a mapping whose keys are node names, under the placeholder `NODE`. */
+function named(parts: SchemaNodes): SchemaNodes {
+  return Object.values(parts)[0]?.properties === undefined
+    ? {}
+    : { NODE: Object.values(parts)[0] as SchemaNode };
 }
 
-function isWeights({ properties, required }: Part): boolean {
+function isWeights({ properties, required }: SchemaNode): boolean {
   return (
     properties !== undefined &&
     required === undefined &&
@@ -130,45 +135,47 @@ function isWeights({ properties, required }: Part): boolean {
   );
 }
 
-/** The forms that an item of a list may have, and below them the keys of all forms, each with its meaning once. */
-function formsOf(forms: readonly Part[]): readonly string[] {
+/** Formats the variants of a list item, followed by the keys of all variants, each described once. */
+function formsOf(forms: readonly SchemaNode[]): readonly string[] {
   const common = Object.keys(forms[0]?.properties ?? {}).filter((key) =>
     forms.every(({ properties }) => properties?.[key] !== undefined),
   );
   const rows: string[][] = [];
   const keys = new Map<string, { readonly cells: readonly string[]; readonly words: string[] }>();
   for (const { properties = {}, required = [] } of forms) {
-    const word = required.find((key) => !common.includes(key)) ?? '';
-    const beside = Object.keys(properties).filter((key) => key !== word && !common.includes(key));
-    const collect = (parts: Parts): void => {
+    const variantKey = required.find((key) => !common.includes(key)) ?? '';
+    const beside = Object.keys(properties).filter((key) => key !== variantKey && !common.includes(key));
+    const collect = (parts: SchemaNodes): void => {
       for (const [key, part] of Object.entries(parts)) {
         const cells = row(key, part);
         const known = keys.get(cells.join('|')) ?? { cells, words: [] };
         keys.set(cells.join('|'), known);
-        if (key !== word && !known.words.includes(word)) known.words.push(word);
+        if (key !== variantKey && !known.words.includes(variantKey)) known.words.push(variantKey);
         collect(part.properties ?? {});
       }
     };
     collect(properties);
-    const { [word]: own = {} } = properties;
+    const { [variantKey]: own = {} } = properties;
     rows.push([
-      `\`${word}\``,
-      takes(own),
+      `\`${variantKey}\``,
+      describeValues(own),
       own.description ?? '',
       beside.map((key) => `\`${key}\``).join(', '),
     ]);
   }
-  const shared = [...keys.values()].filter(({ words }) => words.length > 0);
+  const shared = [...keys.values()].filter(({ words: variantKeys }) => variantKeys.length > 0);
   return [
-    table(['key', 'takes', 'what happens', 'may stand beside it'], rows),
+    table(['key', 'takes', 'what happens', 'further keys'], rows),
     'The keys beside and inside them:',
     table(
       ['key', 'of', 'takes', 'meaning'],
       shared
         .toSorted((a, b) => (a.cells[0] ?? '').localeCompare(b.cells[0] ?? '', 'en'))
-        .map(({ cells: [key = '', value = '', meaning = ''], words }) => [
+        .map(({ cells: [key = '', value = '', meaning = ''], words: variantKeys }) => [
           key,
-          words.length === forms.length ? 'all' : words.map((word) => `\`${word}\``).join(', '),
+          variantKeys.length === forms.length
+            ? 'all'
+            : variantKeys.map((variantKey) => `\`${variantKey}\``).join(', '),
           value,
           meaning,
         ]),
@@ -176,20 +183,20 @@ function formsOf(forms: readonly Part[]): readonly string[] {
   ];
 }
 
-/** Key, what it takes, meaning and default. */
-function row(key: string, part: Part, value = takes(part)): string[] {
+/** Returns a table row with a key, its accepted values, its meaning and its default. */
+function row(key: string, part: SchemaNode, value = describeValues(part)): string[] {
   const [, meaning = '', colon, standard = ''] =
     /^(.*?)(?: ?Default(:)? (.*)\.)?$/s.exec(part.description ?? '') ?? [];
   return [`\`${key}\``, value, meaning, standard === '' || colon === ':' ? standard : `\`${standard}\``];
 }
 
-/** What can be written there, in words. */
-function takes(part: Part): string {
+/** Describes the values that a schema accepts. */
+function describeValues(part: SchemaNode): string {
   const { type, pattern, minimum, maximum, properties, examples } = part;
-  if (part.anyOf !== undefined) return part.anyOf.map(takes).join(' or ');
+  if (part.anyOf !== undefined) return part.anyOf.map(describeValues).join(' or ');
   if (part.const !== undefined) return `\`${part.const}\``;
-  if (part.enum !== undefined) return part.enum.map((word) => `\`${word}\``).join(', ');
-  if (part.items !== undefined) return `list of ${takes(part.items)}`;
+  if (part.enum !== undefined) return part.enum.map((variantKey) => `\`${variantKey}\``).join(', ');
+  if (part.items !== undefined) return `list of ${describeValues(part.items)}`;
   if (part.patternProperties !== undefined) return 'nodes with their settings';
   if (properties !== undefined) {
     const keys = Object.keys(properties);

@@ -1,7 +1,9 @@
 import { scenarioShape } from '../../file/scenario-shape.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
 
-/** The JSON schema of scenario files, for editors: made from the very shapes that read them. */
+/**
+ * Returns the JSON schema of scenario files for editors. It is derived from the same schemas that parse them.
+ */
 export function scenarioSchema(): JsonSchema {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',

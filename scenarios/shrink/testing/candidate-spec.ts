@@ -4,7 +4,7 @@ import { prepare } from '../../system/prepare.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Candidate } from '../candidate.ts';
 
-/** What a candidate is as a run. */
+/** Returns the run specification of a candidate. */
 export function specOf({ scenario, seed }: Candidate): RunSpec<ClusterTypes> {
   return prepare(generateRun(scenario, seed));
 }

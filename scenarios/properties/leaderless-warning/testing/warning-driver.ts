@@ -2,7 +2,7 @@ import type { ControllerState, LeaderlessEpisode } from '../../../../core/contro
 import type { LeaderlessSettings } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { DEFAULTS } from '../../../file/defaults.ts';
-import type { AboveRaft } from '../../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { asController } from '../../../raft-cluster/types.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 
@@ -16,7 +16,7 @@ export const thresholds: LeaderlessSettings = {
 };
 
 /** The controller settings that the monitor is given in the tests. */
-export const controllerSettings: AboveRaft = { ...DEFAULTS.controller, leaderless: thresholds };
+export const controllerSettings: ControllerLayerSettings = { ...DEFAULTS.controller, leaderless: thresholds };
 
 /** Drives the first controller of a fixture: sets the leader that it knows, and makes it emit reports. */
 export class WarningDriver {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../../sim/index.ts';
-import { play } from '../../../regressions/testing/play.ts';
+import { runScenarioText } from '../../../regressions/testing/play.ts';
 
 const SURVIVES =
   'Keep the data of each node on storage that survives a restart. After a disk is lost, remove the member and let it join again before the next disk is lost.';
@@ -17,7 +17,7 @@ duration: 2m
 faults:
 ${faults.map((fault) => `  - ${fault}`).join('\n')}
 `;
-  return play('disks.yaml', text, 1);
+  return runScenarioText('disks.yaml', text, 1);
 }
 
 const wiped = (at: number, node: string): string => `{ at: ${at}s, diskWipe: { node: ${node}, for: 5s } }`;
@@ -102,6 +102,6 @@ workload: { clients: 0 }
 duration: 30s
 faults: [{ at: 10s, diskWipe: { node: ctrl1, for: 5s } }]
 `;
-    expect(play('unused.yaml', text, 1).violation).toBeNull();
+    expect(runScenarioText('unused.yaml', text, 1).violation).toBeNull();
   });
 });
