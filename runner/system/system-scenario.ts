@@ -1,5 +1,5 @@
 import { isMap, isScalar } from 'yaml';
-import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
+import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-shapes.ts';
 import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
 import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
@@ -15,7 +15,7 @@ import {
 import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
 import { settingField, statedValue } from '../../sim/format/scenario/setting-shape.ts';
 import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
-import { stepShape } from '../../sim/format/scenario/step-shapes.ts';
+import { stepSchema } from '../../sim/format/scenario/step-shapes.ts';
 import type { Seed } from '../../sim/format/seed.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
 import { listOf } from '../../sim/format/yaml/list-shape.ts';
@@ -50,7 +50,7 @@ import { isSystemPath } from '../files/system-path.ts';
 const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summary and system' };
 
 const line = text('one line of text', '\\S.*', 300);
-const anyNode = nodeShape('node', '.{1,60}', 'the name of a node');
+const anyNode = nodeSchema('node', '.{1,60}', 'the name of a node');
 
 /** The schema of a request body, which can be any JSON value. Only the system knows its meaning. */
 const anything: Schema<Plain> = {
@@ -115,7 +115,7 @@ const FIELDS = [
   ),
   optional(
     'steps',
-    listOf(stepShape(anyNode, anything), 'steps'),
+    listOf(stepSchema(anyNode, anything), 'steps'),
     'All events of the run, one after the other. Default: the seed decides their order.',
   ),
   OBJECTIVES,

@@ -16,10 +16,10 @@ const PORT_MAX = 65_535;
 /** The schema of a controller's address, in OpenZiti's notation. */
 export const address: Schema<string> = {
   expected: `an address such as tls:ctrl1.example:1280 (the scheme is ${SCHEMES.slice(0, -1).join(', ')} or ${SCHEMES.at(-1) ?? ''})`,
-  read(node, place) {
+  read(node, location) {
     const written = writtenText(node);
     if (written !== null && isAddress(written)) return written;
-    place.report(node, { expected: this.expected, nearest: nearestAddress(written ?? '') });
+    location.report(node, { expected: this.expected, nearest: nearestAddress(written ?? '') });
     return UNREADABLE;
   },
   print: (value) => value,

@@ -213,7 +213,7 @@ function nodeAt(root: Node, path: Path): Node | undefined {
 }
 
 function locationOf(top: YamlLocation, root: Node, path: Path): YamlLocation {
-  return pathInFile(root, path).reduce((place, key) => place.key(key), top);
+  return pathInFile(root, path).reduce((location, key) => location.key(key), top);
 }
 
 /** Returns the path as the file spells it, because the section `raft` may be named `cluster`. */

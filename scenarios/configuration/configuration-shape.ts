@@ -14,7 +14,7 @@ import { keyIn } from './key-in.ts';
 import type { ControllerConfig } from './settings.ts';
 
 /** Returns the schema of the `raft` section. */
-function raftShape(form: ValueSchemas) {
+function raftSchema(form: ValueSchemas) {
   /** Shorter timeouts would flood a run with heartbeats, and with longer ones nothing would happen. */
   const timeout = form.duration(MILLISECOND, HOUR);
   /** OpenZiti ignores shorter values, but here they are an error (S4.1). */
@@ -102,13 +102,13 @@ function raftShape(form: ValueSchemas) {
 }
 
 /** The Raft settings of a controller's file. The names are OpenZiti's where it has the setting. */
-export type RaftSettings = ValueOf<ReturnType<typeof raftShape>>;
+export type RaftSettings = ValueOf<ReturnType<typeof raftSchema>>;
 
 /**
  * Returns the schema of the `controller` section. The articles' indentation is ambiguous, so
  * `state_sync_interval` may be next to `heartbeat:` or inside it, but not in both places.
  */
-function controllerShape(form: ValueSchemas): Schema<ControllerConfig> {
+function controllerSchema(form: ValueSchemas): Schema<ControllerConfig> {
   const timeout = form.duration(MILLISECOND, HOUR);
   const syncInterval = optional(
     'state_sync_interval',
@@ -160,15 +160,15 @@ function controllerShape(form: ValueSchemas): Schema<ControllerConfig> {
   ]);
   return {
     ...written,
-    read(node, place) {
-      const value = written.read(node, place);
+    read(node, location) {
+      const value = written.read(node, location);
       if (value === UNREADABLE) return UNREADABLE;
       const { heartbeat, state_sync_interval: beside, join } = value;
       if (heartbeat === undefined) return value;
       const { state_sync_interval: inside, ...rest } = heartbeat;
       if (beside !== undefined && inside !== undefined) {
         const key = keyIn(keyIn(node, 'heartbeat')?.value, 'state_sync_interval')?.key ?? node;
-        place.key('heartbeat').report(key, {
+        location.key('heartbeat').report(key, {
           found: 'state_sync_interval a second time',
           expected: 'it once, next to heartbeat or inside it',
         });
@@ -188,7 +188,7 @@ function controllerShape(form: ValueSchemas): Schema<ControllerConfig> {
  * Returns the schema of the `discovery` section, which says where to look for the cluster, but never who its
  * members are (requirement S0.1).
  */
-function discoveryShape(form: ValueSchemas) {
+function discoverySchema(form: ValueSchemas) {
   const wait = form.duration(MILLISECOND, HOUR);
   return record(
     'where a controller looks for the others: { seeds, dns, registries, bootstrapExpect, retry }',
@@ -226,13 +226,13 @@ function discoveryShape(form: ValueSchemas) {
 }
 
 /** The discovery settings of a controller's file (requirement S0.1). */
-export type DiscoveryConfig = ValueOf<ReturnType<typeof discoveryShape>>;
+export type DiscoveryConfig = ValueOf<ReturnType<typeof discoverySchema>>;
 
 /**
  * Returns the schema of the `eviction` section, which says when unreachable members are removed (requirement
  * S0.4).
  */
-function evictionShape(form: ValueSchemas) {
+function evictionSchema(form: ValueSchemas) {
   return record('when members that have gone are removed: { after, minVoters }', [
     optional(
       'after',
@@ -244,7 +244,7 @@ function evictionShape(form: ValueSchemas) {
 }
 
 /** The settings for the removal of unreachable members (requirement S0.4). */
-export type EvictionConfig = ValueOf<ReturnType<typeof evictionShape>>;
+export type EvictionConfig = ValueOf<ReturnType<typeof evictionSchema>>;
 
 /** A description of a controller's file, for error messages. */
 export const CONFIGURATION_DESCRIPTION =
@@ -254,16 +254,16 @@ export const CONFIGURATION_DESCRIPTION =
  * Returns the schema of a controller's YAML file. `cluster:` is OpenZiti's newer name for `raft:`, and
  * stating both is an error.
  */
-function configurationShape(form: ValueSchemas): Schema<ControllerConfiguration> {
-  const raft = raftShape(form);
+function configurationSchema(form: ValueSchemas): Schema<ControllerConfiguration> {
+  const raft = raftSchema(form);
   const written = record(
     CONFIGURATION_DESCRIPTION,
     [
       optional('raft', raft, 'Consensus.'),
       optional('cluster', raft, 'The newer name of raft.'),
-      optional('controller', controllerShape(form), 'What a controller does above Raft.'),
-      optional('discovery', discoveryShape(form), 'Where a controller looks for the others.'),
-      optional('eviction', evictionShape(form), 'When members that have gone are removed.'),
+      optional('controller', controllerSchema(form), 'What a controller does above Raft.'),
+      optional('discovery', discoverySchema(form), 'Where a controller looks for the others.'),
+      optional('eviction', evictionSchema(form), 'When members that have gone are removed.'),
       optional(
         'ctrl',
         record(
@@ -294,12 +294,12 @@ function configurationShape(form: ValueSchemas): Schema<ControllerConfiguration>
   );
   return {
     expected: written.expected,
-    read(node, place) {
-      const value = written.read(node, place);
+    read(node, location) {
+      const value = written.read(node, location);
       if (value === UNREADABLE) return UNREADABLE;
       const { raft: older, cluster: newer, controller, discovery, eviction, ctrl } = value;
-      if (older !== undefined && newer !== undefined && place.source.ignored === undefined) {
-        place.key('cluster').report(keyIn(node, 'cluster')?.key ?? node, {
+      if (older !== undefined && newer !== undefined && location.source.ignored === undefined) {
+        location.key('cluster').report(keyIn(node, 'cluster')?.key ?? node, {
           found: 'both cluster and raft',
           expected: 'one of the two: cluster is the newer name of raft',
         });
@@ -322,10 +322,10 @@ function configurationShape(form: ValueSchemas): Schema<ControllerConfiguration>
 }
 
 /** The schema of a scenario's `config`, whose values may be ranges. */
-export const drawnConfiguration = configurationShape(RANGE_VALUES);
+export const drawnConfiguration = configurationSchema(RANGE_VALUES);
 
 /** The schema of a controller's own file, whose values are single. */
-export const plainConfiguration = configurationShape(SINGLE_VALUES);
+export const plainConfiguration = configurationSchema(SINGLE_VALUES);
 
 /**
  * The settings that a controller's YAML states. Durations are in microseconds, and omitted keys are absent. A

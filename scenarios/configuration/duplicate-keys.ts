@@ -7,12 +7,12 @@ import { childrenOf } from './key-in.ts';
  * Removes all but the last occurrence of each duplicate key, as Go's yaml.v2 does, and records a warning for
  * each removed one.
  */
-export function keepLastKeys(node: unknown, place: YamlLocation): void {
-  if (isMap(node)) dropEarlier(node, place);
-  for (const [part, at] of childrenOf(node, place)) keepLastKeys(part, at);
+export function keepLastKeys(node: unknown, location: YamlLocation): void {
+  if (isMap(node)) dropEarlier(node, location);
+  for (const [part, at] of childrenOf(node, location)) keepLastKeys(part, at);
 }
 
-function dropEarlier(node: YAMLMap, place: YamlLocation): void {
+function dropEarlier(node: YAMLMap, location: YamlLocation): void {
   const last = new Map<string, { readonly key: Scalar; readonly pair: Pair }>();
   for (const pair of [...node.items]) {
     const { key } = pair;
@@ -21,8 +21,8 @@ function dropEarlier(node: YAMLMap, place: YamlLocation): void {
     const earlier = last.get(name);
     if (earlier !== undefined) {
       node.items.splice(node.items.indexOf(earlier.pair), 1);
-      const { line } = place.source.lines.linePos(key.range?.[0] ?? 0);
-      place.ignore(
+      const { line } = location.source.lines.linePos(key.range?.[0] ?? 0);
+      location.ignore(
         earlier.key,
         `the key ${name} is ignored: it appears again on line ${line}, and the last one counts`,
       );

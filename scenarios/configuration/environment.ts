@@ -24,21 +24,21 @@ export function expandVariables(
 ): ReadonlySet<unknown> {
   const seen = new Set<unknown>();
   const incomplete = new Set<unknown>();
-  const expand = (node: unknown, place: YamlLocation): void => {
+  const expand = (node: unknown, location: YamlLocation): void => {
     // An anchor's node is shared with its aliases, and must be expanded only once.
     if (seen.has(node)) return;
     seen.add(node);
     if (isScalar(node) && typeof node.value === 'string') {
-      if (!expandText(node as Scalar<string>, environment, place)) incomplete.add(node);
+      if (!expandText(node as Scalar<string>, environment, location)) incomplete.add(node);
     }
-    for (const [part, at] of childrenOf(node, place)) expand(part, at);
+    for (const [part, at] of childrenOf(node, location)) expand(part, at);
   };
   expand(root, top);
   return incomplete;
 }
 
 /** Expands the variables of one string, and returns whether all of them are set. */
-function expandText(node: Scalar<string>, environment: Variables, place: YamlLocation): boolean {
+function expandText(node: Scalar<string>, environment: Variables, location: YamlLocation): boolean {
   const unset = new Set<string>();
   node.value = node.value.replace(VARIABLE, (_, braced?: string, lone?: string, bare?: string) => {
     const name = braced ?? bare ?? '';
@@ -53,7 +53,7 @@ function expandText(node: Scalar<string>, environment: Variables, place: YamlLoc
       plain === undefined
         ? `the environment variable ${name} is not set: OpenZiti substitutes an empty string`
         : `OpenZiti substitutes an empty string for \${${name}}: it has no shell-style defaults, only \${${plain}}`;
-    place.ignore(node, message);
+    location.ignore(node, message);
   }
   return unset.size === 0;
 }

@@ -48,9 +48,11 @@ export const SINGLE_VALUES: ValueSchemas = {
   boolean: {
     ...booleanSchema,
     /** OpenZiti compares the text case-insensitively, so `True`, `yes` and `"true"` are also true. */
-    read(node, place) {
+    read(node, location) {
       const { text } = goValueOf(node);
-      return /^(true|false)$/i.test(text) ? text.toLowerCase() === 'true' : booleanSchema.read(node, place);
+      return /^(true|false)$/i.test(text)
+        ? text.toLowerCase() === 'true'
+        : booleanSchema.read(node, location);
     },
   },
   // These keys are validated separately, by OpenZiti's own rules.
@@ -58,9 +60,9 @@ export const SINGLE_VALUES: ValueSchemas = {
 };
 
 /** Wraps the schema of a single number so that it yields a range with equal ends. */
-function asRange(shape: Schema<number>): Schema<Range> {
+function asRange(schema: Schema<number>): Schema<Range> {
   return mapSchema(
-    shape,
+    schema,
     (value) => [value, value] as const,
     ([value]) => value,
   );

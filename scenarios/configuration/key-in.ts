@@ -22,9 +22,9 @@ export function valueIn(root: Node | undefined, ...path: readonly string[]): Nod
 /** Returns the values of a mapping or the items of a list, each with its location. */
 export function childrenOf(
   node: unknown,
-  place: YamlLocation,
+  location: YamlLocation,
 ): readonly (readonly [part: unknown, place: YamlLocation])[] {
-  if (isSeq(node)) return node.items.map((item, index) => [item, place.item(index)]);
+  if (isSeq(node)) return node.items.map((item, index) => [item, location.item(index)]);
   if (!isMap(node)) return [];
-  return node.items.map(({ key, value }) => [value, place.key(isScalar(key) ? String(key.value) : '?')]);
+  return node.items.map(({ key, value }) => [value, location.key(isScalar(key) ? String(key.value) : '?')]);
 }

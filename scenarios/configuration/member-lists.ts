@@ -12,10 +12,10 @@ const REMOVED_KEYS = ['initialmembers', 'bootstrapmembers'];
 /**
  * Reports every static member list anywhere below the node, replacing any other problem at the same position.
  */
-export function rejectMemberLists(node: unknown, place: YamlLocation): void {
+export function rejectMemberLists(node: unknown, location: YamlLocation): void {
   if (isSeq(node)) {
     node.items.forEach((item, index) => {
-      rejectMemberLists(item, place.item(index));
+      rejectMemberLists(item, location.item(index));
     });
   }
   if (!isMap(node)) return;
@@ -23,9 +23,9 @@ export function rejectMemberLists(node: unknown, place: YamlLocation): void {
     if (!isScalar(key)) continue;
     const name = String(key.value);
     if (REMOVED_KEYS.includes(name.toLowerCase())) {
-      place.retract(key);
-      place.report(key, { found: `${name}, which no longer exists`, expected: INSTEAD });
+      location.retract(key);
+      location.report(key, { found: `${name}, which no longer exists`, expected: INSTEAD });
     }
-    rejectMemberLists(value, place.key(name));
+    rejectMemberLists(value, location.key(name));
   }
 }

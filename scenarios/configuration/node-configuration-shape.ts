@@ -31,19 +31,19 @@ const written: Schema<NodeConfiguration> = record("one node's own configuration:
 /** The schema of one node's own settings. */
 const nodeConfiguration: Schema<NodeConfiguration> = {
   ...written,
-  read(node, place) {
-    const value = written.read(node, place);
-    explainShared(node, place, drawnConfiguration.jsonSchema());
+  read(node, location) {
+    const value = written.read(node, location);
+    explainShared(node, location, drawnConfiguration.jsonSchema());
     return value;
   },
 };
 
 /** The schema of `perNode`, which maps node names to their own settings. */
-export const perNodeShape: Schema<Readonly<Record<string, NodeConfiguration>>> = {
+export const perNodeSchema: Schema<Readonly<Record<string, NodeConfiguration>>> = {
   expected: 'nodes with their own configuration, as in { ctrl3: { raft: { preferredLeader: true } } }',
-  read(node, place) {
+  read(node, location) {
     if (!isMap(node)) {
-      place.report(node, { expected: this.expected });
+      location.report(node, { expected: this.expected });
       return UNREADABLE;
     }
     const values: Record<string, NodeConfiguration> = {};
@@ -51,17 +51,17 @@ export const perNodeShape: Schema<Readonly<Record<string, NodeConfiguration>>> =
     for (const { key, value } of node.items) {
       const name = isScalar(key) ? String(key.value) : '';
       if (!isScalar(key) || !/^ctrl[1-9]\d{0,2}$/.test(name)) {
-        place.report(key as YamlValue, { expected: 'a node such as ctrl1' });
+        location.report(key as YamlValue, { expected: 'a node such as ctrl1' });
         sound = false;
         continue;
       }
       if (values[name] !== undefined) {
-        place.report(key, { found: `the node ${name} a second time`, expected: 'it once' });
+        location.report(key, { found: `the node ${name} a second time`, expected: 'it once' });
         sound = false;
         continue;
       }
-      place.addReference('member', name, key);
-      const read = nodeConfiguration.read(value as YamlValue, place.key(name));
+      location.addReference('member', name, key);
+      const read = nodeConfiguration.read(value as YamlValue, location.key(name));
       if (read === UNREADABLE) sound = false;
       else values[name] = read;
     }
@@ -83,20 +83,20 @@ export const perNodeShape: Schema<Readonly<Record<string, NodeConfiguration>>> =
 /**
  * Reports a shared setting that is stated for one node with a specific message, instead of as an unknown key.
  */
-function explainShared(node: YamlValue, place: YamlLocation, schema: Plain): void {
+function explainShared(node: YamlValue, location: YamlLocation, schema: Plain): void {
   if (!isMap(node)) return;
   const shared = ((schema as JsonSchema)['properties'] ?? {}) as JsonSchema;
   for (const { key, value } of node.items) {
     if (!isScalar(key)) continue;
     const name = String(key.value);
     const known = Object.keys(shared).includes(name);
-    if (known && place.retract(key)) {
-      place.report(key, {
+    if (known && location.retract(key)) {
+      location.report(key, {
         found: `${name} for one node`,
         expected: `it in config, the same on all nodes; of its own a node may have raft: { ${OWN_KEYS.map((own) => own.key).join(', ')} }`,
       });
     } else if (known && isMap(value)) {
-      explainShared(value, place.key(name), shared[name] ?? {});
+      explainShared(value, location.key(name), shared[name] ?? {});
     }
   }
 }

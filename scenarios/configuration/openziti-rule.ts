@@ -67,40 +67,40 @@ const NEVER_TEXT: readonly ValueRule['is'][] = ['number', 'decimal', 'truth'];
 export function validateValue(
   rule: ValueRule,
   node: Node | undefined,
-  place: YamlLocation,
+  location: YamlLocation,
   context: ValidationContext,
 ): void {
   if (context.unknown.has(node) && !NEVER_TEXT.includes(rule.is)) return;
   const { type } = goValueOf(node);
   if (rule.is === 'section') {
-    if (isMap(node)) validateKeys(rule.keys, node, place, context);
+    if (isMap(node)) validateKeys(rule.keys, node, location, context);
     else if (rule.elseIgnored !== true && !(rule.orNothing === true && type === 'nil')) {
       const names = rule.keys.map(([name]) => name).join(', ');
-      reportProblem(node, place, { expected: `a section${names === '' ? '' : `: { ${names} }`}` });
+      reportProblem(node, location, { expected: `a section${names === '' ? '' : `: { ${names} }`}` });
     }
   } else if (rule.is === 'list') {
     if (isSeq(node) && (node.items.length > 0 || rule.atLeastOne !== true))
       node.items.forEach((item, index) => {
-        validateValue(rule.of, isNode(item) ? item : undefined, place.item(index), context);
+        validateValue(rule.of, isNode(item) ? item : undefined, location.item(index), context);
       });
-    else if (rule.elseIgnored !== true) reportProblem(node, place, { expected: 'a non-empty list' });
+    else if (rule.elseIgnored !== true) reportProblem(node, location, { expected: 'a non-empty list' });
   } else {
     const value = goValueOf(node);
     const problem = validateScalar(rule, value);
-    if (problem !== null) reportProblem(node, place, missingQuotesProblem(rule, node, value) ?? problem);
+    if (problem !== null) reportProblem(node, location, missingQuotesProblem(rule, node, value) ?? problem);
   }
 }
 
 function validateKeys(
   keys: readonly NamedKey[],
   node: Node,
-  place: YamlLocation,
+  location: YamlLocation,
   context: ValidationContext,
 ): void {
   for (const [name, key] of keys) {
     if (key.overriddenBy !== undefined && keyIn(node, key.overriddenBy) !== undefined) continue;
     const found = keyIn(node, name);
-    const at = place.key(name);
+    const at = location.key(name);
     if (found !== undefined) validateValue(key, found.value, at, context);
     else if (key.needed !== undefined && (key.unless === undefined || keyIn(node, key.unless) === undefined))
       context.missing.push(`${at.path} is missing: ${key.needed}`);
@@ -113,9 +113,9 @@ interface Problem {
   readonly nearest?: string;
 }
 
-function reportProblem(node: Node | undefined, place: YamlLocation, { expected, nearest }: Problem): void {
+function reportProblem(node: Node | undefined, location: YamlLocation, { expected, nearest }: Problem): void {
   if (node === undefined) return;
-  place.report(node, {
+  location.report(node, {
     expected: `${expected} (OpenZiti does not start otherwise)`,
     nearest: nearest ?? null,
   });

@@ -6,7 +6,7 @@ import type { ValueOf } from '../../sim/format/yaml/shape.ts';
 import { balanceSchema, checkKindSchema, haproxyTime } from './haproxy-shapes.ts';
 
 /** The schema of a scenario's `balancer` section. */
-export const balancerShape = record(
+export const balancerSchema = record(
   'the load balancer: { profile, inter, fastinter, downinter, fall, rise, timeout, … }',
   [
     optional(
@@ -69,4 +69,4 @@ export const balancerShape = record(
 );
 
 /** A scenario's settings for the load balancer, with HAProxy's names. Omitted keys follow the profile. */
-export type BalancerKeys = ValueOf<typeof balancerShape>;
+export type BalancerKeys = ValueOf<typeof balancerSchema>;

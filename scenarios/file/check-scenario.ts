@@ -16,8 +16,8 @@ import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-shapes.ts';
 import { checkPlanSize } from './plan-size.ts';
-import { systemShape } from './scenario-shape.ts';
-import { chaosShape, clusterShape, workloadShape } from './section-shapes.ts';
+import { systemSchema } from './scenario-shape.ts';
+import { chaosSchema, clusterSchema, workloadSchema } from './section-shapes.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-shapes.ts';
 
 type Path = readonly (string | number)[];
@@ -61,10 +61,10 @@ function knownNames(
   vocabulary: Vocabulary,
   objectives: readonly PropertyInfo[],
 ): KnownNames {
-  const system = reread(source, 'system', systemShape);
-  const cluster = reread(source, 'cluster', clusterShape);
-  const workload = reread(source, 'workload', workloadShape);
-  const chaos = reread(source, 'chaos', chaosShape);
+  const system = reread(source, 'system', systemSchema);
+  const cluster = reread(source, 'cluster', clusterSchema);
+  const workload = reread(source, 'workload', workloadSchema);
+  const chaos = reread(source, 'chaos', chaosSchema);
   const { swarm } = DEFAULTS;
   const swarming = chaos !== UNREADABLE && chaos?.swarm === true;
   const names = (count: number, nameOf: (index: number) => string): string[] =>
@@ -82,11 +82,11 @@ function knownNames(
   };
 }
 
-function reread<T>(source: YamlSource, key: string, shape: Schema<T>): T | undefined | typeof UNREADABLE {
+function reread<T>(source: YamlSource, key: string, schema: Schema<T>): T | undefined | typeof UNREADABLE {
   const node = nodeAt(source, [key]);
   return node === source.root
     ? undefined
-    : shape.read(node as YamlValue, new YamlLocation(source, key, [], []));
+    : schema.read(node as YamlValue, new YamlLocation(source, key, [], []));
 }
 
 type ReportProblem = (path: Path, found: string, expected: string) => void;
@@ -101,10 +101,10 @@ interface KnownNames {
 }
 
 function checkReferences(references: readonly NameReference[], known: KnownNames): void {
-  for (const { of, name, node, place } of references) {
+  for (const { of, name, node, place: location } of references) {
     if (of === 'property') {
       if (known.foreign.includes(name)) {
-        place.report(node, {
+        location.report(node, {
           found: `${name}, a property of controllers`,
           expected: 'a property of plain Raft members, or system: controllers',
         });
@@ -112,7 +112,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
       }
       if (known.properties.includes(name)) continue;
       const nearest = nearestWord(name, known.properties);
-      place.report(node, {
+      location.report(node, {
         found: `the unknown property ${name}`,
         expected: 'the id of a property (see list properties)',
         nearest,
@@ -124,7 +124,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
       const requesters = [OPERATOR, ...known.clients];
       if (requesters.includes(name)) continue;
       const expected = `operator${known.clients.length === 0 ? '' : `, or one of client1 to ${known.clients.at(-1) ?? ''}`}`;
-      place.report(node, { found: name, expected, nearest: nearestWord(name, requesters) });
+      location.report(node, { found: name, expected, nearest: nearestWord(name, requesters) });
       continue;
     }
     const names = of === 'member' ? known.members : [...known.members, ...known.clients, OPERATOR];
@@ -133,7 +133,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
     const clients = known.clients.length === 0 ? '' : `, client1 to ${known.clients.at(-1) ?? ''}`;
     const others = of === 'member' ? '' : `${clients}, operator`;
     const expected = `one of this scenario's nodes: ctrl1 to ${last}${others}, or a symbol ("@leader", "@follower", "@learner", "@removed")`;
-    place.report(node, {
+    location.report(node, {
       found: `the unknown node ${name}`,
       expected,
       nearest: nearestWord(name, [...SYMBOLS, ...names]),
@@ -322,7 +322,10 @@ function nodeAt(source: YamlSource, path: Path): Node {
 }
 
 function locationOf(top: YamlLocation, path: Path): YamlLocation {
-  return path.reduce((place, step) => (typeof step === 'number' ? place.item(step) : place.key(step)), top);
+  return path.reduce(
+    (location, step) => (typeof step === 'number' ? location.item(step) : location.key(step)),
+    top,
+  );
 }
 
 /** A setting in a scenario that plain Raft members ignore. */

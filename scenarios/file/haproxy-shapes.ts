@@ -15,10 +15,10 @@ const withUnit = durationRange(MILLISECOND, HOUR);
 /** The schema of a time in HAProxy's notation, in which a number without a unit is in milliseconds. */
 export const haproxyTime: Schema<Range> = {
   expected: `${withUnit.expected}; a single number counts milliseconds, as in HAProxy`,
-  read(node, place) {
+  read(node, location) {
     const text = writtenText(node) ?? '';
     const time = /^\d{1,7}$/.test(text) ? Number(text) * MILLISECOND : 0;
-    return time >= MILLISECOND && time <= HOUR ? [time, time] : withUnit.read(node, place);
+    return time >= MILLISECOND && time <= HOUR ? [time, time] : withUnit.read(node, location);
   },
   print: (time) => withUnit.print(time),
   jsonSchema: () => ({
@@ -42,7 +42,7 @@ const BY_CONTENT = /^(?:uri|url_param|hdr|rdp-cookie|hash)\b/;
 /** The schema of the balancer's `balance` key. */
 export const balanceSchema: Schema<BalanceAlgorithm> = {
   expected: `one of ${BALANCE_ALGORITHMS.join(', ')}, random(1) to random(99)`,
-  read(node, place) {
+  read(node, location) {
     const text = writtenText(node) ?? '';
     const name = BALANCE_ALGORITHMS.find((each) => each === text);
     if (name !== undefined) return name;
@@ -54,7 +54,7 @@ export const balanceSchema: Schema<BalanceAlgorithm> = {
           nearest: 'source',
         }
       : { expected: this.expected, nearest: nearestWord(text, BALANCE_ALGORITHMS) };
-    place.report(node, problem);
+    location.report(node, problem);
     return UNREADABLE;
   },
   print: (name) => name,

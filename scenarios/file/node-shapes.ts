@@ -1,5 +1,5 @@
 import type { NodeRef } from '../../sim/index.ts';
-import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
+import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-shapes.ts';
 import type { FaultNames } from '../../sim/format/faults/node-name-shapes.ts';
 import { writtenText } from '../../sim/format/yaml/place.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
@@ -30,29 +30,29 @@ const MEMBER_MESSAGES = [
 ] as const;
 
 /** The schema of a member's name, a spare's name, or a role symbol. */
-export const member: Schema<NodeRef> = nodeShape(
+export const member: Schema<NodeRef> = nodeSchema(
   'member',
   MEMBER_PATTERN,
   'a member such as ctrl1, or "@leader"',
 );
 
-const joiningMember = nodeShape('member', `${MEMBER_PATTERN}|${FOREIGN}`, member.expected);
+const joiningMember = nodeSchema('member', `${MEMBER_PATTERN}|${FOREIGN}`, member.expected);
 
 /** The schema of a joining node: a member, a spare, or the controller of another cluster. */
 export const joiner: Schema<NodeRef> = {
   ...joiningMember,
-  read: (node, place) => (writtenText(node) === FOREIGN ? FOREIGN : joiningMember.read(node, place)),
+  read: (node, location) => (writtenText(node) === FOREIGN ? FOREIGN : joiningMember.read(node, location)),
 };
 
 /** The schema of any node's name: a member, a client or the operator. */
-export const anyNode: Schema<NodeRef> = nodeShape(
+export const anyNode: Schema<NodeRef> = nodeSchema(
   'node',
   NODE_PATTERN,
   'a node such as ctrl1 or client1, or "@leader"',
 );
 
 /** The schema of the node that sends an operator's request: the operator or a client. */
-export const requester: Schema<NodeRef> = nodeShape(
+export const requester: Schema<NodeRef> = nodeSchema(
   'asker',
   'client[1-9]\\d{0,2}|operator',
   'operator, or a client such as client1',

@@ -105,14 +105,14 @@ function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Va
 /** Returns the variant for one kind of action, with its conversions from and to the file's syntax. */
 function variant<K extends OperatorKind, R extends { readonly at: Micros; readonly by?: NodeRef }>(
   key: K,
-  shape: Schema<R>,
+  schema: Schema<R>,
   to: (record: R) => OperatorActionOf<K>,
   from: (action: OperatorActionOf<K>) => Omit<R, 'at' | 'by'>,
 ): Variant<ScenarioAction> {
   return {
     key,
-    shape: mapSchema(
-      shape,
+    schema: mapSchema(
+      schema,
       (record): ScenarioAction => ({ at: record.at, operator: to(record), ...ifDefined('by', record.by) }),
       (action) => {
         if (!isActionOf(action, key)) throw new Error(`this is not a ${key}`);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
-import { actionShape, scenarioShape } from './scenario-shape.ts';
+import { actionSchema, scenarioShape } from './scenario-shape.ts';
 import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-words.ts';
 import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
 
@@ -32,7 +32,7 @@ describe('the manual of scenario files', () => {
     expect(missing).toEqual([]);
   });
 
-  it.each(keysOf(actionShape.jsonSchema()))('shows the fault or setting %s in an example', (key) => {
+  it.each(keysOf(actionSchema.jsonSchema()))('shows the fault or setting %s in an example', (key) => {
     expect(EXAMPLES.join('\n')).toMatch(new RegExp(`\\b${key}:`));
   });
 });

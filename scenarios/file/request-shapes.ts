@@ -44,7 +44,7 @@ const get = record('get', [
 ]);
 
 /** The schema of one client operation: `{ at: 3s, client: client1, put: { key: 1, value: 5 } }`. */
-export const requestShape: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest>({
+export const requestSchema: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest>({
   noun: 'operation',
   common: ['at', 'client'],
   keyOf: (request) => request.operation.op,
@@ -77,14 +77,14 @@ type Operation = ScenarioRequest['operation'];
 /** Returns the variant for one kind of operation, with its conversions from and to the file's syntax. */
 function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'operation'>>(
   op: K,
-  shape: Schema<R>,
+  schema: Schema<R>,
   to: (record: R) => Operation,
   from: (operation: Operation & { readonly op: K }) => Omit<R, 'at' | 'client'>,
 ): Variant<ScenarioRequest> {
   return {
     key: op,
-    shape: mapSchema(
-      shape,
+    schema: mapSchema(
+      schema,
       (r): ScenarioRequest => ({ at: r.at, client: r.client, operation: to(r) }),
       ({ operation, ...common }) => {
         if (operation.op !== op) throw new Error(`this is not a ${op}`);

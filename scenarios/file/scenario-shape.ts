@@ -20,11 +20,17 @@ import type { DocumentKind } from '../../sim/format/yaml/yaml-source.ts';
 import { formatYaml } from '../../sim/format/yaml/print-in-lines.ts';
 import { actionKeyOf, SYSTEM_KINDS } from './scenario.ts';
 import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
-import { balancerShape } from './balancer-shape.ts';
+import { balancerSchema } from './balancer-shape.ts';
 import { FAULT_NAMES } from './node-shapes.ts';
 import { operatorVariants } from './operator-shapes.ts';
-import { requestShape } from './request-shapes.ts';
-import { discoveryShape, clusterShape, networkShape, workloadShape, chaosShape } from './section-shapes.ts';
+import { requestSchema } from './request-shapes.ts';
+import {
+  discoverySchema,
+  clusterSchema,
+  networkSchema,
+  workloadSchema,
+  chaosSchema,
+} from './section-shapes.ts';
 
 /** The description of a scenario file, for error messages. */
 export const SCENARIO_DOCUMENT: DocumentKind = {
@@ -33,14 +39,14 @@ export const SCENARIO_DOCUMENT: DocumentKind = {
 };
 
 /** The schema of a scenario's `system` key. */
-export const systemShape: Schema<SystemKind> = oneOf(SYSTEM_KINDS);
+export const systemSchema: Schema<SystemKind> = oneOf(SYSTEM_KINDS);
 
 const properties: Schema<'all' | readonly string[]> = {
   expected: `all, or ${propertyList.expected}`,
-  read(node, place) {
-    if ('items' in node) return propertyList.read(node, place);
+  read(node, location) {
+    if ('items' in node) return propertyList.read(node, location);
     if (node.value === 'all') return 'all';
-    place.report(node, { expected: this.expected });
+    location.report(node, { expected: this.expected });
     return UNREADABLE;
   },
   print: (value) => (value === 'all' ? value : propertyList.print(value)),
@@ -48,7 +54,7 @@ const properties: Schema<'all' | readonly string[]> = {
 };
 
 /** The schema of one item of a scenario's `faults`. */
-export const actionShape: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
+export const actionSchema: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
   noun: 'fault',
   variants: [...faultVariants(FAULT_NAMES), ...operatorVariants],
   common: ['at', 'for', 'by'],
@@ -77,25 +83,25 @@ export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected
   SEED,
   optional(
     'system',
-    systemShape,
+    systemSchema,
     'What is simulated. `raft`: plain Raft members; `controllers`: controllers, with everything that they do above Raft; `either`: one or the other, as the seed decides. Default raft.',
   ),
-  optional('cluster', clusterShape, 'The nodes and their settings.'),
-  optional('network', networkShape, NETWORK_DOC),
+  optional('cluster', clusterSchema, 'The nodes and their settings.'),
+  optional('network', networkSchema, NETWORK_DOC),
   ...MACHINE_FIELDS,
   optional(
     'workload',
-    workloadShape,
+    workloadSchema,
     'What the clients do, each one operation after the other. They also try spares that have not been started, and wait `attemptTimeout` for each: with many spares the first responses come late. Late in the recovery each client writes and reads again, twice.',
   ),
   optional(
     'balancer',
-    balancerShape,
+    balancerSchema,
     "A load balancer in front of the controllers, as HAProxy is with `option httpchk GET /health-checks/controller/raft` and `http-check expect status 200`. Clients are sent to the servers that are up.\n\nA number without a unit counts milliseconds, as in HAProxy: `inter: 2000` is 2 s. A server that does not respond is down after up to `fall` × (`inter` + the time that a check may take): 12 s with HAProxy's defaults. A member that is paused takes no connection here, while the kernel of a real machine does.",
   ),
   optional(
     'discovery',
-    discoveryShape,
+    discoverySchema,
     "Where controllers look for each other, with `system: controllers`: seeds in each node's settings, and services that they query. Services are outside the cluster, where no faults are injected: a node that is isolated still reaches them, unless `clients` is true.",
   ),
   optional(
@@ -110,15 +116,15 @@ export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected
   ),
   optional(
     'faults',
-    listOf(actionShape, 'faults'),
+    listOf(actionSchema, 'faults'),
     'What happens at fixed times: faults, and operator requests.',
   ),
   optional(
     'requests',
-    listOf(requestShape, 'requests'),
+    listOf(requestSchema, 'requests'),
     "Clients' operations at fixed times, in addition to the workload.",
   ),
-  optional('chaos', chaosShape, 'The faults that are drawn from the seed. Without this key there are none.'),
+  optional('chaos', chaosSchema, 'The faults that are drawn from the seed. Without this key there are none.'),
   OBJECTIVES,
   optional('properties', properties, 'The ids of the properties that are checked. Default all.'),
   optional(

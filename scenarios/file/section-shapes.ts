@@ -14,12 +14,12 @@ import { optional, record } from '../../sim/format/yaml/record.ts';
 import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import type { ValueOf, Schema } from '../../sim/format/yaml/shape.ts';
 import { drawnConfiguration } from '../configuration/configuration-shape.ts';
-import { perNodeShape } from '../configuration/node-configuration-shape.ts';
+import { perNodeSchema } from '../configuration/node-configuration-shape.ts';
 import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEED_MODES } from './scenario-words.ts';
 import type { Field } from '../../sim/format/yaml/record.ts';
 
 /** The schema of a scenario's `discovery` section. */
-export const discoveryShape = record(
+export const discoverySchema = record(
   'where controllers look for each other: { seeds, dns, registries, lies, truth }',
   [
     optional(
@@ -51,7 +51,7 @@ export const discoveryShape = record(
 );
 
 /** A scenario's discovery services and seeds, which complement the controllers' own configuration. */
-export type DiscoveryKeys = ValueOf<typeof discoveryShape>;
+export type DiscoveryKeys = ValueOf<typeof discoverySchema>;
 
 const anyTime = durationRange(0, Infinity);
 
@@ -66,7 +66,7 @@ const pace = durationRange(10 * MILLISECOND, MAX_RUN);
 const share = single(percentages);
 
 /** The schema of a scenario's `cluster` section. */
-export const clusterShape = record('the cluster: { nodes, spares, config, … }', [
+export const clusterSchema = record('the cluster: { nodes, spares, config, … }', [
   optional(
     'nodes',
     countRange(1, 101),
@@ -94,16 +94,16 @@ export const clusterShape = record('the cluster: { nodes, spares, config, … }'
   ),
   optional(
     'perNode',
-    perNodeShape,
+    perNodeSchema,
     'Per-node settings: these keys alone, because leases, the bounds of properties and what the cluster agrees on rest on the others being the same. A node that a seed does not have is left out.',
   ),
 ]);
 
 /** The cluster's size and settings. */
-export type ClusterSettings = ValueOf<typeof clusterShape>;
+export type ClusterSettings = ValueOf<typeof clusterSchema>;
 
 /** The schema of a scenario's `network` section. */
-export const networkShape = record(
+export const networkSchema = record(
   'the network: { latency, clientLatency, loss, duplicate, order, bandwidth }',
   [
     ...NETWORK_FIELDS,
@@ -112,10 +112,10 @@ export const networkShape = record(
 );
 
 /** The behaviour of the network in the absence of faults. */
-export type NetworkSettings = ValueOf<typeof networkShape>;
+export type NetworkSettings = ValueOf<typeof networkSchema>;
 
 /** The schema of a scenario's `workload` section. */
-export const workloadShape = record('the workload: { clients, rate, keys, mix, … }', [
+export const workloadSchema = record('the workload: { clients, rate, keys, mix, … }', [
   optional('clients', countRange(0, 50), 'How many clients there are: `client1`, `client2`, … Default 3.'),
   optional('rate', range(rates), 'Operations of all clients together. Default 5/s.'),
   optional('keys', countRange(1, 100), 'How many keys they write and read. Default 5.'),
@@ -163,10 +163,10 @@ export const workloadShape = record('the workload: { clients, rate, keys, mix, �
 ]);
 
 /** A scenario's settings for its clients. */
-export type WorkloadSettings = ValueOf<typeof workloadShape>;
+export type WorkloadSettings = ValueOf<typeof workloadSchema>;
 
 /** The schema of a scenario's `chaos` section. */
-export const chaosShape = record('chaos: { every, kinds, … }', [
+export const chaosSchema = record('chaos: { every, kinds, … }', [
   optional('swarm', booleanSchema, 'Whether each seed draws whatever the file leaves out. Default false.'),
   optional(
     'episodes',
@@ -199,7 +199,7 @@ export const chaosShape = record('chaos: { every, kinds, … }', [
 ]);
 
 /** A scenario's settings for the faults that seeds generate. */
-export type ChaosSettings = ValueOf<typeof chaosShape>;
+export type ChaosSettings = ValueOf<typeof chaosSchema>;
 
 function weights<const W extends string>(
   expected: string,

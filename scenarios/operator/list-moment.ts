@@ -13,7 +13,7 @@ export interface ListSnapshot {
   /** The number of controllers whose list is not empty. */
   readonly observers: number;
   /** The number of entries whose true status is known, so that they can be checked. */
-  readonly judged: number;
+  readonly checkable: number;
   readonly states: readonly (ControllerState | undefined)[];
   readonly connections: ConnectionTimes;
   /**
@@ -35,7 +35,7 @@ export function snapshotOf(
     at: view.now,
     wrong: truth.wrongEntries(states),
     observers: lists.filter((list) => list.length > 0).length,
-    judged: lists
+    checkable: lists
       .map((list, a) => list.filter(({ id }) => truth.of(a, id) !== undefined).length)
       .reduce((sum, each) => sum + each, 0),
     states: [...states],

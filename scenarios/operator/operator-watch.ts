@@ -177,7 +177,7 @@ class OperatorWatch implements ClusterMonitor {
     }
     const converged = this.snapshot();
     // Without a running controller or a checkable entry, it is unknown whether the lists have converged.
-    if (converged.judged === 0) return;
+    if (converged.checkable === 0) return;
     this.phase = 'over';
     if (this.worst !== null) this.taken.push({ snapshot: this.worst, title: this.worstTitle() });
     this.taken.push({ snapshot: converged, title: 'all lists have followed' });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import { faultVariants } from '../format/faults/fault-shapes.ts';
-import { groupsOf, nodeShape } from '../format/faults/node-name-shapes.ts';
+import { groupsOf, nodeSchema } from '../format/faults/node-name-shapes.ts';
 import { formatFault } from '../format/text/fault.ts';
 import { YamlLocation } from '../format/yaml/place.ts';
 import { readYaml } from '../format/yaml/yaml-source.ts';
@@ -22,7 +22,7 @@ import { mapNodes, nodesOfFault } from './map-nodes.ts';
 const NODES = ['primary', 'backup1', 'backup2'];
 const KNOWN = { names: new Set(NODES), messageKinds: [] };
 
-const node = nodeShape('node', '.+', 'a node');
+const node = nodeSchema('node', '.+', 'a node');
 const VARIANTS = faultVariants({ member: node, anyNode: node, groups: groupsOf(node, ''), message: node }, [
   'any',
   'versions',
@@ -74,7 +74,7 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
   });
 
   it('survives a round trip through a scenario file', () => {
-    const shape = VARIANTS.find(({ key: word }) => word === key)?.shape;
+    const shape = VARIANTS.find(({ key: word }) => word === key)?.schema;
     for (const fault of samples) {
       const text = JSON.stringify(shape?.print({ at: SECOND, fault }));
       const source = readYaml('', text, { noun: 'fault', expected: 'a fault' });

@@ -19,12 +19,12 @@ export function parseSeed(text: string): Seed {
 }
 
 /** The schema of a scenario file's `seed`, which is parsed like `--seed`. */
-export const seedShape: Schema<Seed> = {
+export const seedSchema: Schema<Seed> = {
   expected: `an integer from 0 to ${MAX_SEED}, or any string`,
-  read(node, place) {
+  read(node, location) {
     const written = writtenText(node)?.trim() ?? '';
     if (written !== '') return parseSeed(written);
-    place.report(node, { expected: this.expected });
+    location.report(node, { expected: this.expected });
     return UNREADABLE;
   },
   print: (value) => value,

@@ -56,9 +56,9 @@ export class RepeatedDraws {
   }
 }
 
-/** Returns the key of a draw. `replay` counts the draws of the same stream at the same time, from 0. */
-export function drawKey(name: string, at: number, repeatDraw: number): string {
-  return `${name} ${at} ${repeatDraw}`;
+/** Returns the key of a draw. `index` counts the draws of the same stream at the same time, from 0. */
+export function drawKey(name: string, at: number, index: number): string {
+  return `${name} ${at} ${index}`;
 }
 
 class RepeatedStream extends Stream {

@@ -141,16 +141,16 @@ function formsOf(forms: readonly SchemaNode[]): readonly string[] {
     forms.every(({ properties }) => properties?.[key] !== undefined),
   );
   const rows: string[][] = [];
-  const keys = new Map<string, { readonly cells: readonly string[]; readonly words: string[] }>();
+  const keys = new Map<string, { readonly cells: readonly string[]; readonly variantKeys: string[] }>();
   for (const { properties = {}, required = [] } of forms) {
     const variantKey = required.find((key) => !common.includes(key)) ?? '';
     const beside = Object.keys(properties).filter((key) => key !== variantKey && !common.includes(key));
     const collect = (parts: SchemaNodes): void => {
       for (const [key, part] of Object.entries(parts)) {
         const cells = row(key, part);
-        const known = keys.get(cells.join('|')) ?? { cells, words: [] };
+        const known = keys.get(cells.join('|')) ?? { cells, variantKeys: [] };
         keys.set(cells.join('|'), known);
-        if (key !== variantKey && !known.words.includes(variantKey)) known.words.push(variantKey);
+        if (key !== variantKey && !known.variantKeys.includes(variantKey)) known.variantKeys.push(variantKey);
         collect(part.properties ?? {});
       }
     };
@@ -163,7 +163,7 @@ function formsOf(forms: readonly SchemaNode[]): readonly string[] {
       beside.map((key) => `\`${key}\``).join(', '),
     ]);
   }
-  const shared = [...keys.values()].filter(({ words: variantKeys }) => variantKeys.length > 0);
+  const shared = [...keys.values()].filter(({ variantKeys }) => variantKeys.length > 0);
   return [
     table(['key', 'takes', 'what happens', 'further keys'], rows),
     'The keys beside and inside them:',
@@ -171,7 +171,7 @@ function formsOf(forms: readonly SchemaNode[]): readonly string[] {
       ['key', 'of', 'takes', 'meaning'],
       shared
         .toSorted((a, b) => (a.cells[0] ?? '').localeCompare(b.cells[0] ?? '', 'en'))
-        .map(({ cells: [key = '', value = '', meaning = ''], words: variantKeys }) => [
+        .map(({ cells: [key = '', value = '', meaning = ''], variantKeys }) => [
           key,
           variantKeys.length === forms.length
             ? 'all'

@@ -21,13 +21,13 @@ export function faultVariants(
   scopes: readonly Descriptor['scope'][] = ['any'],
 ): readonly Variant<TimedFault>[] {
   return FAULT_KEYS.filter((key) => scopes.includes(FAULTS[key].scope)).map((key) => ({
-    word: key,
-    shape: FAULTS[key].syntax === 'flat' ? flatShape(key, names) : nestedShape(key, names),
+    key,
+    shape: FAULTS[key].syntax === 'flat' ? flatSchema(key, names) : nestedSchema(key, names),
   }));
 }
 
 /** Returns the schema of a fault with the flat layout: `{ at: 1s, crash: a, for: 2s }`. */
-function flatShape(key: FaultKey, names: FaultNames): Schema<TimedFault> {
+function flatSchema(key: FaultKey, names: FaultNames): Schema<TimedFault> {
   const fields = syntaxOf(key, names);
   return mapSchema(
     mapping(key, fields, [at]),
@@ -37,7 +37,7 @@ function flatShape(key: FaultKey, names: FaultNames): Schema<TimedFault> {
 }
 
 /** Returns the schema of a fault with the nested layout: `{ at: 1s, pause: { node: a, for: 2s } }`. */
-function nestedShape(key: FaultKey, names: FaultNames): Schema<TimedFault> {
+function nestedSchema(key: FaultKey, names: FaultNames): Schema<TimedFault> {
   const fields = syntaxOf(key, names);
   const inner = mapping(`${key}: { ${fields.flatMap(({ outline }) => outline ?? []).join(', ')} }`, fields);
   const keys: readonly AnyField[] = [at, required(key, inner, FAULTS[key].doc)];
@@ -73,17 +73,17 @@ function mapping(
   fields: readonly FieldSyntax[],
   before: readonly AnyField[] = [],
 ): Schema<Written> {
-  const shape: Schema<Written> = record(what, [...before, ...fields.flatMap(({ keys }) => keys)]);
+  const schema: Schema<Written> = record(what, [...before, ...fields.flatMap(({ keys }) => keys)]);
   return {
-    ...shape,
-    read(found, place) {
-      const written = shape.read(found, place);
+    ...schema,
+    read(found, location) {
+      const written = schema.read(found, location);
       if (written === UNREADABLE) return written;
       const problems = fields.flatMap((field) => field.check?.(written) ?? []);
-      for (const problem of problems) place.report(found, problem);
+      for (const problem of problems) location.report(found, problem);
       return problems.length === 0 ? written : UNREADABLE;
     },
-    jsonSchema: () => fields.reduce((schema, field) => ({ ...schema, ...field.schema }), shape.jsonSchema()),
+    jsonSchema: () => fields.reduce((schema, field) => ({ ...schema, ...field.schema }), schema.jsonSchema()),
   };
 }
 

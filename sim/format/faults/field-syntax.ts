@@ -33,11 +33,11 @@ const COUNT = count(1, 1_000_000);
  * implies it.
  */
 export function fieldSyntax(key: string, field: FaultField, names: FaultNames): FieldSyntax | null {
-  const plain = (shape: Schema<unknown>, placeholder: string): FieldSyntax => {
+  const plain = (schema: Schema<unknown>, placeholder: string): FieldSyntax => {
     const doc = 'doc' in field ? field.doc : '';
     const isOptional = field.type === 'choice' || ('optional' in field && field.optional === true);
     return {
-      keys: [(isOptional ? optional : required)(key, shape, doc)],
+      keys: [(isOptional ? optional : required)(key, schema, doc)],
       ...(!isOptional && { outline: `${key}: ${placeholder}` }),
       read: (written) => written[key],
       write: (value) => ({ [key]: value }),
@@ -118,9 +118,9 @@ function targetOrAll({ anyNode }: FaultNames): Schema<NodeRef | LinkRef> {
   const link = linkOf(anyNode);
   return {
     expected: 'all, a node, or a link { from: NODE, to: NODE }',
-    read(found, place) {
-      if ('items' in found) return link.read(found, place);
-      return found.value === 'all' ? 'all' : anyNode.read(found, place);
+    read(found, location) {
+      if ('items' in found) return link.read(found, location);
+      return found.value === 'all' ? 'all' : anyNode.read(found, location);
     },
     print: (value) => (typeof value === 'string' ? value : link.print(value)),
     jsonSchema: () => ({ anyOf: [{ const: 'all' }, anyNode.jsonSchema(), link.jsonSchema()] }),

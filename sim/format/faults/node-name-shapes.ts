@@ -40,17 +40,17 @@ export function linkEnds(
  * Returns the schema of a node's name. Whether the node exists is checked once the whole file is parsed.
  * `pattern` is used only in the JSON schema.
  */
-export function nodeShape(of: NameReference['of'], pattern: string, expected: string): Schema<NodeRef> {
+export function nodeSchema(of: NameReference['of'], pattern: string, expected: string): Schema<NodeRef> {
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       const name = writtenText(node);
       if (name === null || name.length > 60) {
-        place.report(node, { expected });
+        location.report(node, { expected });
         return UNREADABLE;
       }
       // The cluster may be defined later in the file, so the name is checked at the end.
-      place.addReference(of, name, node);
+      location.addReference(of, name, node);
       return name;
     },
     print: (value) => value,

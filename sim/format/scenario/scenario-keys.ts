@@ -1,4 +1,4 @@
-import { seedShape } from '../seed.ts';
+import { seedSchema } from '../seed.ts';
 import { listOf } from '../yaml/list-shape.ts';
 import { nearestWord } from '../yaml/nearest-word.ts';
 import { YamlLocation } from '../yaml/place.ts';
@@ -29,7 +29,7 @@ export const SUMMARY = required(
 );
 export const SEED = optional(
   'seed',
-  seedShape,
+  seedSchema,
   'The default seed: `--seed`, `--seeds` and the `seed` of a gate override it. Shrinking writes it, because the smallest run may pass with other seeds. Default: random.',
 );
 
@@ -78,17 +78,17 @@ export const MACHINE_FIELDS = [
 const id = text('the id of a property', '[a-z][a-z0-9-]*', 100);
 
 /** The schema of a property id. Whether the property exists is checked once the whole file is parsed. */
-export const propertyShape: Schema<string> = {
+export const propertySchema: Schema<string> = {
   ...id,
-  read(node, place) {
-    const read = id.read(node, place);
-    if (read !== UNREADABLE) place.addReference('property', read, node);
+  read(node, location) {
+    const read = id.read(node, location);
+    if (read !== UNREADABLE) location.addReference('property', read, node);
     return read;
   },
 };
 
 /** The schema of a list of distinct property ids. */
-export const propertyList = listOf(propertyShape, 'ids of properties', { distinct: true });
+export const propertyList = listOf(propertySchema, 'ids of properties', { distinct: true });
 
 /**
  * Parses a scenario file. Returns the scenario, or all its problems in file order. `check` validates the
@@ -98,7 +98,7 @@ export function readScenario<S extends Checks>(
   file: string,
   content: string,
   document: DocumentKind,
-  shape: Schema<S>,
+  schema: Schema<S>,
   check: (scenario: S | null, source: YamlSource, top: YamlLocation) => void,
 ): S | { readonly problems: readonly Problem[] } {
   const source = readYaml(file, content, document);
@@ -106,14 +106,14 @@ export function readScenario<S extends Checks>(
   const problems: Problem[] = [];
   const mentions: NameReference[] = [];
   const top = new YamlLocation(source, '', problems, mentions);
-  const scenario = shape.read(source.root, top);
+  const scenario = schema.read(source.root, top);
   check(scenario === UNREADABLE ? null : scenario, source, top);
   if (scenario !== UNREADABLE && problems.length === 0) return withObjectives(scenario);
   return { problems: problems.toSorted((a, b) => a.line - b.line || a.column - b.column) };
 }
 
 /** Reports a problem if a referenced name is not one of the known names. */
-export function expectKnown({ name, node, place }: NameReference, known: readonly string[]): void {
+export function expectKnown({ name, node, place: location }: NameReference, known: readonly string[]): void {
   if (!known.includes(name))
-    place.report(node, { expected: `one of ${known.join(', ')}`, nearest: nearestWord(name, known) });
+    location.report(node, { expected: `one of ${known.join(', ')}`, nearest: nearestWord(name, known) });
 }

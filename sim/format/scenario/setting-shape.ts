@@ -10,7 +10,7 @@ import type { Schema } from '../yaml/shape.ts';
 const MAX_VALUE = 1_000_000;
 
 /** Returns the schema for the value of a system's custom setting. */
-function shapeOf(setting: Setting): Schema<unknown> {
+function schemaOf(setting: Setting): Schema<unknown> {
   switch (setting.kind) {
     case 'count':
       return countRange(setting.from ?? 0, setting.to ?? MAX_VALUE);
@@ -29,14 +29,14 @@ function shapeOf(setting: Setting): Schema<unknown> {
 
 /** Returns the scenario file field for a system's custom setting. */
 export function settingField(name: string, setting: Setting): Field<string, unknown, true> {
-  const shape = shapeOf(setting);
-  const usual = defaultOf(setting, shape);
-  return optional(name, shape, `${setting.summary.replace(/\.?$/, '.')} Default ${usual}.`);
+  const schema = schemaOf(setting);
+  const usual = defaultOf(setting, schema);
+  return optional(name, schema, `${setting.summary.replace(/\.?$/, '.')} Default ${usual}.`);
 }
 
 /** Formats a setting's default in the syntax of a scenario file. */
-function defaultOf({ default: usual }: Setting, shape: Schema<unknown>): string {
-  return JSON.stringify(shape.print(typeof usual === 'object' ? usual : statedValue(usual))).replaceAll(
+function defaultOf({ default: usual }: Setting, schema: Schema<unknown>): string {
+  return JSON.stringify(schema.print(typeof usual === 'object' ? usual : statedValue(usual))).replaceAll(
     '"',
     '',
   );

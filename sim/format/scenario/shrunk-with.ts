@@ -2,7 +2,7 @@ import { isShrunk } from '../../index.ts';
 import type { CommonScenario } from '../../index.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import { text } from '../yaml/scalars.ts';
-import { propertyShape } from './scenario-keys.ts';
+import { propertySchema } from './scenario-keys.ts';
 
 /** The `shrunkWith` key of a scenario file. */
 export const SHRUNK_WITH = optional(
@@ -13,7 +13,7 @@ export const SHRUNK_WITH = optional(
       text('the digest of a simulator', '[0-9a-z]+', 64),
       'Digest of the code of Lockstep.',
     ),
-    required('property', propertyShape, 'Id of the violated property.'),
+    required('property', propertySchema, 'Id of the violated property.'),
   ]),
   'Shrinking writes it. If the file passes under another simulator, Lockstep tries other seeds and timings of its plan against this property before it reports a pass.',
 );

@@ -19,18 +19,18 @@ type StepOf<K> = Extract<OrderedStep, { readonly kind: K }>;
 
 function variant<K extends OrderedStep['kind'], R>(
   key: K,
-  shape: Schema<R>,
+  schema: Schema<R>,
   to: (record: R) => StepOf<K>,
   from: (step: StepOf<K>) => R,
 ): Variant<OrderedStep> {
-  return { key, shape: mapSchema<R, OrderedStep>(shape, to, (step) => from(step as StepOf<K>)) };
+  return { key, schema: mapSchema<R, OrderedStep>(schema, to, (step) => from(step as StepOf<K>)) };
 }
 
 /**
  * Returns the schema of one step in an explicit order of events. `anyNode` is the schema of a node's name,
  * and `body` that of a request body.
  */
-export function stepShape(anyNode: Schema<string>, body: Schema<Plain>): Schema<OrderedStep> {
+export function stepSchema(anyNode: Schema<string>, body: Schema<Plain>): Schema<OrderedStep> {
   const node = required('node', anyNode, 'The node that takes the step.');
   const variants = [
     variant(

@@ -6,7 +6,7 @@ import type { Schema } from './shape.ts';
 /** One variant of a keyed union: a form of YAML mapping that is identified by the presence of `key`. */
 export interface Variant<T> {
   readonly key: string;
-  readonly shape: Schema<T>;
+  readonly schema: Schema<T>;
 }
 
 /** The definition of a keyed union. */
@@ -29,9 +29,9 @@ export function keyedUnion<T>(union: Union<T>): Schema<T> {
   const expected = `a mapping with one of ${variantKeys.join(', ')}`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       if (!isMap(node)) {
-        place.report(node, { expected });
+        location.report(node, { expected });
         return UNREADABLE;
       }
       const keys = node.items.flatMap((pair) => (isScalar(pair.key) ? [pair.key] : []));
@@ -40,30 +40,30 @@ export function keyedUnion<T>(union: Union<T>): Schema<T> {
       if (first === undefined) {
         const stray = keys.find((key) => !union.common.includes(String(key.value)));
         if (stray === undefined) {
-          place.report(node, { found: `no ${union.noun}`, expected });
+          location.report(node, { found: `no ${union.noun}`, expected });
         } else {
           const name = String(stray.value);
           const nearest = nearestWord(name, variantKeys) ?? nearestWord(name, union.common);
           const found = `the unknown ${union.noun} ${name}`;
-          place.report(stray, { found, expected: `one of ${variantKeys.join(', ')}`, nearest });
+          location.report(stray, { found, expected: `one of ${variantKeys.join(', ')}`, nearest });
         }
         return UNREADABLE;
       }
       const other = presentKeys.find((key) => key.value !== first.value);
       if (other !== undefined) {
         const found = `${String(other.value)} together with ${String(first.value)}`;
-        place.report(other, { found, expected: `one ${union.noun} per list item` });
+        location.report(other, { found, expected: `one ${union.noun} per list item` });
         return UNREADABLE;
       }
       const variant = union.variants.find(({ key }) => key === first.value);
-      return variant === undefined ? UNREADABLE : variant.shape.read(node, place);
+      return variant === undefined ? UNREADABLE : variant.schema.read(node, location);
     },
     print(value) {
       const word = union.keyOf(value);
       const variant = union.variants.find((each) => each.key === word);
       if (variant === undefined) throw new Error(`no form of a ${union.noun} is called ${word}`);
-      return variant.shape.print(value);
+      return variant.schema.print(value);
     },
-    jsonSchema: () => ({ anyOf: union.variants.map(({ shape }) => shape.jsonSchema()) }),
+    jsonSchema: () => ({ anyOf: union.variants.map(({ schema }) => schema.jsonSchema()) }),
   };
 }

@@ -17,14 +17,14 @@ export function listOf<T>(item: Schema<T>, plural: string, limits: ListLimits = 
   const expected = min > 0 ? `a list of at least ${min} ${plural}` : `a list of ${plural}`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       if (!isSeq(node)) {
-        place.report(node, { expected });
+        location.report(node, { expected });
         return UNREADABLE;
       }
       if (node.items.length < min || node.items.length > max) {
         const found = `a list of ${node.items.length}`;
-        place.report(node, {
+        location.report(node, {
           found,
           expected: node.items.length < min ? expected : `at most ${max} ${plural}`,
         });
@@ -33,12 +33,12 @@ export function listOf<T>(item: Schema<T>, plural: string, limits: ListLimits = 
       const values: T[] = [];
       let isValid = true;
       node.items.forEach((each, index) => {
-        const value = item.read(each as YamlValue, place.item(index));
+        const value = item.read(each as YamlValue, location.item(index));
         if (value === UNREADABLE) {
           isValid = false;
         } else if (limits.distinct === true && values.includes(value)) {
-          const found = `${place.quote(each as YamlValue)} a second time`;
-          place.item(index).report(each as YamlValue, { found, expected: `each of the ${plural} once` });
+          const found = `${location.quote(each as YamlValue)} a second time`;
+          location.item(index).report(each as YamlValue, { found, expected: `each of the ${plural} once` });
           isValid = false;
         } else {
           values.push(value);

@@ -114,11 +114,11 @@ export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]
   const expected = `${quantity.expected}${formatBounds(quantity, bounds)}`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       const text = writtenText(node);
       const value = text === null ? null : quantity.parse(text);
       if (value !== null && value >= bounds[0] && value <= bounds[1]) return value;
-      place.report(node, { expected, nearest: text === null ? null : withUnit(quantity, bounds, text) });
+      location.report(node, { expected, nearest: text === null ? null : withUnit(quantity, bounds, text) });
       return UNREADABLE;
     },
     print: (value) => quantity.print(value),
@@ -132,16 +132,16 @@ export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity])
   const expected = `${quantity.expected}${formatBounds(quantity, bounds)}, or a range a..b of these`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       const text = writtenText(node);
       const ends = text === null ? null : parseRange(quantity, text);
       if (ends !== null && ends[0] > ends[1]) {
         const nearest = `${quantity.print(ends[1])}..${quantity.print(ends[0])}`;
-        place.report(node, { expected: 'a range with min at most max', nearest });
+        location.report(node, { expected: 'a range with min at most max', nearest });
         return UNREADABLE;
       }
       if (ends !== null && ends[0] >= bounds[0] && ends[1] <= bounds[1]) return ends;
-      place.report(node, {
+      location.report(node, {
         expected,
         nearest: text === null ? null : rangeWithUnit(quantity, bounds, text),
       });

@@ -9,7 +9,7 @@ import type { YamlValue } from './yaml-source.ts';
 /** The definition of one key of a YAML mapping. */
 export interface Field<K extends string, T, O extends boolean> {
   readonly key: K;
-  readonly shape: Schema<T>;
+  readonly schema: Schema<T>;
   readonly optional: O;
   /** One sentence for editors and for the reference. */
   readonly doc: string;
@@ -28,13 +28,13 @@ export type RecordOf<F extends readonly AnyField[]> = {
 type FieldValue<E> = E extends Field<string, infer T, boolean> ? T : never;
 
 /** Defines a required key of a mapping. */
-export function required<K extends string, T>(key: K, shape: Schema<T>, doc: string): Field<K, T, false> {
-  return { key, shape, optional: false, doc };
+export function required<K extends string, T>(key: K, schema: Schema<T>, doc: string): Field<K, T, false> {
+  return { key, schema, optional: false, doc };
 }
 
 /** Defines an optional key of a mapping. */
-export function optional<K extends string, T>(key: K, shape: Schema<T>, doc: string): Field<K, T, true> {
-  return { key, shape, optional: true, doc };
+export function optional<K extends string, T>(key: K, schema: Schema<T>, doc: string): Field<K, T, true> {
+  return { key, schema, optional: true, doc };
 }
 
 /**
@@ -49,8 +49,8 @@ export function record<const F extends readonly AnyField[]>(
   const all = [...fields, ...unused];
   return {
     expected: what,
-    read(node, place) {
-      const keys = readKeys(node, what, all, place);
+    read(node, location) {
+      const keys = readKeys(node, what, all, location);
       if (keys === null) return UNREADABLE;
       const { items } = keys;
       const value: Record<string, unknown> = {};
@@ -59,14 +59,14 @@ export function record<const F extends readonly AnyField[]>(
         const item = items.get(field.key);
         if (item === undefined) {
           if (field.optional) continue;
-          place.report(node, {
+          location.report(node, {
             found: `no ${field.key}`,
-            expected: `${field.key}: ${field.shape.expected}`,
+            expected: `${field.key}: ${field.schema.expected}`,
           });
           isValid = false;
           continue;
         }
-        const read = field.shape.read(item.value, place.key(field.key));
+        const read = field.schema.read(item.value, location.key(field.key));
         if (read === UNREADABLE) isValid = false;
         else if (!unused.includes(field)) value[field.key] = read;
       }
@@ -78,7 +78,7 @@ export function record<const F extends readonly AnyField[]>(
       const plain: Record<string, Plain> = {};
       for (const field of fields) {
         const part = from[field.key];
-        if (part !== undefined) plain[field.key] = field.shape.print(part);
+        if (part !== undefined) plain[field.key] = field.schema.print(part);
       }
       return plain;
     },
@@ -88,7 +88,8 @@ export function record<const F extends readonly AnyField[]>(
 
 function recordSchema(fields: readonly AnyField[]): JsonSchema {
   const properties: Record<string, Plain> = {};
-  for (const field of fields) properties[field.key] = { description: field.doc, ...field.shape.jsonSchema() };
+  for (const field of fields)
+    properties[field.key] = { description: field.doc, ...field.schema.jsonSchema() };
   const needed = fields.filter((field) => !field.optional).map((field) => field.key);
   return {
     type: 'object',
@@ -119,22 +120,22 @@ function readKeys(
   node: YamlValue,
   what: string,
   fields: readonly AnyField[],
-  place: YamlLocation,
+  location: YamlLocation,
 ): Keys | null {
   const known = fields.map((field) => field.key);
-  const { ignored } = place.source;
+  const { ignored } = location.source;
   const items = new Map<string, Item>();
   if (ignored !== undefined && isScalar(node) && node.value === null) return { items, isValid: true };
   if (!isMap(node)) {
-    place.report(node, { expected: what });
+    location.report(node, { expected: what });
     return null;
   }
   let isValid = true;
   for (const pair of node.items) {
     const key = pair.key as YamlValue;
     if (!isScalar(key)) {
-      place.report(key, {
-        found: `${place.quote(key)} as a key`,
+      location.report(key, {
+        found: `${location.quote(key)} as a key`,
         expected: `one of the keys ${known.join(', ')}`,
       });
       isValid = false;
@@ -143,8 +144,8 @@ function readKeys(
     const name = String(key.value);
     const first = items.get(name);
     if (first !== undefined) {
-      const { line } = place.source.lines.linePos(first.key.range?.[0] ?? 0);
-      place.report(key, {
+      const { line } = location.source.lines.linePos(first.key.range?.[0] ?? 0);
+      location.report(key, {
         found: `the key ${name} a second time`,
         expected: `it once (first on line ${line})`,
       });
@@ -155,11 +156,11 @@ function readKeys(
       const expected = `one of the keys ${known.join(', ')}`;
       const nearest = nearestWord(name, known) ?? suggestNestedKey(name, fields, node);
       if (ignored === undefined) {
-        place.report(key, { found: `the unknown key ${name}`, expected, nearest });
+        location.report(key, { found: `the unknown key ${name}`, expected, nearest });
         isValid = false;
       } else {
         const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
-        place.ignore(key, `the unknown key ${name} is ignored${hint}`);
+        location.ignore(key, `the unknown key ${name} is ignored${hint}`);
       }
     }
   }
@@ -171,8 +172,8 @@ function readKeys(
  * section that the file already has is preferred.
  */
 function suggestNestedKey(name: string, fields: readonly AnyField[], beside: YAMLMap): string | null {
-  const having = fields.filter(({ shape }) =>
-    Object.hasOwn((shape.jsonSchema()['properties'] ?? {}) as object, name),
+  const having = fields.filter(({ schema }) =>
+    Object.hasOwn((schema.jsonSchema()['properties'] ?? {}) as object, name),
   );
   const field = having.find(({ key }) => beside.has(key)) ?? having[0];
   return field === undefined ? null : `${field.key}: { ${name}: … }`;

@@ -10,11 +10,11 @@ export function text(expected: string, pattern: string, maxLength = 200): Schema
   const whole = new RegExp(`^(?:${pattern})$`, 'u');
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       // YAML parses text that looks like a number as a number, so use the source text.
       const written = writtenText(node);
       if (written !== null && written.length <= maxLength && whole.test(written)) return written;
-      place.report(node, { expected });
+      location.report(node, { expected });
       return UNREADABLE;
     },
     print: (value) => value,
@@ -25,13 +25,13 @@ export function text(expected: string, pattern: string, maxLength = 200): Schema
 /** The schema of a boolean: `true` or `false`. */
 export const booleanSchema: Schema<boolean> = {
   expected: 'true or false',
-  read(node, place) {
+  read(node, location) {
     if (isScalar(node) && typeof node.value === 'boolean') return node.value;
     const written = writtenText(node);
     const intended =
       written === 'yes' || written === 'on' ? 'true' : written === 'no' || written === 'off' ? 'false' : null;
     const nearest = intended ?? (written === null ? null : nearestWord(written, ['true', 'false']));
-    place.report(node, { expected: this.expected, nearest });
+    location.report(node, { expected: this.expected, nearest });
     return UNREADABLE;
   },
   print: (value) => value,
@@ -43,11 +43,11 @@ export function oneOf<const W extends string>(choices: readonly W[]): Schema<W> 
   const expected = choices.length === 1 ? (choices[0] ?? '') : `one of ${choices.join(', ')}`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       const written = writtenText(node);
       const choice = choices.find((known) => known === written);
       if (choice !== undefined) return choice;
-      place.report(node, { expected, nearest: written === null ? null : nearestWord(written, choices) });
+      location.report(node, { expected, nearest: written === null ? null : nearestWord(written, choices) });
       return UNREADABLE;
     },
     print: (value) => value,
@@ -60,10 +60,10 @@ export function count(min: number, max: number): Schema<number> {
   const expected = `a whole number from ${min} to ${max}`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       const value = wholeNumber(writtenText(node));
       if (value !== null && value >= min && value <= max) return value;
-      place.report(node, { expected });
+      location.report(node, { expected });
       return UNREADABLE;
     },
     print: (value) => value,
@@ -76,17 +76,17 @@ export function countRange(min: number, max: number): Schema<Range> {
   const expected = `a whole number from ${min} to ${max}, or a range such as ${min}..${max}`;
   return {
     expected,
-    read(node, place) {
+    read(node, location) {
       const written = writtenText(node);
       const cut = written?.indexOf('..') ?? -1;
       const from = wholeNumber(cut < 0 ? written : (written?.slice(0, cut) ?? null));
       const to = cut < 0 ? from : wholeNumber(written?.slice(cut + 2) ?? null);
       if (from !== null && to !== null && from > to) {
-        place.report(node, { expected: 'a range with min at most max', nearest: `${to}..${from}` });
+        location.report(node, { expected: 'a range with min at most max', nearest: `${to}..${from}` });
         return UNREADABLE;
       }
       if (from !== null && to !== null && from >= min && to <= max) return [from, to];
-      place.report(node, { expected });
+      location.report(node, { expected });
       return UNREADABLE;
     },
     print: ([from, to]) => (from === to ? from : `${from}..${to}`),

@@ -20,7 +20,7 @@ export const UNREADABLE: unique symbol = Symbol('unreadable');
 export interface Schema<T> {
   /** A description of the valid values for error messages, such as `a duration such as 200ms`. */
   readonly expected: string;
-  read(node: YamlValue, place: YamlLocation): T | typeof UNREADABLE;
+  read(node: YamlValue, location: YamlLocation): T | typeof UNREADABLE;
   print(value: T): Plain;
   jsonSchema(): JsonSchema;
 }
@@ -32,14 +32,14 @@ export type ValueOf<S> = S extends Schema<infer T> ? T : never;
  * Returns a schema that converts another schema's values with `to` after parsing, and with `from` before
  * printing.
  */
-export function mapSchema<A, B>(shape: Schema<A>, to: (value: A) => B, from: (value: B) => A): Schema<B> {
+export function mapSchema<A, B>(schema: Schema<A>, to: (value: A) => B, from: (value: B) => A): Schema<B> {
   return {
-    expected: shape.expected,
-    read(node, place) {
-      const value = shape.read(node, place);
+    expected: schema.expected,
+    read(node, location) {
+      const value = schema.read(node, location);
       return value === UNREADABLE ? UNREADABLE : to(value);
     },
-    print: (value) => shape.print(from(value)),
-    jsonSchema: () => shape.jsonSchema(),
+    print: (value) => schema.print(from(value)),
+    jsonSchema: () => schema.jsonSchema(),
   };
 }
