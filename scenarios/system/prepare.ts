@@ -25,10 +25,10 @@ export function familiesOf(generated: GeneratedRun): readonly PropertyFamily<Clu
 /** Returns the context of a run for its properties and other observers. */
 export function contextOf(generated: GeneratedRun): ClusterContext {
   const { options, profile, clients, clientSettings, controller, balancer } = generated;
-  const { patience: clientPatience, attemptTimeout: clientAttempt } = clientSettings;
+  const { patience: clientTimeout, attemptTimeout: clientAttemptTimeout } = clientSettings;
   const above =
     controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) };
-  const clientTimeouts = clients === 0 ? {} : { clientPatience, clientAttempt };
+  const clientTimeouts = clients === 0 ? {} : { clientTimeout, clientAttemptTimeout };
   const before = balancer === undefined ? {} : { balancer };
   const chance = generated.drawnTimeouts === undefined ? {} : { drawnTimeouts: generated.drawnTimeouts };
   return { options, profile, ...chance, ...above, ...before, ...clientTimeouts };

@@ -277,7 +277,14 @@ describe('gossip-decides-nothing (S0.7)', () => {
     const self = { node: 0, incarnation: 5, address: 'tls:a:1' };
     const charter = { cluster: 5, founders: [self] };
     const ballot = { round: 1, node: 0, incarnation: 5 };
-    const attempt = { ballot, promised: [self], reported: null, charter, accepted: [], outbid: false };
+    const attempt = {
+      ballot,
+      promised: [self],
+      reported: null,
+      proposal: charter,
+      accepted: [],
+      outbid: false,
+    };
     const founding = { ...state.membership.bootstrap, attempt };
     const membership = { ...state.membership, bootstrap: founding };
     b.release(0, { ...state, fixed: { ...state.fixed, settings }, membership });
