@@ -2,19 +2,19 @@ import type { Host } from '../runner/host/host.ts';
 
 /** A stream that the command writes to. */
 export interface Output {
-  /** Whether a person looks at it. */
+  /** Whether the stream is a terminal. */
   readonly isTerminal: boolean;
   /** The stream itself, for progress bars; null where there is none. */
   readonly stream: NodeJS.WritableStream | null;
   write(text: string): void;
 }
 
-/** The machine as the command sees it: that of the runner, with a terminal. */
+/** The runner's {@link Host}, extended with the terminal that the command uses. */
 export interface CommandHost extends Host {
   readonly stdout: Output;
   readonly stderr: Output;
-  /** Asks the person at the terminal, and resolves with the line that is typed; with null if there is no terminal. */
-  ask?(question: string): Promise<string | null>;
-  /** Calls `action` on SIGHUP, which then does not end the process, until the function returned is called. */
+  /** Prompts the user at the terminal, and resolves to the typed line, or to null if there is no terminal. */
+  prompt?(question: string): Promise<string | null>;
+  /** Calls `action` on SIGHUP instead of ending the process. Returns a function that removes the listener. */
   onHangUp?(action: () => void): () => void;
 }

@@ -19,14 +19,14 @@ afterEach(() => {
 const run = (...argv: string[]): Promise<number> => sandbox.run(bench, ...argv);
 const document = (): unknown => JSON.parse(sandbox.stdout);
 
-describe('what goes wrong', () => {
+describe('the command reports an error', () => {
   it('in an option: exit code 2, one sentence, no stack', async () => {
     expect(await run('--sed', '42')).toBe(2);
     expect(sandbox.stderr).toBe("error: unknown option '--sed'; did you mean --seed?\n");
     expect(sandbox.stdout).toBe('');
   });
 
-  it('in an option under --json: the document alone', async () => {
+  it('in an option under --json: only the JSON document', async () => {
     expect(await run('--nodes', 'x', '--json')).toBe(2);
     expect(errorDocumentSchema.parse(document())).toEqual({
       schema: 1,
@@ -60,7 +60,7 @@ describe('what goes wrong', () => {
     expect(bench.runs).toEqual([]);
   });
 
-  it('in Lockstep itself: exit code 5, with the seed and the command that makes it happen again', async () => {
+  it('in Lockstep itself: exit code 5, with the seed and the command that reproduces it', async () => {
     bench.outcome = () => {
       throw new Error('the queue ran backwards');
     };
@@ -91,7 +91,7 @@ describe('help and version under --json', () => {
     ['help', ['--help', '--json'], /^Usage: npm run sim -- /],
     ['help', ['replay', '--json', '--help'], /^Usage: npm run sim -- replay /],
     ['version', ['--json', '--version'], /^9\.9\.9$/],
-  ])('are one document too: %s', async (kind, argv, text) => {
+  ])('are each printed as one JSON document: %s', async (kind, argv, text) => {
     sandbox.isTerminal = true;
     expect(await run(...argv)).toBe(0);
     expect(document()).toEqual({ schema: 1, [kind]: expect.any(String) as string });

@@ -17,7 +17,7 @@ export async function command(
   host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
-  // Until the options are read, only the word --json decides how an error is shown.
+  // Until the options are parsed, only the presence of --json decides how an error is shown.
   let show = new Show({ json: argv.includes('--json'), quiet: false }, host);
   try {
     const colours = !show.json && host.stdout.isTerminal && (host.environment['NO_COLOR'] ?? '') === '';

@@ -7,14 +7,14 @@ export const EXIT = {
   violated: 1,
   /** An option, a scenario, a system, a configuration, a trace or a history was wrong, or a file could not be written. */
   badInput: 2,
-  /** A run came out differently the second time, or a replay diverged from its trace. */
+  /** A repeated run gave a different result, or a replay diverged from its trace. */
   notDeterministic: 3,
   /**
-   * A campaign violated nothing, but never exercised a property that its scenario or `--properties` asks for, or all failed that
-   * was tried in its runs; or a history has no completed operation, or whether it is linearizable was not found out.
+   * A campaign violated nothing, but never exercised a required property, or all its attempts failed. For a
+   * history: it has no completed operation, or the check was undecided.
    */
   vacuous: 4,
-  /** A fault in Lockstep itself. */
+  /** A bug in Lockstep itself. */
   internal: 5,
   interrupted: 130,
 } as const;

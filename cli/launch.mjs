@@ -2,18 +2,20 @@ import { existsSync, stat } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
 
 /**
- * `node cli/launch.mjs ENTRY …` runs an entry (sim, bench) with the arguments that follow; in this very process, so that
- * streams, signals and the exit code are the entry's own. A checkout bundles its sources on first use; an installed
- * package has one bundle, which was built with it, and no sources. What goes wrong before the entry runs, and what it does
- * not catch itself, is a fault in Lockstep: exit code 5.
+ * `node cli/launch.mjs ENTRY …` runs an entry point (`sim` or `bench`) with the remaining arguments. It runs
+ * in this same process, so that the streams, signals and exit code are its own.
+ *
+ * A checkout bundles its sources on first use, while an installed package has one prebuilt bundle and no
+ * sources. Any error before the entry point runs, or that it does not catch, is an internal error with exit
+ * code 5.
  */
 // Node 20 has one optimising compiler, and it is slow: this limit saves a tenth of the processor time of the first runs.
 if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
 process.on('uncaughtException', fail);
 const STOPS = ['SIGINT', 'SIGTERM'];
 for (const signal of STOPS) process.on(signal, interrupted);
-// glibc before 2.41 may lose the signal that wakes a waiting thread (its bug 25847). Where that strikes one of Node's, which
-// read files, the command would wait for its own bundle for ever; whatever is asked of them next wakes them.
+// glibc before 2.41 can lose the signal that wakes a waiting thread (glibc bug 25847). If that hits Node's
+// file system threads, the command waits for its bundle forever. Any further request wakes them.
 setInterval(() => stat('.', () => undefined), 1_000).unref();
 try {
   const [entry = ''] = process.argv.splice(2, 1);
@@ -21,15 +23,19 @@ try {
   const program = isCheckout
     ? await fromSources(entry)
     : new URL('../dist/command.mjs', import.meta.url).href;
-  // The commands take over themselves, once they can answer Ctrl-C: a signal that comes while a listener is removed can be lost.
-  // The benchmark leaves it to the system.
+  // The commands take over these signals once they can handle them. The listeners stay, because a signal can
+  // be lost while one is removed. The benchmark uses the default handling.
   if (entry === 'bench') for (const signal of STOPS) process.off(signal, interrupted);
   await import(program);
 } catch (error) {
   fail(error);
 }
 
-/** @param {string} entry */
+/**
+ * Bundles an entry point from the checkout's sources, and returns the bundle's URL.
+ *
+ * @param {string} entry
+ */
 async function fromSources(entry) {
   const [{ bundleOf }, { mutantAskedFor }] = await Promise.all([
     import('../dev/bundle/build.mjs'),
@@ -39,6 +45,8 @@ async function fromSources(entry) {
 }
 
 /**
+ * Exits with an internal error.
+ *
  * @param {unknown} error
  * @returns {never}
  */
@@ -47,7 +55,7 @@ function fail(error) {
 }
 
 /**
- * Ctrl-C, or a time limit's SIGTERM, before there is a result. The command answers itself as soon as it listens.
+ * Handles Ctrl-C or SIGTERM until the command installs its own listener.
  *
  * @param {string} signal
  */
@@ -57,6 +65,8 @@ function interrupted(signal) {
 }
 
 /**
+ * Prints an error as text or JSON, and exits.
+ *
  * @param {string} kind
  * @param {string} message
  * @param {number} code

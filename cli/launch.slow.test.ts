@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createSmallRepository } from '../dev/lint/testing/small-repository.ts';
 import type { Outcome, SmallRepository } from '../dev/lint/testing/small-repository.ts';
 
-/** Prints one thing that says which source it was made from. */
+/** A program that prints a marker of the source that it was built from. */
 const says = (what: string): string => `const what: string = '${what}';\nprocess.stdout.write(what);\n`;
 
 describe('the launcher', () => {
@@ -19,7 +19,7 @@ describe('the launcher', () => {
   const bundles = (): string[] =>
     readdirSync(join(repository.path, 'build')).filter((name) => name.endsWith('.mjs'));
 
-  test('hands over arguments and exit code', async () => {
+  test('passes on the arguments and the exit code', async () => {
     repository.write(
       'cli/main.ts',
       "process.stdout.write(process.argv.slice(2).join('|'));\nprocess.exitCode = 4;\n",
@@ -38,7 +38,7 @@ describe('the launcher', () => {
     expect(statSync(join(repository.path, 'build', bundle)).mtimeMs).toBe(made);
   });
 
-  test('bundles anew when a source has changed, also by as many bytes', async () => {
+  test('rebuilds the bundle when a source changes, even if its size stays the same', async () => {
     repository.write('cli/main.ts', says('one'));
     expect((await sim()).stdout).toBe('one');
     repository.write('cli/main.ts', says('two'));
@@ -48,13 +48,13 @@ describe('the launcher', () => {
     expect(bundles()).toHaveLength(2);
   });
 
-  test('keeps compiled code, and uses none that is damaged or of other code', async () => {
+  test('caches compiled code, and ignores a cache that is corrupt or belongs to other code', async () => {
     repository.write('cli/main.ts', says('one'));
     await sim();
     const build = join(repository.path, 'build');
     const [cache = ''] = readdirSync(build).filter((name) => name.endsWith('.cache'));
     const kept = readFileSync(join(build, cache));
-    // V8 would take the code of any script that is as long.
+    // V8 itself would accept the cache of any script with the same length.
     const script = join(build, `${bundles().join()}.js`);
     const source = readFileSync(script, 'utf8');
     writeFileSync(script, source.replace('"one"', '"two"'));
@@ -69,7 +69,7 @@ describe('the launcher', () => {
     }
   });
 
-  test('gives the bundle what it imports, in each form', async () => {
+  test("provides the bundle's imports in each syntactic form", async () => {
     repository.write(
       'cli/main.ts',
       "import path, { sep as mark } from 'node:path';\nimport * as os from 'node:os';\nimport 'node:fs';\n" +
@@ -79,7 +79,7 @@ describe('the launcher', () => {
     expect((await sim()).stdout).toBe('a/b / 1 true');
   });
 
-  test('has a known bug in the bundle that the arguments ask for, and leaves the sources alone', async () => {
+  test('patches the requested known bug into the bundle, and leaves the sources unchanged', async () => {
     repository.write('core/vote.ts', "export const votes = 'once';\n");
     repository.write(
       'cli/main.ts',
@@ -90,7 +90,7 @@ describe('the launcher', () => {
     expect((await sim('--mutant', 'vote-twice')).stdout).toBe('twice');
     expect((await sim('--mutant=vote-twice')).stdout).toBe('twice');
     expect((await sim()).stdout).toBe('once');
-    // Whether there is such a bug is the command's to say.
+    // An unknown bug is for the command to report.
     expect((await sim('--mutant', 'vote-thrice')).stdout).toBe('once');
     expect((await sim('--mutant', '../vote-twice')).stdout).toBe('once');
     expect((await sim('--mutant')).stdout).toBe('once');
@@ -111,14 +111,14 @@ describe('the launcher', () => {
     );
   });
 
-  test('bundles anew when a source has come or gone', async () => {
+  test('rebuilds the bundle when a source is added or removed', async () => {
     repository.write('cli/main.ts', "import { x } from './x.ts';\nprocess.stdout.write(x);\n");
     expect((await sim()).status).toBe(5);
     repository.write('cli/x.ts', "export const x = 'here';\n");
     expect((await sim()).stdout).toBe('here');
   });
 
-  test('does not bundle anew for a test, or for a source that was only touched', async () => {
+  test('does not rebuild for a changed test, or for a source that was only touched', async () => {
     repository.write('cli/main.ts', says('one'));
     await sim();
     const before = bundles();
@@ -129,7 +129,7 @@ describe('the launcher', () => {
     expect(bundles()).toEqual(before);
   });
 
-  test('survives first uses at the same time', async () => {
+  test('survives concurrent first uses', async () => {
     repository.write('cli/main.ts', says('one'));
     const outcomes = await Promise.all(Array.from({ length: 8 }, () => sim()));
     expect(outcomes.map(({ status, stdout, stderr }) => ({ status, stdout, stderr }))).toEqual(
@@ -138,7 +138,7 @@ describe('the launcher', () => {
     expect(readdirSync(join(repository.path, 'build')).filter((name) => name.endsWith('.tmp'))).toEqual([]);
   });
 
-  test('makes a bundle anew that was lost', async () => {
+  test('rebuilds a bundle that was deleted', async () => {
     repository.write('cli/main.ts', says('one'));
     await sim();
     writeFileSync(join(repository.path, 'build/sim.json'), '{ "finger');
@@ -150,7 +150,7 @@ describe('the launcher', () => {
     expect((await sim()).stdout).toBe('one');
   });
 
-  test('removes bundles that are old and many, and what a killed build has left', async () => {
+  test('removes old surplus bundles, and the remains of a killed build', async () => {
     const anHourAgo = Date.now() / 1000 - 3600;
     for (let i = 0; i < 9; i++) {
       for (const name of [`sim-${i}.mjs`, `sim-${i}.mjs.1.cache`, `sim-${i}.mjs.77.tmp`]) {
@@ -162,7 +162,7 @@ describe('the launcher', () => {
     utimesSync(join(repository.path, 'build/bench-1.mjs'), 1, 1);
     repository.write('cli/main.ts', says('one'));
     await sim();
-    // The gate's own folder is none of the bundles.
+    // The gate's own folder is not a bundle.
     const left = readdirSync(join(repository.path, 'build'))
       .filter((name) => name !== 'ci')
       .sort();
@@ -173,7 +173,7 @@ describe('the launcher', () => {
     ]);
   });
 
-  test('tells the bundle the version and the digest of the code that decides a run', async () => {
+  test('passes the version and the digest of the simulation code to the bundle', async () => {
     repository.write(
       'cli/main.ts',
       'declare const __LOCKSTEP_CODE_DIGEST__: string;\ndeclare const __LOCKSTEP_VERSION__: string;\n' +
@@ -197,10 +197,10 @@ describe('the launcher', () => {
     }
   });
 
-  test('needs not write where the bundle is there, and says what it needs where it is not', async () => {
+  test('needs no write access if the bundle exists, and explains that it does otherwise', async () => {
     repository.write('cli/main.ts', says('one'));
     await sim();
-    // Another user's checkout, as root may write everywhere; a copy has other times than the original.
+    // Simulate another user's checkout, because root may write everywhere. A copy has different file times.
     const asNobody = ['--reuid=65534', '--regid=65534', '--clear-groups', 'node', 'cli/launch.mjs', 'sim'];
     const stranger = async (): Promise<Outcome> => {
       chmodSync(repository.path, 0o755);
@@ -218,7 +218,7 @@ describe('the launcher', () => {
     expect(status).toBe(5);
   });
 
-  test('says where the source does not bundle, with exit code 5', async () => {
+  test('reports a bundling error with its position and exit code 5', async () => {
     repository.write('cli/main.ts', "import './nowhere.ts';\n");
     const missing = await sim();
     expect(missing.stderr).toContain('Could not resolve "./nowhere.ts"');
@@ -239,7 +239,7 @@ describe('the launcher', () => {
     ['thrown at once', "throw new Error('planted');"],
     ['thrown later', "setImmediate(() => {\n  throw new Error('planted');\n});"],
     ['left in a promise', "void Promise.reject(new Error('planted'));"],
-  ])('makes an error %s a fault with exit code 5 that names the source', async (_, code) => {
+  ])("reports an error %s as an internal error with exit code 5 and the source's name", async (_, code) => {
     repository.write('cli/main.ts', `interface Padding {\n  readonly a: 1;\n}\n${code}\n`);
     const { status, stderr } = await sim();
     expect(stderr).toMatch(/planted[^]*cli\/main\.ts:[45]:/);
@@ -256,7 +256,7 @@ describe('the launcher', () => {
     expect({ status, stdout }).toEqual({ status: 130, stdout: 'interrupted' });
   });
 
-  test.each(['SIGINT', 'SIGTERM'])('answers %s until the bundle does', async (signal) => {
+  test.each(['SIGINT', 'SIGTERM'])('handles %s until the bundle does', async (signal) => {
     repository.write(
       'cli/main.ts',
       `setTimeout(() => 1, 30_000);\nprocess.kill(process.pid, '${signal}');\n`,
@@ -265,7 +265,7 @@ describe('the launcher', () => {
     expect({ status, stderr }).toEqual({ status: 130, stderr: 'interrupted before the command began\n' });
   });
 
-  test('knows its entries', async () => {
+  test('rejects an unknown entry point', async () => {
     repository.write('dev/bench/run-benchmark.ts', says('bench'));
     expect((await repository.run('node', 'cli/launch.mjs', 'bench')).stdout).toBe('bench');
     const { status, stderr } = await repository.run('node', 'cli/launch.mjs', 'cake');

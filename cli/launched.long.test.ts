@@ -74,7 +74,7 @@ describe('the launched command', () => {
     expect(second).toEqual(first);
   });
 
-  it('ends, though the module that it was given is a server, and says how to test that', async () => {
+  it('exits even if the given module starts a server, and explains how to test a server', async () => {
     const server = "require('node:http').createServer(() => undefined).listen(0, '127.0.0.1');";
     writeFileSync(join(directory, 'server.js'), server);
     const { code, stdout, stderr } = await launched(['--system', './server.js', '--seed', '1']);
@@ -107,7 +107,7 @@ describe('the launched command', () => {
   });
 
   it.each(['SIGINT', 'SIGTERM'] as const)(
-    'ends a campaign on %s with code 130 and what is known',
+    'ends a campaign on %s with exit code 130 and the results so far',
     async (signal) => {
       const argv = ['--for', '10m', '--scenario', 'calm', '--json', '--duration', '5s'];
       let done = 0;
@@ -117,20 +117,20 @@ describe('the launched command', () => {
             kill(signal);
           }, delayMs);
         });
-        // On a machine so busy that not even one run was made by then, or nothing of ours was loaded yet, it came too early.
+        // On a very busy machine, the signal can arrive before the first run, or before Lockstep has loaded.
         if (ended.code === null) continue;
         expect(ended.code).toBe(130);
         if (/"(?:verdict|kind)":"interrupted"/.test(ended.stdout)) continue;
         done = campaignDocumentSchema.parse(JSON.parse(ended.stdout)).seeds.done;
       }
-      // How far it came is written down; nothing else is.
+      // Only the progress record is written.
       expect(readdirSync(join(directory, 'reports/out'))).toEqual([
         expect.stringMatching(/^calm-campaign-\w+\.record$/),
       ]);
     },
   );
 
-  it('makes a campaign with two threads that comes to the same as with one, files and known bug included', async () => {
+  it('gives the same campaign with two threads as with one, including files and a known bug', async () => {
     const argv = ['--seeds', '1..12', '--mutant', 'append-without-skip', '--duration', '30s', '--json'];
     const timeless = (text: string): unknown => {
       const { eventsPerSecond, virtualPerReal, ...rest } = campaignDocumentSchema.parse(JSON.parse(text));
@@ -183,7 +183,7 @@ describe('the launched command', () => {
     }
   });
 
-  it('answers a Ctrl-C that comes while the command is still loaded, in JSON too', async () => {
+  it('handles Ctrl-C while the command is still loading, also with --json', async () => {
     // Sends the signal the moment the launcher begins to listen.
     const source = "process.on('newListener', (e) => e === 'SIGINT' && process.kill(process.pid, 'SIGINT'))";
     const early = ['--import', `data:text/javascript,${encodeURIComponent(source)}`];
@@ -197,7 +197,7 @@ describe('the launched command', () => {
     expect([code, stdout, stderr]).toEqual([130, '', `${message}\n`]);
   });
 
-  it('is quiet when its reader goes away', async () => {
+  it('exits quietly when the reader of its output closes the pipe', async () => {
     const ended = await shell('$SIM list | head -1; $SIM --seed 1 --duration 5s | true');
     expect(ended.stderr).toBe('');
     expect(ended.stdout.split('\n')).toHaveLength(2);

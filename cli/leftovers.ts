@@ -1,13 +1,13 @@
-/** So long may what the command itself has begun take to end. */
+/** The time that the command's own pending work gets to finish. */
 const GRACE_MS = 1000;
 
 /**
- * Ends the process after the command, once everything is written, though a module that it has loaded has left something open, such as a
- * server that listens. A process that has nothing left to do ends at once.
+ * Ends the process once all output is written, even if a loaded module has left a handle open, such as a
+ * listening server. A process with nothing left to do ends at once.
  */
 export function endWithoutLeftovers(): void {
-  const look = (): void => {
+  const exitIfFlushed = (): void => {
     if (process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
   };
-  setInterval(look, GRACE_MS).unref();
+  setInterval(exitIfFlushed, GRACE_MS).unref();
 }

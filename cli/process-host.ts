@@ -45,7 +45,7 @@ export function processHost(program: string): CommandHost {
     drawSeed: () => randomInt(DRAWN_SEEDS),
     // Twice, because the first turn may be over without a look at the signals.
     yieldNow: () => new Promise((resolve) => setImmediate(() => setImmediate(resolve))),
-    ask,
+    prompt,
     onHangUp(action) {
       process.on('SIGHUP', action);
       return () => process.off('SIGHUP', action);
@@ -62,7 +62,7 @@ export function processHost(program: string): CommandHost {
 /** Ctrl-C, and what `timeout`, containers and CI servers send when time is up. */
 const STOPS = ['SIGINT', 'SIGTERM'] as const;
 
-async function ask(question: string): Promise<string | null> {
+async function prompt(question: string): Promise<string | null> {
   if (!process.stdin.isTTY) return null;
   process.stderr.write(question);
   const lines = createInterface({ input: process.stdin, terminal: false });

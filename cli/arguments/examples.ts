@@ -1,6 +1,6 @@
 import { withActualCommand } from '../../reports/index.ts';
 
-/** Stands below the help of the command. */
+/** The examples and exit codes that follow the options in `--help`. */
 export const EXAMPLES = withActualCommand(`Examples:
   npm run sim -- init postgres                     create an example service with PostgreSQL
   npm run sim -- --system ./lock.ts --seeds 1..200 test your own protocol (see docs/systems.md) or

@@ -4,8 +4,8 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { SUBCOMMANDS } from './subcommands.ts';
 import { withoutPasswords } from '../../runner/backend/queue-address.ts';
 
-/** A repeated option is a slip: it is unclear which of the two was meant. */
-export function refuseRepeated(program: Command): void {
+/** Makes a command reject an option that is given twice, because it is unclear which value was meant. */
+export function rejectRepeatedOptions(program: Command): void {
   for (const { long } of program.options) {
     if (long === undefined || long === null) continue;
     let seen = false;
@@ -16,8 +16,11 @@ export function refuseRepeated(program: Command): void {
   }
 }
 
-/** Options are read wherever they stand; a subcommand refuses those that mean nothing to it. */
-export function refuseOthers(command: string, program: Command, allowed: readonly string[]): void {
+/**
+ * Rejects the options that a subcommand does not accept. Options are parsed wherever they appear, so the
+ * parser does not do this itself.
+ */
+export function rejectOtherOptions(command: string, program: Command, allowed: readonly string[]): void {
   for (const option of program.options) {
     const name = option.attributeName();
     if (program.getOptionValueSource(name) === 'cli' && !allowed.includes(name)) {
@@ -26,25 +29,25 @@ export function refuseOthers(command: string, program: Command, allowed: readonl
   }
 }
 
-/** What to say of a word that is no command. */
-export function unknownWord(given: string): CommandError {
-  const word = withoutPasswords(given);
-  const option = /\.ya?ml$/i.test(word) ? '--scenario' : /\.[cm]?[jt]s$/i.test(word) ? '--system' : null;
+/** Returns the error for an unknown subcommand, with a suggestion. */
+export function unknownCommandError(given: string): CommandError {
+  const name = withoutPasswords(given);
+  const option = /\.ya?ml$/i.test(name) ? '--scenario' : /\.[cm]?[jt]s$/i.test(name) ? '--system' : null;
   if (option !== null) {
-    const hint = `a file needs its option: did you mean ${option} ${word}?`;
-    return new CommandError('usage', `unknown command '${word}': ${hint}`);
+    const hint = `a file needs its option: did you mean ${option} ${name}?`;
+    return new CommandError('usage', `unknown command '${name}': ${hint}`);
   }
   const commands = SUBCOMMANDS.map(({ name }) => name);
-  const nearest = nearestWord(word, commands);
+  const nearest = nearestWord(name, commands);
   const hint =
     nearest === null
       ? `commands are ${commands.join(', ')}; without one, options such as --seed 42 describe a run`
       : `did you mean ${nearest}?`;
-  return new CommandError('usage', `unknown command '${word}': ${hint}`);
+  return new CommandError('usage', `unknown command '${name}': ${hint}`);
 }
 
-/** Commander's message as a sentence of our own kind. */
-export function sentence(message: string, argv: readonly string[]): string {
+/** Rewrites one of Commander's error messages in Lockstep's style, without any password. */
+export function rewriteParserError(message: string, argv: readonly string[]): string {
   return withoutPasswords(message)
     .replace(/^error: /, '')
     .replace(/\n\(Did you mean (.*)\?\)$/s, '; did you mean $1?')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../runner/host/command-error.ts';
-import type { Reading } from './read-request.ts';
+import type { ParsedArguments } from './read-request.ts';
 import { readRequest } from './read-request.ts';
 
 const conditions = { version: '1.2.3', colours: false };
@@ -21,7 +21,7 @@ const run = {
   quiet: false,
 };
 
-function read(...argv: string[]): Reading {
+function read(...argv: string[]): ParsedArguments {
   return readRequest(argv, conditions);
 }
 
@@ -40,12 +40,12 @@ function problem(...argv: string[]): string {
   throw new Error(`accepted: ${argv.join(' ')}`);
 }
 
-describe('one run', () => {
-  it('is what no options mean: chaos, with a seed to be drawn', () => {
+describe('the options of a single run', () => {
+  it('default to the scenario chaos with a random seed', () => {
     expect(request()).toEqual(run);
   });
 
-  it('takes a seed, a scenario, a size, a length, properties and a trace', () => {
+  it('include a seed, a scenario, a size, a duration, properties and a trace', () => {
     const argv = [
       '--seed',
       '42',
@@ -72,7 +72,7 @@ describe('one run', () => {
     });
   });
 
-  it('draws a seed if --seed stands without a value', () => {
+  it('draw a random seed if --seed has no value', () => {
     expect(request('--seed')).toEqual(run);
     expect(request('--seed', '--trace')).toEqual({ ...run, trace: true });
   });
@@ -92,29 +92,29 @@ describe('one run', () => {
     ['\t2\u00a0\u200b\n', 2],
     [' a  b\r', 'a  b'],
     ['build #17 äöü', 'build #17 äöü'],
-  ])('reads the seed %j as %j', (text, seed) => {
+  ])('read the seed %j as %j', (text, seed) => {
     expect(request('--seed', text)).toEqual({ ...run, seed });
     expect(request(`--seed=${text}`)).toEqual({ ...run, seed });
   });
 
-  it('accepts --jobs, which changes nothing', () => {
+  it('accept --jobs, which has no effect', () => {
     expect(request('--jobs', '2')).toEqual(run);
   });
 
-  it('prints tables with --verbose, which is the opposite of --quiet', () => {
+  it('treat --verbose as the opposite of --quiet', () => {
     expect(request('--verbose')).toEqual({ ...run, verbose: true });
     expect(request('replay', 'x.jsonl', '--verbose')).toMatchObject({ command: 'replay', verbose: true });
     expect(problem('--verbose', '--quiet')).toBe('--verbose cannot be used with --quiet: use only one');
   });
 
-  it('looks for a smaller failure for as long as the options say, or not at all', () => {
+  it('set the time limit of shrinking, or disable it', () => {
     expect(request('--shrink-for', '5s')).toEqual({ ...run, shrinkMs: 5_000, shrinksAgain: true });
     expect(request('--no-shrink')).toEqual({ ...run, shrinkMs: 0 });
     expect(problem('--no-shrink', '--shrink-for', '5s')).toContain('use only one');
   });
 });
 
-describe('a campaign', () => {
+describe('the options of a campaign', () => {
   const campaign = {
     command: 'campaign',
     from: 1,
@@ -136,25 +136,25 @@ describe('a campaign', () => {
     quiet: false,
   };
 
-  it('takes a range, both ends included', () => {
+  it('take an inclusive range of seeds', () => {
     expect(request('--seeds', '3..2000')).toEqual({ ...campaign, from: 3, to: 2000 });
     expect(request('--seeds', '7..7')).toEqual({ ...campaign, from: 7, to: 7 });
   });
 
-  it('is bounded by real time from seed 1 on, or from the start of --seeds', () => {
+  it('take a time limit, starting at seed 1 or at the start of --seeds', () => {
     expect(request('--for', '10m')).toEqual({ ...campaign, forMs: 600_000 });
     expect(request('--for', '250ms', '--seeds', '5..9')).toEqual({ ...campaign, from: 5, to: 9, forMs: 250 });
   });
 
-  it('has as many runs at a time as are asked for', () => {
+  it('take the number of parallel jobs', () => {
     expect(request('--for', '1s', '--jobs', '3')).toEqual({ ...campaign, forMs: 1_000, jobs: 3 });
   });
 
-  it('is gone on with, if asked', () => {
+  it('take --resume', () => {
     expect(request('--seeds', '1..9', '--resume')).toEqual({ ...campaign, to: 9, resume: true });
   });
 
-  it('goes on until all is covered, within a bound', () => {
+  it('take --until-covered, with a bound', () => {
     const covering = { ...campaign, untilCovered: true };
     expect(request('--until-covered')).toEqual({ ...covering, to: 1000 });
     expect(request('--until-covered', '--seeds', '3..9')).toEqual({ ...covering, from: 3, to: 9 });
@@ -162,7 +162,7 @@ describe('a campaign', () => {
     expect(request('--until-covered', '--resume')).toEqual({ ...covering, to: 1000, resume: true });
   });
 
-  it('goes on until a run fails, within a bound', () => {
+  it('take --until-failure, with a bound', () => {
     const failing = { ...campaign, untilFailure: true };
     expect(request('--until-failure')).toEqual({ ...failing, to: 1000 });
     expect(request('--until-failure', '--for', '10m')).toEqual({ ...failing, forMs: 600_000 });
@@ -170,7 +170,7 @@ describe('a campaign', () => {
 });
 
 describe('replay and list', () => {
-  it('take the shared options on either side', () => {
+  it('accept the shared options before or after the subcommand', () => {
     const replay = {
       command: 'replay',
       file: 'a/trace.jsonl',
@@ -183,20 +183,20 @@ describe('replay and list', () => {
     expect(request('--json', 'replay', 'a/trace.jsonl')).toEqual(replay);
   });
 
-  it('list everything, or one sort of things', () => {
+  it('list everything, or one subject', () => {
     expect(request('list')).toEqual({ command: 'list', subject: null, json: false, quiet: false });
     expect(request('list', 'mutants', '--quiet')).toMatchObject({ subject: 'mutants', quiet: true });
   });
 });
 
 describe('known bugs', () => {
-  it('are put into the code of runs, campaigns and replays', () => {
+  it('can be patched into runs, campaigns and replays', () => {
     expect(request('--mutant', 'no-noop')).toEqual({ ...run, mutant: 'no-noop' });
     expect(request('--seeds', '1..5', '--mutant', 'no-noop')).toMatchObject({ mutant: 'no-noop', to: 5 });
     expect(request('replay', 'a/trace.jsonl', '--mutant', 'no-noop')).toMatchObject({ mutant: 'no-noop' });
   });
 
-  it('are hunted, all or some, with 200 seeds where nothing is said', () => {
+  it('can be searched for, all or some, with 200 seeds by default', () => {
     const mutants = {
       command: 'mutants',
       only: null,
@@ -230,7 +230,7 @@ describe('check-config', () => {
 });
 
 describe('--junit', () => {
-  it('goes with whatever makes runs', () => {
+  it('is accepted by every command that executes runs', () => {
     expect(request('--junit', 'r.xml')).toEqual({ ...run, junit: 'r.xml' });
     expect(request('--seeds', '1..2', '--junit', 'r.xml')).toMatchObject({ junit: 'r.xml' });
     expect(request('replay', 'a', '--junit', 'r.xml')).toMatchObject({ file: 'a', junit: 'r.xml' });
@@ -259,7 +259,7 @@ describe('help and version', () => {
     ['check-config', '--help'],
     ['mutants', '--help'],
     ['check-history', '--help'],
-  ])('teaches with examples: %s %s', async (...argv) => {
+  ])('shows examples in the help: %s %s', async (...argv) => {
     const reading = read(...argv.filter((word) => word !== undefined));
     expect(reading.kind).toBe('help');
     const name = argv.length === 1 ? 'help' : `help-${argv[0] ?? ''}`;
@@ -277,7 +277,7 @@ describe('help and version', () => {
   });
 });
 
-describe('a bad option gets one clear sentence with the nearest valid word', () => {
+describe('an invalid option gives one clear sentence with the closest valid name', () => {
   it.each<[string[], RegExp]>([
     [['--sed', '42'], /^unknown option '--sed'; did you mean --seed\?$/],
     [['--sceanrio', 'calm'], /did you mean --scenario\?/],
@@ -393,7 +393,7 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['list', 'cats'], /not 'cats'$/],
     [['list', 'scenarios', 'properties'], /^too many arguments for list/],
     [['list', '--sed'], /^unknown option '--sed'/],
-  ])('%j', (argv, sentence) => {
+  ])('for the arguments %j', (argv, sentence) => {
     const message = problem(...argv);
     expect(message).toMatch(sentence);
     expect(message).not.toContain('\n');

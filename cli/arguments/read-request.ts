@@ -6,39 +6,47 @@ import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
 import { SUBCOMMANDS } from './subcommands.ts';
 import { EXAMPLES } from './examples.ts';
-import { refuseOthers, refuseRepeated, sentence, unknownWord } from './option-errors.ts';
+import {
+  rejectOtherOptions,
+  rejectRepeatedOptions,
+  rewriteParserError,
+  unknownCommandError,
+} from './option-errors.ts';
 import { showOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import { runOptions, runOrCampaign } from '../options/run-or-campaign.ts';
 
-/** What the arguments ask for; or a text to print, if they ask for help or the version. `json`: as a document. */
-export type Reading =
-  | ({ readonly kind: 'request' } & Asked)
+/**
+ * The result of parsing the arguments: a request to execute, or the help or version text. `json` says whether
+ * that text is to be printed as JSON.
+ */
+export type ParsedArguments =
+  | ({ readonly kind: 'request' } & ParsedRequest)
   | { readonly kind: 'help' | 'version'; readonly text: string; readonly json: boolean };
 
-/** What is asked for, and what does it. */
-interface Asked {
+/** A parsed request, and the action that executes it. */
+interface ParsedRequest {
   readonly request: Request;
   readonly action: Action;
 }
 
-/** What is fixed about the command line. */
-interface ReadingConditions {
+/** The settings of the argument parser that do not come from the arguments. */
+interface ParserOptions {
   readonly version: string;
   /** Whether help may be coloured. */
   readonly colours: boolean;
 }
 
 /**
- * Reads the arguments of the command.
+ * Parses the command's arguments.
  *
- * @throws {CommandError} of kind `usage` with one sentence, if they make no sense
+ * @throws {CommandError} of kind `usage`, with one sentence, if they are invalid
  */
-export function readRequest(argv: readonly string[], conditions: ReadingConditions): Reading {
+export function readRequest(argv: readonly string[], conditions: ParserOptions): ParsedArguments {
   let text = '';
-  const found: { asked?: Asked } = {};
-  const program = commandLine(conditions, (asked) => {
-    found.asked = asked;
+  const found: { asked?: ParsedRequest } = {};
+  const program = commandLine(conditions, (parsed) => {
+    found.asked = parsed;
   });
   for (const command of [program, ...program.commands]) {
     command.exitOverride().configureOutput({
@@ -54,7 +62,7 @@ export function readRequest(argv: readonly string[], conditions: ReadingConditio
     program.parse(argv, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    if (error.exitCode !== 0) throw new CommandError('usage', sentence(error.message, argv));
+    if (error.exitCode !== 0) throw new CommandError('usage', rewriteParserError(error.message, argv));
     return {
       kind: error.code === 'commander.version' ? 'version' : 'help',
       text,
@@ -65,7 +73,7 @@ export function readRequest(argv: readonly string[], conditions: ReadingConditio
   return { kind: 'request', ...found.asked };
 }
 
-function commandLine({ version }: ReadingConditions, take: (asked: Asked) => void): Command {
+function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) => void): Command {
   const program = new Command(COMMAND)
     .description(
       'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +
@@ -79,42 +87,46 @@ function commandLine({ version }: ReadingConditions, take: (asked: Asked) => voi
     .configureHelp({ visibleArguments: () => [], styleTitle: bold, subcommandTerm: nameAndArguments })
     .addHelpText('after', `\n${EXAMPLES}`);
   for (const option of runOptions()) program.addOption(option);
-  refuseRepeated(program);
-  program.action((words: string[]) => {
+  rejectRepeatedOptions(program);
+  program.action((args: string[]) => {
     const raw = program.opts<RawOptions>();
-    // What the options ask for may be named, too.
-    const [word] = words[0] === 'campaign' ? words.slice(1) : words;
-    if (word !== undefined) throw unknownWord(word);
+    // The word `campaign` is optional, because the options already imply it.
+    const [first] = args[0] === 'campaign' ? args.slice(1) : args;
+    if (first !== undefined) throw unknownCommandError(first);
     const request = runOrCampaign(raw);
-    if (words.length > 0 && request.command !== 'campaign')
+    if (args.length > 0 && request.command !== 'campaign')
       throw new CommandError('usage', 'campaign needs --seeds, such as 1..1000, or --for, such as 10m');
     take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
   });
 
-  for (const subcommand of SUBCOMMANDS) add(subcommand, program, take);
+  for (const subcommand of SUBCOMMANDS) addSubcommand(subcommand, program, take);
   return program;
 }
 
-function add(subcommand: Subcommand, program: Command, take: (asked: Asked) => void): void {
+function addSubcommand(
+  subcommand: Subcommand,
+  program: Command,
+  take: (parsed: ParsedRequest) => void,
+): void {
   const { name, about, words = [], options = [], accepts, help } = subcommand;
   const command = program
     .command(name)
     .description(about)
     .helpOption('-h, --help', 'print this help')
     .configureHelp({ styleTitle: bold });
-  for (const word of words) command.argument(...word);
+  for (const argument of words) command.argument(...argument);
   for (const option of options) command.option(...option);
   if (help !== undefined) command.addHelpText('after', `\n${help}`);
-  refuseRepeated(command);
+  rejectRepeatedOptions(command);
   command.action(() => {
-    refuseOthers(name, program, accepts);
+    rejectOtherOptions(name, program, accepts);
     const raw = program.opts<RawOptions>();
-    const asked = subcommand.read({ words: command.args, own: command.opts(), raw });
-    take({ request: { command: name, ...asked, ...showOf(raw) }, action: subcommand });
+    const parsed = subcommand.read({ words: command.args, own: command.opts(), raw });
+    take({ request: { command: name, ...parsed, ...showOf(raw) }, action: subcommand });
   });
 }
 
-/** How the help lists a command. */
+/** Formats a subcommand's name and arguments for the list in `--help`. */
 function nameAndArguments(command: Command): string {
   const named = command.registeredArguments.map((each) =>
     each.required ? `<${each.name()}>` : `[${each.name()}]`,

@@ -24,7 +24,7 @@ function check(text: string, ...options: string[]): Promise<number> {
 }
 
 describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", () => {
-  it('shows what a controller runs with, and what of that is a default', async () => {
+  it("shows a controller's effective settings, and marks the defaults", async () => {
     const bench = new FakeBackend();
     expect(await sandbox.run(bench, 'check-config', 'ctrl1.yaml')).toBe(0);
     expect(sandbox.stdout.split('\n')).toEqual([
@@ -36,7 +36,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     ]);
   });
 
-  it('takes the settings of the articles as they stand there, and an empty file’s defaults are OpenZiti’s', async () => {
+  it("accepts the settings from OpenZiti's articles unchanged, and uses OpenZiti's defaults for an empty file", async () => {
     expect(await check(readFileSync(ARTICLES, 'utf8'))).toBe(0);
     expect(sandbox.stdout).toMatch(/^ {2}raft\.warnWhenLeaderlessFor +1m30s$/m);
     expect(sandbox.stdout).toMatch(/^ {2}controller\.heartbeat\.base_timeout +2s$/m);
@@ -44,7 +44,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     expect(sandbox.stdout).toMatch(/^ {2}ctrl\.options\.advertiseAddress +tls:ctrl1\.example:1280$/m);
   });
 
-  it('shows the defaults of joins, of the search for others and of evictions, too', async () => {
+  it('also shows the defaults for joining, discovery and eviction', async () => {
     expect(await check('discovery: { retry: { min: 40s } }')).toBe(0);
     for (const [name, value, stated] of [
       ['controller.join.timeout', '30s', false],
@@ -84,7 +84,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     expect(sandbox.stdout).toBe('');
   });
 
-  it('gives both as one document under --json', async () => {
+  it('prints settings and errors as one document each under --json', async () => {
     expect(await check('raft: { electionTimeout: 5 }\n', '--json')).toBe(2);
     const { error } = errorDocumentSchema.parse(JSON.parse(sandbox.stdout));
     expect(error).toMatchObject({ kind: 'configuration', file: 'ctrl1.yaml', line: 1, column: 26 });
@@ -100,12 +100,12 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     again.remove();
   });
 
-  it('says the verdict only with --quiet', async () => {
+  it('prints only the verdict with --quiet', async () => {
     expect(await check('{ mgmt: {} }', '--quiet')).toBe(0);
     expect(sandbox.stdout).toBe('INCOMPLETE  ctrl1.yaml: OpenZiti does not start with this file\n');
   });
 
-  it('says that OpenZiti does not start without the variables of its ports', async () => {
+  it('reports that OpenZiti does not start without the environment variables for its ports', async () => {
     const address = 'tls:ctrl1.example:${PORT}';
     const ctrl = `ctrl: { listener: "${address}", options: { advertiseAddress: "${address}" } }`;
     expect(await check(`v: 3\nidentity: { cert: c, key: k }\ncluster: { dataDir: data }\n${ctrl}\n`)).toBe(0);
@@ -155,7 +155,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
 describe("--config runs a scenario with a controller's file", () => {
   const changes = { nodes: null, durationMicros: 1_000_000, properties: null };
 
-  /** The settings that the run of a seed is made from, as its trace's header has them. */
+  /** Returns the settings of a seed's run, as its trace header records them. */
   async function drawnWith(scenario: string, text: string): Promise<Record<string, unknown>> {
     writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), text);
     const bench = createBackend(sandbox.host());
@@ -182,7 +182,7 @@ describe("--config runs a scenario with a controller's file", () => {
     expect(drawn['controller']).toMatchObject({ heartbeat: { baseTimeout: 4_000_000, interval: 250_000 } });
   });
 
-  it('takes values from the environment, and repeats no text of it in the trace', async () => {
+  it('takes values from the environment, and copies no text from it into the trace', async () => {
     sandbox.environment = { TIMEOUT: '8s', HOST: 'secret-host' };
     const text =
       'cluster: { electionTimeout: "${TIMEOUT}" }\nctrl: { options: { advertiseAddress: "tls:${HOST}:1" } }\n';
@@ -197,7 +197,7 @@ describe("--config runs a scenario with a controller's file", () => {
     expect(opened.notes).toEqual(['ctrl1.yaml:2:1: the unknown key mgmt is ignored']);
   });
 
-  it('leaves it to the scenario how the nodes find each other', async () => {
+  it('leaves discovery to the scenario', async () => {
     const text = 'discovery: { bootstrapExpect: 7 }\n';
     const founding = await drawnWith('dynamic-membership', text);
     expect(founding['controller']).toMatchObject({ bootstrapExpect: 3 });
@@ -205,7 +205,7 @@ describe("--config runs a scenario with a controller's file", () => {
     expect(founded['controller']).toMatchObject({ bootstrapExpect: 0 });
   });
 
-  it('lets a swarm draw nothing of what the file leaves out', async () => {
+  it('keeps the swarm from randomising the settings that the file omits', async () => {
     const drawn = await drawnWith('swarm', '{}');
     expect(drawn['options']).toMatchObject({
       electionTimeout: 5_000_000,

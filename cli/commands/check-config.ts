@@ -9,14 +9,15 @@ import { SHOWING } from '../subcommand.ts';
 import { withActualCommand } from '../../reports/index.ts';
 import { pathValue } from '../options/values.ts';
 
-/** Whether a controller's configuration is valid, and its settings. */
+/** The options of the `check-config` command. */
 export interface CheckConfigRequest extends Request {
   readonly file: string;
 }
 
 /**
- * Says that a controller's configuration is right, what the real controller does with it, and what a controller runs with that
- * has it. What is missing for a start is reported, and is no error: a file may hold some settings only.
+ * Validates a controller's configuration, and prints its effective settings and whether a real controller
+ * would start with it. Settings that a start needs may be missing without an error, because a file may hold
+ * only some of them.
  */
 export function checkConfig({ file }: CheckConfigRequest, show: Show, backend: SimulationBackend): ExitCode {
   const { settings, lines, start, ignored = [] } = backend.checkConfiguration(file);

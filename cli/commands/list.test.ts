@@ -18,17 +18,17 @@ const run = (...argv: string[]): Promise<number> => sandbox.run(bench, ...argv);
 const document = (): unknown => JSON.parse(sandbox.stdout);
 
 describe('list', () => {
-  it('shows everything there is', async () => {
+  it('shows all scenarios, properties and known bugs', async () => {
     expect(await run('list')).toBe(0);
     await expect(sandbox.stdout).toMatchFileSnapshot('../golden/list.txt');
   });
 
-  it('shows names only, if asked to be quiet', async () => {
+  it('shows only names with --quiet', async () => {
     await run('list', 'scenarios', '--quiet');
     expect(sandbox.stdout).toBe('calm\nchaos\n');
   });
 
-  it('is one JSON document in the form of the design', async () => {
+  it('prints one JSON document that matches the schema', async () => {
     expect(await run('list', 'properties', '--json')).toBe(0);
     const parsed = listDocumentSchema.parse(document());
     expect(Object.keys(parsed)).toEqual(['schema', 'properties']);
@@ -47,7 +47,7 @@ describe('list', () => {
     ]);
   });
 
-  it('tells the known bugs, and what each does', async () => {
+  it('lists the known bugs with their descriptions', async () => {
     await run('list', 'mutants');
     expect(sandbox.stdout).toContain('no-noop     A new leader appends nothing.');
     await run('list', 'mutants', '--json');

@@ -10,21 +10,21 @@ import type { Show } from '../output/show.ts';
 import { SHOWING } from '../subcommand.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 
-/** What can be listed. */
+/** The subjects that the `list` command can show. */
 export type ListSubject = 'scenarios' | 'properties' | 'mutants';
 
 /** The subjects of `list`, in the order in which they are shown. */
 const LIST_SUBJECTS: readonly ListSubject[] = ['scenarios', 'properties', 'mutants'];
 
-/** What there is. */
+/** The options of the `list` command. */
 export interface ListRequest extends Request {
-  /** Null: an overview of all. */
+  /** The subject to list, or null for all. */
   readonly subject: ListSubject | null;
-  /** Path of the module that has what is listed; absent: what comes with Lockstep is. */
+  /** The path of the system module whose entries are listed. Default: the built-in system. */
   readonly system?: string;
 }
 
-/** Says what there is. */
+/** Prints the available scenarios, properties or known bugs. */
 export function list(request: ListRequest, show: Show, backend: SimulationBackend): ExitCode {
   const subjects = request.subject === null ? LIST_SUBJECTS : [request.subject];
   const listings = subjects.map((subject): Listing => {
@@ -39,7 +39,7 @@ export function list(request: ListRequest, show: Show, backend: SimulationBacken
           }),
         };
       case 'mutants': {
-        // Where everything is listed, an installed package just has none.
+        // When all subjects are listed, it is no error that an installed package has no known bugs.
         const known =
           request.subject === null ? backend.mutants() : expectMutants(null, 'list', backend.mutants());
         return {
@@ -77,9 +77,15 @@ Examples:
     ),
 };
 
-/** What is listed: of a system of the user's own its properties, where nothing is said. */
-function listedOf(word: string | undefined, { system }: RawOptions): Pick<ListRequest, 'subject' | 'system'> {
-  const subject = oneOf('list', LIST_SUBJECTS, word);
+/**
+ * Reads the subject and the system from the arguments. For a user's system, the default subject is its
+ * properties.
+ */
+function listedOf(
+  argument: string | undefined,
+  { system }: RawOptions,
+): Pick<ListRequest, 'subject' | 'system'> {
+  const subject = oneOf('list', LIST_SUBJECTS, argument);
   if (system === undefined) return { subject };
   return { subject: subject ?? 'properties', system: systemValue(system) };
 }

@@ -9,7 +9,10 @@ import { loadScenario } from '../../runner/files/scenario-loader.ts';
 import { runSliced } from '../../runner/host/slices.ts';
 import { comparisonTable } from './comparison-table.ts';
 
-/** `npm run -s compare`: the old way of watching controllers beside the new one, in the same runs. */
+/**
+ * Runs `npm run -s compare`, which compares the old and the new detection of controllers' online status in
+ * the same runs.
+ */
 async function main(args: readonly string[]): Promise<number> {
   const command = new Command('npm run -s compare --')
     .description(

@@ -20,7 +20,7 @@ function rowOf({ name, convergence, late, right, observed }: VariantResult): rea
   return [name, count(n), duration(p50), duration(p99), duration(max), count(late), share];
 }
 
-/** Never rounded up: only all of them are 100 %. */
+/** Formats a ratio as a percentage, rounded down so that only a complete one reads 100 %. */
 function shareOf(right: number, observed: number): string {
   const hundredths = Math.floor((right * 10_000) / observed);
   return right === observed ? '100 %' : `${(hundredths / 100).toFixed(2)} %`;

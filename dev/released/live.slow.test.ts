@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createIdentities, restoreMember, startMember } from 'lockstep/raft';
 import type { RecoverySettings } from 'lockstep/raft';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { readLocation } from '../../cli/commands/live/read-location.ts';
+import { readLiveConfig } from '../../cli/commands/live/read-location.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { RunningController, availablePorts, writeClusterFiles } from '../../live/index.ts';
@@ -83,7 +83,7 @@ it('controllers go on from their folders with all of their data', async () => {
   await writeClusterFiles(sandbox.directory, { controllers, settings });
   cpSync(file('stored/controllers'), sandbox.directory, { recursive: true });
   for (const id of ids)
-    running.push(await RunningController.start(readLocation(`${id}.yml`, sandbox.host()), () => {}));
+    running.push(await RunningController.start(readLiveConfig(`${id}.yml`, sandbox.host()), () => {}));
 
   const client = new WebClient(sandbox.directory);
   // On a busy machine, the leader can change between two requests.

@@ -50,7 +50,7 @@ export async function executeCampaign(
   return isCutShort ? EXIT.interrupted : EXIT[summary.verdict];
 }
 
-/** What the command does with a range of seeds or a time limit. */
+/** The action for a range of seeds or a time limit, which runs a campaign. */
 export const CAMPAIGN: Action<CampaignCommand> = {
   inputs: inputsOfRun,
   async execute(request, show, host, backend) {

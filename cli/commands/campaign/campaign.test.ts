@@ -23,13 +23,13 @@ const document = (): unknown => JSON.parse(sandbox.stdout);
 describe('a campaign', () => {
   it('passes with exit code 0 when nothing was violated', async () => {
     expect(await run('--seeds', '3..7')).toBe(0);
-    // The first that passes is repeated.
+    // The first passing run is repeated to check determinism.
     expect(bench.runs.map(({ seed }) => seed)).toEqual([3, 3, 4, 5, 6, 7]);
     expect(sandbox.stdout).toMatch(/^PASSED {2}chaos: 5 runs \(seeds 3\.\.7\), no failure/);
     expect(sandbox.stderr).toBe('');
   });
 
-  it('is one JSON document in the form of the design, with sums and pooled measures', async () => {
+  it('prints one JSON document that matches the schema, with sums and pooled measures', async () => {
     expect(await run('--seeds', '1..4', '--json')).toBe(0);
     const parsed = campaignDocumentSchema.parse(document());
     expect(parsed).toMatchObject({
@@ -60,7 +60,7 @@ describe('a campaign', () => {
     ]);
   });
 
-  it('has a page with --report, whatever the verdict', async () => {
+  it('writes an HTML report with --report, whatever the verdict', async () => {
     bench.outcome = (seed) => resultOf(seed, seed === 5);
     expect(await run('--seeds', '3..7', '--report', '--no-shrink')).toBe(1);
     expect(sandbox.stdout).toContain('\n  html       reports/out/chaos-3..7.html\n');
@@ -84,7 +84,7 @@ describe('a campaign', () => {
     expect(await hashOf('--seeds', '1..3')).not.toBe(hash);
   });
 
-  it('repeats one run that passes, and has exit code 3 if that comes out differently', async () => {
+  it('repeats one passing run, and exits with code 3 if the result differs', async () => {
     bench.outcome = (seed) => resultOf(Number(seed) + bench.runs.length, seed === 1);
     expect(await run('--seeds', '1..9', '--no-shrink')).toBe(3);
     bench.runs.length = 0;
@@ -153,7 +153,7 @@ describe('a campaign', () => {
     expect(await run('--seeds', '1..3')).toBe(1);
   });
 
-  it('ends when its time is up, and makes one run at least', async () => {
+  it('ends at its time limit, after at least one run', async () => {
     sandbox.tickMs = 10;
     expect(await run('--for', '1s')).toBe(0);
     expect(bench.runs.length).toBeGreaterThan(5);
@@ -165,14 +165,14 @@ describe('a campaign', () => {
     expect(document()).toMatchObject({ seeds: { from: 5, to: 9, done: 1 } });
   });
 
-  it('says the verdict only, if asked to be quiet', async () => {
+  it('prints only the verdict with --quiet', async () => {
     await run('--seeds', '1..3', '--quiet');
     expect(sandbox.stdout).toBe(
       'PASSED  chaos: 3 runs (seeds 1..3), no failure, 16 min 30 s of virtual time\n',
     );
   });
 
-  it('prints what is known on Ctrl-C and has exit code 130', async () => {
+  it('prints the results so far on Ctrl-C, and exits with code 130', async () => {
     sandbox.tickMs = 100;
     sandbox.onYield = () => {
       if (bench.runs.length === 5) sandbox.pressCtrlC();
@@ -212,7 +212,7 @@ describe('a campaign', () => {
     expect(sandbox.stdout).toMatch(/^(nothing to resume.*\n)?INTERRUPTED {2}chaos: .*,\s+no results: /);
   });
 
-  it('is not called vacuous on Ctrl-C for what it might still have exercised', async () => {
+  it('is not reported as vacuous on Ctrl-C, since later runs might have exercised the property', async () => {
     sandbox.tickMs = 100;
     bench.required = ['leader-returns'];
     sandbox.onYield = () => {
@@ -222,7 +222,7 @@ describe('a campaign', () => {
     expect(campaignDocumentSchema.parse(document()).verdict).toBe('passed');
   });
 
-  it('is judged in full if Ctrl-C comes during its very last run', async () => {
+  it('counts as complete if Ctrl-C comes during its very last run', async () => {
     sandbox.tickMs = 100;
     bench.required = ['leader-returns'];
     sandbox.onYield = () => {
@@ -235,7 +235,7 @@ describe('a campaign', () => {
   it('keeps the failures it has found on Ctrl-C', async () => {
     sandbox.tickMs = 100;
     bench.outcome = (seed) => resultOf(seed, seed === 1);
-    // It comes while the run that failed is repeated with its trace.
+    // Ctrl-C comes while the failed run is being repeated with its trace.
     sandbox.onYield = () => {
       if (bench.runs.length === 1) sandbox.pressCtrlC();
     };
@@ -244,7 +244,7 @@ describe('a campaign', () => {
     expect(sandbox.stdout).toMatch(/ run +npm run sim -- --seed 1\n/);
   });
 
-  it('gives up the run under way on Ctrl-C, and tells of those before it', async () => {
+  it('abandons the current run on Ctrl-C, and reports the earlier ones', async () => {
     let yields = 0;
     sandbox.onYield = () => {
       if ((yields += 1) === 4) sandbox.pressCtrlC();
@@ -255,7 +255,7 @@ describe('a campaign', () => {
     expect(bench.runs.length).toBeLessThan(4);
   });
 
-  it('ends at a fault in Lockstep with exit code 5, after telling what it has shown', async () => {
+  it('exits with code 5 on an internal error, after printing the results so far', async () => {
     bench.outcome = (seed) => {
       if (seed === 3) throw new Error('boom');
       return resultOf(seed, seed === 2);

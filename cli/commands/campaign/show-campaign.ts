@@ -7,7 +7,10 @@ import {
 import type { CampaignSummary, Rerun } from '../../../reports/index.ts';
 import type { Show } from '../../output/show.ts';
 
-/** Shows a campaign in the form that was asked for. `rerun`: what, beside the seed, makes one of its runs again. */
+/**
+ * Prints a campaign as JSON, as one line or as a summary, according to the options. `rerun` has the options
+ * that, together with a seed, repeat one of its runs.
+ */
 export function showCampaign(summary: CampaignSummary, rerun: Rerun, show: Show): void {
   if (show.json) show.document(campaignDocument(summary));
   else if (show.quiet) show.lines([campaignVerdictLine(summary, show.paint)]);

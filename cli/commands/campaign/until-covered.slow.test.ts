@@ -22,7 +22,7 @@ const run = (...argv: string[]): Promise<number> => sandbox.run(bench, '--until-
 const document = (): ReturnType<typeof campaignDocumentSchema.parse> =>
   campaignDocumentSchema.parse(JSON.parse(sandbox.stdout));
 
-/** Of the two states there are, one is seen in every run, the other for the first time with this seed. */
+/** Of the two states, one is reached in every run, and the other first with this seed. */
 const seenFrom =
   (first: number, violated: (seed: number) => boolean = () => false) =>
   (seed: unknown): RunResult =>
@@ -32,7 +32,7 @@ const seenFrom =
       Number(seed) >= first ? 1 : 0,
     );
 
-describe('a campaign until all is covered', () => {
+describe('a campaign with --until-covered', () => {
   it('ends with the first seed after which every state was seen', async () => {
     bench.outcome = seenFrom(7);
     expect(await run('--seeds', '3..50')).toBe(0);
@@ -41,20 +41,20 @@ describe('a campaign until all is covered', () => {
     expect(sandbox.stdout).toMatch(/✓ leader-fell +seen .*\n +✓ log-truncated +seen /);
   });
 
-  it('tells in its document how far it went, in the form of any other', async () => {
+  it('reports how far it got in an ordinary campaign document', async () => {
     bench.outcome = seenFrom(7);
     expect(await run('--seeds', '3..50', '--json')).toBe(0);
     expect(document()).toMatchObject({ seeds: { from: 3, to: 50, done: 5 }, verdict: 'passed' });
   });
 
-  it('goes on for what the scenario requires, of whatever kind', async () => {
+  it("continues until the scenario's required properties are exercised, whatever their kind", async () => {
     bench.required = ['leader-returns'];
     bench.outcome = (seed) => exercising(seenFrom(2)(seed), 'leader-returns', Number(seed) >= 5 ? 3 : 0);
     expect(await run('--seeds', '1..50', '--json')).toBe(0);
     expect(document().seeds.done).toBe(5);
   });
 
-  it('goes no further than its last seed, and names what it has not seen', async () => {
+  it('stops at its last seed, and names the states that it has not reached', async () => {
     expect(await run('--seeds', '1..6')).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED {2}chaos: 6 runs \(seeds 1\.\.6\), .*,\s+1 of 2 seen\n/);
     expect(sandbox.stdout).toMatch(/^ +coverage +not seen: log-truncated$/m);
@@ -70,13 +70,13 @@ describe('a campaign until all is covered', () => {
     expect(await run('--seeds', '1..6', '--json')).toBe(4);
   });
 
-  it('names what is required first', async () => {
+  it('names the missing required properties first', async () => {
     bench.required = ['lease-sound'];
     expect(await run('--seeds', '1..6')).toBe(4);
     expect(sandbox.stdout).toMatch(/^ +coverage +not seen: lease-sound, log-truncated$/m);
   });
 
-  it('goes from seed 1 to seed 1000 where nothing else is said', async () => {
+  it('uses the seeds 1 to 1000 by default', async () => {
     expect(await run('--json')).toBe(0);
     expect(document().seeds).toEqual({ from: 1, to: 1000, done: 1000 });
     bench.outcome = seenFrom(3);
@@ -84,7 +84,7 @@ describe('a campaign until all is covered', () => {
     expect(document().seeds.done).toBe(3);
   });
 
-  it('is bounded by time, too', async () => {
+  it('respects a time limit', async () => {
     sandbox.tickMs = 10_000;
     expect(await run('--for', '1s', '--json')).toBe(0);
     expect(document().seeds.done).toBe(1);
@@ -94,13 +94,13 @@ describe('a campaign until all is covered', () => {
     expect(document().seeds).toEqual({ from: 1, to: 4, done: 4 });
   });
 
-  it('makes violations no less violated', async () => {
+  it('still reports violations', async () => {
     bench.outcome = seenFrom(4, (seed) => seed === 2);
     expect(await run('--seeds', '1..9', '--no-shrink', '--json')).toBe(1);
     expect(document().seeds.done).toBe(4);
   });
 
-  it('says so where there is nothing to see', async () => {
+  it('is rejected if the scenario has no coverage goal', async () => {
     bench.unknowing = true;
     expect(await run('--seeds', '1..9', '--json')).toBe(2);
     const { error } = errorDocumentSchema.parse(JSON.parse(sandbox.stdout));
@@ -110,7 +110,7 @@ describe('a campaign until all is covered', () => {
     });
   });
 
-  it('can be stopped with Ctrl-C and gone on with, and ends with the same seed', async () => {
+  it('can be interrupted and resumed, and ends with the same seed', async () => {
     bench.outcome = seenFrom(9);
     await run('--seeds', '1..20', '--json');
     const { hash, seeds } = document();
@@ -131,7 +131,7 @@ describe('a campaign until all is covered', () => {
     }
   });
 
-  it('is over, and not interrupted, if Ctrl-C comes during the run that covers the last', async () => {
+  it('counts as complete if Ctrl-C comes during the run that reaches the last goal', async () => {
     bench.outcome = (seed) => {
       if (seed === 7) sandbox.pressCtrlC();
       return seenFrom(7)(seed);
@@ -140,7 +140,7 @@ describe('a campaign until all is covered', () => {
     expect(document().seeds.done).toBe(7);
   });
 
-  it('is another campaign than one that goes on to the end', async () => {
+  it('does not share its record with a campaign that runs all seeds', async () => {
     sandbox.onYield = () => {
       if (bench.runs.length === 3) sandbox.pressCtrlC();
     };

@@ -12,15 +12,15 @@ afterEach(() => {
   sandbox.remove();
 });
 
-it('a campaign until a run fails ends with the first one that does', async () => {
+it('a campaign with --until-failure ends at the first failed run', async () => {
   bench.outcome = (seed) => resultOf(Number(seed), Number(seed) % 4 === 0);
   expect(await sandbox.run(bench, '--seeds', '1..50', '--until-failure')).toBe(1);
   expect(sandbox.stdout).toMatch(/^VIOLATED {2}chaos: 4 runs \(seeds 1\.\.4\), 1 failure/);
-  // One failure, with which the campaign ended, does not say how often runs fail.
+  // A single failure that ended the campaign does not give a failure rate.
   expect(sandbox.stdout).not.toContain('--until-sure');
 });
 
-it('it passes if none does', async () => {
+it('a campaign with --until-failure passes if no run fails', async () => {
   bench.outcome = (seed) => resultOf(Number(seed), false);
   expect(await sandbox.run(bench, '--seeds', '1..3', '--until-failure')).toBe(0);
   expect(sandbox.stdout).toMatch(/^PASSED {2}chaos: 3 runs/);

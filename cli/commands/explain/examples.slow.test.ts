@@ -15,7 +15,10 @@ afterEach(() => {
   sandbox.remove();
 });
 
-/** The faults that the longest wait needs, if clients ask twice a second and these faults strike. */
+/**
+ * Returns the faults that cause the longest wait, if clients send two requests a second and these faults are
+ * injected.
+ */
 async function causeIn(
   example: string,
   requests: readonly object[],

@@ -18,15 +18,15 @@ import { executeRun } from '../run/run-command.ts';
 import { SHOWING } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** Why clients waited in a run. */
+/** The options of the `explain` command. */
 interface ExplainRequest extends Request {
-  /** The trace of the run; null: {@link run} describes it. */
+  /** The path of the run's trace, or null if {@link run} describes the run. */
   readonly trace: string | null;
   readonly run: RunCommand;
   readonly mutant: string | null;
-  /** Bound on real time. */
+  /** The wall-clock time limit in milliseconds. */
   readonly forMs: number;
-  /** Whether a page is written that shows it along the run. */
+  /** Whether to write an HTML report with the explanation. */
   readonly page: boolean;
 }
 
@@ -40,14 +40,14 @@ async function explain(
   if (trace !== null) {
     const explained = await explainTrace({ file: trace, mutant, forMs, page }, host, backend);
     if (explained.page !== undefined) show.aside(explained.page);
-    return shown(explained.explanation, show);
+    return showExplanation(explained.explanation, show);
   }
   const system = await openSystemOf(run, host, backend);
   if (page) return executeRun({ ...run, page, explainMs: forMs }, show, system.host, system.backend);
-  return shown(await explainSeed(run, forMs, host, system.backend), show);
+  return showExplanation(await explainSeed(run, forMs, host, system.backend), show);
 }
 
-function shown(explanation: Explanation, show: Show): ExitCode {
+function showExplanation(explanation: Explanation, show: Show): ExitCode {
   if (show.json) show.document(explanationDocument(explanation));
   else show.lines(explanationReport(explanation, show.paint).slice(0, show.quiet ? 1 : undefined));
   return explanation.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
@@ -85,10 +85,13 @@ Examples:
 The run is repeated with fewer faults and other delays to find the faults that cause each wait:
 with only these faults the wait recurs, and without them it does not.
 `),
-  read({ words: [word], raw }) {
-    const isTrace = word !== undefined && /[./]/.test(word) && !isScenario(word);
-    if (word !== undefined && (raw.scenario ?? raw.system) !== undefined)
-      throw new CommandError('usage', `explain takes one run: ${word}, or what --scenario or --system names`);
+  read({ words: [target], raw }) {
+    const isTrace = target !== undefined && /[./]/.test(target) && !isScenario(target);
+    if (target !== undefined && (raw.scenario ?? raw.system) !== undefined)
+      throw new CommandError(
+        'usage',
+        `explain takes one run: ${target}, or what --scenario or --system names`,
+      );
     if (isTrace && raw.seed !== undefined)
       throw new CommandError('usage', '--seed cannot be used with a trace: the trace contains its seed');
     if (isTrace && raw.upgradeFrom !== undefined)
@@ -102,10 +105,10 @@ with only these faults the wait recurs, and without them it does not.
         '--out cannot be used with a trace: the HTML report is written next to it',
       );
     const { for: given, explainFor, report, ...options } = raw;
-    const run = runOrCampaign(word === undefined || isTrace ? options : { ...options, scenario: word });
+    const run = runOrCampaign(target === undefined || isTrace ? options : { ...options, scenario: target });
     if (run.command !== 'run') throw new Error('the options describe a campaign');
     return {
-      trace: isTrace ? pathValue('explain', word) : null,
+      trace: isTrace ? pathValue('explain', target) : null,
       run,
       mutant: run.mutant,
       forMs: given === undefined ? explainTimeOf(explainFor) : explainTimeOf(given, '--for'),
@@ -117,6 +120,6 @@ with only these faults the wait recurs, and without them it does not.
   execute: explain,
 };
 
-function isScenario(word: string): boolean {
-  return isScenarioPath(word.replace(/^.*\//, ''));
+function isScenario(target: string): boolean {
+  return isScenarioPath(target.replace(/^.*\//, ''));
 }

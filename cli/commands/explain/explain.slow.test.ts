@@ -24,7 +24,7 @@ interface Wait {
   readonly parts: readonly { readonly words: string }[];
 }
 
-/** What each wait needs, the longest first. */
+/** Returns the causes of each wait, the longest wait first. */
 async function causes(...argv: string[]): Promise<readonly (readonly string[])[]> {
   expect(await run('explain', ...argv, '--json')).toBe(0);
   const { waits } = JSON.parse(sandbox.stdout) as { waits: readonly Wait[] };
@@ -54,7 +54,7 @@ duration: 30s
 recovery: 20s`;
 
 describe('explain', () => {
-  it('names what was over long before, if it has left something behind that the wait needs', async () => {
+  it('names a fault that ended long before, if the wait depends on its lasting effect', async () => {
     const file = scenario(`
 cluster: { nodes: 3 }
 workload: { clients: 2, rate: 2/s }
@@ -67,7 +67,7 @@ faults:
     expect(longest).toEqual(['remove ctrl3', 'crash ctrl2, back after 20 s']);
   });
 
-  it('names those servers whose return ends an outage, and not the one that stays away', async () => {
+  it('names the servers whose return ends an outage, and not the one that stays down', async () => {
     const file = scenario(`
 cluster: { nodes: 3 }
 workload: { clients: 2, rate: 10/s }
@@ -81,7 +81,7 @@ faults:
     ]);
   });
 
-  it('names faults that last, though only chance decides when clients wait for them', async () => {
+  it('names lasting faults, although chance decides when clients wait because of them', async () => {
     const file = scenario(`
 system: raft
 cluster: { nodes: 3, config: { raft: { electionTimeout: 4s, heartbeatTimeout: 4s } } }
@@ -109,7 +109,7 @@ faults:
     );
   });
 
-  it('says that nobody has waited', async () => {
+  it('reports that no client waited', async () => {
     expect(await run('explain', 'calm', '--seed', '1')).toBe(0);
     expect(sandbox.stdout).toMatch(/^NO WAIT {2}/);
     expect(await run('--scenario', 'calm', '--seed', '1')).toBe(0);
@@ -155,7 +155,7 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
     expect(sandbox.stdout).not.toContain('explain');
   });
 
-  it('keeps what is known when time is up, and on Ctrl-C', async () => {
+  it('keeps its results so far at the time limit and on Ctrl-C', async () => {
     sandbox.tickMs = 10;
     expect(await run('explain', 'swarm', '--seed', '1', '--for', '2s')).toBe(0);
     expect(sandbox.stdout).toMatch(
@@ -174,23 +174,23 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
     expect(sandbox.stdout).toMatch(/^PASSED[^]*; interrupted\n$/);
   });
 
-  it('keeps to its time where every run is short', async () => {
+  it('respects its time limit even if every run is short', async () => {
     const file = scenario(SHORT);
     sandbox.tickMs = 10;
     expect(await run('explain', file, '--seed', '1', '--explain-for', '300ms', '--json')).toBe(0);
     const { ending, realMs } = JSON.parse(sandbox.stdout) as { ending: string; realMs: number };
     expect(ending).toBe('time');
-    // The clock goes on whenever it is read.
+    // The clock advances whenever it is read.
     expect(realMs).toBeLessThanOrEqual(300 + 2 * sandbox.tickMs);
   });
 
-  it('is named by the report of a missed objective', async () => {
+  it('is suggested in the report of a missed objective', async () => {
     const file = scenario(`${SHORT}\nobjectives: { outage: 6s }`);
     expect(await run('--scenario', file, '--seed', '1', '--no-shrink')).toBe(1);
     expect(sandbox.stdout).toMatch(/\n {2}explain {4}.* explain --seed 1 --scenario .\/mine.yaml\n$/);
   });
 
-  it('is a part of the report of a run that asks for it', async () => {
+  it("is included in a run's report on request", async () => {
     expect(await run('--scenario', 'swarm', '--seed', '13', '--explain', '--report')).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED[^]*\n\nEXPLAINED {2}1 of 1 wait[^]*isolate ctrl3 for 12.2 s/);
     expect(readFileSync(join(sandbox.directory, 'reports/out/swarm-13/report.html'), 'utf8')).toContain(

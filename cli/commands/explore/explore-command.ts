@@ -57,7 +57,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
   read({ own, raw }) {
     const { depth, memory, strategy } = own;
     return {
-      scenario: searchedOf(raw),
+      scenario: searchTargetOf(raw),
       bounds: boundsOf(own),
       depth: typeof depth === 'string' ? integerValue('--depth', depth, 0, MAX_TIMES) : Infinity,
       memoryBytes: typeof memory === 'string' ? memoryValue('--memory', memory) : defaultMemory(),
@@ -75,7 +75,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
   async execute(request, show, host, backend) {
     const { scenario, mutant } = request;
     const opened = await backend.backendFor(scenario, mutant);
-    if (opened === backend) throw notSearched(scenario);
+    if (opened === backend) throw notSearchableError(scenario);
     const report = await explore(request, { ...host, mutant }, opened);
     if (show.json) show.document(searchDocument(report));
     else show.lines(searchSummary(report, show.paint).slice(0, show.quiet ? 1 : undefined));
@@ -83,7 +83,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
   },
 };
 
-function searchedOf({ system, scenario }: RawOptions): string {
+function searchTargetOf({ system, scenario }: RawOptions): string {
   if (system !== undefined && scenario !== undefined) throw scenarioBesideSystem();
   if (system !== undefined) return systemValue(system);
   if (scenario === undefined)
@@ -92,11 +92,11 @@ function searchedOf({ system, scenario }: RawOptions): string {
       `explore needs --system FILE, or --scenario with one of ${NAMES.join(', ')}`,
     );
   if (NAMES.includes(scenario)) return `${SHIPPED}${scenario}`;
-  if (!isScenarioPath(scenario)) throw notSearched(scenario);
+  if (!isScenarioPath(scenario)) throw notSearchableError(scenario);
   return pathValue('--scenario', scenario);
 }
 
-function notSearched(scenario: string): CommandError {
+function notSearchableError(scenario: string): CommandError {
   return new CommandError(
     'usage',
     `explore cannot search ${scenario}; those that ship for it are ${NAMES.join(', ')}`,
@@ -120,9 +120,9 @@ function boundsOf(own: Given['own']): SearchBounds {
 }
 
 function boundValue(option: string, text: string): Bound {
-  const word = text.trim().toLowerCase();
-  if (word === 'any') return word;
-  if (/^\d{1,6}$/.test(word)) return Number(word);
+  const normalized = text.trim().toLowerCase();
+  if (normalized === 'any') return normalized;
+  if (/^\d{1,6}$/.test(normalized)) return Number(normalized);
   throw new CommandError('usage', `${option} takes a whole number from 0, or any, not '${text}'`);
 }
 

@@ -31,8 +31,8 @@ afterEach(() => {
   sandbox.remove();
 });
 
-describe('a violation', () => {
-  it('has the files of a failed seed, which run, replay and shrink to the same', async () => {
+describe('a violation that explore finds', () => {
+  it('gets the same files as a failed seed, which run, replay and shrink to the same failure', async () => {
     expect(await explore('--json')).toBe(1);
     const { counterexample, run: found } = searchDocumentSchema.parse(JSON.parse(sandbox.stdout));
     const file = counterexample?.scenario ?? '';
@@ -72,7 +72,7 @@ describe('a violation', () => {
   });
 });
 
-describe('steps in a file', () => {
+describe('the steps in a scenario file', () => {
   it('are run as they are written, and those that cannot happen are named', async () => {
     write('steps.yaml', STEPS);
     expect(await run('--scenario', './steps.yaml', '--no-shrink')).toBe(1);
@@ -92,12 +92,12 @@ describe('steps in a file', () => {
   });
 });
 
-describe('without a violation', () => {
+describe('explore without a violation', () => {
   beforeEach(() => {
     write('register.ts', FIXED);
   });
 
-  it('says that the search is complete, or how deep it came', async () => {
+  it('reports that the search is complete, or the depth that it reached', async () => {
     expect(await explore('--quiet')).toBe(0);
     expect(sandbox.stdout).toMatch(
       /^COMPLETE {2}register: \d+ states, nothing found with at most 2 requests, 1 crash\n$/,
@@ -133,7 +133,7 @@ describe('without a violation', () => {
     });
   });
 
-  it('tells how far it came on Ctrl-C', async () => {
+  it('reports how far it got on Ctrl-C', async () => {
     let yields = 0;
     sandbox.onYield = () => void ((yields += 1) === 10 && sandbox.pressCtrlC());
     expect(await explore('--requests', 'any', '--json')).toBe(130);
@@ -155,7 +155,7 @@ describe('without a violation', () => {
     expect(sandbox.stdout).toContain('nothing to check in any state: never-met');
   });
 
-  it('searches the Raft core that ships, whose members are alike', async () => {
+  it('searches the built-in Raft core, whose members are symmetric', async () => {
     expect(
       await run('explore', '--scenario', 'raft', '--depth', '8', '--strategy', 'breadth', '--json'),
     ).toBe(0);
@@ -168,14 +168,14 @@ describe('without a violation', () => {
   });
 });
 
-describe('what is refused', () => {
+describe('explore rejects', () => {
   it.each([
     [['--timers', 'tick=1'], "there is no timer 'tick'; the nodes have none"],
     [['--crashes', 'many'], 'or any'],
     [['--properties', 'requests-delivered'], '--properties names none'],
     [['--memory', '1kB'], 'from 256MB to 16GB'],
     [['--strategy', 'depth'], 'breadth'],
-  ])('%j', async (argv, message) => {
+  ])('the options %j', async (argv, message) => {
     expect(await explore(...argv)).toBe(2);
     expect(sandbox.stderr).toContain(message);
   });
@@ -209,7 +209,7 @@ describe('what is refused', () => {
     expect(sandbox.stderr).toMatch(message);
   });
 
-  it('a violation that needs what the search has left in a variable of the module', async () => {
+  it('a violation that depends on data which the search left in a module variable', async () => {
     const counting = FIXED.replace('const replica:', 'let steps = 0;\nconst replica:');
     write(
       'register.ts',

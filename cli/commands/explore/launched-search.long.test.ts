@@ -12,11 +12,11 @@ afterAll(() => {
   rmSync(out, { recursive: true, force: true });
 });
 
-/** Not `maxRSS`: a process inherits that from the one that has started it. */
+/** `maxRSS` is unsuitable, because a process inherits it from its parent. */
 const PEAK = `data:text/javascript,import { readFileSync } from 'node:fs';
 process.on('exit', () => process.stderr.write('peak ' + parseInt(readFileSync('/proc/self/status', 'utf8').split('VmHWM:')[1])));`;
 
-/** The document of the real command, and the most memory that it has had, in MB. */
+/** Returns the real command's JSON output, and its peak memory in MB. */
 function launched(...argv: string[]): Promise<{ document: unknown; peak: number }> {
   return new Promise((resolve) => {
     const command = ['--import', PEAK, LAUNCHER, 'sim', ...argv, '--json'];
@@ -39,7 +39,7 @@ async function expectReplays({ run }: Document, mutant: string): Promise<void> {
 describe('Viewstamped Replication', { timeout: 0 }, () => {
   const system = ['--system', 'examples/viewstamped/viewstamped.ts'];
 
-  it('is searched completely, with the same answer on one thread and on three', async () => {
+  it('is searched completely, with the same result on one thread and on three', async () => {
     const [alone, together] = [
       await explored(...system, '--jobs', '1'),
       await explored(...system, '--jobs', '3'),
@@ -85,7 +85,7 @@ describe('the Raft core', { timeout: 0 }, () => {
     },
   );
 
-  it('keeps to its memory, and goes on with walks', async () => {
+  it('stays within its memory limit, and continues with random walks', async () => {
     let search: Document | undefined;
     // A busy machine needs longer to fill the memory.
     for (const duration of ['1m', '3m', '9m']) {

@@ -51,19 +51,19 @@ describe('check-history says whether a history is linearizable', () => {
     await expect(sandbox.stdout).toMatchFileSnapshot('../../golden/history-not-linearizable.txt');
   });
 
-  it('says in one line that there is an order, and exits with 0', async () => {
+  it('prints one line for a linearizable history, and exits with 0', async () => {
     expect(await check(SOUND_STORE, '--model', 'kv')).toBe(0);
     expect(sandbox.stdout).toBe('LINEARIZABLE  history.jsonl: 4 operations on a kv, checked in 1 ms\n');
   });
 
-  it('says that it has not found out within its steps, and exits with 4', async () => {
+  it('reports an undecided result at the step limit, and exits with 4', async () => {
     expect(await check(STALE_READ, '--model', 'cas-register', '--steps', '3')).toBe(4);
     await expect(sandbox.stdout).toMatchFileSnapshot('../../golden/history-undecided.txt');
     expect(await check(STALE_READ, '--model', 'cas-register', '--steps', '3', '--json')).toBe(4);
     expect(JSON.parse(sandbox.stdout)).toEqual({ schema: 1, verdict: 'unknown', operations: 5, ms: 1 });
   });
 
-  it('says the verdict only with --quiet', async () => {
+  it('prints only the verdict with --quiet', async () => {
     expect(await check(STALE_READ, '--model', 'cas-register', '--quiet')).toBe(1);
     expect(sandbox.stdout).toBe(
       'NOT LINEARIZABLE  history.jsonl: 5 operations on a cas-register, checked in 1 ms\n',
@@ -97,12 +97,12 @@ describe('check-history says whether a history is linearizable', () => {
     });
   });
 
-  it('takes empty lines, carriage returns and a byte order mark for what they are', async () => {
+  it('accepts empty lines, carriage returns and a byte order mark', async () => {
     const lines = STALE_READ.slice(0, 2).map((line) => `${JSON.stringify(line)}\r`);
     expect(await check([`\ufeff${lines[0] ?? ''}`, '', lines[1] ?? ''], '--model', 'register')).toBe(0);
   });
 
-  it('leaves out the nemesis and fields that mean nothing here', async () => {
+  it('ignores the nemesis and unknown fields', async () => {
     const noise = { process: 'nemesis', type: 'info', f: 'start', value: 'partition' };
     const write = { process: 0, type: 'invoke', f: 'write', value: 1, index: 4, time: 2 ** 60 };
     const done = { ...write, type: 'ok' };
@@ -126,7 +126,7 @@ describe('check-history says whether a history is linearizable', () => {
     expect(sandbox.stderr).toMatch(/^error: none\.jsonl: cannot read the history: there is no such file/);
   });
 
-  it('refuses bytes that are no text, which it could not tell apart', async () => {
+  it('rejects invalid UTF-8, which could make different values look equal', async () => {
     const lines = ['{"process":0,"type":"invoke","f":"write","value":1}', '{"process":"\xe9"}'];
     writeFileSync(join(sandbox.directory, 'latin1.jsonl'), lines.join('\n'), 'latin1');
     const argv = ['check-history', 'latin1.jsonl', '--model', 'register'];
@@ -139,7 +139,7 @@ const invoke = { process: 0, type: 'invoke', f: 'write', value: 1 };
 const DEEP = '['.repeat(100_000) + ']'.repeat(100_000);
 const askedCas = { process: 0, type: 'invoke', f: 'cas', value: [1, 2] };
 
-describe('a line that is wrong is named with its line and column, what was found, and what would be right', () => {
+describe('an invalid line is reported with its line and column, and the found and expected values', () => {
   it.each<[what: string, model: string, lines: (object | string)[], at: string, message: RegExp]>([
     [
       'no JSON',
@@ -320,7 +320,7 @@ describe('a line that is wrong is named with its line and column, what was found
       '1:12',
       /^found \[{40}…, expected "process" to be a number or a string$/,
     ],
-  ])('%s', async (_, model, lines, at, message) => {
+  ])('for %s', async (_, model, lines, at, message) => {
     expect(await check(lines, '--model', model, '--json')).toBe(2);
     const { error } = errorDocumentSchema.parse(JSON.parse(sandbox.stdout));
     expect(error).toMatchObject({ kind: 'history', file: 'history.jsonl' });

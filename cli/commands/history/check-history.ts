@@ -19,17 +19,17 @@ import type { HistoryModel } from './history-models.ts';
 import { initialOption, initialValue } from './initial-value.ts';
 import { windowDocument, windowReport } from './window-report.ts';
 
-/** Whether a history of operations is linearizable. */
+/** The options of the `check-history` command. */
 export interface CheckHistoryRequest extends Request {
   readonly file: string;
   readonly model: HistoryModel;
-  /** What each register or key has to begin with; absent: nothing. */
+  /** The initial value of each register or key. Default: none. */
   readonly initial?: Scalar;
-  /** Steps that the search may take; null for the default. */
+  /** The maximum number of search steps, or null for the default. */
   readonly steps: number | null;
 }
 
-/** `vacuous`: there is an order, but nothing that it could not have explained. */
+/** The verdict on a history. `vacuous` means that it has no completed operation, so any system would pass. */
 type HistoryVerdict = LinearizabilityVerdict | 'vacuous';
 
 const EXIT_CODES: Readonly<Record<HistoryVerdict, ExitCode>> = {
@@ -39,7 +39,10 @@ const EXIT_CODES: Readonly<Record<HistoryVerdict, ExitCode>> = {
   vacuous: EXIT.vacuous,
 };
 
-/** Says whether a history of operations is linearizable, and if not, which of them no order explains. */
+/**
+ * Checks whether a history is linearizable, and if it is not, shows the smallest window of operations that no
+ * order explains.
+ */
 export async function checkHistory(
   request: CheckHistoryRequest,
   show: Show,
@@ -61,7 +64,7 @@ export async function checkHistory(
   });
   const { events, lines } = reader;
   const { operations } = result;
-  // Without an answer any system passes, one that does nothing included.
+  // Without any response, every system passes, including one that does nothing.
   const verdict = events.some(({ kind }) => kind === 'ok') ? result.verdict : 'vacuous';
   const { window } = result;
   const other = scalarIn(result.otherInitial);
@@ -102,15 +105,18 @@ export async function checkHistory(
         ...(show.quiet || window === undefined
           ? []
           : [...windowReport(shownOperations, { ...window, initial: reader.initial }, file, paint), '']),
-        ...(show.quiet ? [] : otherBeginning(request, other, ofWindow)),
+        ...(show.quiet ? [] : initialValueHint(request, other, ofWindow)),
         `${paint.red('NOT LINEARIZABLE')}  ${about}`,
       ]);
   }
   return EXIT_CODES[verdict];
 }
 
-/** What would have to be there first, for the whole or for the window alone, and the command that says so. */
-function otherBeginning(
+/**
+ * Suggests the initial value that would make the whole history or the window linearizable, with the command
+ * that passes it.
+ */
+function initialValueHint(
   { file, model }: CheckHistoryRequest,
   ofAll: Scalar | undefined,
   ofWindow: Scalar | undefined,
@@ -128,7 +134,7 @@ function otherBeginning(
   ];
 }
 
-/** The state of an object as a file can have it. */
+/** Converts a model's state to a value that a history file can contain, or to undefined if there is none. */
 function scalarIn(state: ScalarState | undefined): Scalar | undefined {
   return typeof state === 'symbol' ? undefined : state;
 }
@@ -141,7 +147,7 @@ function interruptedCheck(file: string, known: LinearizabilityVerdict | undefine
   return new CommandError('interrupted', message);
 }
 
-/** A longer search would take hours. */
+/** The maximum value of `--steps`. A longer search would take hours. */
 const MAX_STEPS = 1_000_000_000_000;
 
 /** The command `check-history`. */

@@ -8,7 +8,7 @@ function textOf(content: string): TraceText {
   return { lineCount: lines.length, line: (index) => lines[index] ?? '' };
 }
 
-/** Values with everything in them that could be taken for a bracket. */
+/** Values that contain every character that could be mistaken for a bracket. */
 const value = fc.constantFrom(
   '1',
   'nil',
@@ -37,7 +37,7 @@ const between = fc.constantFrom(
   '#_#_[1] "(" ',
 );
 
-it('finds every map where it stands, whatever is between them', () => {
+it('finds every EDN map at its position, whatever is between the maps', () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(between, form), { maxLength: 6 }),

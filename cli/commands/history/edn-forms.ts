@@ -1,23 +1,23 @@
 import type { TraceText } from '../../../sim/index.ts';
 import type { Excerpt } from './history-fault.ts';
-import { HistoryFault } from './history-fault.ts';
-import { cutShort } from './history-line.ts';
+import { HistorySyntaxError } from './history-fault.ts';
+import { truncateForMessage } from './history-line.ts';
 
-/** What may stand between maps without a meaning: blanks, commas, comments, and the tags of records. */
+/** Matches what may be skipped between maps: white space, commas, comments, and the tags of records. */
 const BETWEEN = /(?:[\s,]+|;[^]*|#(?![_"{([])[^\s,;"{}()[\]]*)*/y;
 
-/** Anything else up to the next blank or bracket. */
+/** Matches any other token, up to the next white space or bracket. */
 const TOKEN = /[^\s,;"{}()[\]]+|[^]/y;
 
-/** Longest map: one that is not closed must not take in the rest of a long file. */
+/** The maximum length of a map, so that an unclosed one does not swallow the rest of a long file. */
 const MAX_CHARACTERS = 1 << 24;
 
-/** A form that has begun, and may go on for more lines. */
-interface Open {
+/** An EDN form that has begun, and may continue on later lines. */
+interface OpenForm {
   readonly line: number;
   readonly column: number;
   readonly lines: string[];
-  /** `#_` stands before it. */
+  /** Whether the form follows the discard marker `#_`. */
   readonly isDiscarded: boolean;
   length: number;
   depth: number;
@@ -25,13 +25,13 @@ interface Open {
 }
 
 /**
- * The maps of a text in EDN, from a line on, as they stand there: one after the other or in lists and vectors, several on a
- * line or one on several. Null after each line, so that a caller can pause.
+ * Yields the source text of each map in an EDN file, from a given line on. Maps may be inside lists and
+ * vectors, share a line or span several. It also yields null after each line, so that the caller can pause.
  *
- * @throws {HistoryFault} for anything else
+ * @throws {HistorySyntaxError} for anything that is not a map
  */
 export function* ednForms(text: TraceText, firstLine: number): Generator<Excerpt | null> {
-  const forms = new Forms();
+  const forms = new FormScanner();
   for (let index = firstLine; index < text.lineCount; index += 1) {
     const line = text.line(index);
     let at = 0;
@@ -44,19 +44,19 @@ export function* ednForms(text: TraceText, firstLine: number): Generator<Excerpt
   forms.end();
 }
 
-/** Takes one form after the other. */
-class Forms {
-  /** The map that {@link next} has come to the end of; null if it was something else. */
+/** Splits EDN text into top-level forms, line by line. */
+class FormScanner {
+  /** The map that the last call of {@link next} completed, or null if it completed none. */
   found: Excerpt | null = null;
-  private open: Open | null = null;
+  private open: OpenForm | null = null;
   private lists = 0;
   private discards = 0;
 
-  /** Goes on from a place in a line; returns how far it has come. */
+  /** Scans a line from the index `from`, and returns the index at which it stopped. */
   next(line: string, number: number, from: number): number {
     this.found = null;
-    if (this.open !== null) return this.goOn(this.open, line, from);
-    const at = after(BETWEEN, line, from);
+    if (this.open !== null) return this.continueForm(this.open, line, from);
+    const at = skipPattern(BETWEEN, line, from);
     const sign = line[at];
     if (sign === undefined) return at;
     const isDiscarded = this.discards > 0;
@@ -71,7 +71,7 @@ class Forms {
         depth: 0,
         inText: false,
       };
-      return this.goOn(this.open, line, at);
+      return this.continueForm(this.open, line, at);
     }
     if (line.startsWith('#_', at)) {
       this.discards += 1;
@@ -80,21 +80,22 @@ class Forms {
     if (sign === '[' || sign === '(') this.lists += 1;
     else if ((sign === ']' || sign === ')') && this.lists > 0) this.lists -= 1;
     else {
-      const end = after(TOKEN, line, at);
+      const end = skipPattern(TOKEN, line, at);
       const place = { line: number, column: at + 1 };
-      if (!isDiscarded) throw new HistoryFault(place, cutShort(line.slice(at, end)), 'an operation in { }');
+      if (!isDiscarded)
+        throw new HistorySyntaxError(place, truncateForMessage(line.slice(at, end)), 'an operation in { }');
       this.discards -= 1;
       return end;
     }
     return at + 1;
   }
 
-  /** The text has come to its end. */
+  /** Checks that no form is still open at the end of the text. */
   end(): void {
-    if (this.open !== null) throw unclosed(this.open);
+    if (this.open !== null) throw unclosedError(this.open);
   }
 
-  private goOn(open: Open, line: string, from: number): number {
+  private continueForm(open: OpenForm, line: string, from: number): number {
     const end = endOf(open, line, from);
     open.lines.push(line.slice(from, end ?? line.length));
     if (end === null) return line.length;
@@ -105,14 +106,14 @@ class Forms {
   }
 }
 
-/** Where the form ends on this line; null if it goes on. */
-function endOf(open: Open, line: string, from: number): number | null {
+/** Returns the index at which the open form ends on this line, or null if it continues. */
+function endOf(open: OpenForm, line: string, from: number): number | null {
   open.length += line.length - from;
-  if (open.length > MAX_CHARACTERS && open.lines.length > 0) throw unclosed(open);
+  if (open.length > MAX_CHARACTERS && open.lines.length > 0) throw unclosedError(open);
   for (let at = from; at < line.length; at += 1) {
     switch (line.charAt(at)) {
       case '\\':
-        at += 1; // Behind it stands a character of a text, or one by itself: \{
+        at += 1; // Skip the escaped character, in a string or in a character literal such as \{
         break;
       case '"':
         open.inText = !open.inText;
@@ -138,11 +139,11 @@ function endOf(open: Open, line: string, from: number): number | null {
   return null;
 }
 
-function unclosed({ lines, ...place }: Open): HistoryFault {
-  return new HistoryFault(place, cutShort(lines[0] ?? ''), 'a closing }');
+function unclosedError({ lines, ...place }: OpenForm): HistorySyntaxError {
+  return new HistorySyntaxError(place, truncateForMessage(lines[0] ?? ''), 'a closing }');
 }
 
-function after(pattern: RegExp, line: string, at: number): number {
+function skipPattern(pattern: RegExp, line: string, at: number): number {
   pattern.lastIndex = at;
   pattern.test(line);
   return Math.max(at, pattern.lastIndex);

@@ -13,11 +13,11 @@ it.each([
   ['4N', 4],
   ['1/2', '1/2'],
   [':a', ':a'],
-])('%s is a value of EDN', (text, value) => {
+])('parses the EDN value %s', (text, value) => {
   expect(ednValue(text)).toEqual(value);
 });
 
-it('reads any characters and texts one after the other', () => {
+it('parses any sequence of characters and strings', () => {
   const visible = fc.integer({ min: 33, max: 126 }).map((code) => String.fromCharCode(code));
   const value = fc.oneof(
     visible.map((letter) => ({ written: `\\${letter}`, value: letter })),

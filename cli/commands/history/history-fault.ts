@@ -1,27 +1,27 @@
-/** A place in a file; lines and columns count from 1. */
-export interface Place {
+/** A position in a file. Lines and columns are counted from 1. */
+export interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
-/** A part of a file, and where it begins. */
-export interface Excerpt extends Place {
+/** A piece of a file's text, and the position at which it begins. */
+export interface Excerpt extends TextPosition {
   readonly text: string;
 }
 
-/** What stands there is none of a history: where, what was found, and what would be right. */
-export class HistoryFault extends Error {
-  readonly place: Place;
+/** The error for invalid content in a history file, with its position and the found and expected values. */
+export class HistorySyntaxError extends Error {
+  readonly position: TextPosition;
 
-  constructor(place: Place, found: string, expected: string, hint = '') {
+  constructor(place: TextPosition, found: string, expected: string, hint = '') {
     super(`found ${found}, expected ${expected}${hint}`);
-    this.name = 'HistoryFault';
-    this.place = place;
+    this.name = 'HistorySyntaxError';
+    this.position = place;
   }
 }
 
-/** Where a character of an excerpt stands, by its index. */
-export function placeIn({ text, line, column }: Excerpt, index: number): Place {
+/** Returns the file position of the character at an index of an excerpt. */
+export function positionIn({ text, line, column }: Excerpt, index: number): TextPosition {
   const before = text.slice(0, index).split('\n');
   const last = before.at(-1) ?? '';
   return before.length === 1
@@ -29,7 +29,7 @@ export function placeIn({ text, line, column }: Excerpt, index: number): Place {
     : { line: line + before.length - 1, column: last.length + 1 };
 }
 
-/** Where the first character stands that is no blank. */
-export function placeOfContent(excerpt: Excerpt): Place {
-  return placeIn(excerpt, excerpt.text.length - excerpt.text.trimStart().length);
+/** Returns the file position of an excerpt's first non-blank character. */
+export function positionOfContent(excerpt: Excerpt): TextPosition {
+  return positionIn(excerpt, excerpt.text.length - excerpt.text.trimStart().length);
 }

@@ -3,18 +3,18 @@ import type { Sliced } from '../../../sim/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../../../runner/files/input-file.ts';
 import { linesOf } from '../../../runner/files/input-lines.ts';
-import { HistoryFault } from './history-fault.ts';
+import { HistorySyntaxError } from './history-fault.ts';
 import { firstLineOf, formatOf } from './history-format.ts';
 import type { HistoryRules } from './history-models.ts';
 import { HistoryReader } from './history-reader.ts';
 
-/** Events and lines read without a pause: some hundredths of a second. */
+/** The number of events and lines that are read between two yields, which take hundredths of a second. */
 const SLICE = 8_192;
 
 /**
- * Reads a history from its file, event by event, in the format that its beginning shows.
+ * Reads a history file in slices, detecting its format from its beginning.
  *
- * @throws {CommandError} of kind `history`, with line and column if the file is there
+ * @throws {CommandError} of kind `history`, with line and column if the file exists
  */
 export function* historyInSlices(
   path: string,
@@ -23,12 +23,12 @@ export function* historyInSlices(
 ): Sliced<HistoryReader> {
   try {
     const bytes = readInputFile(resolve(directory, path), MAX_LINES_BYTES);
-    const packed = packedAs(bytes);
+    const packed = describeBinary(bytes);
     if (packed !== null) throw new UnreadableFile(packed);
-    const text = linesOf(bytes, decoded);
+    const text = linesOf(bytes, decodeLine);
     const firstLine = firstLineOf(text);
     const format = formatOf(text, firstLine);
-    const reader = new HistoryReader(rules, format.nothing);
+    const reader = new HistoryReader(rules, format.missingValue);
     let taken = 0;
     for (const event of format.events(text, firstLine)) {
       if (event !== null) reader.take(event);
@@ -37,8 +37,8 @@ export function* historyInSlices(
     }
     return reader;
   } catch (error) {
-    if (error instanceof HistoryFault) {
-      throw new CommandError('history', error.message, { position: { file: path, ...error.place } });
+    if (error instanceof HistorySyntaxError) {
+      throw new CommandError('history', error.message, { position: { file: path, ...error.position } });
     }
     if (error instanceof UnreadableFile) {
       throw new CommandError('history', `cannot read the history: ${error.message}`, {
@@ -49,7 +49,7 @@ export function* historyInSlices(
   }
 }
 
-/** Files that have to be unpacked first, by their first bytes. */
+/** The magic bytes of archives and binary formats, each with the way to get a text file from it. */
 const PACKED: readonly (readonly [first: string, name: string, conversion: string])[] = [
   ['\x1f\x8b', 'a gzip archive', 'gunzip'],
   ['PK\x03\x04', 'a zip archive', 'unzip'],
@@ -59,8 +59,8 @@ const PACKED: readonly (readonly [first: string, name: string, conversion: strin
   ['JEPSEN', "Jepsen's binary file", 'the history.edn next to it'],
 ];
 
-/** What the file is instead of text, and what to do with it; null for a text. */
-function packedAs(bytes: Buffer): string | null {
+/** Describes a binary file and how to convert it, or returns null for a text file. */
+function describeBinary(bytes: Buffer): string | null {
   const start = bytes.toString('latin1', 0, 6);
   const packed = PACKED.find(([first]) => start.startsWith(first));
   return packed === undefined ? null : `it is ${packed[1]}: use ${packed[2]}`;
@@ -68,8 +68,8 @@ function packedAs(bytes: Buffer): string | null {
 
 const UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** The text of a line. What is not UTF-8 is refused: with something put in its place, two texts could become the same. */
-function decoded(line: Buffer, index: number): string {
+/** Decodes a line as strict UTF-8. Replacing invalid bytes instead could make two different values equal. */
+function decodeLine(line: Buffer, index: number): string {
   try {
     return UTF_8.decode(line);
   } catch {

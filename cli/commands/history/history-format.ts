@@ -1,24 +1,27 @@
 import type { TraceText } from '../../../sim/index.ts';
 import { ednOperations } from './edn-operations.ts';
 import type { Excerpt } from './history-fault.ts';
-import { HistoryFault, placeOfContent } from './history-fault.ts';
+import { HistorySyntaxError, positionOfContent } from './history-fault.ts';
 import type { HistoryLine } from './history-line.ts';
-import { cutShort } from './history-line.ts';
+import { truncateForMessage } from './history-line.ts';
 import { jsonLine } from './json-line.ts';
 import { isLogged, logLine } from './log-line.ts';
 
-/** How the events of a history are read. */
+/** The parser of one history file format. */
 export interface HistoryFormat {
-  /** The events from a line on, one after the other; null after a line without one. */
+  /** Yields the events from a given line on, and null for a line without an event. */
   readonly events: (text: TraceText, firstLine: number) => Generator<HistoryLine | null>;
-  /** What a `get` answers where there is nothing. */
-  readonly nothing: '' | null;
+  /** The value that a `get` returns for a missing key in this format. */
+  readonly missingValue: '' | null;
 }
 
-const JSON_LINES: HistoryFormat = { events: lineByLine(jsonLine), nothing: null };
-/** Key-value stores in EDN are those that Porcupine's tests have, which answer an empty text. */
-const EDN: HistoryFormat = { events: ednOperations, nothing: '' };
-const LOG: HistoryFormat = { events: lineByLine(logLine), nothing: '' };
+const JSON_LINES: HistoryFormat = { events: lineByLine(jsonLine), missingValue: null };
+/**
+ * The EDN format. Key-value histories in EDN come from Porcupine's tests, whose stores return an empty string
+ * for a missing key.
+ */
+const EDN: HistoryFormat = { events: ednOperations, missingValue: '' };
+const LOG: HistoryFormat = { events: lineByLine(logLine), missingValue: '' };
 
 function lineByLine(read: (line: Excerpt) => HistoryLine | null): HistoryFormat['events'] {
   return function* (text, firstLine) {
@@ -27,10 +30,10 @@ function lineByLine(read: (line: Excerpt) => HistoryLine | null): HistoryFormat[
   };
 }
 
-/** A log begins with other things than operations. */
+/** The number of lines that are searched for a first operation, because a log begins with other output. */
 const LOG_LINES = 10_000;
 
-/** Formats that are not read, by the beginning of their first line, and what turns them into one that is. */
+/** The unsupported formats, each with a pattern for its first line and a command that converts it. */
 const OTHERS: readonly (readonly [first: RegExp, name: string, conversion: string])[] = [
   [/^\[\s*(\{\s*"|\{?$)/, 'a JSON list', "jq -c '.[]' FILE"],
   [/^\{$/, 'a JSON object on several lines', 'jq -c . FILE'],
@@ -42,20 +45,21 @@ const OTHERS: readonly (readonly [first: RegExp, name: string, conversion: strin
 ];
 
 /**
- * The format of a history, by its first line, or by the first that tells of an operation. `firstLine`: see {@link firstLineOf}.
+ * Detects the format of a history from its first line, or from the first log line with an operation. For
+ * `firstLine`, see {@link firstLineOf}.
  *
- * @throws {HistoryFault} for a format that is not read
+ * @throws {HistorySyntaxError} for an unsupported format
  */
 export function formatOf(text: TraceText, firstLine: number): HistoryFormat {
   const first = text.line(firstLine);
   const content = first.trim();
-  const place = placeOfContent({ text: first, line: firstLine + 1, column: 1 });
+  const place = positionOfContent({ text: first, line: firstLine + 1, column: 1 });
   if (EDN_BEGINNING.test(beginningOf(text, firstLine))) return EDN;
   const other = OTHERS.find(([pattern]) => pattern.test(content));
   if (other !== undefined) {
     const [, name, conversion] = other;
     const expected = `one operation on each line, in JSON or EDN: convert it, as with ${conversion}`;
-    throw new HistoryFault(place, name, expected);
+    throw new HistorySyntaxError(place, name, expected);
   }
   if (content === '' || /^([{["]|(-?\d[\w.+-]*|true|false|null)$)/.test(content)) {
     if (!isLogged(first)) return JSON_LINES;
@@ -65,13 +69,16 @@ export function formatOf(text: TraceText, firstLine: number): HistoryFormat {
   }
   const expected =
     'a history: JSON Lines such as {"process":0,"type":"invoke","f":"read"}, the history.edn of Jepsen or Maelstrom, or a log that Porcupine reads';
-  throw new HistoryFault(place, cutShort(JSON.stringify(content)), expected);
+  throw new HistorySyntaxError(place, truncateForMessage(JSON.stringify(content)), expected);
 }
 
-/** An operation as EDN has it, in any brackets and behind any tags and what `#_` leaves out; or an empty list. */
+/**
+ * Matches the beginning of an EDN history: a map after any brackets, tags or discarded forms, or an empty
+ * list.
+ */
 const EDN_BEGINNING = /^[[(\s,]*(#_|(#[\w.:]+\s*)?\{[\s,]*(:|#_|\})|[\])]$)/;
 
-/** The first of what stands in the file, without comments. What a format looks like shows in its first few signs. */
+/** Returns the first 100 or so characters of a file without comments, which suffice to detect its format. */
 function beginningOf(text: TraceText, firstLine: number): string {
   let beginning = '';
   for (let index = firstLine; index < text.lineCount && beginning.length < 100; index += 1)
@@ -83,14 +90,17 @@ function beginningOf(text: TraceText, firstLine: number): string {
   return beginning;
 }
 
-/** The first line that is neither empty nor a comment of EDN, counted from 0; the last if there is none. */
+/**
+ * Returns the index of the first line that is neither empty nor an EDN comment, or of the last line if there
+ * is none.
+ */
 export function firstLineOf(text: TraceText): number {
   let index = 0;
   while (index < text.lineCount - 1 && isBlank(text.line(index))) index += 1;
   return index;
 }
 
-/** An empty line, or a comment of EDN. */
+/** Whether a line is empty or an EDN comment. */
 function isBlank(text: string): boolean {
   return /^\s*(;|$)/.test(text);
 }

@@ -19,7 +19,7 @@ function check(text: string | Uint8Array, model: string, ...options: string[]): 
   return sandbox.run(new FakeBackend(), 'check-history', 'history', '--model', model, ...options);
 }
 
-/** A value that was read after another had been written in its place. */
+/** A stale read: it returns a value that has already been overwritten. */
 const STALE = `{:type :invoke, :f :write, :value 1, :process 0, :time 10, :index 0}
 {:type :ok, :f :write, :value 1, :process 0, :time 20, :index 1}
 {:type :info, :f :start-partition, :process :nemesis, :value {"n1" #{"n2"}}, :time 25}
@@ -30,7 +30,7 @@ const STALE = `{:type :invoke, :f :write, :value 1, :process 0, :time 10, :index
 {:type :ok, :f :read, :value 1, :process 1, :time 60, :index 5}
 `;
 
-it('knows a process by its name, however its accents are written', async () => {
+it('identifies a process by its name, whichever Unicode normal form it has', async () => {
   const name = 'Zoë';
   const line = (type: string, process: string): string =>
     JSON.stringify({ process, type, f: 'write', value: 1 });
@@ -106,7 +106,7 @@ describe('a history in EDN', () => {
     );
   });
 
-  it('may be of a key-value store that answers an empty text where there is nothing', async () => {
+  it('may come from a key-value store that returns an empty string for a missing key', async () => {
     const lines = [
       '{:process 0, :type :invoke, :f :get, :key "4", :value nil}',
       '{:process 0, :type :ok, :f :get, :key "4", :value ""}',
@@ -155,18 +155,18 @@ describe('a log that Porcupine reads', () => {
     'INFO  jepsen.util - 2\t:ok\t:read\t2',
   ].join('\n');
 
-  it('is checked, whatever else stands in it', async () => {
+  it('is checked, ignoring the lines that are not operations', async () => {
     expect(await check(LOG, 'cas-register')).toBe(0);
     expect(sandbox.stdout).toContain('3 operations');
     expect(await check(LOG.replace(':read\t2', ':read\t3'), 'cas-register')).toBe(1);
   });
 
-  it('may begin with a date, and have lines that a logger has not begun', async () => {
+  it("may begin with a date, and have lines without the logger's prefix", async () => {
     const head = '2025-11-02 10:00:00,011{GMT}\tINFO\t[main] jepsen.core: Running test:\n{:concurrency 2}\n';
     expect(await check(head + LOG, 'cas-register')).toBe(0);
   });
 
-  it('may be without what a logger puts before each line', async () => {
+  it("may lack the logger's prefix on every line", async () => {
     expect(await check(LOG.replace(/^.* - /gm, ''), 'cas-register')).toBe(0);
   });
 });
@@ -184,7 +184,7 @@ describe('JSON Lines of independent objects', () => {
   });
 });
 
-describe('what is not read is named, with what to do', () => {
+describe('an unsupported format is named, with a way to convert it', () => {
   it.each<[what: string, text: string | Uint8Array, message: RegExp]>([
     [
       'a JSON list',
@@ -218,7 +218,7 @@ describe('what is not read is named, with what to do', () => {
       '{"process":0,"type":"invoke","f":"get","key":"a"}',
       /found "get", expected "f" to be "read", "write"; the model kv has it: use --model kv/,
     ],
-  ])('%s', async (_, text, message) => {
+  ])('for %s', async (_, text, message) => {
     expect(await check(text, 'register')).toBe(2);
     expect(sandbox.stderr).toMatch(message);
   });
@@ -262,7 +262,7 @@ describe('all formats', () => {
     );
   });
 
-  it('are refused with a position, and never make the reader fail', async () => {
+  it('reject invalid input with a position, and never crash the reader', async () => {
     const piece = fc.constantFrom(
       '{',
       '}',

@@ -1,15 +1,17 @@
 import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
 import { lookAlikeIn } from '../../../sim/index.ts';
-import type { Excerpt, Place } from './history-fault.ts';
-import { HistoryFault, placeIn, placeOfContent } from './history-fault.ts';
+import type { Excerpt, TextPosition } from './history-fault.ts';
+import { HistorySyntaxError, positionIn, positionOfContent } from './history-fault.ts';
 
-/** How a format writes the name of a field, and finds the value behind it. */
+/**
+ * The syntax of field names in a history format: how to print one, and how to find its value in the source.
+ */
 export interface Notation {
   name(field: string): string;
   before(field: string): RegExp;
 }
 
-/** One event of a history, which is a line in most formats. Its fields are checked as they are taken. */
+/** One event of a history, which is one line in most formats. Its fields are validated as they are read. */
 export class HistoryLine {
   private readonly fields: Readonly<Record<string, unknown>>;
   private readonly source: Excerpt;
@@ -21,67 +23,78 @@ export class HistoryLine {
     this.notation = notation;
   }
 
-  /** The line that it begins on, counted from 1. */
+  /** The number of the line on which the event begins, counted from 1. */
   get number(): number {
     return this.source.line;
   }
 
-  /** Whether the field is there. */
+  /** Whether the event has this field. */
   has(name: string): boolean {
     return Object.hasOwn(this.fields, name);
   }
 
-  /** The field as it is; undefined if it is not there. */
+  /** Returns a field's raw value, or undefined if it is missing. */
   field(name: string): unknown {
     return this.fields[name];
   }
 
-  /** One of these words. `hintOf`: what is to be said of another one, if anything. */
-  word<Word extends string>(
+  /**
+   * Returns a field's value, which must be one of `choices`. `hintOf` may give a hint for any other value.
+   */
+  oneOf<Choice extends string>(
     name: string,
-    words: readonly Word[],
+    choices: readonly Choice[],
     hintOf?: (value: unknown) => string | undefined,
-  ): Word {
+  ): Choice {
     const value = this.fields[name];
-    const known = words.find((word) => word === value);
+    const known = choices.find((choice) => choice === value);
     if (known !== undefined) return known;
-    const nearest = typeof value === 'string' ? nearestWord(value, words) : null;
+    const nearest = typeof value === 'string' ? nearestWord(value, choices) : null;
     const hint = hintOf?.(value) ?? (nearest === null ? '' : `; did you mean ${nearest}?`);
-    throw this.fault(name, words.map((word) => `"${word}"`).join(', '), hint);
+    throw this.fieldError(name, choices.map((choice) => `"${choice}"`).join(', '), hint);
   }
 
   /**
-   * Refuses a number, or a list with one, that is too large to be distinguished from its neighbours: a read of one
-   * would pass for a read of the other.
+   * Rejects a field with a number beyond 2^53−1, even inside a list. Rounding could make a read of one value
+   * pass for a read of another.
    */
-  exact(name: string): void {
+  expectSafeNumbers(name: string): void {
     const value = this.fields[name];
     if (!(Array.isArray(value) ? value.flat(2).some(isRounded) : isRounded(value))) return;
     const at = this.indexOf(name) ?? 0;
-    const [asWritten = shown(value)] = /^(?:\[[^\]]*\]|[^,}\s]+)/.exec(this.source.text.slice(at)) ?? [];
+    const [asWritten = formatValue(value)] =
+      /^(?:\[[^\]]*\]|[^,}\s]+)/.exec(this.source.text.slice(at)) ?? [];
     const expected = `${this.notation.name(name)} to have numbers from −(2^53−1) to 2^53−1, or strings`;
-    throw new HistoryFault(this.placeOf(name), cutShort(asWritten), expected);
+    throw new HistorySyntaxError(this.positionOf(name), truncateForMessage(asWritten), expected);
   }
 
-  /** Refuses a field for what it is. */
-  fault(name: string, expected: string, hint = ''): HistoryFault {
+  /** Returns the error for a field that does not have the expected value. */
+  fieldError(name: string, expected: string, hint = ''): HistorySyntaxError {
     const isThere = this.has(name);
-    const found = isThere ? shown(this.fields[name]) : 'no such field';
+    const found = isThere ? formatValue(this.fields[name]) : 'no such field';
     const why = isThere ? hint : `${hint}${this.lookAlike()}`;
-    return new HistoryFault(this.placeOf(name), found, `${this.notation.name(name)} to be ${expected}`, why);
+    return new HistorySyntaxError(
+      this.positionOf(name),
+      found,
+      `${this.notation.name(name)} to be ${expected}`,
+      why,
+    );
   }
 
-  /** Where the value of a field stands; where the event begins if there is none. */
-  placeOf(name: string): Place {
+  /** Returns the position of a field's value, or of the event if the field is missing. */
+  positionOf(name: string): TextPosition {
     const at = this.indexOf(name);
-    return at === null ? placeOfContent(this.source) : placeIn(this.source, at);
+    return at === null ? positionOfContent(this.source) : positionIn(this.source, at);
   }
 
-  /** What looks like a blank or a quotation mark and is none, so that a field is not found; empty if nothing does. */
+  /**
+   * Describes a character that looks like a space or a quotation mark but is not, which can hide a field.
+   * Returns an empty string if there is none.
+   */
   private lookAlike(): string {
     const found = lookAlikeIn(this.source.text);
     if (found === null) return '';
-    const { line, column } = placeIn(this.source, found.offset);
+    const { line, column } = positionIn(this.source, found.offset);
     return ` (${line}:${column} is ${found.name}: write ${found.plain})`;
   }
 
@@ -95,23 +108,28 @@ function isRounded(value: unknown): boolean {
   return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER;
 }
 
-/** Longest text of a value in a message. */
+/** The maximum length of a value in a message. */
 const MAX_SHOWN = 40;
 
-/** A value as it stands in the file, cut short. */
-export function shown(value: unknown): string {
-  return cutShort(JSON.stringify(upTo(MAX_SHOWN, value)));
+/** Formats a value as JSON for a message, truncated if it is long. */
+export function formatValue(value: unknown): string {
+  return truncateForMessage(JSON.stringify(limitDepth(MAX_SHOWN, value)));
 }
 
-/** A text of the file, cut short. */
-export function cutShort(text: string): string {
+/** Truncates a piece of the file for a message. */
+export function truncateForMessage(text: string): string {
   return text.length <= MAX_SHOWN ? text : `${text.slice(0, MAX_SHOWN)}…`;
 }
 
-/** A value without what is nested deeper than `levels`: each level takes a character or more. */
-function upTo(levels: number, value: unknown): unknown {
+/**
+ * Removes everything that is nested deeper than `levels`. Each level takes at least one character, so deeper
+ * parts would be truncated anyway.
+ */
+function limitDepth(levels: number, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (levels === 0) return null;
-  if (Array.isArray(value)) return value.map((item) => upTo(levels - 1, item));
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, upTo(levels - 1, field)]));
+  if (Array.isArray(value)) return value.map((item) => limitDepth(levels - 1, item));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, field]) => [name, limitDepth(levels - 1, field)]),
+  );
 }

@@ -8,35 +8,38 @@ import type {
 } from '../../../sim/index.ts';
 import { compareAndSetRegister, keyValueStore, register } from '../../../sim/index.ts';
 
-/** What the operations of a history are about. */
+/** The data model that a history is checked against. */
 export type HistoryModel = 'register' | 'cas-register' | 'kv';
 
 /** The models of `check-history`, in the order in which they are shown. */
 export const HISTORY_MODELS: readonly HistoryModel[] = ['register', 'cas-register', 'kv'];
 
-/** What can be asked in a history. */
+/** An operation that a history can contain. */
 export type HistoryInput = RegisterInput | CompareAndSetInput | KeyValueInput;
 
-/** What a history says by `f`. */
+/** The values of the field `f` in a history. */
 export type HistoryFunction = 'read' | 'write' | 'cas' | 'get' | 'put' | 'append';
 
-/** How a history is read, and what it is held against. */
+/** The sequential model that a history is checked against, and the rules for reading its operations. */
 export interface HistoryRules {
   readonly model: SequentialModel<ScalarState, HistoryInput, Scalar>;
   readonly functions: readonly HistoryFunction[];
   /** Whether every operation must name its key. */
   readonly needsKey: boolean;
-  /** What is stated that each register or key begins with; absent: nothing. */
+  /** The initial value of each register or key, if one was given. */
   readonly initial?: Scalar;
 }
 
-/** The rules of a model, and of what is stated that everything begins with. */
+/** Returns the rules for a model, with an optional initial value. */
 export function rulesOf(model: HistoryModel, initial?: Scalar): HistoryRules {
   const rules = rulesFor(model);
   return initial === undefined ? rules : { ...rules, initial };
 }
 
-/** The first model that has a function, for a history that was given to another. */
+/**
+ * Returns the first model that has the function `f`, to suggest it for a history that was checked with
+ * another.
+ */
 export function modelWith(f: unknown): HistoryModel | undefined {
   return HISTORY_MODELS.find((model) => rulesFor(model).functions.some((each) => each === f));
 }

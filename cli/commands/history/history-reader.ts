@@ -1,79 +1,79 @@
 import type { HistoryEvent, ProcessName, Scalar } from '../../../sim/index.ts';
-import { HistoryFault } from './history-fault.ts';
+import { HistorySyntaxError } from './history-fault.ts';
 import type { HistoryLine } from './history-line.ts';
 import { modelWith } from './history-models.ts';
 import type { HistoryFunction, HistoryInput, HistoryRules } from './history-models.ts';
 
-/** What Jepsen calls the process that makes faults: it asks nothing of the system. */
+/** Jepsen's name for the process that injects faults. It sends no requests to the system. */
 const NEMESIS = 'nemesis';
 
-/** The fields in which two numbers that are not the same must not be read as one. */
+/** The fields whose numbers must be exact, so that two different ones are never read as equal. */
 const EXACT_FIELDS = ['process', 'key', 'value'] as const;
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
-interface Asked {
+interface Invocation {
   readonly line: number;
   readonly f: HistoryFunction;
   readonly input: HistoryInput;
-  /** Its value is a list of key and value, and so is that of its answer. */
+  /** Whether the operation's value is a list of key and value, as that of its response then is. */
   readonly isKeyed: boolean;
 }
 
-/** Takes the lines of a history one after the other, and holds what each says against what was said before. */
+/** Reads the events of a history in order, and checks each response against its invocation. */
 export class HistoryReader {
   readonly events: HistoryEvent<HistoryInput, Scalar>[] = [];
-  /** By event, the line that it stands on, counted from 1. */
+  /** The line number of each event, counted from 1. */
   readonly lines: number[] = [];
   private readonly rules: HistoryRules;
-  private readonly nothing: '' | null;
-  private readonly open = new Map<ProcessName, Asked>();
+  private readonly missingValue: '' | null;
+  private readonly open = new Map<ProcessName, Invocation>();
 
-  /** `nothing`: what a `get` answers where there is no value. */
-  constructor(rules: HistoryRules, nothing: '' | null = null) {
+  /** `missingValue` is what a `get` returns for a missing key. */
+  constructor(rules: HistoryRules, missingValue: '' | null = null) {
     this.rules = rules;
-    this.nothing = nothing;
+    this.missingValue = missingValue;
   }
 
-  /** What each register or key has to begin with. */
+  /** The initial value of each register or key. */
   get initial(): Scalar {
     const { initial = null, needsKey } = this.rules;
-    return initial ?? (needsKey ? this.nothing : null);
+    return initial ?? (needsKey ? this.missingValue : null);
   }
 
   /**
-   * Takes the next line.
+   * Adds the next event.
    *
-   * @throws {HistoryFault}
+   * @throws {HistorySyntaxError} if it is invalid
    */
   take(line: HistoryLine): void {
     const { number } = line;
     if (line.field('process') === NEMESIS) return;
-    for (const name of EXACT_FIELDS) line.exact(name);
+    for (const name of EXACT_FIELDS) line.expectSafeNumbers(name);
     const process = processOf(line);
-    const type = line.word('type', TYPES);
-    const f = line.word('f', this.rules.functions, otherModel);
-    const asked = this.open.get(process);
+    const type = line.oneOf('type', TYPES);
+    const f = line.oneOf('f', this.rules.functions, otherModel);
+    const invocation = this.open.get(process);
     if (type === 'invoke') {
-      if (asked !== undefined) throw asksAgain(line, process, asked);
+      if (invocation !== undefined) throw secondInvokeError(line, process, invocation);
       const isKeyed = isKeyedValue(line, f);
       const input = this.inputOf(line, f, isKeyed);
       this.open.set(process, { line: number, f, input, isKeyed });
       this.add({ kind: 'invoke', process, input }, number);
       return;
     }
-    if (asked === undefined) {
+    if (invocation === undefined) {
       const expected = `an "invoke" of process ${shownName(process)} before its "${type}"`;
-      throw new HistoryFault(line.placeOf('type'), 'none', expected);
+      throw new HistorySyntaxError(line.positionOf('type'), 'none', expected);
     }
-    const where = `, as it was invoked on line ${asked.line}`;
-    if (f !== asked.f) throw line.fault('f', `"${asked.f}"${where}`);
-    if (line.has('key') && line.field('key') !== null && line.field('key') !== asked.input.key) {
-      throw line.fault('key', `${JSON.stringify(asked.input.key ?? null)}${where}`);
+    const where = `, as it was invoked on line ${invocation.line}`;
+    if (f !== invocation.f) throw line.fieldError('f', `"${invocation.f}"${where}`);
+    if (line.has('key') && line.field('key') !== null && line.field('key') !== invocation.input.key) {
+      throw line.fieldError('key', `${JSON.stringify(invocation.input.key ?? null)}${where}`);
     }
     this.open.delete(process);
     if (type === 'ok') {
-      const output = outputOf(line, asked, where) ?? (f === 'get' ? this.nothing : null);
+      const output = outputOf(line, invocation, where) ?? (f === 'get' ? this.missingValue : null);
       this.add({ kind: 'ok', process, output }, number);
     } else this.add({ kind: type, process }, number);
   }
@@ -101,7 +101,7 @@ export class HistoryReader {
       case 'put':
         return { kind: 'put', key: key ?? '', value: scalarOf(line, value) };
       case 'append': {
-        if (typeof value !== 'string') throw line.fault('value', 'a string to append');
+        if (typeof value !== 'string') throw line.fieldError('value', 'a string to append');
         return { kind: 'append', key: key ?? '', value };
       }
     }
@@ -111,14 +111,14 @@ export class HistoryReader {
     const key = line.field('key');
     if (typeof key === 'string' || typeof key === 'number') return key;
     if (!this.rules.needsKey && (key === undefined || key === null)) return undefined;
-    throw line.fault('key', 'a string or a number');
+    throw line.fieldError('key', 'a string or a number');
   }
 }
 
-/** What was answered; of what answers nothing, null. */
-function outputOf(line: HistoryLine, { f, input, isKeyed }: Asked, where: string): Scalar {
+/** Returns the output of a completed operation, or null for an operation that has none. */
+function outputOf(line: HistoryLine, { f, input, isKeyed }: Invocation, where: string): Scalar {
   if (isKeyed && line.has('value') && line.field('value') !== null && keyIn(line) !== input.key) {
-    throw line.fault('value', `a list [${JSON.stringify(input.key)}, value]${where}`);
+    throw line.fieldError('value', `a list [${JSON.stringify(input.key)}, value]${where}`);
   }
   const value = valueIn(line, isKeyed);
   switch (input.kind) {
@@ -126,24 +126,25 @@ function outputOf(line: HistoryLine, { f, input, isKeyed }: Asked, where: string
     case 'get': {
       const expected = `the value that the ${f} returned, null for none`;
       if (isScalar(value)) return value;
-      throw line.fault('value', expected);
+      throw line.fieldError('value', expected);
     }
     case 'write':
     case 'put':
     case 'append':
       if (value !== undefined && value !== null && value !== input.value) {
-        throw line.fault('value', `${JSON.stringify(input.value)}${where}`);
+        throw line.fieldError('value', `${JSON.stringify(input.value)}${where}`);
       }
       return null;
     case 'compare-and-set': {
       if (value !== undefined && value !== null) {
         const [from, to] = pairOf(line, value);
         if (from !== input.from || to !== input.to) {
-          throw line.fault('value', `${JSON.stringify([input.from, input.to])}${where}`);
+          throw line.fieldError('value', `${JSON.stringify([input.from, input.to])}${where}`);
         }
       }
       const result = line.has('result') ? line.field('result') : true;
-      if (typeof result !== 'boolean') throw line.fault('result', 'true or false: whether the cas matched');
+      if (typeof result !== 'boolean')
+        throw line.fieldError('result', 'true or false: whether the cas matched');
       return result;
     }
   }
@@ -159,13 +160,17 @@ function processOf(line: HistoryLine): ProcessName {
   // One name can be written with combining accents or without.
   if (typeof process === 'string') return process.normalize();
   if (typeof process === 'number') return process;
-  throw line.fault('process', 'a number or a string');
+  throw line.fieldError('process', 'a number or a string');
 }
 
-function asksAgain(line: HistoryLine, process: ProcessName, asked: Asked): HistoryFault {
+function secondInvokeError(
+  line: HistoryLine,
+  process: ProcessName,
+  invocation: Invocation,
+): HistorySyntaxError {
   const found = `a second "invoke" of process ${shownName(process)}`;
-  const expected = `the outcome of its ${asked.f} on line ${asked.line} first: ok, fail or info`;
-  return new HistoryFault(line.placeOf('type'), found, expected);
+  const expected = `the outcome of its ${invocation.f} on line ${invocation.line} first: ok, fail or info`;
+  return new HistorySyntaxError(line.positionOf('type'), found, expected);
 }
 
 function shownName(process: ProcessName): string {
@@ -183,14 +188,14 @@ function isKeyedValue(line: HistoryLine, f: HistoryFunction): boolean {
   return f === 'cas' ? Array.isArray(value[1]) : isScalar(value[1]);
 }
 
-/** The key in such a value. */
+/** Returns the key from a `[key, value]` list. */
 function keyIn(line: HistoryLine): string | number | undefined {
   const value = line.field('value');
   const key: unknown = Array.isArray(value) ? value[0] : undefined;
   return typeof key === 'string' || typeof key === 'number' ? key : undefined;
 }
 
-/** The value itself; undefined if there is none. */
+/** Returns an operation's value without its key, or undefined if it has none. */
 function valueIn(line: HistoryLine, isKeyed: boolean): unknown {
   const value = line.field('value');
   return isKeyed && Array.isArray(value) ? (value[1] as unknown) : value;
@@ -201,12 +206,12 @@ function pairOf(line: HistoryLine, value: unknown): readonly [Scalar, Scalar] {
     const [from, to] = value as readonly unknown[];
     if (isScalar(from) && isScalar(to)) return [from, to];
   }
-  throw line.fault('value', 'a list [old, new]');
+  throw line.fieldError('value', 'a list [old, new]');
 }
 
 function scalarOf(line: HistoryLine, value: unknown): Scalar {
   if (isScalar(value)) return value;
-  throw line.fault('value', 'a string, a number, true, false or null');
+  throw line.fieldError('value', 'a string, a number, true, false or null');
 }
 
 function isScalar(value: unknown): value is Scalar {

@@ -18,7 +18,7 @@ function check(text: string, model: string, ...options: string[]): Promise<numbe
   return sandbox.run(new FakeBackend(), 'check-history', 'history', '--model', model, ...options);
 }
 
-describe('what a register begins with', () => {
+describe('the initial value of a register', () => {
   const edn = `{:process 0, :type :invoke, :f :read, :value nil}
     {:process 0, :type :ok, :f :read, :value 0}
     {:process 0, :type :invoke, :f :write, :value 4}
@@ -34,7 +34,7 @@ describe('what a register begins with', () => {
     ['cas-register', json],
     ['kv', json.replaceAll('"read"', '"get","key":"a"')],
     ['kv', edn.replaceAll(':read', ':get, :key 1').replaceAll(':write', ':put, :key 1')],
-  ])('can be stated, and is named where only that is wrong: %s, %s', async (model, text) => {
+  ])('can be given, and is suggested if it alone makes the history fail: %s, %s', async (model, text) => {
     expect(await check(text, model)).toBe(1);
     expect(sandbox.stdout).toMatch(/The history is linearizable if (the register|each key) starts with 0\./);
     expect(sandbox.stdout).toContain(`check-history history --model ${model} --initial=0\n`);
@@ -45,7 +45,7 @@ describe('what a register begins with', () => {
 
   const read3 = `{:process 1, :type :invoke, :f :read} {:process 1, :type :ok, :f :read, :value 3}`;
 
-  it('is named, too, where it explains the first answer that is wrong, and hides the next', async () => {
+  it('is also suggested if it explains the first wrong response but not a later one', async () => {
     const text = `${edn}\n${read3}`;
     expect(await check(text, 'register')).toBe(1);
     expect(sandbox.stdout).toContain(
@@ -59,7 +59,7 @@ describe('what a register begins with', () => {
     expect(sandbox.stdout).not.toContain('--initial');
   });
 
-  it('is not named where it would not help', async () => {
+  it('is not suggested if it would not help', async () => {
     const written = edn.split('\n').slice(2).join('\n');
     for (const text of [`${written}\n${read3}`, `${written}\n${edn}`]) {
       expect(await check(text, 'register')).toBe(1);

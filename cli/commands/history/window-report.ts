@@ -3,7 +3,7 @@ import { columns, count, formatCount } from '../../../reports/index.ts';
 import type { BadWindow, Operation, Scalar } from '../../../sim/index.ts';
 import type { HistoryInput } from './history-models.ts';
 
-/** More than one can follow; of these the last are shown. */
+/** The maximum number of operations that are shown of a window. Of a larger one, the last are shown. */
 const MAX_SHOWN = 60;
 
 /** One operation of the window, as `--json` has it. Lines count from 1. */
@@ -11,19 +11,22 @@ interface WindowOperation {
   readonly process: string | number;
   readonly f: string;
   readonly key?: string | number;
-  /** What was written, compared or read; null for a read with an unknown answer. */
+  /** The value that was written, compared or read. Null for a read with an unknown response. */
   readonly value: Scalar | readonly [Scalar, Scalar];
-  /** Of a cas that has answered, whether it matched. */
+  /** Whether a completed compare-and-set matched. */
   readonly result?: boolean;
-  /** `info` where the outcome was not known by the end of the window. */
+  /** `ok`, or `info` if the outcome was not known by the end of the window. */
   readonly type: 'ok' | 'info';
   readonly invoked: number;
   readonly answered?: number;
-  /** The one whose answer no order explains. */
+  /** Set on the operation whose response no order explains. */
   readonly culprit?: true;
 }
 
-/** The window as data. `lines`: by event of the history, the line of its file. */
+/**
+ * Converts a non-linearizable window to JSON output. `lines` has the line number of each event of the
+ * history.
+ */
 export function windowDocument(
   { operations, culprit }: BadWindow<HistoryInput, Scalar>,
   lines: readonly number[],
@@ -44,7 +47,7 @@ export function windowDocument(
   });
 }
 
-/** The window for people. */
+/** Formats a non-linearizable window as a table for the terminal. */
 export function windowReport(
   window: readonly WindowOperation[],
   {
@@ -95,16 +98,16 @@ export function windowReport(
 
 function formatRequests({ f, value }: WindowOperation): string {
   if (f === 'read' || f === 'get') return f;
-  return Array.isArray(value) ? `${f} ${value.map(inWords).join(' → ')}` : `${f} ${inWords(value)}`;
+  return Array.isArray(value) ? `${f} ${value.map(formatScalar).join(' → ')}` : `${f} ${formatScalar(value)}`;
 }
 
 function formatResponse({ f, value, result, type }: WindowOperation): string {
   if (type === 'info') return 'unknown';
   if (result !== undefined) return result ? 'matched' : 'did not match';
-  return f === 'read' || f === 'get' ? inWords(value) : 'done';
+  return f === 'read' || f === 'get' ? formatScalar(value) : 'done';
 }
 
-function inWords(value: unknown): string {
+function formatScalar(value: unknown): string {
   return value === null ? 'none' : JSON.stringify(value);
 }
 

@@ -61,7 +61,7 @@ import system from './system.js';
 gate('the last lamp is sold once', system, { runs: 20 });
 `;
 
-/** A service with PostgreSQL. */
+/** The files of the `init postgres` example, a service with PostgreSQL. */
 export const POSTGRES_FILES: readonly StarterFile[] = [
   {
     path: 'lockstep/system.ts',

@@ -2,7 +2,7 @@ import type { PackageManager } from '../../../runner/host/package-manager.ts';
 
 /** A file that `init` writes. */
 export interface StarterFile {
-  /** From the folder that the command runs in. */
+  /** The file's path, relative to the current directory. */
   readonly path: string;
   readonly text: string;
   readonly purpose: string;
@@ -97,7 +97,7 @@ export function workflowFile({ name, version, install, exec }: PackageManager): 
   };
 }
 
-/** The system is the one of docs/test-a-protocol.md. */
+/** The files of the default `init` example. Its system is the one in docs/test-a-protocol.md. */
 export const STARTER_FILES: readonly StarterFile[] = [
   { path: 'lockstep/tickets.ts', text: SYSTEM, purpose: 'a small system, with a bug' },
   { path: 'lockstep/tickets.test.ts', text: TEST, purpose: 'a test that finds the bug' },

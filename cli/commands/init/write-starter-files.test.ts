@@ -76,14 +76,14 @@ describe('init', () => {
     expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check$/m);
   });
 
-  it('names the examples where it is asked for another', async () => {
+  it('lists the available examples if an unknown one is requested', async () => {
     expect(await run('init', 'postgress')).toBe(2);
     expect(sandbox.stderr).toContain(
       "init takes tickets, postgres, service or nothing, not 'postgress'; did you mean postgres?",
     );
   });
 
-  it('replaces nothing: it names what is there, and writes none of its files', async () => {
+  it('writes nothing if one of its files exists, and names that file', async () => {
     mkdirSync(pathOf('lockstep'));
     writeFileSync(pathOf(SYSTEM), 'mine');
     expect(await run('init')).toBe(2);

@@ -16,25 +16,25 @@ import { POSTGRES_FILES } from './postgres-files.ts';
 import { STARTER_FILES, workflowFile } from './starter-files.ts';
 import type { StarterFile } from './starter-files.ts';
 
-/** What `init` can write. */
+/** The examples that `init` can write. */
 export type InitExample = 'tickets' | 'postgres';
 
 /** The examples of `init`, in the order in which they are shown. */
 const INIT_EXAMPLES: readonly InitRequest['example'][] = ['tickets', 'postgres', 'service'];
 
-/** A system to begin with. */
+/** The options of the `init` command. */
 export interface InitRequest extends Request {
-  /** `service`: no example, but a system for the project itself. */
+  /** The example to write, or `service` for a system around the project's own service. */
   readonly example: InitExample | 'service';
 }
 
 interface Example {
   readonly files: readonly StarterFile[];
   readonly system: string;
-  /** So many show its bug. */
+  /** The number of seeds that suffices to find the example's bug. */
   readonly seeds: number;
   readonly remark: readonly string[];
-  /** A package that it needs. */
+  /** A package that the example needs, if any. */
   readonly needs?: string;
 }
 
@@ -61,7 +61,7 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
   },
 };
 
-/** Writes a small system to begin with, its test and a workflow. Replaces nothing. */
+/** Writes a small example system, its test and a GitHub workflow. It never replaces a file. */
 export function init(
   { example }: { readonly example: InitExample },
   show: Show,
@@ -100,12 +100,15 @@ export function init(
   return EXIT.passed;
 }
 
-/** Whether nothing is lost there: two examples have the same workflow. */
+/**
+ * Whether writing a file loses nothing, because it is missing or has the same content. Two examples share
+ * their workflow.
+ */
 function isFree(path: string, text: string): boolean {
   return !existsSync(path) || readFileSync(path, 'utf8') === text;
 }
 
-/** What the written test needs and an existing project may not have. */
+/** Returns the command that installs the packages which the written test needs and the project lacks. */
 function missingForTest(
   directory: string,
   addForDevelopment: string,

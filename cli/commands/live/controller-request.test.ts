@@ -7,7 +7,7 @@ import { PrometheusMonitor, RunningController } from '../../../live/index.ts';
 import { WebClient } from '../../../live/testing/web-client.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import { readLocation } from './read-location.ts';
+import { readLiveConfig } from './read-location.ts';
 
 const settings = [
   'electionTimeout: 1s',
@@ -32,7 +32,7 @@ beforeAll(async () => {
   });
   await writeClusterFiles(sandbox.directory, { controllers, settings });
   for (const id of ['ctrl1', 'ctrl2']) {
-    const place = readLocation(`${id}.yml`, sandbox.host());
+    const place = readLiveConfig(`${id}.yml`, sandbox.host());
     const alone = { ...place, seeds: [], discovery: { ...place.discovery, bootstrapExpect: 0 } };
     running.push(await RunningController.start(alone, (line) => lines.push(line), new PrometheusMonitor()));
   }
@@ -42,12 +42,12 @@ afterAll(async () => {
   sandbox.remove();
 });
 
-/** Asks a controller. Returns the exit code. */
+/** Sends a `ctl` request to a controller, and returns the exit code. */
 const ctl = (config: string, ...words: string[]): Promise<number> =>
   sandbox.run(createBackend(sandbox.host()), 'ctl', ...words, '--config', config);
 
 describe('ctl', () => {
-  it('founds a cluster, adds a member, moves the leadership and removes a member', async () => {
+  it('bootstraps a cluster, adds a member, transfers the leadership and removes a member', async () => {
     expect(await ctl('ctrl1.yml', 'init')).toBe(0);
     expect(await ctl('ctrl1.yml', 'init')).toBe(2);
     expect(sandbox.stderr).toContain('ALREADY_INITIALIZED');
@@ -71,7 +71,7 @@ describe('ctl', () => {
     [['list', 'ctrl1'], 'ctl list takes no controller'],
     [['lst'], "ctl does not know 'lst': did you mean list?"],
     [['remove', 'ctrl2', '--learner'], '--learner is only valid with add'],
-  ])('explains what cannot be done: %s', async (words, message) => {
+  ])('explains why a request is refused: %s', async (words, message) => {
     expect(await ctl('ctrl2.yml', ...words)).toBe(2);
     expect(sandbox.stderr).toContain(message);
   });
@@ -88,7 +88,7 @@ it('a controller warns of a misspelt setting at its start, with the time of day'
   );
 });
 
-it('figures for Prometheus are served to those who have a certificate', async () => {
+it('Prometheus metrics are served only to clients with a certificate', async () => {
   const port = webPorts[1] ?? 0;
   const client = new WebClient(sandbox.directory);
   expect(await client.send(port, '/metrics', { anonymous: true })).toMatchObject({ status: 401 });
@@ -100,7 +100,7 @@ it('figures for Prometheus are served to those who have a certificate', async ()
   expect(text).toMatch(/^process_cpu_seconds_total/m);
 });
 
-it('a controller serves with renewed certificates, and refuses clients of the authority from before', async () => {
+it('a controller serves with renewed certificates, and rejects clients of the previous authority', async () => {
   const port = webPorts[1] ?? 0;
   const before = new WebClient(sandbox.directory);
   await writeClusterFiles(sandbox.directory, {

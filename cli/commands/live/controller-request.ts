@@ -12,10 +12,10 @@ import { SHOWING } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { memberTable } from './member-table.ts';
 import type { ShownMember } from './member-table.ts';
-import { readLocation } from './read-location.ts';
+import { readLiveConfig } from './read-location.ts';
 import { recoverCluster } from './recover-cluster.ts';
 
-/** What operators ask a cluster for. */
+/** The requests that an operator can make with `ctl`. */
 export type OperatorCommand =
   | 'list'
   | 'init'
@@ -28,21 +28,21 @@ export type OperatorCommand =
   | 'restore'
   | 'recover';
 
-/** A question to a controller that runs on this machine. */
+/** The options of the `ctl` command, which sends a request to a controller on this machine. */
 export interface CtlRequest extends Request {
   /** Path of that controller's configuration. */
   readonly config: string;
   readonly verb: OperatorCommand;
-  /** The address of the controller that it is about, or its id; null: none was named. */
+  /** The address or id of the controller that the request concerns, or null if none was given. */
   readonly controller: string | null;
-  /** The file of a backup; null: none was named. */
+  /** The path of a backup file, or null if none was given. */
   readonly backup: string | null;
   readonly asLearner: boolean;
-  /** The question of a recovery is answered already. */
+  /** Whether `--yes` has confirmed a recovery in advance. */
   readonly isConfirmed: boolean;
 }
 
-/** What operators ask for, and what they have to name: nothing, the address or the id of a controller, or a file. */
+/** The argument that each request takes: none, a controller's address or id, or a file. */
 const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or none' | 'file'>> = {
   list: 'none',
   init: 'none',
@@ -56,24 +56,28 @@ const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or
   recover: 'none',
 };
 
-/** Passes an operator's request on to a controller on this machine, and shows the answer. */
-export async function askController(request: CtlRequest, show: Show, host: CommandHost): Promise<ExitCode> {
+/** Sends an operator's request to a controller on this machine, and prints the response. */
+export async function sendControllerRequest(
+  request: CtlRequest,
+  show: Show,
+  host: CommandHost,
+): Promise<ExitCode> {
   const { config, verb, backup } = request;
   if (verb === 'restore' || verb === 'recover') return recoverCluster(request, show, host);
-  const { identity, web } = readLocation(config, host);
+  const { identity, web } = readLiveConfig(config, host);
   const listener = web.find(({ isComplete }) => isComplete);
   if (listener === undefined)
     throw new CommandError('configuration', 'no listener of this controller has the API fabric', {
       position: { file: config },
     });
-  const answer = await requestLocalController(identity, listener, httpRequestOf(verb, request)).catch(
+  const response = await requestLocalController(identity, listener, httpRequestOf(verb, request)).catch(
     (error: unknown) => {
       const message = `the controller of ${config} does not respond: ${messageOf(error)}`;
       throw new CommandError('usage', message, { notes: ['Start it, or use another member.'] });
     },
   );
-  if ('error' in answer) {
-    const { code, message } = answer.error;
+  if ('error' in response) {
+    const { code, message } = response.error;
     const notes = code.endsWith('NO_LEADER')
       ? ['If most members are lost for good, see docs/recovery.md.']
       : [];
@@ -81,10 +85,10 @@ export async function askController(request: CtlRequest, show: Show, host: Comma
       notes,
     });
   }
-  if (backup !== null) return keepBackup(backup, answer.data as Buffer, show, host);
-  if (show.json) show.document({ schema: 1, data: answer.data });
-  else if (request.verb === 'list') show.lines(memberTable(answer.data as readonly ShownMember[], show));
-  else if (!show.quiet) show.lines([doneLine(request, answer.data as { readonly unchanged?: boolean })]);
+  if (backup !== null) return keepBackup(backup, response.data as Buffer, show, host);
+  if (show.json) show.document({ schema: 1, data: response.data });
+  else if (request.verb === 'list') show.lines(memberTable(response.data as readonly ShownMember[], show));
+  else if (!show.quiet) show.lines([doneLine(request, response.data as { readonly unchanged?: boolean })]);
   return EXIT.passed;
 }
 
@@ -128,13 +132,13 @@ function httpRequestOf(
 
 function doneLine({ verb, controller }: CtlRequest, { unchanged }: { readonly unchanged?: boolean }): string {
   const what = controller === null ? verb : `${verb} ${controller}`;
-  // It may have been this very request that has moved it, before its answer was lost.
+  // This very request may have moved the leadership before its response was lost.
   if (verb === 'transfer-leadership' && unchanged === true)
     return `${controller ?? 'another controller'} leads`;
   return unchanged === true ? `${what}: no change needed` : `${what}: done`;
 }
 
-/** The command `ctl`, in the words of OpenZiti's. */
+/** The command `ctl`, which uses the same request names as OpenZiti's. */
 export const CTL: Subcommand<CtlRequest> = {
   name: 'ctl',
   about: 'list and change the members of a cluster, back it up, or recover it',
@@ -160,13 +164,13 @@ Any member accepts requests. If the cluster refuses, the exit code is 2. See doc
 recover and restore make a stopped controller the only member of a new cluster: with its own
 data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/recovery.md.
 `),
-  read({ words: [word = '', controller], own: { learner, yes }, raw: { config } }) {
+  read({ words: [name = '', controller], own: { learner, yes }, raw: { config } }) {
     if (config === undefined)
       throw new CommandError(
         'usage',
         'ctl needs the configuration of a controller that runs on this machine: --config ctrl1.yml',
       );
-    const verb = verbOf(word);
+    const verb = verbOf(name);
     const wanted = VERBS[verb];
     if (controller === undefined ? wanted !== 'none' && wanted !== 'id or none' : wanted === 'none')
       throw new CommandError('usage', usageOf(verb));
@@ -184,16 +188,16 @@ data, or with a backup's. They show what may be lost, and ask for confirmation. 
     };
   },
   inputs: ({ config }) => [config],
-  execute: askController,
+  execute: sendControllerRequest,
 };
 
-function verbOf(word: string): OperatorCommand {
+function verbOf(name: string): OperatorCommand {
   const verbs = Object.keys(VERBS) as OperatorCommand[];
-  const verb = verbs.find((each) => each === word);
+  const verb = verbs.find((each) => each === name);
   if (verb !== undefined) return verb;
-  const nearest = nearestWord(word, verbs);
+  const nearest = nearestWord(name, verbs);
   const hint = nearest === null ? `available: ${verbs.join(', ')}` : `did you mean ${nearest}?`;
-  throw new CommandError('usage', `ctl does not know '${word}': ${hint}`);
+  throw new CommandError('usage', `ctl does not know '${name}': ${hint}`);
 }
 
 function usageOf(verb: OperatorCommand): string {

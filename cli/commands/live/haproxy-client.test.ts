@@ -17,10 +17,10 @@ async function stoppedWhileAsking(repeats: boolean) {
   return { kinds: record.history.map(({ kind }) => kind), attempts: record.attempts.length };
 }
 
-it('a client that repeats finishes its operation before it stops', async () => {
+it('a client that retries finishes its operation before it stops', async () => {
   expect(await stoppedWhileAsking(true)).toEqual({ kinds: ['invoke', 'ok'], attempts: 3 });
 });
 
-it('a client that does not repeat stops after its attempt', async () => {
+it('a client that does not retry stops after its current attempt', async () => {
   expect(await stoppedWhileAsking(false)).toEqual({ kinds: ['invoke', 'fail'], attempts: 1 });
 });

@@ -8,7 +8,7 @@ import type { StoreEvent } from '../../../live/testing/recorded-client.ts';
 import { RecordedLoad } from '../../../live/testing/recorded-load.ts';
 import { checkLinearizability, compareAndSetRegister } from '../../../sim/index.ts';
 
-/** A leader is missed after 0.5 to 1.5 s. */
+/** Followers detect a failed leader after 0.5 to 1.5 s. */
 const settings = ['electionTimeout: 500ms', 'heartbeatTimeout: 500ms', 'leaderLeaseTimeout: 500ms'];
 
 /** HAProxy marks a server down within 0.8 s, and passes nothing on to it after that. */
@@ -18,8 +18,8 @@ const lines = [
 ];
 
 /**
- * So long after another controller leads, clients are served: always on a busy machine, and usually. A client itself waits 30 s
- * for an answer.
+ * The bounds on how soon clients are served after a new leader is elected: one that holds even on a busy
+ * machine, and the usual one. A client itself waits 30 s for a response.
  */
 const FOLLOWED_MS = 5_000;
 const USUALLY_MS = 1_500;
@@ -45,10 +45,10 @@ async function expectLinearizable(): Promise<void> {
   await load.stop();
   const { history } = load;
   expect(checkLinearizability(compareAndSetRegister, history)).toMatchObject({ verdict: 'linearizable' });
-  // What clients repeat is answered in the end.
+  // Every retried request eventually gets a response.
   const repeated = history.filter(({ process }) => / [12]$/.test(String(process)));
   expect(new Set(repeated.map(({ kind }) => kind))).toEqual(new Set(['invoke', 'ok']));
-  // Values were swapped; and the check notices a single answer that is wrong.
+  // Some values were swapped, and the check detects a single wrong response.
   expect(history.some((event) => event.kind === 'ok' && event.output === true)).toBe(true);
   const last = history.length - 1;
   const wrong = history.map((event, at) => (at === last ? { ...event, output: 1 } : event));
@@ -69,7 +69,7 @@ describe('clients of HAProxy with the articles’ configuration, in tcp and in h
     await expectLinearizable();
   });
 
-  it('when the leader is stopped for a while, and reads arrive as it goes on', async () => {
+  it('when the leader is paused for a while, and reads arrive as it resumes', async () => {
     load = new RecordedLoad(cluster, [4, 5, 6]);
     const fall = await measureFailover(cluster, load, (leader) => {
       cluster.pause(leader);
@@ -85,7 +85,7 @@ describe('clients of HAProxy with the articles’ configuration, in tcp and in h
 
 it('clients of HAProxy lose nothing when the leader is cut off from the others (S3.3, S3.4)', async (test) => {
   const network = PrivateNetwork.create(CONTROLLERS);
-  // It takes root, and a kernel that has them.
+  // This needs root, and a kernel with network namespaces.
   if (typeof network === 'string') return test.skip(network);
   test.onTestFinished(() => {
     network.remove();

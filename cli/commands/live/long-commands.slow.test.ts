@@ -18,7 +18,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** A command that ends with its test, whatever comes of that. */
+/** Starts a command that is ended with its test, whatever the test's result. */
 function started(...argv: readonly string[]): LongCommand {
   const command = new LongCommand(...argv);
   onTestFinished(async () => {
@@ -28,7 +28,7 @@ function started(...argv: readonly string[]): LongCommand {
 }
 
 describe('lockstep controller', () => {
-  it('leads a cluster of its own, and goes on after kill -9', async () => {
+  it('leads a single-node cluster, and continues after kill -9', async () => {
     const [peerPort = 0, webPort = 0] = await availablePorts([0, 0]);
     const settings = ['electionTimeout: 500ms', 'heartbeatTimeout: 500ms', 'leaderLeaseTimeout: 500ms'];
     await writeClusterFiles(folder, { controllers: [{ id: 'ctrl1', peerPort, webPort }], settings });
@@ -57,7 +57,7 @@ describe('lockstep controller', () => {
       { timeout: 60_000, interval: 10 },
     );
     expect(await second.end('SIGTERM')).toBe(0);
-    // Founded once: the second start found the cluster on its disk.
+    // It bootstrapped only once: the second start found the cluster on its disk.
     expect(first.output.match(/"members.changed".*"index":1,/g)).toHaveLength(1);
     expect(second.output).toMatch(/^\{.*"members.changed".*"index":1,/);
   });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { plainPaint } from '../../../reports/index.ts';
 import { memberTable } from './member-table.ts';
 
-it('tells a node that is connected without being a member from a learner', () => {
+it('distinguishes a connected non-member from a learner', () => {
   const member = {
     addr: 'tls:a:1',
     isVoter: false,

@@ -10,7 +10,10 @@ export interface ShownMember {
   readonly isConnected: boolean;
   readonly version: string;
   readonly isSelf: boolean;
-  /** 0 for this controller itself, for a member that is away, and for a node that is no member. */
+  /**
+   * The number of Raft connections. It is 0 for this controller itself, for a disconnected member, and for a
+   * non-member.
+   */
   readonly raftConnCount: number;
 }
 
@@ -19,7 +22,7 @@ function isOutside({ isSelf, isConnected, raftConnCount }: ShownMember): boolean
   return isConnected && !isSelf && raftConnCount === 0;
 }
 
-/** The members, and the nodes that are connected to this controller besides. */
+/** Formats a table of the members, and of the other nodes that are connected to this controller. */
 export function memberTable(
   members: readonly ShownMember[],
   { paint }: Pick<Show, 'paint'>,

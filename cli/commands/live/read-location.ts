@@ -6,16 +6,17 @@ import type { ControllerFile } from '../../../runner/built-in/default-system.ts'
 import { notesOf, invalidFileError, readInputText } from '../../../runner/files/scenario-loader.ts';
 import type { CommandHost } from '../../command-host.ts';
 
-/** The API that load balancers ask, and that for all the rest. */
+/** The name of the web API that load balancers poll. `FABRIC` is the one for everything else. */
 const HEALTH_CHECKS = 'health-checks';
 const FABRIC = 'fabric';
 
 /**
- * Where and how the controller of a configuration file runs.
+ * Reads a controller's configuration file into the settings, addresses and paths that a live controller
+ * needs.
  *
- * @throws {CommandError} of kind `configuration` if it cannot run with that file
+ * @throws {CommandError} of kind `configuration` if no controller can start with that file
  */
-export function readLocation(path: string, { directory, environment }: CommandHost): LiveControllerConfig {
+export function readLiveConfig(path: string, { directory, environment }: CommandHost): LiveControllerConfig {
   const text = readInputText('configuration', path, resolve(directory, path));
   const reading = readController(path, text, environment);
   if (!('value' in reading)) throw invalidFileError('configuration', path, reading.mistakes);
@@ -37,17 +38,17 @@ export function readLocation(path: string, { directory, environment }: CommandHo
       position: { file: path },
       notes: missing,
     });
-  const located = (file: string): string => resolve(directory, file.replace(/^file:\/\//, ''));
+  const resolvePath = (file: string): string => resolve(directory, file.replace(/^file:\/\//, ''));
   return {
     settings: { ...value.controller, address },
     discovery: value.discovery,
     identity: {
-      cert: located(cert),
-      ...(serverCert === null ? {} : { serverCert: located(serverCert) }),
-      key: located(key),
-      ca: located(ca),
+      cert: resolvePath(cert),
+      ...(serverCert === null ? {} : { serverCert: resolvePath(serverCert) }),
+      key: resolvePath(key),
+      ca: resolvePath(ca),
     },
-    dataDir: located(dataDir),
+    dataDir: resolvePath(dataDir),
     seeds: value.seeds,
     warnings: notesOf(path, reading.ignored ?? []),
     listener: hostAndPort(path, 'ctrl.listener', listener.replace(/^tls:/, '')),
@@ -59,7 +60,7 @@ export function readLocation(path: string, { directory, environment }: CommandHo
   };
 }
 
-/** What the file lacks, in sentences. */
+/** Returns a sentence for each setting that a start needs and the file lacks. */
 function missingIn({ server, start }: ControllerFile): readonly string[] {
   const reasons = [...start.reasons];
   if (start.outcome === 'alone')
@@ -70,7 +71,11 @@ function missingIn({ server, start }: ControllerFile): readonly string[] {
   return reasons;
 }
 
-/** @throws {CommandError} of kind `configuration` */
+/**
+ * Parses a `host:port` address from a configuration file.
+ *
+ * @throws {CommandError} of kind `configuration` if it is invalid
+ */
 function hostAndPort(file: string, key: string, address: string): HostAndPort {
   const [, bracketed, plain, port] = /^(?:\[(.*)\]|([^:]*)):(\d{1,5})$/.exec(address) ?? [];
   if (port === undefined || Number(port) > 65_535) {

@@ -32,7 +32,7 @@ function start(id: string): void {
 }
 
 it(
-  'what controllers have recorded is repeated exactly, also when the leader was killed',
+  'the recordings of controllers replay exactly, even if the leader was killed',
   { timeout: 600_000 },
   async () => {
     const ports = await availablePorts([0, 0, 0, 0, 0, 0]);
@@ -41,7 +41,7 @@ it(
     });
     await writeClusterFiles(sandbox.directory, { controllers, settings });
     const client = new WebClient(sandbox.directory);
-    /** Writes until a controller takes it. Returns its id. */
+    /** Retries a write until a controller accepts it, and returns that controller's id. */
     const written = async (value: number): Promise<string> => {
       for (;;) {
         for (const { id, webPort } of controllers) {
@@ -72,7 +72,7 @@ it(
     ).toBe(0);
     expect(sandbox.stdout).toMatch(/ctrl1 .*receives .* from ctrl2/);
 
-    // A step that the controller has not done in this way.
+    // Falsify a step, so that it differs from what the controller did.
     const file = join(sandbox.directory, recordingOf('ctrl2'));
     const lines = readFileSync(file, 'utf8').split('\n');
     const falsified = lines.findLastIndex((line) => line.includes('"setTimer"'));

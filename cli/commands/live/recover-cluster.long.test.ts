@@ -6,7 +6,7 @@ import { WebClient } from '../../../live/testing/web-client.ts';
 import { command } from '../../command.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import { readLocation } from './read-location.ts';
+import { readLiveConfig } from './read-location.ts';
 
 const settings = ['electionTimeout: 500ms', 'heartbeatTimeout: 500ms', 'leaderLeaseTimeout: 500ms'];
 const IDS = ['ctrl1', 'ctrl2', 'ctrl3'];
@@ -25,7 +25,7 @@ const ctl = (id: string, ...words: string[]): Promise<number> =>
 
 async function start(...ids: readonly string[]): Promise<void> {
   for (const id of ids)
-    running.set(id, await RunningController.start(readLocation(`${id}.yml`, sandbox.host()), () => {}));
+    running.set(id, await RunningController.start(readLiveConfig(`${id}.yml`, sandbox.host()), () => {}));
 }
 
 async function stop(...ids: readonly string[]): Promise<void> {
@@ -44,7 +44,7 @@ it('controllers are recovered and restored as the manual says', async () => {
   }));
   await writeClusterFiles(sandbox.directory, { controllers, settings });
   const client = new WebClient(sandbox.directory);
-  /** What the leader answers. */
+  /** Returns the leader's response. */
   const served = (method: string, path: string, body = ''): Promise<Record<string, unknown>> =>
     soon(async () => {
       for (const { webPort } of controllers.filter(({ id }) => running.has(id))) {

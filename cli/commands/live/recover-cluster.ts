@@ -7,19 +7,22 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { Show } from '../../output/show.ts';
-import { readLocation } from './read-location.ts';
+import { readLiveConfig } from './read-location.ts';
 import { startFailure } from './run-controller.ts';
 
-/** A recovery or a restore of a stopped controller. */
+/** The options for recovering a stopped controller, or for restoring it from a backup. */
 interface RecoveryRequest {
   readonly config: string;
-  /** The file of a backup; null: the controller's own state is used. */
+  /** The path of a backup file, or null to use the controller's own state. */
   readonly backup: string | null;
-  /** The question is answered already. */
+  /** Whether `--yes` has confirmed the recovery in advance. */
   readonly isConfirmed: boolean;
 }
 
-/** Says what may be lost, asks, and makes a stopped controller the only member of a new cluster. */
+/**
+ * Makes a stopped controller the only member of a new cluster, after showing what may be lost and asking for
+ * confirmation.
+ */
 export async function recoverCluster(
   { config, backup, isConfirmed }: RecoveryRequest,
   show: Show,
@@ -27,10 +30,10 @@ export async function recoverCluster(
 ): Promise<ExitCode> {
   const confirm = async ({ text }: RecoveryPlan): Promise<boolean> => {
     for (const line of text.split('\n')) show.aside(line);
-    return isConfirmed || (await host.ask?.('Continue? Type yes: '))?.trim() === 'yes';
+    return isConfirmed || (await host.prompt?.('Continue? Type yes: '))?.trim() === 'yes';
   };
   const source = backup === null ? null : resolve(host.directory, backup);
-  const recovered = await recoverController(readLocation(config, host), source, confirm).catch(
+  const recovered = await recoverController(readLiveConfig(config, host), source, confirm).catch(
     (error: unknown) => {
       throw startFailure(error, config, 'nothing was recovered');
     },

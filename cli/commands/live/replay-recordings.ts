@@ -18,19 +18,19 @@ import type { Show } from '../../output/show.ts';
 import { SHOWING } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** What running controllers have recorded, once more. */
+/** The options of the `replay-recording` command. */
 export interface ReplayRecordingRequest extends Request {
   readonly files: readonly string[];
-  /** Whether a trace of all of them is written. */
+  /** Whether to write one trace of all the recordings. */
   readonly trace: boolean;
-  /** The folder where that goes. */
+  /** The output directory for the trace. */
   readonly out: string;
 }
 
-/** Steps between two looks at whether Ctrl-C was pressed. */
-const PIECE = 500;
+/** The number of steps between two checks for Ctrl-C. */
+const STEPS_PER_YIELD = 500;
 
-/** What a recording has, once it is replayed. */
+/** The controller's name and the counts of starts and steps in a replayed recording. */
 interface ReplayedRecording {
   readonly file: string;
   readonly name: string;
@@ -39,7 +39,7 @@ interface ReplayedRecording {
   readonly steps: number;
 }
 
-/** Repeats what controllers have recorded, step by step, and may write it as a trace. */
+/** Replays controllers' recordings step by step, and optionally writes them as one trace. */
 export function replayRecordings(
   { files, trace, out }: ReplayRecordingRequest,
   show: Show,
@@ -47,7 +47,7 @@ export function replayRecordings(
 ): Promise<ExitCode> {
   return interruptible(host, async ({ yieldNow }) => {
     const replayed: ReplayedRecording[] = [];
-    for (const file of files) replayed.push(await replayedFile(file, host, yieldNow));
+    for (const file of files) replayed.push(await replayFile(file, host, yieldNow));
     const path = trace ? join(out, 'recording', 'trace.jsonl') : null;
     if (path !== null) await writeTrace(path, replayed, host, yieldNow);
     if (show.json) {
@@ -66,10 +66,10 @@ export function replayRecordings(
   });
 }
 
-async function replayedFile(file: string, host: CommandHost, yieldNow: YieldNow): Promise<ReplayedRecording> {
+async function replayFile(file: string, host: CommandHost, yieldNow: YieldNow): Promise<ReplayedRecording> {
   const replay = new RecordingReplay();
   let last: ReplayedRecording = { file, name: '', node: 0, starts: 0, steps: 0 };
-  return readably(file, async () => {
+  return withReadErrors(file, async () => {
     for await (const found of readRecording(resolve(host.directory, file))) {
       const difference = replay.step(found);
       const { start } = found.step;
@@ -77,7 +77,7 @@ async function replayedFile(file: string, host: CommandHost, yieldNow: YieldNow)
         last = { ...last, name: start.name, node: start.self, starts: last.starts + 1 };
       last = { ...last, steps: last.steps + 1 };
       if (difference !== null) throw differenceError(file, difference, replay.code, host.codeDigest);
-      if (last.steps % PIECE === 0) await yieldNow({ now: 0, events: last.steps });
+      if (last.steps % STEPS_PER_YIELD === 0) await yieldNow({ now: 0, events: last.steps });
     }
     if (last.steps === 0) throw new RecordingError('it is empty', 1);
     return last;
@@ -128,7 +128,7 @@ async function writeTrace(
     for await (const event of new MergedTrace(steps, (node) => nodes[node] ?? `node ${node}`).events()) {
       writer.event(event);
       events = event.n;
-      if (events % PIECE === 0) await yieldNow({ now: event.t, events });
+      if (events % STEPS_PER_YIELD === 0) await yieldNow({ now: event.t, events });
     }
     writer.finish({ verdict: 'passed', events, hash: '0'.repeat(16), measures: {}, violation: null });
     output.finish();
@@ -138,7 +138,7 @@ async function writeTrace(
   }
 }
 
-async function readably<T>(file: string, read: () => Promise<T>): Promise<T> {
+async function withReadErrors<T>(file: string, read: () => Promise<T>): Promise<T> {
   try {
     return await read();
   } catch (error) {

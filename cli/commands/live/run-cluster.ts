@@ -16,7 +16,10 @@ import type { ExitCode } from '../../exit-code.ts';
 import { LAUNCHER } from '../../process-host.ts';
 import type { Subcommand } from '../../subcommand.ts';
 
-/** Where the articles' HAProxy looks for the controllers; the others reach them at the second port. */
+/**
+ * The ports of each controller: its web port, where the HAProxy configuration of OpenZiti's articles expects
+ * it, and its peer port.
+ */
 const PORTS: readonly (readonly [web: number, peer: number])[] = [
   [1281, 6261],
   [1282, 6262],
@@ -37,18 +40,18 @@ export function runCluster(host: CommandHost): Promise<ExitCode> {
       return { id: `ctrl${at + 1}`, webPort, peerPort };
     });
     await writeClusterFiles(folder, { controllers });
-    const children = controllers.map(({ id }) => started(id, join(folder, `${id}.yml`), host));
-    host.stdout.write(advice(folder, controllers, children));
+    const children = controllers.map(({ id }) => spawnController(id, join(folder, `${id}.yml`), host));
+    host.stdout.write(usageText(folder, controllers, children));
     let stopListening: (() => void) | undefined;
     const interrupted = new Promise<void>((stop) => {
       interrupt.onPress(stop);
-      // The controllers would outlive a terminal that is closed.
+      // Otherwise the controllers would outlive a closed terminal.
       stopListening = host.onHangUp?.(stop);
     });
     const closed = Promise.all(children.map((child) => once(child, 'close')));
     try {
       const isInterrupted = await Promise.race([interrupted.then(() => true), closed.then(() => false)]);
-      if (!isInterrupted) throw allStopped(folder);
+      if (!isInterrupted) throw allStoppedError(folder);
       for (const child of children) child.kill('SIGTERM');
       await closed;
       await rm(folder, { recursive: true });
@@ -59,8 +62,11 @@ export function runCluster(host: CommandHost): Promise<ExitCode> {
   });
 }
 
-/** The folder stays: a controller that was restarted by hand may be using it. */
-function allStopped(folder: string): CommandError {
+/**
+ * Returns the error for a cluster whose controllers have all stopped. Their folder is kept, because a
+ * manually restarted controller may be using it.
+ */
+function allStoppedError(folder: string): CommandError {
   return new CommandError('output', 'all controllers have stopped', {
     notes: [
       `Their configuration and data remain in ${folder}. Delete it when you are done.`,
@@ -69,7 +75,7 @@ function allStopped(folder: string): CommandError {
   });
 }
 
-function started(id: string, configuration: string, { stdout }: CommandHost): ChildProcess {
+function spawnController(id: string, configuration: string, { stdout }: CommandHost): ChildProcess {
   const argv = [LAUNCHER, 'sim', 'controller', '--config', configuration];
   const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
   for (const stream of [child.stdout, child.stderr]) {
@@ -83,7 +89,7 @@ function started(id: string, configuration: string, { stdout }: CommandHost): Ch
   return child;
 }
 
-function advice(
+function usageText(
   folder: string,
   controllers: readonly LocalController[],
   children: readonly ChildProcess[],

@@ -8,13 +8,13 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { pathValue } from '../../options/values.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
-import { readLocation } from './read-location.ts';
+import { readLiveConfig } from './read-location.ts';
 
-/** One controller, on this machine. */
+/** The options of the `controller` command. */
 export interface ControllerRequest extends Request {
-  /** Path of its configuration. */
+  /** The path of the controller's configuration. */
   readonly config: string;
-  /** The file in which its steps are recorded; null: they are not. */
+  /** The file in which the controller's steps are recorded, or null for no recording. */
   readonly record: string | null;
 }
 
@@ -23,15 +23,15 @@ export function runController({ config, record }: ControllerRequest, host: Comma
   let running: RunningController | undefined;
   const stopListening = host.onHangUp?.(() => void running?.onSighup());
   return interruptible(host, async (interrupt) => {
-    const place = {
-      ...readLocation(config, host),
+    const settings = {
+      ...readLiveConfig(config, host),
       code: host.codeDigest,
       ...(record === null ? {} : { record: resolve(host.directory, record) }),
     };
     const write = (line: string): void => {
       host.stdout.write(`${line}\n`);
     };
-    const controller = await RunningController.start(place, write, new PrometheusMonitor()).catch(
+    const controller = await RunningController.start(settings, write, new PrometheusMonitor()).catch(
       (error: unknown) => {
         throw startFailure(error, config, 'the controller cannot start');
       },
@@ -50,7 +50,10 @@ export function runController({ config, record }: ControllerRequest, host: Comma
   }).finally(stopListening);
 }
 
-/** An error as the command shows it, if the operator can remove its cause. `outcome` stands before an error of the system. */
+/**
+ * Converts a start error that the operator can fix into a {@link CommandError}, and returns any other error
+ * unchanged. `outcome` prefixes the message of a system call's error.
+ */
 export function startFailure(error: unknown, file: string, outcome: string): unknown {
   const position = { file };
   if (error instanceof StartError) return new CommandError('configuration', error.message, { position });

@@ -4,7 +4,7 @@ import { writeClusterFiles } from '../../../live/cluster/cluster-files.ts';
 import { RunningController } from '../../../live/index.ts';
 import { WebClient } from '../../../live/testing/web-client.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import { readLocation } from './read-location.ts';
+import { readLiveConfig } from './read-location.ts';
 
 const settings = ['electionTimeout: 2s', 'heartbeatTimeout: 2s', 'leaderLeaseTimeout: 2s'];
 
@@ -24,7 +24,7 @@ afterEach(async () => {
 const soon = (check: () => Promise<void>): Promise<void> =>
   vi.waitFor(check, { timeout: 60_000, interval: 20 });
 
-it('a running cluster lets members join and go, and its leader hands over before it stops', async () => {
+it('a running cluster lets members join and leave, and its leader hands over before it stops', async () => {
   const ports = await availablePorts(new Array<number>(8).fill(0));
   const controllers = [1, 2, 3, 4].map((number) => {
     const [webPort = 0, peerPort = 0] = ports.slice(2 * number - 2);
@@ -33,7 +33,7 @@ it('a running cluster lets members join and go, and its leader hands over before
   await writeClusterFiles(sandbox.directory, { controllers, settings });
   const client = new WebClient(sandbox.directory);
   const start = async (id: string, bootstrapExpect: number): Promise<void> => {
-    const place = readLocation(`${id}.yml`, sandbox.host());
+    const place = readLiveConfig(`${id}.yml`, sandbox.host());
     const discovery = { ...place.discovery, bootstrapExpect };
     running.set(id, await RunningController.start({ ...place, discovery }, () => {}));
   };
@@ -56,7 +56,7 @@ it('a running cluster lets members join and go, and its leader hands over before
 
   const first = (await leader('ctrl4')) ?? '';
   await running.get(first)?.handOver();
-  // Without that, the others would miss it for 2 s at least.
+  // Without a handover, the others would take at least 2 s to detect that it is gone.
   expect(await leader(first)).not.toBe(first);
   await running.get(first)?.stop();
   running.delete(first);

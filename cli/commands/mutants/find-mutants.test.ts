@@ -6,7 +6,7 @@ import type { ExitCode } from '../../exit-code.ts';
 import { FakeBackend } from '../../testing/fake-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 
-/** What a campaign says that has failed with these seeds. */
+/** Returns the JSON output of a campaign that failed with these seeds. */
 function campaignOf(...seeds: number[]): string {
   const failures = seeds.map((seed) => ({ seed, events: 1000 + seed, violation: { property: 'recovers' } }));
   return JSON.stringify({ schema: 1, hash: 'same', failures });
@@ -23,7 +23,7 @@ describe('mutants', () => {
     sandbox.remove();
   });
 
-  /** `says`: the document of the campaign with these arguments. */
+  /** `says` returns the JSON output of the campaign with the given arguments. */
   const run = (says: (argv: readonly string[]) => string, ...argv: string[]): Promise<ExitCode> => {
     sandbox.launched = (each) => {
       launched.push(each.filter((_, at) => each[at - 1] !== '--out' && each[at] !== '--out'));
@@ -33,7 +33,7 @@ describe('mutants', () => {
   };
   const withBug = (argv: readonly string[]): boolean => argv.includes('--mutant');
 
-  it('makes a campaign over code with each bug in it, and then over the code as it is, as far as that was needed', async () => {
+  it('runs a campaign with each bug, and then the unmodified code with the seeds that were needed', async () => {
     const code = await run(
       (argv) => (withBug(argv) ? campaignOf(3, 7) : campaignOf()),
       '--seeds',
@@ -52,7 +52,7 @@ describe('mutants', () => {
     expect(sandbox.stdout).toContain('FOUND  2 of 2 known bugs are found (seeds 1..10');
   });
 
-  it('counts what violates the properties that are meant to find it, and not what crashes', async () => {
+  it('counts violations of the properties that should find the bug, and not crashes', async () => {
     const crash = { seed: 2, events: 7, violation: { property: 'no-crash' } };
     const lost = { seed: 5, events: 9, violation: { property: 'recovers' } };
     const says = (argv: readonly string[]): string =>
@@ -64,7 +64,7 @@ describe('mutants', () => {
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ mutants: [{ firstSeed: 2, share: 0.2 }] });
   });
 
-  it('names those that were missed, with exit code 1', async () => {
+  it('names the missed bugs, and exits with code 1', async () => {
     const says = (argv: readonly string[]): string => campaignOf(...(argv.includes('no-noop') ? [1] : []));
     expect(await run(says, '--seeds', '1..4')).toBe(1);
     expect(sandbox.stdout).toMatch(/vote-twice +missed +chaos +0 %/);
@@ -100,7 +100,7 @@ describe('mutants', () => {
     },
   );
 
-  it('tells programs the same', async () => {
+  it('gives the same results as JSON', async () => {
     const says = (argv: readonly string[]): string => campaignOf(...(argv.includes('no-noop') ? [2, 4] : []));
     expect(await run(says, '--seeds', '1..4', '--json')).toBe(1);
     expect(JSON.parse(sandbox.stdout)).toEqual({
@@ -121,7 +121,7 @@ describe('mutants', () => {
     });
   });
 
-  it('makes the first failure of each small, if it is asked to', async () => {
+  it('shrinks the first failure of each bug with --shrink', async () => {
     const says = (argv: readonly string[]): string =>
       argv.includes('--seed')
         ? JSON.stringify({ shrunk: { faults: 2, nodes: 3 } })
@@ -136,25 +136,25 @@ describe('mutants', () => {
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ mutants: [{ shrunkFaults: 2, shrunkNodes: 3 }] });
   });
 
-  it('hunts those that are named, and knows which there are', async () => {
+  it('searches only for the named bugs, and rejects unknown names', async () => {
     expect(await run(() => campaignOf(1), '--only', 'vote-twice', '--seeds', '1..1')).toBe(5);
     expect(launched[0]).toContain('vote-twice');
     expect(await run(() => campaignOf(), '--only', 'no-nop')).toBe(2);
     expect(sandbox.stderr).toContain("--only: there is no mutant 'no-nop'; did you mean no-noop?");
   });
 
-  it('is a fault of its own where the code as it is violates something with the same seeds', async () => {
+  it('reports an internal error if the unmodified code fails with the same seeds', async () => {
     expect(await run(() => campaignOf(2), '--only', 'no-noop', '--seeds', '1..4')).toBe(5);
     expect(sandbox.stderr).toContain('the unmodified code violates a property of calm with seed 2');
     expect(sandbox.stderr).toContain('npm run sim -- --scenario calm --seed 2');
   });
 
-  it('says so where a campaign comes to nothing', async () => {
+  it('reports a campaign that could not run', async () => {
     expect(await run(() => '', '--only', 'no-noop')).toBe(5);
     expect(sandbox.stderr).toContain('failed: it broke');
   });
 
-  it('tells all the same what it had found before', async () => {
+  it('still prints its earlier results after an error', async () => {
     const says = (argv: readonly string[]): string => (argv.includes('no-noop') ? campaignOf(3) : '');
     expect(await run(says, '--seeds', '1..4', '--jobs', '1')).toBe(5);
     expect(sandbox.stdout).toMatch(/no-noop +found +calm +3/);
@@ -165,8 +165,8 @@ describe('mutants', () => {
     ['before any is tried', 1, 'INTERRUPTED  0 of 0 known bugs that were tried are found', 0],
     ['while the second is', 2, 'INTERRUPTED  1 of 1 known bugs that were tried are found', 1],
     ['while the code without them is run', 3, 'INTERRUPTED  2 of 2 known bugs that were tried are found', 2],
-  ])('is interrupted by Ctrl-C %s, exit code 130, and never good', async (_, at, said, tried) => {
-    // What a campaign says that was stopped before its first run.
+  ])('exits with code 130 on Ctrl-C %s, and never reports success', async (_, at, said, tried) => {
+    // The JSON output of a campaign that was interrupted before its first run.
     const stopped = JSON.stringify({ schema: 1, error: { kind: 'interrupted', message: 'interrupted' } });
     const says = (): string => {
       if (launched.length < at) return campaignOf(1);
@@ -185,7 +185,7 @@ describe('mutants', () => {
     expect(outcomes(xml)).toMatchObject({ completed: 'error' });
   });
 
-  it('expects --mutant to name a known bug, which is in the code', async () => {
+  it('requires --mutant to name a known bug that is bundled into the code', async () => {
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-nop')).toBe(2);
     expect(sandbox.stderr).toContain("--mutant: there is no mutant 'no-nop'; did you mean no-noop?");
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-noop')).toBe(5);

@@ -32,26 +32,28 @@ import { workProgress } from '../../progress/progress.ts';
 import { SHOWING } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** How soon known bugs are found. */
+/** The options of the `mutants` command, which measures how quickly known bugs are found. */
 export interface MutantsRequest extends Request, JunitOptions {
-  /** Path of the module whose bugs are hunted; absent: those that come with Lockstep are. */
+  /** The path of the system module whose bugs are searched for. Default: the built-in system. */
   readonly system?: string;
-  /** Null: all. */
+  /** The ids of the bugs to search for, or null for all. */
   readonly only: readonly string[] | null;
   readonly from: number;
   readonly to: number;
-  /** Campaigns at a time; null: as many as there are processors. */
+  /** The number of parallel campaigns, or null for one per processor. */
   readonly jobs: number | null;
-  /** Whether the first failure of each is made small. */
+  /** Whether the first failure of each bug is shrunk. */
   readonly shrink: boolean;
 }
 
 /**
- * How soon each known bug is found: one campaign for each, as many at a time as there are jobs. Then the code as it is runs
- * with the same seeds, as far as they were needed: what it violates as well finds nothing. Where a bug was missed, the hashes
- * of its campaign with and without it tell whether it was reached.
+ * Runs one campaign for each known bug, and reports how quickly each is found.
+ *
+ * The unmodified code then runs with the seeds that were needed, because a seed that also fails without the
+ * bug proves nothing. For a missed bug, the campaign's hashes with and without it show whether any run
+ * reached it.
  */
-export async function mutants(
+export async function findMutants(
   request: MutantsRequest,
   show: Show,
   host: CommandHost,
@@ -82,7 +84,7 @@ export async function mutants(
   try {
     interrupted = await interruptible(host, async (interrupt) => {
       const pressed = (): boolean => interrupt.pressed();
-      // A campaign that Ctrl-C has ended has not tried every seed: whatever it says, or that it says nothing, means nothing.
+      // A campaign that Ctrl-C ended has not tried every seed, so its result or error is discarded.
       const unlessPressed = async <T>(work: Promise<T>): Promise<T | null> => {
         try {
           const result = await work;
@@ -92,18 +94,18 @@ export async function mutants(
           throw error;
         }
       };
-      const hunt = { from, to, out, shrink };
+      const search = { from, to, out, shrink };
       // Missed bugs with the same scenario and properties share one campaign without a bug.
       const hashes = new Map<string, Promise<string>>();
       const correctHash = (options: readonly string[]): Promise<string> => {
         const key = options.join(' ');
-        const hash = hashes.get(key) ?? hashWithoutBug(options, hunt, host, interrupt);
+        const hash = hashes.get(key) ?? hashWithoutBug(options, search, host, interrupt);
         hashes.set(key, hash);
         return hash;
       };
-      await inTurns(chosen, jobs, pressed, async (mutant) => {
+      await forEachParallel(chosen, jobs, pressed, async (mutant) => {
         const properties = propertiesOf(mutant);
-        const outcome = await unlessPressed(searchForMutant(mutant, properties, hunt, host, interrupt));
+        const outcome = await unlessPressed(searchForMutant(mutant, properties, search, host, interrupt));
         if (outcome === null) return;
         const { finding, hash } = outcome;
         findings.set(mutant.id, finding);
@@ -122,11 +124,11 @@ export async function mutants(
         if (first !== null) needed.set(scenario, Math.max(needed.get(scenario) ?? from, first.seed));
       }
       let compared = 0;
-      await inTurns([...needed], jobs, pressed, async ([scenario, last]) => {
+      await forEachParallel([...needed], jobs, pressed, async ([scenario, last]) => {
         const anyway = seedsFailingWithoutBug(scenario, { from, to: last, out }, host, interrupt);
         const wrong = await unlessPressed(anyway);
         if (wrong === null) return;
-        if (wrong.length > 0) throw unsound(scenario, wrong);
+        if (wrong.length > 0) throw unmodifiedFailureError(scenario, wrong);
         compared += 1;
       });
       const isUnexplained = [...findings.values()].some(
@@ -142,7 +144,7 @@ export async function mutants(
     return missed > 0 ? EXIT.violated : EXIT.passed;
   } catch (error) {
     progress.end();
-    // The error ends it; what was found before that took minutes, and is not lost.
+    // The error ends the search, but the earlier results took minutes, so they are still reported.
     show.suiteSoFar(suite);
     if (!show.json && findings.size > 0) show.lines(mutantsReport(summary(), request.quiet, show.paint));
     throw error;
@@ -152,14 +154,14 @@ export async function mutants(
   }
 }
 
-/** The properties that are meant to break; null for all. */
+/** Returns the properties that should find a bug, or null for all. */
 function propertiesOf({ family, property }: Mutant): readonly string[] | null {
   const ids = [...(family ?? [])];
   if (property !== undefined) ids.push(property);
   return ids.length === 0 ? null : [...new Set(ids)].sort();
 }
 
-function unsound(scenario: string, seeds: readonly number[]): CommandError {
+function unmodifiedFailureError(scenario: string, seeds: readonly number[]): CommandError {
   return new CommandError(
     'internal',
     `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for known bugs with these seeds are meaningless`,
@@ -170,7 +172,7 @@ function unsound(scenario: string, seeds: readonly number[]): CommandError {
 }
 
 /** Calls a function for each item, at most `jobs` at a time, until all are done or Ctrl-C was pressed. */
-async function inTurns<T>(
+async function forEachParallel<T>(
   all: readonly T[],
   jobs: number,
   pressed: () => boolean,
@@ -183,7 +185,7 @@ async function inTurns<T>(
   await Promise.all(Array.from({ length: Math.min(jobs, queue.length) }, worker));
 }
 
-/** How many seeds each known bug is hunted with, where nothing is said. */
+/** The default seed range for each known bug. */
 const DEFAULT_SEEDS = '1..200';
 
 /** The command `mutants`. */
@@ -219,7 +221,7 @@ missed. The report then says whether no run reached it, or no property noticed i
   }),
   execute: async (request, show, host, backend) => {
     const { system } = request;
-    return mutants(
+    return findMutants(
       request,
       show,
       host,

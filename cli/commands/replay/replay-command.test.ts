@@ -62,7 +62,7 @@ describe('replay (C5)', () => {
     });
   });
 
-  it("gives today's verdict if the trace was written by other code", async () => {
+  it('gives the current verdict if the trace was written by other code', async () => {
     bench.traceDigest = 'ffffffffffffffff';
     bench.divergence = { line: 17, event: 16, expected: 'a', seen: 'b' };
     expect(await run('replay', 'a/trace.jsonl')).toBe(0);
@@ -74,20 +74,20 @@ describe('replay (C5)', () => {
     expect(sandbox.stderr).toContain('The trace was written by other code');
   });
 
-  it('says so if other code still does the same', async () => {
+  it('reports that changed code still matches the trace', async () => {
     bench.traceDigest = 'ffffffffffffffff';
     expect(await run('replay', 'a/trace.jsonl')).toBe(0);
     expect(sandbox.stdout).toContain('Every event still matches the trace.');
   });
 
-  it('takes no code for the reason of an edited header', async () => {
+  it('does not attribute an edited header to changed code', async () => {
     bench.traceDigest = 'ffffffffffffffff';
     bench.divergence = { line: 1, event: null, expected: 'a', seen: 'b' };
     expect(await run('replay', 'a/trace.jsonl')).toBe(3);
     expect(sandbox.stderr).toContain('a/trace.jsonl:1: the run diverges from the trace at line 1');
   });
 
-  it('refuses what is no trace: exit code 2 with line and column', async () => {
+  it('rejects a file that is not a trace: exit code 2 with line and column', async () => {
     expect(await run('replay', 'cut.jsonl')).toBe(2);
     expect(sandbox.stderr).toBe('error: cut.jsonl:12:1: found the end of the file, expected the footer\n');
   });

@@ -2,17 +2,17 @@ import type { ExportFormat } from '../../../runner/replay/export-trace.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Request } from '../../subcommand.ts';
 
-/** A trace as a page, or a part of it as text. */
+/** The options of the `show` command. */
 export interface ShowTraceRequest extends Request {
   readonly file: string;
   readonly mutant: string | null;
-  /** Whether what is shown is printed, instead of a file written. */
+  /** Whether the output is printed instead of written to a file. */
   readonly text: boolean;
-  /** The format of another tool that the run is written in; absent: a page is written. */
+  /** The export format. If absent, an HTML report is written. */
   readonly format?: ExportFormat;
-  /** The part of the run that is printed, both ends included. */
+  /** The start of the printed time range. Both ends are inclusive. */
   readonly from: Micros;
   readonly to: Micros;
-  /** Names of the nodes whose events are printed; empty: all. */
+  /** The names of the nodes whose events are printed. Empty means all nodes. */
   readonly nodes: readonly string[];
 }

@@ -30,7 +30,7 @@ afterEach(() => {
 
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
 const at = (path: string): string => join(sandbox.directory, path);
-/** The lines that begin an event: its words may need more than one. */
+/** The first line of each event, whose description may wrap. */
 const lines = (): readonly string[] => sandbox.stdout.split('\n').filter((line) => /^ *\d+:\d/.test(line));
 
 /** The times of the lines printed, in seconds. */
@@ -53,7 +53,7 @@ describe('a trace as text', () => {
     expect(times()).toEqual(whole.filter((time) => time >= 2 && time <= 4.5));
   });
 
-  it('has only what concerns the nodes that are named', async () => {
+  it('has only the events of the named nodes', async () => {
     expect(await run('show', TRACE, '--text', '--node', 'client1', '--to', '0:05')).toBe(0);
     expect(lines().length).toBeGreaterThan(3);
     for (const line of lines()) expect(line).toMatch(/ (?:client1|keeper) /);
@@ -70,7 +70,7 @@ describe('a trace as text', () => {
   });
 });
 
-describe('the page of a trace', () => {
+describe('the HTML report of a trace', () => {
   it('has the states, or else says that the code has changed', async () => {
     expect(await run('show', TRACE, '--json')).toBe(0);
     const page = 'reports/out/lock-1/trace.html';
@@ -85,7 +85,7 @@ describe('the page of a trace', () => {
     expect(readFileSync(at(page)).length).toBeLessThan(whole);
   });
 
-  it('is never written over the trace, whatever links there are', async () => {
+  it('is never written over the trace, even through a link', async () => {
     const before = readFileSync(at(TRACE), 'utf8');
     symlinkSync('trace.jsonl', at('reports/out/lock-1/trace.html'));
     linkSync(at(TRACE), at('reports/out/lock-1/trace.mmd'));
@@ -115,7 +115,7 @@ describe('a trace for another tool', () => {
 });
 
 describe('show refuses', () => {
-  it('what is no trace, or is none any more', async () => {
+  it('a file that is not a valid trace', async () => {
     const text = readFileSync(at(TRACE), 'utf8');
     writeFileSync(at('cut.jsonl'), text.slice(0, text.length / 2));
     writeFileSync(at('edited.jsonl'), text.replace('"seed":1', '"seed":2'));
@@ -133,7 +133,7 @@ describe('show refuses', () => {
     }
   });
 
-  it('options that make no sense together', async () => {
+  it('conflicting options', async () => {
     copyFileSync(at(TRACE), at('x.jsonl'));
     for (const [argv, message] of [
       [['--from', '0:01'], '--from requires --text'],

@@ -6,7 +6,7 @@ import type { Micros } from '../../../sim/index.ts';
 import type { ShowTraceRequest } from './show-request.ts';
 import { wordListValue } from '../../options/values.ts';
 
-/** The part of a run that `show` prints, as the options have it. */
+/** The raw options that select the part of a run which `show` prints. */
 export interface RawWindow {
   readonly text?: true;
   readonly from?: string;
@@ -16,7 +16,7 @@ export interface RawWindow {
 }
 
 /**
- * The part of a run that is to be printed.
+ * Parses the options that select a part of a run and its output format.
  *
  * @throws {CommandError} of kind `usage`
  */
@@ -56,7 +56,7 @@ function formatOf(text: string): ExportFormat {
   throw new CommandError('usage', `--export takes ${EXPORT_FORMATS.join(', ')}, not '${text}'${hint}`);
 }
 
-/** A moment of a run as reports write it, `0:57.415064`, or with fewer digits. */
+/** Parses a virtual time as reports write it, such as `0:57.415064`. Fewer decimals are allowed. */
 function momentValue(option: string, text: string): Micros {
   const match = /^(\d{1,6}):([0-5]?\d)(?:\.(\d{1,6}))?$/.exec(text.trim());
   if (match === null) {

@@ -8,7 +8,7 @@ import { pathValue } from '../../options/values.ts';
 import { SHOWING } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** How long continuations are made for, where nothing is said. */
+/** The default time limit of the `why` command. */
 const DEFAULT_MS = 60_000;
 
 /** The command `why`. */

@@ -43,7 +43,7 @@ it('names the fault that decided a failure, and shows it on a page', async () =>
   expect(readFileSync(join(sandbox.directory, page), 'utf8')).toContain('data-run');
 });
 
-it('says between which events it is if time is up before', async () => {
+it('gives a range of events if time runs out', async () => {
   expect(await failed()).toBe(1);
   sandbox.tickMs = 100;
   expect(await run('why', TRACE, '--for', '10s')).toBe(0);
@@ -53,7 +53,7 @@ it('says between which events it is if time is up before', async () => {
   expect(sandbox.stdout).toContain(`why ${TRACE} --report\n`);
 });
 
-it('refuses a run that has passed, and one that comes out differently now', async () => {
+it('rejects a passing run, and a run that no longer reproduces', async () => {
   expect(await run('--system', './lock.ts', '--seed', '1', '--trace')).toBe(0);
   expect(await run('why', 'reports/out/lock-1/trace.jsonl')).toBe(2);
   expect(sandbox.stderr).toContain('this run violates nothing');

@@ -28,7 +28,7 @@ describe('one run (C5)', () => {
     expect(bench.runs).toEqual([{ seed: 42, traced: false }]);
   });
 
-  it('ends with the next command, 20 lines at most of 80 columns, and has its tables before them with --verbose', async () => {
+  it('ends with the next command in at most 20 lines of 80 columns, preceded by its tables with --verbose', async () => {
     bench.required = ['lease-sound', 'leader-fell'];
     await run('--seed', '42', '--nodes', '3');
     const summary = sandbox.stdout;
@@ -50,12 +50,12 @@ describe('one run (C5)', () => {
     expect(sandbox.stdout).toMatch(/^seed 8675309 \(random\)\nPASSED {2}chaos, seed 8675309/);
   });
 
-  it('says that a range of seeds is the text of one seed here', async () => {
+  it('notes that --seed treats a range as the text of a single seed', async () => {
     expect(await run('--seed', '1..5')).toBe(0);
     expect(sandbox.stdout).toContain("one run with the seed '1..5'; for a campaign, write --seeds 1..5");
   });
 
-  it('hands the options on to the scenario', async () => {
+  it('passes the options to the scenario', async () => {
     await run(
       '--seed',
       '1',
@@ -82,12 +82,12 @@ describe('one run (C5)', () => {
     expect(bench.runs).toEqual([{ seed: 42, traced: true }]);
   });
 
-  it('says the verdict only, if asked to be quiet', async () => {
+  it('prints only the verdict with --quiet', async () => {
     expect(await run('--seed', '42', '--quiet')).toBe(0);
     expect(sandbox.stdout).toBe('passed  chaos, seed 42  hash 00c0ffee12345678\n');
   });
 
-  it('is one JSON document in the form of the design', async () => {
+  it('prints one JSON document that matches the schema', async () => {
     expect(await run('--seed', '42', '--json')).toBe(0);
     expect(runDocumentSchema.parse(document())).toMatchObject({
       scenario: 'chaos',
@@ -102,13 +102,13 @@ describe('one run (C5)', () => {
     expect(sandbox.stderr).toBe('');
   });
 
-  it('keeps the document clean when it draws a seed', async () => {
+  it('keeps the note about a random seed out of the JSON output', async () => {
     await run('--json');
     expect(document()).toMatchObject({ seed: 8_675_309 });
     expect(sandbox.stderr).toBe('seed 8675309 (random)\n');
   });
 
-  it('colours on a terminal, unless NO_COLOR is set', async () => {
+  it('uses colours on a terminal, unless NO_COLOR is set', async () => {
     sandbox.isTerminal = true;
     await run('--seed', '42');
     expect(sandbox.stdout).toContain('\u001b[32m');

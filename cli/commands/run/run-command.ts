@@ -47,7 +47,7 @@ function detailOf({ quiet, json, verbose }: ShowOptions): ReportDetail {
   return verbose === true ? 'all-waits' : 'unexpected-waits';
 }
 
-/** What the command does with `--seed`, or without a subcommand and a range of seeds. */
+/** The action for a single run: `--seed`, or no subcommand and no range of seeds. */
 export const RUN: Action<RunCommand> = {
   inputs: inputsOfRun,
   async execute(request, show, host, backend) {

@@ -9,7 +9,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const LAUNCHER = fileURLToPath(new URL('../../launch.mjs', import.meta.url));
 
-/** Markup, the end of a script, and a line end that JavaScript once did not take in texts. */
+/**
+ * Markup, the end of a script element, and a line separator that older JavaScript did not allow in strings.
+ */
 const HOSTILE = `</script><img src=x onerror="document.title='run'">\u2028`;
 
 /** A system whose names and values are markup; its property is violated by the second message. */
@@ -99,7 +101,7 @@ async function openedFile(path: string): Promise<Opened> {
   return { page, requests, errors };
 }
 
-/** Runs the command, and opens the page that it names in the line before the one that replays. */
+/** Runs the command, and opens the HTML report that its output names before the replay command. */
 async function opened(argv: readonly string[]): Promise<Opened> {
   const [, path = 'missing'] = /^ {2}html {7}(.*)\n {2}replay /m.exec(await printed(argv)) ?? [];
   return openedFile(path);
@@ -110,8 +112,8 @@ const event = async (page: Page): Promise<number> => {
   return Number(/^Event ([\d,]+)/.exec(title)?.[1]?.replaceAll(',', ''));
 };
 
-describe('the page of a run', () => {
-  it('shows a run that passes: steps, finds events, follows causes, and keeps the moment in its address', async () => {
+describe('the HTML report of a run in a browser', () => {
+  it('lets the reader of a passing run step, search, follow causes, and keep the selection in the URL', async () => {
     const { page, requests, errors } = await opened(['--seed', '42', '--duration', '5s', '--report']);
     expect(await page.locator('.about').innerText()).toContain('Passed');
     await page.keyboard.press('Home');

@@ -17,7 +17,7 @@ import type { SeedResult } from '../../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../../command-host.ts';
 import type { Show } from '../../output/show.ts';
 
-/** Shows a run in the form that was asked for. */
+/** Prints a run as JSON, as one line or as a summary, according to the options. */
 export function showRun({ report, context }: SeedResult, show: Show): void {
   if (show.json) show.document(runDocument(report));
   else if (show.quiet) show.lines(quietLines(report, show.paint));
@@ -31,7 +31,7 @@ export function showRun({ report, context }: SeedResult, show: Show): void {
     show.lines(show.quiet ? [] : ['', ...explanationReport(explanation, show.paint)]);
 }
 
-/** The verdict, and where to look if it is a bad one. */
+/** Returns the output for `--quiet`: the verdict, and the replay command after a failure. */
 function quietLines(report: RunReport, paint: Paint): string[] {
   const { trace } = report.files;
   const verdict = verdictLine(report, paint);

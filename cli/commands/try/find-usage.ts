@@ -1,34 +1,40 @@
-import type { Exported, Outcome, Probe } from './probe.ts';
-import type { Keeps, PackageKind } from './package-kinds.ts';
+import type { PackageExport, ExperimentOutcome, PackageProbe } from './probe.ts';
+import type { Persistence, PackageKind } from './package-kinds.ts';
 import { subjectsOf } from './subjects.ts';
 import type { Usage } from './usage.ts';
 
-/** How a package is used. */
+/** The way of using a package that the search settled on. */
 export interface FoundUsage {
   readonly kind: PackageKind;
   readonly usage: Usage;
-  /** An error: it is a guess, with which the package did not work. */
-  readonly outcome: Outcome<Keeps>;
+  /**
+   * The result of the experiment. An error means that the usage is only a guess, with which the package did
+   * not work.
+   */
+  readonly outcome: ExperimentOutcome<Persistence>;
 }
 
-/** What is known before the search. */
-export interface Search {
-  readonly probe: Probe;
-  readonly exported: readonly Exported[];
+/** The inputs of the search for a package's usage. */
+export interface UsageSearch {
+  readonly probe: PackageProbe;
+  readonly exported: readonly PackageExport[];
   readonly pathOptions: readonly string[];
   readonly kinds: readonly PackageKind[];
-  /** Null: the usual ones. */
+  /** The method names from `--call`, or null for the usual ones. */
   readonly calls: readonly string[] | null;
 }
 
-/** The first usage with which the package works and keeps files, or else works, or else has the methods. Null: nothing has them. */
+/**
+ * Searches for a way to use a package. It prefers the first usage that works and stores files, then one that
+ * merely works, then one that only has the methods. Returns null if no export has the methods.
+ */
 export async function findUsage({
   probe,
   exported,
   pathOptions,
   kinds,
   calls,
-}: Search): Promise<FoundUsage | null> {
+}: UsageSearch): Promise<FoundUsage | null> {
   let best: FoundUsage | null = null;
   for (const kind of kinds) {
     const callsOf = (methods: readonly string[]): readonly string[] | undefined =>
@@ -42,8 +48,8 @@ export async function findUsage({
       (methods) => callsOf(methods) !== undefined,
     )) {
       for (const { setup, functions } of kind.usages(callsOf(subject.methods) ?? [])) {
-        const usage = { setup: [subject.made, ...setup, ...subject.starts], functions };
-        const outcome = await probe.tried(usage, (bench) => kind.experiment(bench));
+        const usage = { setup: [subject.creation, ...setup, ...subject.starts], functions };
+        const outcome = await probe.runExperiment(usage, (harness) => kind.experiment(harness));
         const found = { kind, usage, outcome };
         best ??= found;
         if ('error' in outcome) continue;

@@ -2,25 +2,32 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CommandError } from '../../../runner/host/command-error.ts';
 
-/** What the files of an installed package say of it. */
+/** The facts about an installed package that its files provide. */
 export interface PackageFacts {
-  /** As it is imported, with a path within the package if there is one. */
+  /** The import specifier, including any path within the package. */
   readonly specifier: string;
   readonly version: string;
-  /** The options that may say where it keeps its files: first those that its types declare. */
+  /**
+   * The option names that may set where the package stores its files, beginning with those that its types
+   * declare.
+   */
   readonly pathOptions: readonly string[];
 }
 
-/** A name on npm, and a path within the package. */
+/** Matches an npm package name, optionally followed by a path within the package. */
 const SPECIFIER = /^((?:@[\w.-]+\/)?\w[\w.-]*)(?:\/\w[\w.-]*)*$/;
 
-/** What such options are called by packages that have no types. */
+/** The usual names of path options, for packages without types. */
 const USUAL_OPTIONS = ['dir', 'path', 'filename', 'file', 'directory', 'basePath', 'cwd'];
 
 const PATH_OPTION =
   /\b(\w*(?:file|filename|path|dir|directory|folder|location|cwd|root|base))\??\s*:\s*string\b/gi;
 
-/** @throws {CommandError} of kind `usage`, if that is no name of a package, or the project in the directory does not have it */
+/**
+ * Reads the facts about an installed package.
+ *
+ * @throws {CommandError} of kind `usage` if the name is invalid, or if the package is not installed
+ */
 export function packageFacts(specifier: string, directory: string): PackageFacts {
   const name = SPECIFIER.exec(specifier)?.[1];
   if (name === undefined)
@@ -28,13 +35,13 @@ export function packageFacts(specifier: string, directory: string): PackageFacts
       'usage',
       `try takes the name of a package, such as keyv-file, and not '${specifier}'`,
     );
-  const folder = installed(name, directory);
+  const folder = findPackageFolder(name, directory);
   if (folder === null)
     throw new CommandError('usage', `the package ${name} is not installed in this project`, {
       notes: [`Install it first: npm install ${name}`],
     });
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version?: unknown };
-  const types = installed(`@types/${name.replace(/^@(.*)\//, '$1__')}`, directory);
+  const types = findPackageFolder(`@types/${name.replace(/^@(.*)\//, '$1__')}`, directory);
   const declared = [folder, ...(types === null ? [] : [types])]
     .flatMap(declarationsIn)
     .flatMap((file) =>
@@ -43,11 +50,11 @@ export function packageFacts(specifier: string, directory: string): PackageFacts
   return { specifier, version: String(version), pathOptions: [...new Set([...declared, ...USUAL_OPTIONS])] };
 }
 
-/** The folder in which Node would find it; null: there is none. */
-function installed(name: string, directory: string): string | null {
+/** Returns the folder in which Node would find a package, or null if there is none. */
+function findPackageFolder(name: string, directory: string): string | null {
   const folder = join(directory, 'node_modules', name);
   if (existsSync(join(folder, 'package.json'))) return folder;
-  return dirname(directory) === directory ? null : installed(name, dirname(directory));
+  return dirname(directory) === directory ? null : findPackageFolder(name, dirname(directory));
 }
 
 function declarationsIn(folder: string): readonly string[] {

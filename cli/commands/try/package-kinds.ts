@@ -1,27 +1,33 @@
-import type { Bench } from './probe.ts';
+import type { ProbeHarness } from './probe.ts';
 import type { Usage } from './usage.ts';
 
-/** Where a package keeps what it knows. Only `files` outlive a kill, and are shared by several processes; `later`: it answers first, and writes them then. */
-export type Keeps = 'memory' | 'files' | 'later';
+/**
+ * Where a package stores its data. Only `files` survive a kill and are shared between processes. `later`
+ * means that it responds first, and writes its files afterwards.
+ */
+export type Persistence = 'memory' | 'files' | 'later';
 
-/** How a kind of package is tested. */
+/** A category of package, such as a store or a lock, with the means to test it. */
 export interface PackageKind {
-  /** What it is, for messages. */
+  /** The category's name, for messages. */
   readonly name: string;
   /** The ready-made properties that fit it, with their options. The first is the default. */
   readonly properties: Readonly<Record<string, string>>;
-  /** What `--call` names, and what these methods are usually called. */
+  /** The placeholder for the methods that `--call` names. `usualCalls` lists their usual names. */
   readonly calls: string;
   readonly usualCalls: readonly (readonly string[])[];
   /** How many processes use a package that keeps files. */
   readonly processes: number;
-  /** The ways in which these methods of `subject` may be meant to be called. */
+  /** Returns the plausible ways to call these methods of `subject`. */
   usages(calls: readonly string[]): readonly Usage[];
-  /** Uses it without faults. It is rejected if the package does not work like that. */
-  experiment(bench: Bench): Promise<Keeps>;
+  /**
+   * Uses the package without faults, and returns where it stores its data. Rejects if the package does not
+   * work that way.
+   */
+  experiment(bench: ProbeHarness): Promise<Persistence>;
 }
 
-/** A method as it is, and as one that takes a callback. */
+/** Returns the code for calling a method directly, and for calling it with a promisified callback. */
 function forms(method: string): readonly string[] {
   return [`subject.${method}`, `promisify(subject.${method}.bind(subject))`];
 }
@@ -69,7 +75,7 @@ const STORE: PackageKind = {
 
 const HOLD = ['const owned = owning();', 'await setTimeout(10 + Math.random() * 200);', 'owned.end();'];
 
-/** Callers that were refused come again, and so meet when the lock is free. */
+/** The code that retries a refused attempt, so that callers contend for the lock when it becomes free. */
 const RETRYING = `const retrying = (attempt) => async () => {
   for (let left = 150; left > 0; left -= 1) {
     try {
@@ -110,7 +116,7 @@ const LOCK: PackageKind = {
             ])),
         [`await subject.${lock}(${name === '' ? '' : `${name}, `}${block(HOLD, '  ')});`],
       ];
-      // Some lock a file, which has to be there.
+      // Some packages lock a file, which must exist.
       const setups = name === '' ? [[]] : [[], [`writeFileSync(${name}, '');`]];
       return setups.flatMap((setup) =>
         bodies.map((body) => ({
@@ -121,7 +127,7 @@ const LOCK: PackageKind = {
     }),
   async experiment({ start }) {
     const [one, other] = [await start(), await start()];
-    /** Whether only one at a time gets it. */
+    /** Whether only one caller at a time holds the lock. */
     const excludes = async (...processes: readonly (typeof one)[]): Promise<boolean> => {
       await Promise.allSettled(processes.map((each) => each.call('work')));
       const all = await Promise.all([...new Set(processes)].map((each) => each.recorded()));

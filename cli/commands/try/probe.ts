@@ -5,48 +5,51 @@ import { simulate } from '../../../programs/script/simulate.ts';
 import { IMPORTS, asFunctionBody } from './usage.ts';
 import type { Usage } from './usage.ts';
 
-/** Something that a package exports. */
-export interface Exported {
+/** One export of a package, as the probe has found it. */
+export interface PackageExport {
   /** The expression that names it: `pkg.default.Store`. */
   readonly path: string;
   readonly isFunction: boolean;
-  /** Its own functions, and those of its instances if it is a class. */
+  /** The names of the export's own methods. `instanceMethods` has those of its instances if it is a class. */
   readonly methods: readonly string[];
   readonly instanceMethods: readonly string[];
 }
 
-/** What the probe has recorded in the place of `lockstep/assert`. */
-export interface Recorded {
+/** The calls that the probe has recorded in place of `lockstep/assert`. */
+export interface ProbeRecord {
   readonly done: readonly string[];
-  /** From when to when it has owned something, by the clock of its machine. */
+  /** The periods in which the process held the lock, by its machine's clock. */
   readonly owned: readonly (readonly [from: number, to: number])[];
   readonly hasWritten: boolean;
 }
 
-/** A process of the probe, on a machine that all of one experiment share. */
-export interface Probed {
+/** A process of the probe. All processes of one experiment share a machine. */
+export interface ProbeProcess {
   /** Calls one of the functions of the usage. */
   call(name: string, ...values: readonly unknown[]): Promise<unknown>;
-  /** The same, and the process is killed as soon as the call has returned. */
+  /** Calls one of the usage's functions, and kills the process as soon as the call returns. */
   callAndDie(name: string, ...values: readonly unknown[]): Promise<void>;
-  recorded(): Promise<Recorded>;
-  /** Kills it, and runs the setup in its next start. */
+  recorded(): Promise<ProbeRecord>;
+  /** Kills the process, and runs the setup again after its restart. */
   restart(): Promise<void>;
 }
 
-/** What an experiment can do. All that fails or hangs ends it. */
-export interface Bench {
+/** The operations that are available to an experiment. Any that fails or hangs ends the experiment. */
+export interface ProbeHarness {
   /** Starts a process, and runs the setup in it. */
-  start(this: void): Promise<Probed>;
+  start(this: void): Promise<ProbeProcess>;
   readonly sleep: ScriptWorld['sleep'];
 }
 
-/** What came of an experiment. */
-export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
+/** The result of an experiment, or its error. */
+export type ExperimentOutcome<R> = { readonly result: R } | { readonly error: unknown };
 
 const HELPERS = Object.values(IMPORTS).flat();
 
-/** The text of the probe: a program that says what the package exports, and runs the code that it is given. */
+/**
+ * Returns the source of the probe, a program that lists the package's exports and runs the code that it is
+ * given.
+ */
 export function probeText(specifier: string): string {
   return `import { readdirSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -87,36 +90,46 @@ export const recorded = () => ({ ...seen, hasWritten: readdirSync('.').join() !=
 `;
 }
 
-/** So long a call may take on the virtual clock. */
+/** The timeout of a call, on the virtual clock. */
 const TIMEOUT = '20s';
 
-/** Finds out by experiment how a package is used. All of it is simulated, so the package touches nothing real. */
-export class Probe {
+/**
+ * Finds out by experiment how a package is used. Everything is simulated, so the package touches nothing
+ * real.
+ */
+export class PackageProbe {
   private readonly node: ProgramProcess;
 
-  /** `file`: where {@link probeText} is. */
+  /** `file` is the path of the program that {@link probeText} returned. */
   constructor(file: string) {
-    // With a time for its restart, it may end by an error.
+    // With a restart delay, the program is allowed to exit with an error.
     this.node = program(file, { restart: '1s', machine: 'host' });
   }
 
-  /** @throws {Error} if the package cannot be loaded */
-  async exported(): Promise<readonly Exported[]> {
+  /**
+   * Lists the package's exports.
+   *
+   * @throws {Error} if the package cannot be loaded
+   */
+  async exported(): Promise<readonly PackageExport[]> {
     const outcome = await this.script(async (world) => {
       await world.start('probe', this.node);
       const logged = world.logs('probe').find((line) => line.startsWith('Uncaught'));
       if (logged !== undefined) throw new Error(logged.split('\n', 1)[0]);
-      return (await world.call('probe', 'exported')) as readonly Exported[];
+      return (await world.call('probe', 'exported')) as readonly PackageExport[];
     });
     if ('error' in outcome) throw outcome.error;
     return outcome.result;
   }
 
-  /** What an experiment with this usage returns, or why it has failed. */
-  tried<R>(usage: Usage, experiment: (bench: Bench) => Promise<R>): Promise<Outcome<R>> {
+  /** Runs an experiment with a usage, and returns its result or its error. */
+  runExperiment<R>(
+    usage: Usage,
+    experiment: (harness: ProbeHarness) => Promise<R>,
+  ): Promise<ExperimentOutcome<R>> {
     return this.script((world) => {
       let started = 0;
-      const start = async (): Promise<Probed> => {
+      const start = async (): Promise<ProbeProcess> => {
         const name = `probe${(started += 1)}`;
         const call = (...given: readonly [string, ...unknown[]]): Promise<unknown> =>
           Promise.race([
@@ -132,7 +145,7 @@ export class Probe {
             await Promise.race([world.call(name, 'callAndDie', ...given), world.sleep(TIMEOUT)]);
             await world.sleep(TIMEOUT);
           },
-          recorded: async () => (await call('recorded')) as Recorded,
+          recorded: async () => (await call('recorded')) as ProbeRecord,
           async restart() {
             await world.kill(name, 'SIGKILL');
             await world.sleep('3s');
@@ -144,12 +157,12 @@ export class Probe {
     });
   }
 
-  private async script<R>(steps: (world: ScriptWorld) => Promise<R>): Promise<Outcome<R>> {
-    let outcome: Outcome<R> = {
+  private async script<R>(steps: (world: ScriptWorld) => Promise<R>): Promise<ExperimentOutcome<R>> {
+    let outcome: ExperimentOutcome<R> = {
       error: new Error('it has not ended'),
     };
     try {
-      // A script that fails leaves a trace on the disk.
+      // Catch errors inside the script, because a failed script would write a trace to the disk.
       await simulate(1, async (world) => {
         outcome = await steps(world).then(
           (result) => ({ result }),

@@ -40,14 +40,14 @@ it("finds the option for a store's file in its types, and shows what the store l
   ]);
 });
 
-it('does not kill a store that has no files, and gives a program one document', async () => {
+it('does not kill a store without files, and prints one JSON document', async () => {
   expect(await tried('memory-store', '--seeds', '1..3', '--json')).toBe(0);
   expect(JSON.parse(sandbox.stdout)).toMatchObject({ verdict: 'passed' });
   expect(written('memory-store-confirmed-is-kept.app.mjs')).toContain('promisify(');
   expect(written('memory-store-confirmed-is-kept.ts')).not.toContain('kill');
 });
 
-it('does not kill a store that answers first by design', async () => {
+it('does not kill a store that responds before it writes by design', async () => {
   expect(await tried('lazy-store', '--seeds', '1..10')).toBe(0);
   expect(sandbox.stdout).toContain('writes its files after it has responded');
 });
@@ -62,7 +62,7 @@ it('hands jobs to a queue', async () => {
   expect(sandbox.stdout).toContain('done-at-least-once');
 });
 
-it('leaves its best guess to the user, and does not replace what they have made of it', async () => {
+it('leaves its best guess for the user to fix, and does not overwrite the edited files', async () => {
   expect(await tried('secret-store')).toBe(2);
   expect(sandbox.stderr).toMatch(/does not work as a store.*\n.*log in first/);
   const file = 'secret-store-confirmed-is-kept.app.mjs';

@@ -20,18 +20,18 @@ import type { FoundUsage } from './find-usage.ts';
 import { packageFacts } from './package-facts.ts';
 import type { PackageFacts } from './package-facts.ts';
 import { PACKAGE_KINDS } from './package-kinds.ts';
-import type { Keeps } from './package-kinds.ts';
-import { Probe, probeText } from './probe.ts';
-import type { Exported } from './probe.ts';
+import type { Persistence } from './package-kinds.ts';
+import { PackageProbe, probeText } from './probe.ts';
+import type { PackageExport } from './probe.ts';
 import { asModule } from './usage.ts';
 
-/** A package to write a system around. */
+/** The options of the `try` command, which writes a system around a package. */
 interface TryRequest extends Request {
   readonly specifier: string;
-  /** Null for both: it follows from what the package has. */
+  /** The property to check. If it or `calls` is null, it follows from the package's methods. */
   readonly property: string | null;
   readonly calls: readonly string[] | null;
-  /** Those of the campaign. */
+  /** The options for the campaign. */
   readonly options: RawOptions;
 }
 
@@ -39,7 +39,7 @@ const PROPERTIES = PACKAGE_KINDS.flatMap(({ properties }) => Object.keys(propert
 
 const DEFAULT_SEEDS = '1..300';
 
-const KEEPING: Readonly<Record<Keeps, string>> = {
+const KEEPING: Readonly<Record<Persistence, string>> = {
   files: 'on files, so its processes are killed',
   later:
     'that writes its files after it has responded: a kill would always lose the last writes, so there is none',
@@ -56,7 +56,7 @@ async function tryPackage(
   const found = await usageOf(facts, request, host);
   const property = request.property ?? Object.keys(found.kind.properties)[0] ?? '';
   const name = propertyIdOf(`${facts.specifier} ${property.replace(/[A-Z]/g, ' $&')}`);
-  // Reports are called by the system's file.
+  // Reports are named after the system's file.
   const [app, system] = [`lockstep/${name}.app.mjs`, `./lockstep/${name}.ts`];
   writeNew(
     { [app]: asModule(found.usage, facts.specifier), [system]: systemText(found, property, name) },
@@ -82,14 +82,14 @@ async function tryPackage(
     `Compare ${app} with the package's documentation: a failure counts only if the package is used as intended.`,
     '',
   ]);
-  const asked = campaignOf(request.options, system);
-  return executeCampaign(asked, show, host, await backend.backendFor(asked.scenario, null));
+  const campaign = campaignOf(request.options, system);
+  return executeCampaign(campaign, show, host, await backend.backendFor(campaign.scenario, null));
 }
 
 function campaignOf(options: RawOptions, system: string): CampaignCommand {
-  const asked = runOrCampaign({ seeds: DEFAULT_SEEDS, ...options, system, untilFailure: true });
-  if (asked.command !== 'campaign') throw new Error('the options describe a single run');
-  return asked;
+  const campaign = runOrCampaign({ seeds: DEFAULT_SEEDS, ...options, system, untilFailure: true });
+  if (campaign.command !== 'campaign') throw new Error('the options describe a single run');
+  return campaign;
 }
 
 async function usageOf(
@@ -97,11 +97,11 @@ async function usageOf(
   { property, calls }: TryRequest,
   { directory }: CommandHost,
 ): Promise<FoundUsage> {
-  // Within the project, where it finds the package.
+  // The probe must be inside the project to resolve the package.
   const folder = mkdtempSync(join(directory, '.lockstep-'));
   try {
     writeFileWhole(join(folder, 'probe.mjs'), probeText(specifier));
-    const probe = new Probe(join(folder, 'probe.mjs'));
+    const probe = new PackageProbe(join(folder, 'probe.mjs'));
     const exported = await probe.exported().catch((error: unknown) => {
       throw new CommandError('system', `${specifier} does not load in the simulation: ${messageOf(error)}`);
     });
@@ -114,7 +114,7 @@ async function usageOf(
         : calls.join(' and ');
     throw new CommandError('system', `nothing was found in ${specifier} that has ${wanted}`, {
       notes: [
-        ...exported.flatMap(inWords),
+        ...exported.flatMap(describeExport),
         `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}). A package that takes functions, or has no methods, needs a hand-written system: see docs/ready-made.md.`,
       ],
     });
@@ -123,10 +123,10 @@ async function usageOf(
   }
 }
 
-/** So many methods of each export are listed. */
+/** The maximum number of methods that are listed for each export. */
 const LISTED = 20;
 
-function inWords({ path, methods, instanceMethods }: Exported): readonly string[] {
+function describeExport({ path, methods, instanceMethods }: PackageExport): readonly string[] {
   const [what, names] = instanceMethods.length > 0 ? [`new ${path}`, instanceMethods] : [path, methods];
   return names.length === 0
     ? []
@@ -149,7 +149,7 @@ export default defineSystem({
 `;
 }
 
-/** Writes the files, unless one of them is there and says something else. */
+/** Writes the files, unless one of them already exists with different content. */
 function writeNew(files: Readonly<Record<string, string>>, { directory }: CommandHost): void {
   const all = Object.entries(files).map(([path, text]) => ({ path, text, at: resolve(directory, path) }));
   const taken = all.find(({ at, text }) => existsSync(at) && readFileSync(at, 'utf8') !== text);
@@ -208,7 +208,7 @@ simulation. Exit codes are those of a campaign.
           `--call takes the names of methods: ${fitting.map((each) => each.calls).join(' or ')}`,
         );
     }
-    // What is wrong with the options is said before the package is looked at.
+    // Validate the campaign's options before the package is examined.
     campaignOf(raw, './system.ts');
     return { specifier, property, calls, options: raw };
   },

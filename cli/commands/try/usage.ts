@@ -2,11 +2,11 @@
 export interface Usage {
   /** Statements at the top of the module. `pkg` is all that the package exports. */
   readonly setup: readonly string[];
-  /** What the module exports, by name. */
+  /** The source of each function that the module exports, by name. */
   readonly functions: Readonly<Record<string, string>>;
 }
 
-/** What that code may use beside the package, and where it comes from. */
+/** The helpers that a usage's code may call, by the module that exports them. */
 export const IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'node:fs': ['writeFileSync'],
   'node:timers/promises': ['setTimeout'],
@@ -20,7 +20,7 @@ export function asFunctionBody({ setup, functions }: Usage): string {
   return [...setup, `return { ${named.join(', ')} };`].join('\n');
 }
 
-/** A module that does the same. */
+/** Converts a usage to the source of a module that runs its setup and exports its functions. */
 export function asModule({ setup, functions }: Usage, specifier: string): string {
   const body = [
     ...setup,

@@ -1,6 +1,6 @@
-/** Small packages as they are found on npm, each with its files. */
+/** Small fake packages that are modelled on real ones from npm, each with its files. */
 export const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  // A class, whose option only its types tell. It writes its file in place.
+  // A class whose path option appears only in its types. It overwrites its file in place.
   'hasty-store': {
     'index.d.ts': 'export class Store { constructor(options: { journalFile: string }) }',
     'index.js': `const fs = require('node:fs');
@@ -41,7 +41,7 @@ export const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>
         };
       };`,
   },
-  // It looks before it creates.
+  // It checks for the lock file before it creates it, which is a race.
   'racy-lock': {
     'index.js': `const fs = require('node:fs/promises');
       let held = false;
