@@ -23,9 +23,9 @@ workload: { clients: 1, rate: 0.5/s, visits: 0.5/s }
 duration: 2m..4m
 recovery: 20s
 chaos:
-  # In every run.
+  # This step is part of every run.
   episodes: [joinWithoutApi, joinBlank, joinInitialized, isolateLeader, loseQuorum]
-  # Further faults, as the seed decides.
+  # Additional faults, drawn from the seed.
   every: 2s..10s
   lasts: 500ms..20s
   armed: 40%
@@ -43,7 +43,7 @@ chaos:
       remove: 1,
       figure8: 1,
     }
-# The four documented properties, and the others that runs exercise as a rule.
+# The four documented properties, and the others that most runs exercise.
 # prettier-ignore
 exercise: [
   one-leader-per-term, converges-in-3s, warns-when-leaderless, join-rejects-initialised,

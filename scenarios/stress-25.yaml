@@ -40,7 +40,7 @@ faults:
   - { at: 40s, start: ctrl24 }
   - { at: 42s, start: ctrl25 }
 properties: all
-# With more than nine voters, leader-returns is not judged: elections can take longer than its bounds allow.
+# With more than nine voters, leader-returns is not checked: elections can take longer than its bounds allow.
 exercise:
   - converges-in-3s
   - learner-promoted

@@ -17,7 +17,7 @@ workload: { clients: 0 }
 duration: 4m
 recovery: 2m
 faults:
-  # The operator founds a second cluster behind a partition, and another node joins it by itself.
+  # The operator bootstraps a second cluster behind a partition, and another node joins it by itself.
   - { at: 5s, partition: [[ctrl1, ctrl2, ctrl3], [ctrl4, ctrl5]], for: 25s }
   - { at: 6s, start: ctrl4 }
   - { at: 8s, init: ctrl4 }

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A leader demotes the only other voter, and so commits that alone. In one step it saves the change, answers the operator, and
-# saves again. Properties see the step only after the last save, when the request has been answered for a while.
+# A leader demotes the only other voter, and so commits the change on its own. In one step it saves the change, responds
+# to the operator, and saves again. Properties see the step only after the last save, some time after the response was
+# sent.
 # npm run sim -- --scenario ./scenarios/false-alarms/answered-between-saves.yaml --seed 262735291587892
 name: answered-between-saves
 summary: a leader answers a request between two saves of the step that carries it out

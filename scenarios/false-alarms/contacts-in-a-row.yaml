@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Each new contact starts the wait of a blank controller again, also where that is the shortest already. With several in a row,
-# its next round of greetings comes later than `retry.max` after the last.
+# Each new contact restarts the retry timer of a blank controller, even if the interval is already at its minimum. After
+# several new contacts in a row, its next discovery round comes more than `retry.max` after the previous one.
 # npm run sim -- --scenario ./scenarios/false-alarms/contacts-in-a-row.yaml --seed 1
 name: contacts-in-a-row
 summary: blank controllers start one after the other, a little sooner than they would ask again

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Three blank controllers found a cluster, and one of them misses the message that it is founded. Appends of the new
-# leader arrive before it knows that it belongs to the cluster, and it must ignore them until then.
+# Three blank controllers bootstrap a cluster, and one of them misses the message that announces it. Appends from the
+# new leader arrive before that node knows that it belongs to the cluster, and it must ignore them until then.
 # npm run sim -- --scenario ./scenarios/false-alarms/early-append.yaml --seed 2
 name: early-append
 summary: a leader appends to a founder that does not yet know that the cluster is founded

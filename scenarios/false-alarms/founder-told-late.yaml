@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Two of three founders have decided to found the cluster, and one of them leads. The message that informs the third is
-# lost, and is repeated after a second or more, which is longer than an election takes here.
+# Two of three initial members have decided to bootstrap the cluster, and one of them is the leader. The message that
+# informs the third is lost, and is resent after a second or more, which is longer than an election takes here.
 # npm run sim -- --scenario ./scenarios/false-alarms/founder-told-late.yaml --seed 13
 name: founder-told-late
 summary: a cluster is founded and elects a leader before the last founder learns of the founding

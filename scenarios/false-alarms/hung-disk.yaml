@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The leader's disk hangs while its network works. It answers nothing until its save is done, and another node leads
-# meanwhile.
+# The leader's disk hangs while its network works. The leader sends no responses until its save completes, and another
+# node becomes the leader in the meantime.
 # npm run sim -- --scenario ./scenarios/false-alarms/hung-disk.yaml --seed 1
 name: hung-disk
 summary: the disk of the leader hangs while its network works

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The leader hangs in a save that outlasts the fault and the run. It does not learn that the others have elected a successor,
-# and is as good as down.
+# The leader hangs in a save that outlasts the fault and the run. It does not learn that the others have elected a
+# successor, and is effectively down.
 # npm run sim -- --scenario ./scenarios/false-alarms/hung-leader.yaml --seed 1
 name: hung-leader
 summary: a save of the leader never ends

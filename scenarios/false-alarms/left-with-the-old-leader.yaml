@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The load balancer closes no connections to servers that it marks down, and clients are patient: those that were connected to
-# the old leader ask it until the end, and are refused. The cluster works all the same.
+# The load balancer does not close connections to servers that it marks down, and clients have long timeouts. Clients
+# that were connected to the old leader keep sending requests to it until the run ends, and are rejected. The cluster
+# itself works.
 # npm run sim -- --scenario ./scenarios/false-alarms/left-with-the-old-leader.yaml --seed 1
 name: left-with-the-old-leader
 summary: clients stay connected to a leader that has handed over

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Only one entry is in flight at a time, and clients request more than that: a request waits for all those before it, for
-# longer than the election of a new leader takes.
+# Only one entry is in flight at a time, and clients send requests faster than that allows. A request waits for all
+# earlier ones, for longer than the election of a new leader takes.
 # npm run sim -- --scenario ./scenarios/false-alarms/overloaded-leader.yaml --seed 1
 name: overloaded-leader
 summary: clients request more than a leader can replicate with one entry in flight at a time

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# In a slow network, the election after a fault takes most of ten seconds. The new leader first records a member as offline
-# that it has not heard yet, and its correction needs two more round trips.
+# In a slow network, the election after a fault takes almost ten seconds. The new leader first records a member as
+# offline because it has not heard from it yet, and the correction needs two more round trips.
 # npm run sim -- --scenario ./scenarios/false-alarms/record-after-election.yaml --seed 3
 name: record-after-election
 summary: a record of status is corrected only after an election that has outlasted its fault

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A leader is paused while it saves a change of members. It completes that step at the recovery, when the links are already
-# healed but the monitors have not been told yet. The node that was isolated rightly lists the others as online.
+# A leader is paused while it saves a membership change. It completes that step when recovery starts, after the links
+# have healed but before the monitors are notified. The node that was isolated correctly lists the others as online.
 # npm run sim -- --scenario ./scenarios/false-alarms/resumed-while-healing.yaml --seed 14
 name: resumed-while-healing
 summary: a paused leader applies a change of members at the moment at which all links heal

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A leader removes a voter that supported its lease, while two others are out of reach. The lease then ends earlier than it would
-# have, and the followers rightly list the others by their own evidence.
+# A leader removes a voter that supported its lease, while two others are unreachable. The lease therefore ends early,
+# and the followers correctly list the other members from their own observations.
 # npm run sim -- --scenario ./scenarios/false-alarms/shortened-lease.yaml --seed 3
 name: shortened-lease
 summary: the lease of a leader ends early, because a voter is removed

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The leader's disk is slow for a moment only, but the save that it began then takes a minute. Until that is done the leader
-# answers no health check, and the load balancer marks it down.
+# The leader's disk is slow only briefly, but the save that starts at that time takes a minute. Until it completes, the
+# leader responds to no health check, and the load balancer marks it down.
 # npm run sim -- --scenario ./scenarios/false-alarms/slow-save.yaml --seed 2
 name: slow-save
 summary: one save of the leader takes far longer than its disk is slow

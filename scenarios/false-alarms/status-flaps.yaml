@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Heartbeats arrive later than controllers wait for them, so the leader records all the time that a member came or went.
-# There is no moment at which every entry has arrived everywhere, although each arrives in time.
+# Heartbeats arrive after the controllers' timeout, so the leader keeps recording members as online or offline. There is
+# no moment at which every entry has arrived everywhere, although each one arrives in time.
 # npm run sim -- --scenario ./scenarios/false-alarms/status-flaps.yaml --seed 1
 name: status-flaps
 summary: the recorded status of members changes without end

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A node that was down for a long time receives the log slowly. Until it reaches the entry with which another node joined
-# meanwhile, it sends that node no heartbeats, and the new member sees it offline. The list is right: the leader hears
-# from both.
+# A node that was down for a long time catches up slowly. Until it reaches the entry that added a new member, it sends
+# that member no heartbeats, and the new member sees it as offline. The member list is correct: the leader hears from
+# both.
 # npm run sim -- --scenario ./scenarios/false-alarms/unaware-of-newcomer.yaml --seed 1
 name: unaware-of-newcomer
 summary: a node returns and does not know yet of a node that joined while it was down

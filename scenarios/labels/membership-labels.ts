@@ -113,7 +113,7 @@ function formatJoin(message: Of<`join${string}`>, names: NodeNames): string {
     case 'join-not-bound':
       return `binding refused (${formatTicket(message)}, ${message.why})`;
     case 'join-standing':
-      return `query for its standing as a member (${formatTicket(message)}, entry ${message.index})`;
+      return `membership status query (${formatTicket(message)}, entry ${message.index})`;
     case 'join-removed':
       return `notice of its removal (${formatTicket(message)})`;
   }

@@ -48,7 +48,7 @@ describe('the operators’ view of a run', () => {
     expect(view.moments.map(({ title }) => title)).toEqual([
       'before the first fault',
       'at its worst, after: isolate ctrl3 for 20 s',
-      'all lists have followed',
+      'all lists have converged',
       'in the end',
     ]);
     const [before, worst, followed, end] = view.moments;
@@ -107,7 +107,7 @@ describe('the operators’ view of a run', () => {
       return { at: 30 * SECOND, fault: { kind: 'crash', node, for: 10 * SECOND } as const };
     });
     const { moments } = watchedPlan({ faults, requests: [] }, MINUTE).view;
-    const followed = moments.find(({ title }) => title === 'all lists have followed');
+    const followed = moments.find(({ title }) => title === 'all lists have converged');
     expect(followed).toMatchObject({ wrong: 0 });
     expect(followed?.lists.length).toBeGreaterThan(0);
   });

@@ -180,7 +180,7 @@ class OperatorWatch implements ClusterMonitor {
     if (converged.checkable === 0) return;
     this.phase = 'over';
     if (this.worst !== null) this.taken.push({ snapshot: this.worst, title: this.worstTitle() });
-    this.taken.push({ snapshot: converged, title: 'all lists have followed' });
+    this.taken.push({ snapshot: converged, title: 'all lists have converged' });
   }
 }
 

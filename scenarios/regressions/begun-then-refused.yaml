@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A promotion that had been started (the learner was staging) was definitely refused when an eviction interrupted it. It
-# may have changed something already, so the answer must be TIMEOUT, which means unknown.
+# A promotion that had already started (the learner was staging) was rejected with a definite error when an eviction
+# interrupted it. It may already have had an effect, so the response must be TIMEOUT, which means that the outcome is
+# unknown.
 # npm run sim -- --scenario ./scenarios/regressions/begun-then-refused.yaml --seed 2 --mutant begun-wish-refused
 name: begun-then-refused
 summary: a learner that is being promoted goes silent and is evicted, and the promotion is refused as if it had changed nothing

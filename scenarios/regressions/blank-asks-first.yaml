@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A node that had lost its disk asked a new leader to join, and its request did not name the disk. The leader counted it
-# as a sign of life of the former member, and evicted that member an eviction time too late.
+# A node that had lost its disk sent a join request to a new leader, and the request did not identify the disk. The
+# leader counted it as a sign of life from the former member, and evicted that member one eviction timeout too late.
 # npm run sim -- --scenario ./scenarios/regressions/blank-asks-first.yaml --seed 18 --mutant join-request-names-no-disk
 name: blank-asks-first
 summary: a member loses its disk, and the next leader first hears from the node when it asks to join

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A node was cut off right after it had agreed to join. The leader had never heard it as a member, and evicted it at the
-# next look instead of after the eviction time.
+# A node was isolated right after it had agreed to join. The leader had never heard from it as a member, and evicted it
+# at the next check instead of after the eviction timeout.
 # npm run sim -- --scenario ./scenarios/regressions/cut-off-newcomer.yaml --seed 1 --mutant eviction-of-newcomers
 name: cut-off-newcomer
 summary: a new member is cut off before the leader hears it as a member, and must not be evicted before its time

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A leader without the charter took a founder that had become a learner, and that it did not reach, for a member whose join had
-# come to nothing, and removed it.
+# A leader did not know the initial configuration, and could not reach an initial member that had become a learner. It
+# mistook that node for one whose join had failed, and removed it.
 # npm run sim -- --scenario ./scenarios/regressions/demoted-founder.yaml --seed 1 --mutant founder-taken-for-unbound
 name: demoted-founder
 summary: a founder becomes a learner, and a member that has lost its disk and joined again comes to lead

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A leader reported from its own knowledge that an operator's request was already fulfilled. It was isolated and had been
-# deposed without knowing. Only a leader with a valid lease may answer so.
+# A leader responded from its local state that an operator's request was already fulfilled. It was isolated, and had
+# been deposed without knowing it. Only a leader with a valid lease may give that response.
 # npm run sim -- --scenario ./scenarios/regressions/deposed-and-sure.yaml --seed 17 --mutant deposed-leader-knows-best
 name: deposed-and-sure
 summary: an isolated leader answers that it already leads, while another node does

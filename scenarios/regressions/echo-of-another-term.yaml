@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The refusal of an append from an earlier term echoed the round of that append. Its sender led the refuser's term by
-# then, in which rounds start again, and took the high number for a quorum's response: it confirmed a read while another
-# node already led.
+# The rejection of an append from an earlier term echoed that append's round number. By then, its sender was the leader
+# of the rejecting node's term, in which round numbers restart. It mistook the high number for a response from a quorum,
+# and confirmed a read while another node was already the leader.
 # npm run sim -- --scenario ./scenarios/regressions/echo-of-another-term.yaml --seed 2 --mutant refusal-echoes-round
 name: echo-of-another-term
 summary: an append of ctrl1 arrives two terms later, when ctrl1 leads again, and its refusal confirms a read

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The leader's response to a synchronisation request was not dated like its heartbeats, so an older heartbeat that arrived
-# after the response reverted it.
+# The leader's response to a synchronisation request had no timestamp, unlike its heartbeats, so an older heartbeat that
+# arrived after the response reverted it.
 # npm run sim -- --scenario ./scenarios/regressions/heartbeat-overtaken.yaml --seed 9 --mutant heartbeat-undoes-answer
 name: heartbeat-overtaken
 summary: a controller that asks its leader for a peer's status gets the answer first, and an older heartbeat after it

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# The snapshot that names the new leader as a member was lost, and sent again only after 3 s. Until then, the follower sent the leader
-# no heartbeats, and everybody was told that the follower is offline.
+# The snapshot that lists the new leader as a member was lost, and was resent only after 3 s. Until then, the follower
+# sent the leader no heartbeats, and all nodes reported the follower as offline.
 # npm run sim -- --scenario ./scenarios/regressions/leader-unknown-to-one.yaml --seed 5 --mutant lost-snapshot-awaited
 name: leader-unknown-to-one
 summary: a controller returns that does not know yet that its leader has joined

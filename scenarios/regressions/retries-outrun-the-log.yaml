@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A log that takes 30 entries a second is behind after a slow time. Clients repeat what it has not answered yet, and when each
-# repetition became one more entry, it stayed behind: a minute later, sessions still expired before they were used.
+# A log that accepts 30 entries per second has a backlog after a slow period. Clients retry the requests that have no
+# response yet. Because each retry added another entry, the backlog never cleared: a minute later, sessions still
+# expired before they were used.
 # npm run sim -- --scenario ./scenarios/regressions/retries-outrun-the-log.yaml --seed 1 --mutant repeats-fill-the-log
 name: retries-outrun-the-log
 summary: clients repeat their requests sooner than a slow log can answer them

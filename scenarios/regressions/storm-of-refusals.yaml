@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# With many small messages in flight, each late refusal made the leader resend the whole pipeline, which caused as many
-# new refusals, until the nodes did nothing else. A refusal from before the current pipeline must not count.
+# With many small messages in flight, each late rejection made the leader resend the whole pipeline, which caused as
+# many new rejections, until the nodes did nothing else. A rejection from before the current pipeline must be ignored.
 # npm run sim -- --scenario ./scenarios/regressions/storm-of-refusals.yaml --seed 1 --mutant late-refusals-heeded
 name: storm-of-refusals
 summary: an isolated follower has to catch up with many entries, one per message, that overtake each other

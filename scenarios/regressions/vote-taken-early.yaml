@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A configuration was sent at once even to a member that loses its vote by it. That member may not start an election, nor
-# vote for a candidate with a shorter log: an even number of voters could stay without a leader. It must wait for the
-# commit.
+# A configuration was sent immediately, even to a member that it demotes. That member may neither start an election nor
+# vote for a candidate with a shorter log, so an even number of voters could remain without a leader. The leader must
+# wait for the commit before it sends the configuration to that member.
 # npm run sim -- --scenario ./scenarios/regressions/vote-taken-early.yaml --seed 1 --mutant configuration-not-held-back
 name: vote-taken-early
 summary: a voter has the configuration that demotes it before that is committed

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Appends that overtake each other bring an entry or two before one is refused. The leader then sent its whole window again,
-# so that each entry cost over a hundred messages and answers. A refusal must narrow the window.
+# When appends are reordered, only one or two entries are accepted before an append is rejected. The leader then resent
+# its whole window, so each entry cost over a hundred requests and responses. A rejection must shrink the window.
 # npm run sim -- --scenario ./scenarios/regressions/whole-window-again.yaml --seed 1 --mutant window-never-narrows
 name: whole-window-again
 summary: a follower catches up through a wide window of single entries, on a fast network that reorders them

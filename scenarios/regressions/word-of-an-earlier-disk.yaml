@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A follower learnt in one step that its former leader had been removed and had joined again with a new disk. It kept the
-# view of the old disk in force, and no timer dropped it, for the new disk had never been online.
+# A follower learned in one step that its former leader had been removed and had rejoined with a new disk. It kept using
+# the view from the old disk, and no timer discarded that view, because the new disk had never been online.
 # npm run sim -- --scenario ./scenarios/regressions/word-of-an-earlier-disk.yaml --seed 8 --mutant word-outlives-its-disk
 name: word-of-an-earlier-disk
 summary: while a follower is cut off, its leader is removed, wiped and joined again

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# A heartbeat that another had overtaken could take the leader offline, and left the leader's view in force. No timer
-# dropped it later, for the leader was offline already.
+# A reordered heartbeat could mark the leader as offline while the leader's view stayed in use. No timer discarded the
+# view later, because the leader was already offline.
 # npm run sim -- --scenario ./scenarios/regressions/word-out-of-reach.yaml --seed 1 --mutant word-outlives-late-heartbeat
 name: word-out-of-reach
 summary: heartbeats overtake each other, and arrive later than controllers wait for them

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# One of three voters has lost its disk, and an operator removes another one. The change needed both of those that were left,
-# one of whom was gone, and so did any change that could undo it.
+# One of three voters has lost its disk, and an operator removes a different one. The change needed both remaining
+# voters, one of which was gone, and so did any change that could undo it.
 # npm run sim -- --scenario ./scenarios/regressions/wrong-one-removed.yaml --seed 1 --mutant removal-leaves-no-quorum
 name: wrong-one-removed
 summary: an operator removes a healthy voter while another one has lost its disk

@@ -15,7 +15,7 @@ export function leaderlessState(
   return {
     leader: names.of(raft.leader),
     'leaderless since': formatTime(since, time),
-    'leader sighted at': formatTime(leaderSeenAt, time),
+    'leader seen at': formatTime(leaderSeenAt, time),
     'level reported': level,
     'episodes recorded': String(history.length),
     'last episode':
