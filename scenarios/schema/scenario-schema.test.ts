@@ -7,21 +7,23 @@ import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
 import { scenarioShape } from '../file/scenario-shape.ts';
 import { scenarioArbitrary } from '../file/testing/scenario-arbitrary.ts';
-import { scenarioSchema } from './testing/scenario-schema.ts';
+import { scenarioJsonSchema } from './testing/scenario-schema.ts';
 import { scenarioReference } from './testing/scenario-reference.ts';
 
-const validate = new Ajv({ strict: true, strictRequired: false }).compile(scenarioSchema());
+const validate = new Ajv({ strict: true, strictRequired: false }).compile(scenarioJsonSchema());
 
 const base = { name: 'x', summary: 'y' };
 
 describe('the JSON schema of scenario files', () => {
   it('matches the file in the repository (npx vitest run scenarios/schema -u)', async () => {
-    const text = await formatted('scenario.schema.json', JSON.stringify(scenarioSchema()));
+    const text = await formatted('scenario.schema.json', JSON.stringify(scenarioJsonSchema()));
     await expect(text).toMatchFileSnapshot('scenario.schema.json');
   });
 
   it('matches docs/scenario-reference.md (npx vitest run scenarios/schema -u)', async () => {
-    await expect(scenarioReference(scenarioSchema())).toMatchFileSnapshot('../../docs/scenario-reference.md');
+    await expect(scenarioReference(scenarioJsonSchema())).toMatchFileSnapshot(
+      '../../docs/scenario-reference.md',
+    );
   });
 
   it.each(SCENARIO_NAMES)('accepts %s', (name) => {
@@ -77,7 +79,7 @@ describe('the JSON schema of scenario files', () => {
 /** Returns the schema's regular expressions that must match a whole text. */
 function patterns(): readonly string[] {
   const found = new Set<string>();
-  JSON.stringify(scenarioSchema(), (key, value: unknown) => {
+  JSON.stringify(scenarioJsonSchema(), (key, value: unknown) => {
     if (key === 'pattern' && typeof value === 'string' && value.endsWith('$')) found.add(value);
     return value;
   });

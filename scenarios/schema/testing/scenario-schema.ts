@@ -4,7 +4,7 @@ import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
 /**
  * Returns the JSON schema of scenario files for editors. It is derived from the same schemas that parse them.
  */
-export function scenarioSchema(): JsonSchema {
+export function scenarioJsonSchema(): JsonSchema {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A Lockstep scenario',
