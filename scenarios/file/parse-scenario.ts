@@ -2,7 +2,7 @@ import { rejectMemberLists } from '../configuration/member-lists.ts';
 import { checkScenario } from './check-scenario.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import type { Scenario } from './scenario.ts';
-import { SCENARIO_DOCUMENT, scenarioShape } from './scenario-shape.ts';
+import { SCENARIO_DOCUMENT, scenarioSchema } from './scenario-shape.ts';
 import { readScenario } from '../../sim/format/scenario/scenario-keys.ts';
 import type { Vocabulary } from './check-scenario.ts';
 
@@ -16,7 +16,7 @@ export type ParsedScenario =
  * the name for messages.
  */
 export function parseScenario(file: string, content: string, vocabulary: Vocabulary): ParsedScenario {
-  const read = readScenario(file, content, SCENARIO_DOCUMENT, scenarioShape, (scenario, source, top) => {
+  const read = readScenario(file, content, SCENARIO_DOCUMENT, scenarioSchema, (scenario, source, top) => {
     rejectMemberLists(source.root, top);
     checkScenario(scenario, source, top, vocabulary);
   });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
-import { actionSchema, scenarioShape } from './scenario-shape.ts';
+import { actionSchema, scenarioSchema } from './scenario-shape.ts';
 import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-words.ts';
 import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
 
@@ -27,7 +27,7 @@ describe('the manual of scenario files', () => {
   });
 
   it('has every key in a table or a heading, and every kind and shape of chaos', () => {
-    const words = [...keysOf(scenarioShape.jsonSchema()), ...CHAOS_KINDS, ...PARTITION_SHAPES];
+    const words = [...keysOf(scenarioSchema.jsonSchema()), ...CHAOS_KINDS, ...PARTITION_SHAPES];
     const missing = words.filter((word) => !new RegExp(`(?:[\`.]|## )${word}\\b`).test(REFERENCE));
     expect(missing).toEqual([]);
   });

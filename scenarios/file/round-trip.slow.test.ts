@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from './defaults.ts';
 import { parseScenario } from './parse-scenario.ts';
-import { printScenario, scenarioShape } from './scenario-shape.ts';
+import { printScenario, scenarioSchema } from './scenario-shape.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { ARBITRARY_PROPERTIES, scenarioArbitrary } from './testing/scenario-arbitrary.ts';
 
@@ -60,5 +60,5 @@ describe('a scenario', () => {
 
 /** YAML is a superset of JSON: a scenario can be written as JSON, too. */
 function jsonOf(scenario: Parameters<typeof printScenario>[0]): unknown {
-  return scenarioShape.print(scenario);
+  return scenarioSchema.print(scenario);
 }

@@ -62,7 +62,7 @@ export const actionSchema: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
 });
 
 /** The schema of a whole scenario file. */
-export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected, [
+export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected, [
   required(
     'name',
     text(
@@ -137,5 +137,5 @@ export const scenarioShape: Schema<Scenario> = record(SCENARIO_DOCUMENT.expected
 
 /** Formats a scenario as a file from which {@link parseScenario} parses the same scenario. */
 export function printScenario(scenario: Scenario): string {
-  return formatYaml(scenarioShape.print(scenario));
+  return formatYaml(scenarioSchema.print(scenario));
 }

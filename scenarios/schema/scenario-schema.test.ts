@@ -5,7 +5,7 @@ import { formatted } from '../../dev/lint/testing/format.ts';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
-import { scenarioShape } from '../file/scenario-shape.ts';
+import { scenarioSchema } from '../file/scenario-shape.ts';
 import { scenarioArbitrary } from '../file/testing/scenario-arbitrary.ts';
 import { scenarioJsonSchema } from './testing/scenario-schema.ts';
 import { scenarioReference } from './testing/scenario-reference.ts';
@@ -35,7 +35,7 @@ describe('the JSON schema of scenario files', () => {
   it('accepts every scenario that can be printed', () => {
     fc.assert(
       fc.property(scenarioArbitrary, (scenario) => {
-        validate(scenarioShape.print(scenario));
+        validate(scenarioSchema.print(scenario));
         expect(validate.errors).toBeNull();
       }),
       { seed: 1 },

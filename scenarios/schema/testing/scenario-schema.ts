@@ -1,4 +1,4 @@
-import { scenarioShape } from '../../file/scenario-shape.ts';
+import { scenarioSchema } from '../../file/scenario-shape.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
 
 /**
@@ -9,6 +9,6 @@ export function scenarioJsonSchema(): JsonSchema {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A Lockstep scenario',
     description: 'See docs/scenario-reference.md.',
-    ...scenarioShape.jsonSchema(),
+    ...scenarioSchema.jsonSchema(),
   };
 }
