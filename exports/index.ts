@@ -42,6 +42,7 @@ export type {
 export { always, defineSystem } from '../sim/index.ts';
 export type {
   AnsweredRequest,
+  CompletedRequest,
   DefinedSystem,
   InputParts,
   InvariantDetails,
@@ -64,6 +65,7 @@ export type {
   SystemParts,
   Stream as RandomSource,
   SystemInput,
+  ReportFormatters,
   SystemWords,
   Subsystem,
   StateFields,

@@ -23,7 +23,7 @@ workload: { clients: 1, rate: 0.5/s, visits: 0.5/s }
 duration: 2m..4m
 recovery: 20s
 chaos:
-  # This step is part of every run.
+  # These episodes occur in every run.
   episodes: [joinWithoutApi, joinBlank, joinInitialized, isolateLeader, loseQuorum]
   # Additional faults, drawn from the seed.
   every: 2s..10s

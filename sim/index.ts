@@ -26,11 +26,13 @@ export type {
   Process,
   ProcessTypes,
   ToldAction,
+  TracedAction,
 } from './process/process.ts';
 export type { SettlingProcess } from './world/spec/settling-process.ts';
 export type {
   Fault,
   FaultPlan,
+  FaultTrigger,
   LinkRef,
   MicrosRange,
   NodeRef,
@@ -140,7 +142,7 @@ export type { FaultLimits } from './world/spec/fault-limits.ts';
 export type { EventOrder, OrderedStep } from './plan/event-order.ts';
 export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
 export type { InvariantDetails, InvariantView, InvariantWithMemory } from './invariants/always.ts';
-export type { AnsweredRequest } from './invariants/responses.ts';
+export type { AnsweredRequest, CompletedRequest } from './invariants/responses.ts';
 export { withKnownHooks } from './invariants/known-hooks.ts';
 export type { StateView } from './invariants/state-view.ts';
 export { lookAlikeIn } from './trace/look-alikes.ts';
@@ -212,7 +214,7 @@ export type {
   WorstClients,
 } from './results/service-level.ts';
 export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './results/report-text.ts';
-export type { OperatorAnswers, SystemWords } from './property/system-words.ts';
+export type { OperatorAnswers, ReportFormatters, SystemWords } from './property/system-words.ts';
 export { inputShrinker } from './shrink/simplify-input.ts';
 export type { ClockFormat, StateFields, Subsystem } from './property/subsystem.ts';
 

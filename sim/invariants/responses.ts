@@ -65,3 +65,6 @@ export class ResponseLog {
     };
   }
 }
+
+/** A request of the plan with its response. An alias of {@link AnsweredRequest}. */
+export type CompletedRequest<Response = unknown> = AnsweredRequest<Response>;

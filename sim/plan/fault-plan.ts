@@ -181,3 +181,6 @@ export interface SkippedItem {
    */
   readonly why: 'absent' | 'late';
 }
+
+/** The point in a node's execution that triggers a fault. An alias of {@link StrikePoint}. */
+export type FaultTrigger = StrikePoint;

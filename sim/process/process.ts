@@ -253,3 +253,6 @@ export interface ToldAction {
   /** For a timer that fired, the number of the event that set it. */
   readonly since?: number;
 }
+
+/** A local action that a process records in the trace. An alias of {@link ToldAction}. */
+export type TracedAction = ToldAction;

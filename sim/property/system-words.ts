@@ -58,3 +58,6 @@ export interface SystemWords {
 
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
 export type OperatorAnswers = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
+
+/** Formatters for a system's messages, notes and states in reports. An alias of {@link SystemWords}. */
+export type ReportFormatters = SystemWords;
