@@ -43,7 +43,7 @@ export { clusterFormatters } from '../../scenarios/labels/cluster-labels.ts';
 // The comparison behind `npm run compare`.
 export { compareInSlices } from '../../scenarios/compare/compare.ts';
 export type { VariantResult } from '../../scenarios/compare/compare.ts';
-export { DETECTION_VARIANTS } from '../../scenarios/compare/ways.ts';
+export { DETECTION_VARIANTS } from '../../scenarios/compare/detection-variants.ts';
 
 // The configuration reader of `lockstep controller`.
 export { readController } from '../../scenarios/configuration/read-controller.ts';

@@ -1,6 +1,6 @@
 import { isMap, isScalar } from 'yaml';
-import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-shapes.ts';
-import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
+import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-schemas.ts';
+import { faultVariants } from '../../sim/format/faults/fault-schemas.ts';
 import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
@@ -13,20 +13,20 @@ import {
   readScenario,
 } from '../../sim/format/scenario/scenario-keys.ts';
 import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
-import { settingField, statedValue } from '../../sim/format/scenario/setting-shape.ts';
+import { settingField, statedValue } from '../../sim/format/scenario/setting-schema.ts';
 import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
-import { stepSchema } from '../../sim/format/scenario/step-shapes.ts';
+import { stepSchema } from '../../sim/format/scenario/step-schemas.ts';
 import type { Seed } from '../../sim/format/seed.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
-import { listOf } from '../../sim/format/yaml/list-shape.ts';
-import { writtenText } from '../../sim/format/yaml/place.ts';
-import { formatYaml } from '../../sim/format/yaml/print-in-lines.ts';
+import { listOf } from '../../sim/format/yaml/list-schema.ts';
+import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
+import { formatYaml } from '../../sim/format/yaml/format-yaml.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
-import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/shape.ts';
+import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
   SECOND,

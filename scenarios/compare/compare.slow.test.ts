@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { compareInSlices } from './compare.ts';
 import { comparisonTable } from '../../cli/compare/comparison-table.ts';
-import { DETECTION_VARIANTS } from './ways.ts';
+import { DETECTION_VARIANTS } from './detection-variants.ts';
 import { atOnce } from '../../sim/index.ts';
 
 describe('the comparison of the old and the new online status (S1.6)', () => {

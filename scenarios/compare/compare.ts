@@ -3,7 +3,7 @@ import type { Scenario } from '../file/scenario.ts';
 import { prepare } from '../system/prepare.ts';
 import { createWorld, isShare, summarise } from '../../sim/index.ts';
 import type { Sliced, Summary } from '../../sim/index.ts';
-import type { DetectionVariant } from './ways.ts';
+import type { DetectionVariant } from './detection-variants.ts';
 
 /** The convergence time and the accuracy of controller lists with one failure-detection variant. */
 export interface VariantResult {

@@ -1,12 +1,12 @@
 import { isNode, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { MILLISECOND, formatDuration } from '../../sim/index.ts';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { withDefaults } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
 import { keyIn, valueIn } from './key-in.ts';
-import type { ControllerConfiguration } from './configuration-shape.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
 
 /** The largest `maxAppendEntries` that hashicorp/raft accepts. */
 const MAX_APPEND_ENTRIES = 1024;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { withDefaults } from './defaults.ts';
 import { parseConfiguration } from './parse-configuration.ts';
-import type { ControllerConfiguration } from './configuration-shape.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
 
 function configurationOf(text: string): ControllerConfiguration {
   const parsed = parseConfiguration('ctrl.yaml', text);

@@ -1,6 +1,6 @@
 import type { ControllerSettings, DiscoverySettings } from '../../core/controller/index.ts';
 import { withDefaults, CONTROLLER_DEFAULTS } from './defaults.ts';
-import type { ControllerConfiguration } from './configuration-shape.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
 
 /** The settings that a controller's own file determines. The rest depends on where the controller runs. */
 export interface StatedSettings {

@@ -14,7 +14,7 @@ import type {
   RaftSettings,
   DiscoveryConfig,
   EvictionConfig,
-} from './configuration-shape.ts';
+} from './configuration-schema.ts';
 
 export { RAFT_DEFAULTS };
 

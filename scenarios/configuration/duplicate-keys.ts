@@ -1,6 +1,6 @@
 import { isMap, isScalar } from 'yaml';
 import type { YAMLMap, Pair, Scalar } from 'yaml';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { childrenOf } from './key-in.ts';
 
 /**

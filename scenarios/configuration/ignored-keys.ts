@@ -1,5 +1,5 @@
 import type { Node } from 'yaml';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { keyIn } from './key-in.ts';
 
 /** The keys of `cluster` that OpenZiti does not have, each with the intended key if that is known. */

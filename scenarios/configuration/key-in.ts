@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node, Scalar } from 'yaml';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 
 /** Returns a key of a mapping with its value, or undefined if the node is not a mapping or lacks the key. */
 export function keyIn(

@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq } from 'yaml';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 
 const INSTEAD =
   'no list of members: who belongs to the cluster is agreed on at run time. Write where this controller is and where to ' +

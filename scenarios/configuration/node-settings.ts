@@ -1,7 +1,7 @@
-import { plainConfiguration } from './configuration-shape.ts';
+import { plainConfiguration } from './configuration-schema.ts';
 import { withDefaults } from './defaults.ts';
-import type { ControllerConfiguration } from './configuration-shape.ts';
-import type { Plain } from '../../sim/format/yaml/shape.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
+import type { Plain } from '../../sim/format/yaml/schema.ts';
 import type { NodeSettings, SettingLine } from '../../sim/index.ts';
 
 /** Returns the effective settings of a controller with this configuration. */

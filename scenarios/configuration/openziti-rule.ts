@@ -1,8 +1,8 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
-import { nearestAddress, SCHEMES } from './address-shape.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
+import { nearestAddress, SCHEMES } from './address-schema.ts';
 import { goDuration, goValueOf } from './go-value.ts';
 import type { GoValue } from './go-value.ts';
 import { keyIn } from './key-in.ts';

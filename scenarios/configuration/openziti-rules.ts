@@ -1,5 +1,5 @@
 import type { NamedKey, ValueRule } from './openziti-rule.ts';
-import { ifDefined } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 /*
  * OpenZiti 2.0's requirements for the sections that Lockstep does not use, key by key, in the order in which

@@ -1,12 +1,12 @@
 import { isMap } from 'yaml';
-import { YamlLocation } from '../../sim/format/yaml/place.ts';
+import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
-import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import type { YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import type { FileMistake, ServerStart, Variables } from '../../sim/index.ts';
 import { checkConfiguration } from './check-configuration.ts';
-import { CONFIGURATION_DESCRIPTION, plainConfiguration } from './configuration-shape.ts';
+import { CONFIGURATION_DESCRIPTION, plainConfiguration } from './configuration-schema.ts';
 import { keepLastKeys } from './duplicate-keys.ts';
 import { expandVariables, removeNodes } from './environment.ts';
 import { normalizeIntegers } from './go-value.ts';
@@ -18,7 +18,7 @@ import { OPENZITI } from './openziti-rules.ts';
 import { serverKeys } from './server-keys.ts';
 import type { ServerKeys } from './server-keys.ts';
 import { controllerStart, serverStart } from './server-start.ts';
-import type { ControllerConfiguration } from './configuration-shape.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
 import { templateProblem } from './template.ts';
 
 /** The parsed content of a controller's file, or all its problems. */

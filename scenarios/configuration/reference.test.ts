@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
-import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
-import { plainConfiguration } from './configuration-shape.ts';
+import type { JsonSchema, Plain } from '../../sim/format/yaml/schema.ts';
+import { plainConfiguration } from './configuration-schema.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 
 const REFERENCE = readFileSync(new URL('../../docs/configuration.md', import.meta.url), 'utf8');

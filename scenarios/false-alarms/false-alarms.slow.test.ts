@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runScenarioText } from '../regressions/testing/play.ts';
+import { runScenarioText } from '../regressions/testing/run-scenario-text.ts';
 
 const FOLDER = new URL('.', import.meta.url);
 const files = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));

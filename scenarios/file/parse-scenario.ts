@@ -2,7 +2,7 @@ import { rejectMemberLists } from '../configuration/member-lists.ts';
 import { checkScenario } from './check-scenario.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import type { Scenario } from './scenario.ts';
-import { SCENARIO_DOCUMENT, scenarioSchema } from './scenario-shape.ts';
+import { SCENARIO_DOCUMENT, scenarioSchema } from './scenario-schema.ts';
 import { readScenario } from '../../sim/format/scenario/scenario-keys.ts';
 import type { Vocabulary } from './check-scenario.ts';
 

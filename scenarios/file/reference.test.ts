@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
-import { actionSchema, scenarioSchema } from './scenario-shape.ts';
-import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-words.ts';
-import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
+import { actionSchema, scenarioSchema } from './scenario-schema.ts';
+import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-keywords.ts';
+import type { JsonSchema, Plain } from '../../sim/format/yaml/schema.ts';
 
 const page = (name: string): string =>
   readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');

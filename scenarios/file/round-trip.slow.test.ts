@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from './defaults.ts';
 import { parseScenario } from './parse-scenario.ts';
-import { printScenario, scenarioSchema } from './scenario-shape.ts';
+import { printScenario, scenarioSchema } from './scenario-schema.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { ARBITRARY_PROPERTIES, scenarioArbitrary } from './testing/scenario-arbitrary.ts';
 

@@ -9,8 +9,8 @@ import type {
   WorkloadSettings,
   ChaosSettings,
   DiscoveryKeys,
-} from './section-shapes.ts';
-import type { BalancerKeys } from './balancer-shape.ts';
+} from './section-schemas.ts';
+import type { BalancerKeys } from './balancer-schema.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 
 /**

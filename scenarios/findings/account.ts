@@ -2,7 +2,7 @@ import { count, formatCount, durationOfMicros, moment } from '../../sim/format/t
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Absence, Finding, FindingSection, RunAccount, RunCounts, RunFacts } from '../../sim/index.ts';
 import { formatList } from '../../sim/format/text/enumeration.ts';
-import { formatNames } from './names-in-words.ts';
+import { formatNames } from './node-names.ts';
 import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
 
 /** The findings of a run that need an operator's attention, whatever its verdict is. */

@@ -10,7 +10,7 @@ import type { ClusterFindings } from './account.ts';
 import { watchBalancer } from './balancer.ts';
 import { ClientAttempts } from './client-attempts.ts';
 import { watchClocks } from './clocks.ts';
-import { watchIneffectiveFaults } from './idle-faults.ts';
+import { watchIneffectiveFaults } from './ineffective-faults.ts';
 import { severalClusters, watchFullDisks, watchLeaderlessReports, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
 import { RefusedRequests } from './refused-requests.ts';

@@ -8,7 +8,7 @@ import {
   drawsOf,
 } from '../balancer/balancer-settings.ts';
 import type { BalanceAlgorithm, BalancerSettings } from '../balancer/balancer-settings.ts';
-import { BALANCER_PROFILE_NAMES } from '../file/scenario-words.ts';
+import { BALANCER_PROFILE_NAMES } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import { statedOr, intIn, shareIn, drawMultiple } from './random-values.ts';

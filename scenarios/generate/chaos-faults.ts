@@ -1,9 +1,9 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
-import type { ChaosKind } from '../file/scenario-words.ts';
+import type { ChaosKind } from '../file/scenario-keywords.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { generateFollowUps, operationsAmong, isOperation } from './aftermath-faults.ts';
+import { generateFollowUps, operationsAmong, isOperation } from './follow-up-faults.ts';
 import { generateMissedRemovals, generateMissedPromotions } from './missed-changes.ts';
 import { drawMultiple, pickWeighted } from './random-values.ts';
 import { generateFault } from './single-fault.ts';

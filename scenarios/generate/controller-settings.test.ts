@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from './generate-run.ts';
-import type { RaftSettings } from '../configuration/configuration-shape.ts';
+import type { RaftSettings } from '../configuration/configuration-schema.ts';
 
 /**
  * Returns how long a leader must stay to end a leaderless episode, for controllers with the given settings.

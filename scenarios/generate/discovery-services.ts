@@ -3,7 +3,7 @@ import type { Micros, NodeIndex, Stream, Streams, TimedRequest } from '../../sim
 import { LIES } from '../discovery/service-state.ts';
 import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { Scenario } from '../file/scenario.ts';
-import type { SeedMode } from '../file/scenario-words.ts';
+import type { SeedMode } from '../file/scenario-keywords.ts';
 import { serviceNames } from '../raft-cluster/system.ts';
 import type { DiscoveryLayout } from '../raft-cluster/system.ts';
 import { statedOr, intIn, shareIn } from './random-values.ts';

@@ -1,9 +1,9 @@
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
-import type { PartitionShape } from '../file/scenario-words.ts';
+import type { PartitionShape } from '../file/scenario-keywords.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { pickWeighted } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
-import type { ChaosSettings } from '../file/section-shapes.ts';
+import type { ChaosSettings } from '../file/section-schemas.ts';
 
 /** The information about the cluster that all fault generators share. Times are in microseconds. */
 export interface FaultContext {

@@ -1,9 +1,9 @@
 import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import { CHAOS_KINDS } from '../file/scenario-words.ts';
-import type { ChaosKind } from '../file/scenario-words.ts';
+import { CHAOS_KINDS } from '../file/scenario-keywords.ts';
+import type { ChaosKind } from '../file/scenario-keywords.ts';
 import { weightsOf, pickWeighted } from './random-values.ts';
-import type { ChaosSettings } from '../file/section-shapes.ts';
+import type { ChaosSettings } from '../file/section-schemas.ts';
 
 /** The kinds that a swarm chooses from, with their weights. */
 export const SWARM_KINDS: Readonly<Partial<Record<ChaosKind, number>>> = {

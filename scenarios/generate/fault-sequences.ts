@@ -1,6 +1,6 @@
 import type { Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
-import type { OperatorChaosKind } from './aftermath-faults.ts';
+import type { OperatorChaosKind } from './follow-up-faults.ts';
 import { drawMultiple, pickWeighted } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';

@@ -5,7 +5,7 @@ import type { Fault } from '../../sim/index.ts';
 import { optionErrors } from '../../core/raft/index.ts';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import type { Scenario } from '../file/scenario.ts';
-import type { ChaosKind } from '../file/scenario-words.ts';
+import type { ChaosKind } from '../file/scenario-keywords.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import { generateRun } from './generate-run.ts';
 import type { GeneratedRun } from './generated-run.ts';

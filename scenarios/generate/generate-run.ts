@@ -11,7 +11,7 @@ import type {
   TimedRequest,
 } from '../../sim/index.ts';
 import { nodesOfAction } from '../file/scenario.ts';
-import { PARTITION_SHAPES } from '../file/scenario-words.ts';
+import { PARTITION_SHAPES } from '../file/scenario-keywords.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
@@ -37,7 +37,7 @@ import type { ClusterSize } from './cluster-size.ts';
 import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { generateWorkload } from './client-workload.ts';
-import { ifDefined } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 /** The minimum timeout of a client's attempt, even on a network without delay. */
 const MIN_ATTEMPT: Micros = SECOND / 10;

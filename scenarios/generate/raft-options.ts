@@ -5,7 +5,7 @@ import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { statedOr, intIn, pickWeighted, pickRange } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
-import type { RaftSettings } from '../configuration/configuration-shape.ts';
+import type { RaftSettings } from '../configuration/configuration-schema.ts';
 import { exactRange } from '../configuration/defaults.ts';
 
 /** The minimum replication rate to one peer in a swarm, in entries per second. */

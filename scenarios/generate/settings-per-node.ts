@@ -1,10 +1,10 @@
 import type { Stream, Streams } from '../../sim/index.ts';
-import type { NodeConfiguration } from '../configuration/configuration-shape.ts';
+import type { NodeConfiguration } from '../configuration/configuration-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { NodeSettings } from '../raft-cluster/system.ts';
 import { intIn } from './random-values.ts';
-import { ifDefined } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 /** The Raft options that can differ between nodes, in the order in which they are drawn. */
 const OWN_OPTIONS = ['snapshotThreshold', 'trailingLogs', 'maxInflight', 'maxPending'] as const;

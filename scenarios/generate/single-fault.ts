@@ -1,6 +1,6 @@
 import { MILLISECOND, drawFault } from '../../sim/index.ts';
 import type { StrikePoint, Fault, FieldDraws, LinkRef, Micros, NodeRef, Stream } from '../../sim/index.ts';
-import type { ChaosFault } from '../file/scenario-words.ts';
+import type { ChaosFault } from '../file/scenario-keywords.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
 import { shareIn, drawMultiple, pickWeighted } from './random-values.ts';
 import { faultDuration, anyLink, faultTarget } from './fault-context.ts';

@@ -10,8 +10,8 @@ import type {
   NetworkSettings,
   WorkloadSettings,
   ChaosSettings,
-} from '../file/section-shapes.ts';
-import type { RaftSettings } from '../configuration/configuration-shape.ts';
+} from '../file/section-schemas.ts';
+import type { RaftSettings } from '../configuration/configuration-schema.ts';
 
 /**
  * A combination of settings and faults that matter only together, and that independent draws would rarely

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../sim/index.ts';
-import { CHAOS_KINDS } from '../file/scenario-words.ts';
-import type { ChaosKind } from '../file/scenario-words.ts';
+import { CHAOS_KINDS } from '../file/scenario-keywords.ts';
+import type { ChaosKind } from '../file/scenario-keywords.ts';
 import { generateRun } from './generate-run.ts';
 import type { GeneratedRun } from './generated-run.ts';
 import { openScenario } from './testing/open-scenario.ts';

@@ -5,7 +5,7 @@ import type {
   OperatorVerb,
 } from '../../core/controller/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
-import type { MembershipPayload } from '../raft-cluster/membership-words.ts';
+import type { MembershipPayload } from '../raft-cluster/membership-kinds.ts';
 import { formatCluster, formatFlag, formatId } from './field-format.ts';
 import type { NodeNames } from './field-format.ts';
 

@@ -4,7 +4,7 @@ import type { ClusterEvent, ControllerNote, LeaderView, Replicated } from '../..
 import { formatDuration } from '../../sim/index.ts';
 import type { Lie } from '../discovery/service-state.ts';
 import type { ClientOperation, ClientOutcome } from '../raft-cluster/client-state.ts';
-import { isMembershipNote, isMembershipPayload } from '../raft-cluster/membership-words.ts';
+import { isMembershipNote, isMembershipPayload } from '../raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { NodeNames } from './field-format.ts';
 import { formatMembershipNote, formatMembershipPayload, formatVerb } from './membership-labels.ts';

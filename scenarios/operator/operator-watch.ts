@@ -10,7 +10,7 @@ import { contextOf } from '../system/prepare.ts';
 import { hasDocumentedSettings } from '../properties/status-convergence/status-convergence.ts';
 import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
-import { EpisodeRecorder } from './episode-book.ts';
+import { EpisodeRecorder } from './episode-recorder.ts';
 import { LastConnected, listMoment, snapshotOf } from './list-moment.ts';
 import type { ListSnapshot } from './list-moment.ts';
 import { ListTruth } from './list-truth.ts';

@@ -1,7 +1,7 @@
 import type { LeaderView, Replicated } from '../../core/controller/index.ts';
 import type { Entry, Member, RemovedMember } from '../../core/raft/index.ts';
-import { isMembershipPayload, MEMBERSHIP_KINDS } from './membership-words.ts';
-import type { MembershipPayload } from './membership-words.ts';
+import { isMembershipPayload, MEMBERSHIP_KINDS } from './membership-kinds.ts';
+import type { MembershipPayload } from './membership-kinds.ts';
 import type { ClusterTypes } from './types.ts';
 
 /** A message, request or response of the cluster. */

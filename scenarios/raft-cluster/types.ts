@@ -22,8 +22,8 @@ import type {
 import type { BalancerRefusal, BalancerState } from '../balancer/balancer-state.ts';
 import type { LieRequest, ServiceState } from '../discovery/service-state.ts';
 import type { ClientOperation, ClientOutcome, ClientState } from './client-state.ts';
-import { isMembershipPayload } from './membership-words.ts';
-import type { MembershipPayload } from './membership-words.ts';
+import { isMembershipPayload } from './membership-kinds.ts';
+import type { MembershipPayload } from './membership-kinds.ts';
 
 /** The process types of a plain Raft member, which replicates the same state machine as a controller. */
 interface MemberTypes {

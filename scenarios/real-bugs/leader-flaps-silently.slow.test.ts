@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe("from OpenZiti's code: a flapping leader keeps resetting the leaderless timer, so there is never a warning", () => {
   it.each([1, 2, 3])('warns although a majority comes and goes every few seconds (seed %i)', (seed) => {

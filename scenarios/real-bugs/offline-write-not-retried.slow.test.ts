@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe("from OpenZiti's code: an offline record that fails for lack of a quorum is never retried", () => {
   it.each([1, 2, 3, 4, 5])('writes the record once the quorum is back (seed %i)', (seed) => {

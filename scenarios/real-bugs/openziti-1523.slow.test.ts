@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #1523: a seed that cannot be reached at first is never tried again', () => {
   it.each([1, 2, 3])(

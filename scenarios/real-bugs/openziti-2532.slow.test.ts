@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2532: a change of suffrage is ignored', () => {
   it.each([1, 2, 3])('a promoted node votes, and a demoted one does not (seed %i)', (seed) => {

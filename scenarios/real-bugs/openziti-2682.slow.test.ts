@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2682: a cluster "did not bootstrap in time"', () => {
   it.each([1, 2, 3, 4])('nodes that start minutes apart bootstrap within the bound (seed %i)', (seed) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2738, #4160: a request without a leader gets the wrong error, or no response', () => {
   it.each([1, 2, 3])(

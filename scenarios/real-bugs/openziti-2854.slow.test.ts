@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2854: an online status that is stale after a change of leader', () => {
   it.each([1, 2, 3, 4, 5])(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseAddress } from '../../core/controller/discovery/index.ts';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2922: a malformed address is accepted', () => {
   it.each(['ctrl4', 'tls:ctrl4', 'tls:ctrl4.lockstep:99999', 'tls::1280', 'tls:ctrl4 .lockstep:1280'])(

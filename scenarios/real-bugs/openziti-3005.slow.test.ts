@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 import { twoClusters } from './testing/two-clusters.ts';
 
 describe('OpenZiti #3005: an unreachable node is not checked for being initialised', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #3178: an event in a leaderless period is dropped', () => {
   it.each([1, 2, 3, 4, 5])(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe("OpenZiti #3501, #2683: after a snapshot or a restart, a controller's members differ from those of its Raft", () => {
   it.each([1, 2, 3, 4, 5])(

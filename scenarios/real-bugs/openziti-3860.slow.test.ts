@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #3860: the index starts at 0 after a restart', () => {
   it.each([1, 2, 3])(

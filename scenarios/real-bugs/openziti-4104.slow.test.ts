@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #4104: a controller bootstraps a cluster while connected to another (split brain)', () => {
   it.each([1, 2, 3, 4, 5])(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe("OpenZiti fabric#487, #481: a follower responds before it has applied the leader's entries", () => {
   it.each([1, 2, 3])(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe("from OpenZiti's code: a stale leader responds with 200 for 3 s, so two nodes do at once", () => {
   it.each([1, 2, 3])(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reproduce } from './testing/provoke.ts';
+import { reproduce } from './testing/reproduce.ts';
 
 describe("from OpenZiti's code: connect and disconnect are handled out of order, so a connected node stays offline", () => {
   it.each([1, 2, 3, 4, 5])(

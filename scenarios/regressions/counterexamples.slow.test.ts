@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { withBug } from '../mutants/testing/with-bug.ts';
-import type { runScenarioText } from './testing/play.ts';
+import type { runScenarioText } from './testing/run-scenario-text.ts';
 
 const page = readFileSync(new URL('../../docs/counterexamples.md', import.meta.url), 'utf8');
 const commands = [
@@ -16,7 +16,7 @@ it('the manual has two counterexamples', () => {
 it.each(commands)('$file of the manual still loses a committed entry', async ({ file, mutant, seed }) => {
   const [, text = ''] = page.split(`<!-- file: ${file} -->`)[1]?.split(/```(?:yaml)?\n/) ?? [];
   const { play: playWithBug } = (await withBug(mutant, {
-    contents: `export { play } from './testing/play.ts';`,
+    contents: `export { play } from './testing/run-scenario-text.ts';`,
     resolveDir: fileURLToPath(new URL('.', import.meta.url)),
   })) as { readonly play: typeof runScenarioText };
   expect(playWithBug(file, text, seed).violation?.property).toBe('leader-completeness');

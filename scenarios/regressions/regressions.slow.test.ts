@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN } from '../../sim/index.ts';
 import { withBug } from '../mutants/testing/with-bug.ts';
-import { runScenarioText } from './testing/play.ts';
+import { runScenarioText } from './testing/run-scenario-text.ts';
 
 const FOLDER = new URL('.', import.meta.url);
 const files = readdirSync(FOLDER)
@@ -39,7 +39,7 @@ describe('the regressions', () => {
   it.each(regressions)('$name violates $property with $mutant in the code', async (row) => {
     const { name, seed, property, mutant } = row;
     const { play: playWithBug } = (await withBug(mutant, {
-      contents: `export { play } from './testing/play.ts';`,
+      contents: `export { play } from './testing/run-scenario-text.ts';`,
       resolveDir: fileURLToPath(FOLDER),
     })) as { readonly play: typeof runScenarioText };
     expect(playWithBug(`${name}.yaml`, textOf(name), seed).violation?.property).toBe(property);

@@ -5,7 +5,7 @@ import { formatted } from '../../dev/lint/testing/format.ts';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
-import { scenarioSchema } from '../file/scenario-shape.ts';
+import { scenarioSchema } from '../file/scenario-schema.ts';
 import { scenarioArbitrary } from '../file/testing/scenario-arbitrary.ts';
 import { scenarioJsonSchema } from './testing/scenario-schema.ts';
 import { scenarioReference } from './testing/scenario-reference.ts';

@@ -8,7 +8,7 @@ import type { Candidate } from './candidate.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
 import { optionalRange, omitUndefined, rangeUnlessDefault } from './settings.ts';
 import { exactRange } from '../configuration/defaults.ts';
-import type { WorkloadSettings } from '../file/section-shapes.ts';
+import type { WorkloadSettings } from '../file/section-schemas.ts';
 import { actionOf } from '../file/scenario.ts';
 
 /**

@@ -7,7 +7,7 @@ import type {
   RaftSettings,
   DiscoveryConfig,
   EvictionConfig,
-} from '../configuration/configuration-shape.ts';
+} from '../configuration/configuration-schema.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { memberName } from '../raft-cluster/system.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, Shrinker } from '../../sim/index.ts';
 import type { Violation } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { simplerSettings } from './calmer.ts';
+import { simplerSettings } from './simpler-settings.ts';
 import { keyOf, tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { withMembers } from './fewer-nodes.ts';

@@ -4,7 +4,7 @@ import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { prepare } from '../system/prepare.ts';
-import { runScenarioText } from '../regressions/testing/play.ts';
+import { runScenarioText } from '../regressions/testing/run-scenario-text.ts';
 import { scenarioForm } from '../system/scenario-form.ts';
 import { specOf } from './testing/candidate-spec.ts';
 

@@ -5,7 +5,7 @@ import { VOCABULARY } from '../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
-import { printScenario } from '../file/scenario-shape.ts';
+import { printScenario } from '../file/scenario-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { otherSeeds } from './candidate.ts';
 import { suffixFrom } from './times.ts';

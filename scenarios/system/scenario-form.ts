@@ -15,7 +15,7 @@ import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
 import { withDefaults } from '../configuration/defaults.ts';
-import type { ControllerConfiguration } from '../configuration/configuration-shape.ts';
+import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
 
 const configuration: NodeConfiguration<Scenario> = {
   settingsOf(file, text, environment) {

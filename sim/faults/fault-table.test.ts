@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../clock/micros.ts';
-import { faultVariants } from '../format/faults/fault-shapes.ts';
-import { groupsOf, nodeSchema } from '../format/faults/node-name-shapes.ts';
+import { faultVariants } from '../format/faults/fault-schemas.ts';
+import { groupsOf, nodeSchema } from '../format/faults/node-name-schemas.ts';
 import { formatFault } from '../format/text/fault.ts';
-import { YamlLocation } from '../format/yaml/place.ts';
+import { YamlLocation } from '../format/yaml/yaml-location.ts';
 import { readYaml } from '../format/yaml/yaml-source.ts';
 import type { Fault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';

@@ -13,7 +13,7 @@ import { isFree, illegalOutputMismatch, illegalStepMismatch } from './idle-node.
 import { LinkRecords } from './link-records.ts';
 import { LossTracker } from './loss-tracker.ts';
 import { NodeRecord } from './node-record.ts';
-import { checkLinkDelivery } from './passage.ts';
+import { checkLinkDelivery } from './delivery.ts';
 
 /** The number of deliveries that are reported together as exercises of the property. */
 const EXERCISE_BATCH_SIZE = 1024;

@@ -3,7 +3,7 @@ import type { MicrosRange } from '../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import { ArmedFaultTracker } from './armed-fault-tracker.ts';
 import { DiskTracker } from './disk-tracker.ts';
-import { ClockStopTracker } from './standstill.ts';
+import { ClockStopTracker } from './clock-stop-tracker.ts';
 import { TimerTracker } from './timer-tracker.ts';
 
 const MILLION = 1_000_000;

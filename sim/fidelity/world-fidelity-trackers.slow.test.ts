@@ -12,7 +12,7 @@ import { DiskFaults } from '../world/faults/disk-faults.ts';
 import { FaultInjector } from '../world/faults/fault-injector.ts';
 import { EventDispatcher } from '../world/events/event-dispatcher.ts';
 import { Link } from '../world/state/link.ts';
-import type { SimulatedNode } from '../world/state/machine.ts';
+import type { SimulatedNode } from '../world/state/simulated-node.ts';
 import { EffectExecutor } from '../world/events/effect-executor.ts';
 import { NodePower } from '../world/nodes/node-power.ts';
 import { run } from '../world/run.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { NodeClock } from '../clock/node-clock.ts';
 import { Stream } from '../random/stream.ts';
-import { chatterScript } from '../testing/conversation.ts';
+import { chatterScript } from '../testing/chatter-script.ts';
 import { registerRun } from '../testing/register-run.ts';
 import type { RegisterTypes } from '../testing/replicated-register.ts';
 import { payloadOf } from '../testing/scripted-process.ts';
@@ -11,7 +11,7 @@ import { EventDispatcher } from '../world/events/event-dispatcher.ts';
 import { Link } from '../world/state/link.ts';
 import type { LinkEffect } from '../world/state/link.ts';
 import { LinkFaults } from '../world/faults/link-faults.ts';
-import type { SimulatedNode } from '../world/state/machine.ts';
+import type { SimulatedNode } from '../world/state/simulated-node.ts';
 import { Network } from '../world/network/network.ts';
 import { EffectExecutor } from '../world/events/effect-executor.ts';
 import { NodePower } from '../world/nodes/node-power.ts';

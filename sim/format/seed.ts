@@ -1,7 +1,7 @@
 import { isShrunk } from '../index.ts';
-import { writtenText } from './yaml/place.ts';
-import { UNREADABLE } from './yaml/shape.ts';
-import type { Schema } from './yaml/shape.ts';
+import { writtenText } from './yaml/yaml-location.ts';
+import { UNREADABLE } from './yaml/schema.ts';
+import type { Schema } from './yaml/schema.ts';
 
 /** The seed that determines a run: an integer from 0 to 2^53−1, or any other non-empty string. */
 export type Seed = number | string;

@@ -11,7 +11,11 @@ import type { ScalarState } from './models/scalar.ts';
 import { ANYTHING } from './models/scalar.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import { bruteForce } from './testing/brute-force.ts';
-import { compareAndSetGenerator, keyValueGenerator, registerGenerator } from './testing/drawings.ts';
+import {
+  compareAndSetGenerator,
+  keyValueGenerator,
+  registerGenerator,
+} from './testing/operation-generators.ts';
 import { manyOrders, twoWrongResults } from './testing/hard-histories.ts';
 import { randomHistory } from './testing/random-history.ts';
 import type { RandomInt, OperationGenerator, HistoryProfile } from './testing/random-history.ts';

@@ -1,8 +1,8 @@
 import type { Sliced } from '../slices/sliced.ts';
 import type { ObjectHistory } from './search/object-history.ts';
 import { timelineOf } from './search/object-history.ts';
-import { LinearizationSearch } from './search/order-search.ts';
-import { searchInSlices } from './search/searched.ts';
+import { LinearizationSearch } from './search/linearization-search.ts';
+import { searchInSlices } from './search/search-in-slices.ts';
 import type { StepBudget } from './search/step-budget.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 

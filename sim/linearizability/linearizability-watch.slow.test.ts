@@ -11,7 +11,7 @@ import { keyValueStore } from './models/key-value-store.ts';
 import type { Scalar, ScalarState } from './models/scalar.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import { bruteForce } from './testing/brute-force.ts';
-import { compareAndSetGenerator } from './testing/drawings.ts';
+import { compareAndSetGenerator } from './testing/operation-generators.ts';
 import { randomHistory } from './testing/random-history.ts';
 
 /** One move of a process: it invokes an operation, or receives its outcome. */

@@ -2,7 +2,7 @@ import { atOnce } from '../slices/sliced.ts';
 import type { LinearizabilityVerdict } from './check-linearizability.ts';
 import type { Operation, ProcessName } from './spec/history.ts';
 import { withInitialState } from './initial-state.ts';
-import { LinearizationSearch } from './search/order-search.ts';
+import { LinearizationSearch } from './search/linearization-search.ts';
 import { Timeline } from './search/timeline.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 import type { BadWindow } from './window.ts';

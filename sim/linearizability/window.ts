@@ -4,8 +4,8 @@ import { withInitialState } from './initial-state.ts';
 import type { ObjectHistory } from './search/object-history.ts';
 import { sliceHistory, timelineOf } from './search/object-history.ts';
 import type { StepBudget } from './search/step-budget.ts';
-import { LinearizationSearch } from './search/order-search.ts';
-import { searchInSlices } from './search/searched.ts';
+import { LinearizationSearch } from './search/linearization-search.ts';
+import { searchInSlices } from './search/search-in-slices.ts';
 import type { SequentialModel } from './spec/sequential-model.ts';
 
 /** The part of a history that cannot be linearized. */

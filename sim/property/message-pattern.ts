@@ -1,6 +1,6 @@
 import { traceLine } from '../values/trace-line.ts';
-import { extractTemplates } from './code-texts.ts';
-import type { StringTemplate } from './code-texts.ts';
+import { extractTemplates } from './string-templates.ts';
+import type { StringTemplate } from './string-templates.ts';
 
 /** The placeholder for a run-specific name or value in a pattern. */
 const ANY = 'any1';

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { always, defineSystem } from '../index.ts';
 import type { StateView } from '../index.ts';
 import { selectSteps } from '../plan/event-order.ts';
-import { runInOrder, searchInThread } from './testing/search-here.ts';
-import type { TestProcess } from './testing/search-here.ts';
+import { runInOrder, searchInThread } from './testing/search-in-thread.ts';
+import type { TestProcess } from './testing/search-in-thread.ts';
 
 /*
  * A differential test. A naive search explores random table-driven protocols of three nodes, storing whole

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, SearchError, always, defineSystem } from '../index.ts';
 import type { DefinedSystem, SearchProgress, StateView, SystemParts } from '../index.ts';
-import { runInOrder, searchInThread } from './testing/search-here.ts';
-import type { TestProcess } from './testing/search-here.ts';
+import { runInOrder, searchInThread } from './testing/search-in-thread.ts';
+import type { TestProcess } from './testing/search-in-thread.ts';
 
 type Property = ReturnType<typeof always>;
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../index.ts';
 import type { DefinedSystem, SearchBounds, SystemParts } from '../index.ts';
-import { searchInThread } from './testing/search-here.ts';
-import type { TestProcess } from './testing/search-here.ts';
+import { searchInThread } from './testing/search-in-thread.ts';
+import type { TestProcess } from './testing/search-in-thread.ts';
 
 interface Peer {
   readonly self: number;

@@ -3,13 +3,13 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { ClientWaits, isPending } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
-import { LatencyWatch } from './late-watch.ts';
+import { LatencyWatch } from './latency-watch.ts';
 import { ObjectiveReport } from './objective-report.ts';
 import type { ObjectiveWatch } from './objective-report.ts';
 import { objectiveId, objectiveProperties } from './objectives.ts';
 import type { Objectives } from './objectives.ts';
 import { OutageWatch } from './outage-watch.ts';
-import { ServedShareWatch } from './share-watch.ts';
+import { ServedShareWatch } from './served-share-watch.ts';
 import { FaultPeriods } from './fault-periods.ts';
 
 /**

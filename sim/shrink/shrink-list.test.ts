@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fewerItems, lastItems } from './shrink-list.ts';
-import { shrinkFully } from './testing/driven.ts';
+import { shrinkFully } from './testing/shrink-fully.ts';
 
 const pass = fewerItems<readonly number[], string, number>({
   read: (list) => list,

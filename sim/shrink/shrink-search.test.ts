@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { firstOf, inTurn, redrawn, repeated } from './shrink-search.ts';
 import type { Pass } from './shrink-search.ts';
 import { Shrinker } from './shrinker.ts';
-import { shrinkFully } from './testing/driven.ts';
+import { shrinkFully } from './testing/shrink-fully.ts';
 
 interface Run {
   readonly size: number;

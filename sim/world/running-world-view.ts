@@ -1,6 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import { durableOf } from './state/machine.ts';
+import { durableOf } from './state/simulated-node.ts';
 import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
 import type { LinkView, VersionState, WorldView } from '../property/world-view.ts';

@@ -29,7 +29,7 @@ import { checkSpec } from './spec/spec-check.ts';
 import { EffectListPool, RecordingOutbox } from './state/effects.ts';
 import { EventRecorder } from './state/event-recorder.ts';
 import { Hooks } from './state/hooks.ts';
-import type { SimulatedNode } from './state/machine.ts';
+import type { SimulatedNode } from './state/simulated-node.ts';
 import {
   CLIENT_REQUEST,
   DROP,

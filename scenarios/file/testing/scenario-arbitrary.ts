@@ -1,7 +1,7 @@
 import { ignoredSettingsOf } from '../check-scenario.ts';
 import type { Fault, LinkRef } from '../../../sim/index.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
-import { CHAOS_KINDS, PARTITION_SHAPES } from '../scenario-words.ts';
+import { CHAOS_KINDS, PARTITION_SHAPES } from '../scenario-keywords.ts';
 import type { ScenarioAction, Scenario, ScenarioRequest } from '../scenario.ts';
 import { withObjectives } from '../../../sim/format/scenario/objectives.ts';
 import { parseSeed } from '../../../sim/format/seed.ts';

@@ -3,7 +3,7 @@ import type { ClockFormat, StateFields, Subsystem, Violation } from '../../../si
 import { propertiesUnder } from '../../../sim/property/headline.ts';
 import type { MemberState } from '../../properties/cluster.ts';
 import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
-import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-words.ts';
+import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-kinds.ts';
 import { asController, asForeign, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { NodeNames } from '../field-format.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../sim/index.ts';
-import { runScenarioText } from '../../regressions/testing/play.ts';
+import { runScenarioText } from '../../regressions/testing/run-scenario-text.ts';
 
 /** Suspends a leader for 10 s. As it resumes, it receives a read of a key that its successor has changed. */
 function woken(

@@ -1,4 +1,4 @@
-import { isMembershipPayload } from '../../raft-cluster/membership-words.ts';
+import { isMembershipPayload } from '../../raft-cluster/membership-kinds.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';

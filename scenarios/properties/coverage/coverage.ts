@@ -1,5 +1,5 @@
 import type { Fault, PropertyInfo } from '../../../sim/index.ts';
-import { isMembershipNote } from '../../raft-cluster/membership-words.ts';
+import { isMembershipNote } from '../../raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 

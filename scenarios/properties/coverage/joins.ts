@@ -1,6 +1,6 @@
 import type { MembershipNote } from '../../../core/controller/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { isMembershipPayload } from '../../raft-cluster/membership-words.ts';
+import { isMembershipPayload } from '../../raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { STEPS } from '../join-validation/join-progress.ts';

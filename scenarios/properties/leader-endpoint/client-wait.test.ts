@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isShare } from '../../../sim/index.ts';
 import type { RunResult } from '../../../sim/index.ts';
-import { runScenarioText } from '../../regressions/testing/play.ts';
+import { runScenarioText } from '../../regressions/testing/run-scenario-text.ts';
 
 const isolated = `
 name: isolated-leader

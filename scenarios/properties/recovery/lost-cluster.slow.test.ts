@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runScenarioText } from '../../regressions/testing/play.ts';
+import { runScenarioText } from '../../regressions/testing/run-scenario-text.ts';
 
 const violatedBy = (cluster: string, mix: string, faults: readonly string[]): string | undefined => {
   const text = `

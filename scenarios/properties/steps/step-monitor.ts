@@ -3,7 +3,7 @@ import { counterOf } from '../../../sim/index.ts';
 import type { Counter, Input, Micros } from '../../../sim/index.ts';
 import { NodeNames } from '../../labels/field-format.ts';
 import { formatMembershipPayload } from '../../labels/membership-labels.ts';
-import { isMembershipPayload } from '../../raft-cluster/membership-words.ts';
+import { isMembershipPayload } from '../../raft-cluster/membership-kinds.ts';
 import { asController, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';

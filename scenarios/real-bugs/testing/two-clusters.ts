@@ -1,4 +1,4 @@
-import type { Reproduction } from './provoke.ts';
+import type { Reproduction } from './reproduce.ts';
 
 /**
  * A plan in which the fourth controller bootstraps a second cluster while it is partitioned from the first

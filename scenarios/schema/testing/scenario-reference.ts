@@ -8,8 +8,8 @@ import {
   single,
 } from '../../../sim/format/yaml/quantity.ts';
 import { SHARE_PATTERN } from '../../../sim/index.ts';
-import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
-import { anyNode, requester, member } from '../../file/node-shapes.ts';
+import type { JsonSchema } from '../../../sim/format/yaml/schema.ts';
+import { anyNode, requester, member } from '../../file/node-schemas.ts';
 
 /** The parts of a JSON schema that the reference page uses. */
 interface SchemaNode {

@@ -1,5 +1,5 @@
-import { scenarioSchema } from '../../file/scenario-shape.ts';
-import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
+import { scenarioSchema } from '../../file/scenario-schema.ts';
+import type { JsonSchema } from '../../../sim/format/yaml/schema.ts';
 
 /**
  * Returns the JSON schema of scenario files for editors. It is derived from the same schemas that parse them.

@@ -1,13 +1,13 @@
 import { MILLISECOND, SESSION_PHASES } from '../../index.ts';
 import type { FaultField, LinkRef, NodeRef, StrikePoint } from '../../index.ts';
-import { ifDefined } from '../yaml/given.ts';
+import { ifDefined } from '../yaml/if-defined.ts';
 import { durationRange, durations, partsPerMillion, percentages, single } from '../yaml/quantity.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import type { AnyField, RecordOf } from '../yaml/record.ts';
 import { count, oneOf, booleanSchema } from '../yaml/scalars.ts';
-import type { JsonSchema, Schema } from '../yaml/shape.ts';
-import { linkEnds, linkOf } from './node-name-shapes.ts';
-import type { FaultNames } from './node-name-shapes.ts';
+import type { JsonSchema, Schema } from '../yaml/schema.ts';
+import { linkEnds, linkOf } from './node-name-schemas.ts';
+import type { FaultNames } from './node-name-schemas.ts';
 import { span } from './time-fields.ts';
 
 /** The values of a mapping in a scenario file, by key. */

@@ -2,7 +2,7 @@ import type { Micros } from '../../index.ts';
 import { durations, single } from '../yaml/quantity.ts';
 import { required } from '../yaml/record.ts';
 import type { Field } from '../yaml/record.ts';
-import type { Schema } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/schema.ts';
 
 /** The schema of a positive duration. */
 export const span: Schema<Micros> = single(durations, [1, Infinity]);

@@ -8,7 +8,7 @@ import {
 import type { Objectives } from '../../index.ts';
 import { durations, percentages, single } from '../yaml/quantity.ts';
 import { optional, record } from '../yaml/record.ts';
-import type { Schema } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/schema.ts';
 
 /** The schema of a fraction, written as a percentage or as a number from 0 to 1. */
 const anyShare: Schema<number> = {

@@ -1,7 +1,7 @@
 import { isMap, isScalar } from 'yaml';
 import { nearestWord } from './nearest-word.ts';
-import { UNREADABLE } from './shape.ts';
-import type { Schema } from './shape.ts';
+import { UNREADABLE } from './schema.ts';
+import type { Schema } from './schema.ts';
 
 /** One variant of a keyed union: a form of YAML mapping that is identified by the presence of `key`. */
 export interface Variant<T> {

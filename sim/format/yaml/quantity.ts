@@ -1,8 +1,8 @@
 import { DURATION_PATTERN, formatDuration, parseDuration } from '../../index.ts';
 import type { Micros } from '../../index.ts';
-import { writtenText } from './place.ts';
-import { UNREADABLE } from './shape.ts';
-import type { Schema } from './shape.ts';
+import { writtenText } from './yaml-location.ts';
+import { UNREADABLE } from './schema.ts';
+import type { Schema } from './schema.ts';
 
 /** The syntax of a number with a unit, such as a duration or a percentage. */
 export interface Quantity {

@@ -1,9 +1,9 @@
 import { Scalar, isMap, isScalar } from 'yaml';
 import type { YAMLMap } from 'yaml';
 import { nearestWord } from './nearest-word.ts';
-import type { YamlLocation } from './place.ts';
-import { UNREADABLE } from './shape.ts';
-import type { JsonSchema, Plain, Schema } from './shape.ts';
+import type { YamlLocation } from './yaml-location.ts';
+import { UNREADABLE } from './schema.ts';
+import type { JsonSchema, Plain, Schema } from './schema.ts';
 import type { YamlValue } from './yaml-source.ts';
 
 /** The definition of one key of a YAML mapping. */

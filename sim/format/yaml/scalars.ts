@@ -1,9 +1,9 @@
 import { isScalar } from 'yaml';
 import { nearestWord } from './nearest-word.ts';
-import { writtenText } from './place.ts';
+import { writtenText } from './yaml-location.ts';
 import type { Range } from './quantity.ts';
-import { UNREADABLE } from './shape.ts';
-import type { Schema } from './shape.ts';
+import { UNREADABLE } from './schema.ts';
+import type { Schema } from './schema.ts';
 
 /** Returns the schema of a string that matches `pattern` completely. */
 export function text(expected: string, pattern: string, maxLength = 200): Schema<string> {

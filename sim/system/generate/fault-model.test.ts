@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem, run } from '../../index.ts';
 import type { FaultLimits, SystemParts } from '../../index.ts';
-import { runInOrder } from '../../search/testing/search-here.ts';
-import type { TestProcess } from '../../search/testing/search-here.ts';
+import { runInOrder } from '../../search/testing/search-in-thread.ts';
+import type { TestProcess } from '../../search/testing/search-in-thread.ts';
 
 type Parts = Partial<SystemParts>;
 

@@ -3,7 +3,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { TimedFault, Version } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
-import { changeOf } from '../../world/state/machine.ts';
+import { changeOf } from '../../world/state/simulated-node.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';

@@ -2,7 +2,7 @@ import type { Fault } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Agenda } from './agenda.ts';
 import type { LinkFaults } from '../faults/link-faults.ts';
-import type { SimulatedNode } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
 import { machineOf } from '../nodes/machines.ts';
 import type { Network } from '../network/network.ts';
 import type { NodePower } from '../nodes/node-power.ts';

@@ -17,8 +17,8 @@ import {
   WAKE,
 } from '../state/effects.ts';
 import type { EffectList, EffectListPool, RecordingOutbox } from '../state/effects.ts';
-import { diskLatency, durableOf } from '../state/machine.ts';
-import type { ArmedFault, SimulatedNode } from '../state/machine.ts';
+import { diskLatency, durableOf } from '../state/simulated-node.ts';
+import type { ArmedFault, SimulatedNode } from '../state/simulated-node.ts';
 import type { Network } from '../network/network.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import type { ReadyList } from '../nodes/ready-list.ts';

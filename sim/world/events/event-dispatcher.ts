@@ -1,8 +1,8 @@
 import { ImpureProcessError } from '../../process/impure-process-error.ts';
 import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { RecordingOutbox } from '../state/effects.ts';
-import { diskConditionOf } from '../state/machine.ts';
-import type { SimulatedNode } from '../state/machine.ts';
+import { diskConditionOf } from '../state/simulated-node.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { Network } from '../network/network.ts';
 import type { EffectExecutor } from './effect-executor.ts';
 import type { ReadyList } from '../nodes/ready-list.ts';

@@ -8,7 +8,7 @@ import type { Monitor } from '../../property/property.ts';
 import { kindOfPayload } from '../../values/payloads.ts';
 import type { Agenda } from './agenda.ts';
 import { isWithinModel } from '../faults/fault-model.ts';
-import type { SimulatedNode } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import type { WorldProfile } from '../spec/system.ts';
 import { CLIENT_REQUEST, MESSAGE, TIMER } from '../state/world-event.ts';

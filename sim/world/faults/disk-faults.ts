@@ -1,6 +1,6 @@
 import type { Fault } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import type { SimulatedNode } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { expediteSave } from '../nodes/save-end.ts';
 import type { WorldState } from '../state/world-state.ts';

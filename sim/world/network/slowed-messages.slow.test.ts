@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
 import { worldFidelity } from '../../fidelity/world-fidelity.ts';
-import { chatterScript } from '../../testing/conversation.ts';
+import { chatterScript } from '../../testing/chatter-script.ts';
 import { deliveries, runScripted, specOf } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 import { run } from '../run.ts';

@@ -2,7 +2,7 @@ import { NodeClock } from '../../clock/node-clock.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Streams } from '../../random/streams.ts';
 import type { NodeSpec, WorldProfile } from '../spec/system.ts';
-import { SimulatedNode, TimerSlot } from '../state/machine.ts';
+import { SimulatedNode, TimerSlot } from '../state/simulated-node.ts';
 import { isSettling } from '../spec/settling-process.ts';
 
 /**

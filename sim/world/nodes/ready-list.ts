@@ -1,5 +1,5 @@
 import type { ProcessTypes } from '../../process/process.ts';
-import type { SimulatedNode } from '../state/machine.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 
 /** A FIFO queue of the nodes that are not busy and have inputs in their inbox. */

@@ -1,7 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import { diskLatency } from '../state/machine.ts';
-import type { SimulatedNode } from '../state/machine.ts';
+import { diskLatency } from '../state/simulated-node.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
 import { DURABLE } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 

@@ -9,7 +9,7 @@ import type {
   ProcessTypes,
   ToldAction,
 } from '../../process/process.ts';
-import type { ArmedFault } from './machine.ts';
+import type { ArmedFault } from './simulated-node.ts';
 import type { SessionPhase } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 

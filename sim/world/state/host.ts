@@ -1,5 +1,5 @@
 import type { ProcessTypes } from '../../process/process.ts';
-import type { SimulatedNode } from './machine.ts';
+import type { SimulatedNode } from './simulated-node.ts';
 
 /**
  * A physical machine with one power supply, clock and disk. Most hosts have one node, but several programs

@@ -3,7 +3,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { Streams } from '../../random/streams.ts';
 import type { Hooks } from './hooks.ts';
-import type { SimulatedNode } from './machine.ts';
+import type { SimulatedNode } from './simulated-node.ts';
 import type { EventRecorder } from './event-recorder.ts';
 import { RollingHash } from '../../values/rolling-hash.ts';
 import type { System, WorldProfile } from '../spec/system.ts';

@@ -4,7 +4,7 @@ import { generateRun } from '../../../generate/generate-run.ts';
 import { openScenario } from '../../../generate/testing/open-scenario.ts';
 import { prepare } from '../../../system/prepare.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import type { DiscoveryKeys } from '../../../file/section-shapes.ts';
+import type { DiscoveryKeys } from '../../../file/section-schemas.ts';
 
 const HOUR = 60 * MINUTE;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../../sim/index.ts';
-import { runScenarioText } from '../../../regressions/testing/play.ts';
+import { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';
 
 const SURVIVES =
   'Keep the data of each node on storage that survives a restart. After a disk is lost, remove the member and let it join again before the next disk is lost.';

@@ -1,5 +1,5 @@
 // Properties: durable-quorum, message-term, durable-before-send.
-import { isMembershipPayload } from '../../../raft-cluster/membership-words.ts';
+import { isMembershipPayload } from '../../../raft-cluster/membership-kinds.ts';
 import type { Image, Member, MemberState, Payload } from '../../cluster.ts';
 import { describeMembers, hasEntry, lastIndexOf, majorityOf, termOf } from '../../log-reading.ts';
 import type { VoteLedger } from '../elections/vote-ledger.ts';

@@ -1,10 +1,10 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
 import { durations, single } from '../../sim/format/yaml/quantity.ts';
-import { address } from './address-shape.ts';
+import { address } from './address-schema.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import type { AnyField } from '../../sim/format/yaml/record.ts';
 import { count, text, booleanSchema } from '../../sim/format/yaml/scalars.ts';
-import { anything } from './form.ts';
+import { anything } from './value-schemas.ts';
 
 /*
  * OpenZiti's settings that the simulation does not use. They are parsed and validated, so that a controller's

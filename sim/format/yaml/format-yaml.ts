@@ -1,5 +1,5 @@
 import { Document, isCollection, isMap, isPair, isSeq } from 'yaml';
-import type { Plain } from './shape.ts';
+import type { Plain } from './schema.ts';
 
 /** Formats plain data as YAML in the style of a handwritten scenario file. */
 export function formatYaml(plain: Plain): string {

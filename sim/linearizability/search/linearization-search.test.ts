@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { register } from '../models/register.ts';
-import { LinearizationSearch } from './order-search.ts';
+import { LinearizationSearch } from './linearization-search.ts';
 import { Timeline } from './timeline.ts';
 
 it('resumes correctly when the number of pending operations has grown', () => {

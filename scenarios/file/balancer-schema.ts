@@ -1,9 +1,9 @@
 import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
-import { BALANCER_PROFILE_NAMES } from './scenario-words.ts';
-import type { ValueOf } from '../../sim/format/yaml/shape.ts';
-import { balanceSchema, checkKindSchema, haproxyTime } from './haproxy-shapes.ts';
+import { BALANCER_PROFILE_NAMES } from './scenario-keywords.ts';
+import type { ValueOf } from '../../sim/format/yaml/schema.ts';
+import { balanceSchema, checkKindSchema, haproxyTime } from './haproxy-schemas.ts';
 
 /** The schema of a scenario's `balancer` section. */
 export const balancerSchema = record(

@@ -1,10 +1,10 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import { writtenText } from '../../sim/format/yaml/place.ts';
+import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { durationRange } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import { mapSchema, UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import { mapSchema, UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import { BALANCE_ALGORITHMS, BALANCER_CHECKS, drawsOf } from '../balancer/balancer-settings.ts';
 import type { BalanceAlgorithm } from '../balancer/balancer-settings.ts';

@@ -1,5 +1,5 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { listOf } from '../../sim/format/yaml/list-schema.ts';
 import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import {
   bandwidths,
@@ -12,10 +12,10 @@ import {
 import { NETWORK_FIELDS } from '../../sim/format/scenario/scenario-keys.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
-import type { ValueOf, Schema } from '../../sim/format/yaml/shape.ts';
-import { drawnConfiguration } from '../configuration/configuration-shape.ts';
-import { perNodeSchema } from '../configuration/node-configuration-shape.ts';
-import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEED_MODES } from './scenario-words.ts';
+import type { ValueOf, Schema } from '../../sim/format/yaml/schema.ts';
+import { drawnConfiguration } from '../configuration/configuration-schema.ts';
+import { perNodeSchema } from '../configuration/node-configuration-schema.ts';
+import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEED_MODES } from './scenario-keywords.ts';
 import type { Field } from '../../sim/format/yaml/record.ts';
 
 /** The schema of a scenario's `discovery` section. */

@@ -1,14 +1,14 @@
 import { isMap, isScalar } from 'yaml';
-import type { YamlLocation } from '../../sim/format/yaml/place.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { booleanSchema } from '../../sim/format/yaml/scalars.ts';
-import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { JsonSchema, Plain, Schema } from '../../sim/format/yaml/shape.ts';
+import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import type { JsonSchema, Plain, Schema } from '../../sim/format/yaml/schema.ts';
 import type { YamlValue } from '../../sim/format/yaml/yaml-source.ts';
-import { drawnConfiguration } from './configuration-shape.ts';
-import { RANGE_VALUES } from './form.ts';
-import { UNUSED_RAFT_KEYS } from './idle-keys.ts';
-import type { NodeConfiguration } from './configuration-shape.ts';
+import { drawnConfiguration } from './configuration-schema.ts';
+import { RANGE_VALUES } from './value-schemas.ts';
+import { UNUSED_RAFT_KEYS } from './unused-keys.ts';
+import type { NodeConfiguration } from './configuration-schema.ts';
 
 /**
  * The keys that may differ between nodes. Leases, property bounds and consensus rely on all other settings

@@ -4,7 +4,7 @@ import type { Range } from '../yaml/quantity.ts';
 import { optional } from '../yaml/record.ts';
 import type { Field } from '../yaml/record.ts';
 import { countRange, oneOf, text, booleanSchema } from '../yaml/scalars.ts';
-import type { Schema } from '../yaml/shape.ts';
+import type { Schema } from '../yaml/schema.ts';
 
 /** The upper bound of a count setting that declares none. */
 const MAX_VALUE = 1_000_000;

@@ -5,7 +5,7 @@ import { DeadConfigurations } from './dead-configurations.ts';
 import { Lookahead } from './lookahead.ts';
 import { STAGE } from './frame.ts';
 import type { Frame } from './frame.ts';
-import { SlotTable } from './occupants.ts';
+import { SlotTable } from './slot-table.ts';
 import { OPEN } from './timeline.ts';
 import type { OperationSpan, Timeline } from './timeline.ts';
 import { Path } from './path.ts';

@@ -1,6 +1,6 @@
-import { writtenText } from '../../sim/format/yaml/place.ts';
-import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
+import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 
 /** OpenZiti's transports. */
 export const SCHEMES = ['tls', 'tcp', 'dtls', 'udp', 'quic', 'ws', 'wss', 'transwarp', 'transwarptls'];

@@ -3,8 +3,8 @@ import { keyedUnion } from '../yaml/keyed-union.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import { count, text } from '../yaml/scalars.ts';
-import { mapSchema } from '../yaml/shape.ts';
-import type { Plain, Schema } from '../yaml/shape.ts';
+import { mapSchema } from '../yaml/schema.ts';
+import type { Plain, Schema } from '../yaml/schema.ts';
 
 const MAX_STEPS = 1_000_000;
 

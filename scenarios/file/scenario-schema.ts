@@ -1,6 +1,6 @@
-import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
+import { faultVariants } from '../../sim/format/faults/fault-schemas.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
-import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { listOf } from '../../sim/format/yaml/list-schema.ts';
 import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
 import {
@@ -14,23 +14,23 @@ import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
 import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
-import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 import type { DocumentKind } from '../../sim/format/yaml/yaml-source.ts';
-import { formatYaml } from '../../sim/format/yaml/print-in-lines.ts';
+import { formatYaml } from '../../sim/format/yaml/format-yaml.ts';
 import { actionKeyOf, SYSTEM_KINDS } from './scenario.ts';
 import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
-import { balancerSchema } from './balancer-shape.ts';
-import { FAULT_NAMES } from './node-shapes.ts';
-import { operatorVariants } from './operator-shapes.ts';
-import { requestSchema } from './request-shapes.ts';
+import { balancerSchema } from './balancer-schema.ts';
+import { FAULT_NAMES } from './node-schemas.ts';
+import { operatorVariants } from './operator-schemas.ts';
+import { requestSchema } from './request-schemas.ts';
 import {
   discoverySchema,
   clusterSchema,
   networkSchema,
   workloadSchema,
   chaosSchema,
-} from './section-shapes.ts';
+} from './section-schemas.ts';
 
 /** The description of a scenario file, for error messages. */
 export const SCENARIO_DOCUMENT: DocumentKind = {

@@ -1,6 +1,6 @@
 import type { Sliced } from '../../slices/sliced.ts';
 import type { StepBudget } from './step-budget.ts';
-import type { LinearizationSearch } from './order-search.ts';
+import type { LinearizationSearch } from './linearization-search.ts';
 
 /** The number of model steps in one slice, which takes a few tens of milliseconds. */
 const SLICE_STEPS = 50_000;

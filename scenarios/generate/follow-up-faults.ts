@@ -1,7 +1,7 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Micros, Stream } from '../../sim/index.ts';
 import type { ScenarioAction, ActionOf, OperatorKind } from '../file/scenario.ts';
-import type { ChaosKind } from '../file/scenario-words.ts';
+import type { ChaosKind } from '../file/scenario-keywords.ts';
 import { drawMultiple } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';

@@ -1,9 +1,9 @@
 import type { NodeRef } from '../../sim/index.ts';
-import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-shapes.ts';
-import type { FaultNames } from '../../sim/format/faults/node-name-shapes.ts';
-import { writtenText } from '../../sim/format/yaml/place.ts';
+import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-schemas.ts';
+import type { FaultNames } from '../../sim/format/faults/node-name-schemas.ts';
+import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 
 /** The role symbols that a plan can use. The cluster resolves them when a fault is injected. */

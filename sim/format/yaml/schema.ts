@@ -1,4 +1,4 @@
-import type { YamlLocation } from './place.ts';
+import type { YamlLocation } from './yaml-location.ts';
 import type { YamlValue } from './yaml-source.ts';
 
 /** A value that both YAML and JSON can represent. */

@@ -1,7 +1,7 @@
 import { isSeq } from 'yaml';
 import type { YamlValue } from './yaml-source.ts';
-import { UNREADABLE } from './shape.ts';
-import type { Schema } from './shape.ts';
+import { UNREADABLE } from './schema.ts';
+import type { Schema } from './schema.ts';
 
 /** The length limits of a list, and whether its items must be distinct. */
 interface ListLimits {

@@ -1,10 +1,10 @@
 import type { LinkRef, NodeRef } from '../../index.ts';
-import { listOf } from '../yaml/list-shape.ts';
-import { writtenText } from '../yaml/place.ts';
-import type { NameReference } from '../yaml/place.ts';
+import { listOf } from '../yaml/list-schema.ts';
+import { writtenText } from '../yaml/yaml-location.ts';
+import type { NameReference } from '../yaml/yaml-location.ts';
 import { record, required } from '../yaml/record.ts';
-import { UNREADABLE } from '../yaml/shape.ts';
-import type { Schema } from '../yaml/shape.ts';
+import { UNREADABLE } from '../yaml/schema.ts';
+import type { Schema } from '../yaml/schema.ts';
 import type { Field } from '../yaml/record.ts';
 
 /** The schemas for the names of fault targets in a system's scenario files. */

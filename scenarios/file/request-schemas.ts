@@ -1,13 +1,13 @@
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
-import { anyNode } from './node-shapes.ts';
+import { anyNode } from './node-schemas.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { count } from '../../sim/format/yaml/scalars.ts';
 import type { ScenarioRequest } from './scenario.ts';
-import { mapSchema } from '../../sim/format/yaml/shape.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import { mapSchema } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
 import { at } from '../../sim/format/faults/time-fields.ts';
-import { ifDefined } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 const client = required('client', anyNode, 'The client that sends it, such as `client1`.');
 const key = required('key', count(0, 1000), 'The key, a small number.');

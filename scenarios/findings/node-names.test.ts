@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatNames } from './names-in-words.ts';
+import { formatNames } from './node-names.ts';
 
 it('abbreviates a long list of node names', () => {
   expect(formatNames(['a1', 'a2', 'a3'])).toBe('a1, a2 and a3');

@@ -1,15 +1,15 @@
-import { ifDefined } from '../../sim/format/yaml/given.ts';
-import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
+import { listOf } from '../../sim/format/yaml/list-schema.ts';
 import { partsPerMillion, single } from '../../sim/format/yaml/quantity.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
-import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
-import type { Schema, ValueOf } from '../../sim/format/yaml/shape.ts';
+import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import type { Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { HOUR, MILLISECOND, SECOND } from '../../sim/index.ts';
-import { address } from './address-shape.ts';
-import { RANGE_VALUES, SINGLE_VALUES } from './form.ts';
-import type { ValueSchemas } from './form.ts';
-import { UNUSED_CTRL_KEYS, UNUSED_CTRL_OPTIONS, UNUSED_RAFT_KEYS, UNUSED_SECTIONS } from './idle-keys.ts';
+import { address } from './address-schema.ts';
+import { RANGE_VALUES, SINGLE_VALUES } from './value-schemas.ts';
+import type { ValueSchemas } from './value-schemas.ts';
+import { UNUSED_CTRL_KEYS, UNUSED_CTRL_OPTIONS, UNUSED_RAFT_KEYS, UNUSED_SECTIONS } from './unused-keys.ts';
 import { keyIn } from './key-in.ts';
 import type { ControllerConfig } from './settings.ts';
 

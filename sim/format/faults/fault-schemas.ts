@@ -3,11 +3,11 @@ import type { Descriptor, Fault, FaultKey, TimedFault } from '../../index.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
 import { record, required } from '../yaml/record.ts';
 import type { AnyField } from '../yaml/record.ts';
-import { UNREADABLE, mapSchema } from '../yaml/shape.ts';
-import type { Schema } from '../yaml/shape.ts';
+import { UNREADABLE, mapSchema } from '../yaml/schema.ts';
+import type { Schema } from '../yaml/schema.ts';
 import { fieldSyntax, inlineLinkSyntax } from './field-syntax.ts';
 import type { FieldSyntax, Written } from './field-syntax.ts';
-import type { FaultNames } from './node-name-shapes.ts';
+import type { FaultNames } from './node-name-schemas.ts';
 import { at } from './time-fields.ts';
 
 /** The syntax of a field, with the name of the fault's property that holds its value. */

@@ -1,14 +1,14 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
-import { requester, joiner, member } from './node-shapes.ts';
+import { requester, joiner, member } from './node-schemas.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
-import { mapSchema } from '../../sim/format/yaml/shape.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import { mapSchema } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { isActionOf } from './scenario.ts';
 import { at, span } from '../../sim/format/faults/time-fields.ts';
-import { ifDefined } from '../../sim/format/yaml/given.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 const by = optional('by', requester, 'Who sends the request; by default random, usually the operator.');
 

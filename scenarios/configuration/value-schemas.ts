@@ -3,8 +3,8 @@ import { durationRange, durations, single } from '../../sim/format/yaml/quantity
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { AnyField } from '../../sim/format/yaml/record.ts';
 import { count, countRange, booleanSchema } from '../../sim/format/yaml/scalars.ts';
-import { mapSchema } from '../../sim/format/yaml/shape.ts';
-import type { Schema } from '../../sim/format/yaml/shape.ts';
+import { mapSchema } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { goValueOf } from './go-value.ts';
 
 /** A schema that accepts any value without inspecting it. */
