@@ -126,7 +126,7 @@ function proposeIfPromised(
     untold: [],
   };
   out.saveBootstrap(durable);
-  const proposal = { ...attempt, charter: initialConfig, accepted: [] };
+  const proposal = { ...attempt, proposal: initialConfig, accepted: [] };
   const proposing = { ...state, durable, attempt: proposal };
   return countAcceptance(
     resendRequests(proposing, context, out),
