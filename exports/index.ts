@@ -42,7 +42,7 @@ export type {
 export { always, defineSystem } from '../sim/index.ts';
 export type {
   AnsweredRequest,
-  CompletedRequest,
+  RequestWithResponse,
   DefinedSystem,
   InputParts,
   InvariantDetails,

@@ -142,7 +142,7 @@ export type { FaultLimits } from './world/spec/fault-limits.ts';
 export type { EventOrder, OrderedStep } from './plan/event-order.ts';
 export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
 export type { InvariantDetails, InvariantView, InvariantWithMemory } from './invariants/always.ts';
-export type { AnsweredRequest, CompletedRequest } from './invariants/responses.ts';
+export type { AnsweredRequest, RequestWithResponse } from './invariants/responses.ts';
 export { withKnownHooks } from './invariants/known-hooks.ts';
 export type { StateView } from './invariants/state-view.ts';
 export { lookAlikeIn } from './trace/look-alikes.ts';

@@ -67,4 +67,4 @@ export class ResponseLog {
 }
 
 /** A request of the plan with its response. An alias of {@link AnsweredRequest}. */
-export type CompletedRequest<Response = unknown> = AnsweredRequest<Response>;
+export type RequestWithResponse<Response = unknown> = AnsweredRequest<Response>;
