@@ -56,7 +56,7 @@ export const SINGLE_VALUES: ValueSchemas = {
     },
   },
   // These keys are validated separately, by OpenZiti's own rules.
-  unused: (keys) => keys.map((key) => ({ ...key, shape: anything })),
+  unused: (keys) => keys.map((key) => ({ ...key, schema: anything })),
 };
 
 /** Wraps the schema of a single number so that it yields a range with equal ends. */

@@ -74,12 +74,12 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
   });
 
   it('survives a round trip through a scenario file', () => {
-    const shape = VARIANTS.find(({ key: word }) => word === key)?.schema;
+    const schema = VARIANTS.find((variant) => variant.key === key)?.schema;
     for (const fault of samples) {
-      const text = JSON.stringify(shape?.print({ at: SECOND, fault }));
+      const text = JSON.stringify(schema?.print({ at: SECOND, fault }));
       const source = readYaml('', text, { noun: 'fault', expected: 'a fault' });
       if (!('root' in source)) throw new Error(`${text} is not YAML`);
-      expect(shape?.read(source.root, new YamlLocation(source, '', [], []))).toEqual({ at: SECOND, fault });
+      expect(schema?.read(source.root, new YamlLocation(source, '', [], []))).toEqual({ at: SECOND, fault });
     }
   });
 

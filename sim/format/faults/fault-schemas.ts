@@ -22,7 +22,7 @@ export function faultVariants(
 ): readonly Variant<TimedFault>[] {
   return FAULT_KEYS.filter((key) => scopes.includes(FAULTS[key].scope)).map((key) => ({
     key,
-    shape: FAULTS[key].syntax === 'flat' ? flatSchema(key, names) : nestedSchema(key, names),
+    schema: FAULTS[key].syntax === 'flat' ? flatSchema(key, names) : nestedSchema(key, names),
   }));
 }
 
