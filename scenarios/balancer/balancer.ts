@@ -155,7 +155,7 @@ function forwardRequest(
   const node = fixed.servers[server];
   if (node === undefined) {
     out.send(client, { kind: 'balancer-refusal', tag: request.tag, reason: 'NO_SERVER' });
-    const closed = { client, server: -1, asked: request.tag, tag: 0, refused: false };
+    const closed = { client, server: -1, clientTag: request.tag, tag: 0, refused: false };
     return { fixed, backends, connections: withConnection(state, closed), turn, tag: state.tag };
   }
   const tag = state.tag + 1;
