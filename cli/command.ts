@@ -8,7 +8,7 @@ import type { CommandHost } from './command-host.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
 import type { ExitCode } from './exit-code.ts';
 import { readRequest } from './arguments/read-request.ts';
-import { Show } from './output/show.ts';
+import { Printer } from './output/show.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
 
 /** Executes the request in the arguments, prints the result, and returns the exit code. Never throws. */
@@ -18,7 +18,7 @@ export async function command(
   backend: SimulationBackend,
 ): Promise<ExitCode> {
   // Until the options are parsed, only the presence of --json decides how an error is shown.
-  let show = new Show({ json: argv.includes('--json'), quiet: false }, host);
+  let show = new Printer({ json: argv.includes('--json'), quiet: false }, host);
   try {
     const colours = !show.json && host.stdout.isTerminal && (host.environment['NO_COLOR'] ?? '') === '';
     const reading = readRequest(argv, { version: host.version, colours });
@@ -29,11 +29,11 @@ export async function command(
     }
     const { request, action } = reading;
     const inputs = action.inputs?.(request) ?? [];
-    show = new Show(request, host, inputs);
+    show = new Printer(request, host, inputs);
     setOutputPaths(outputsOf(request).map((path) => resolve(host.directory, path)));
     // Ctrl-C pressed while all this was loading is handled by the launcher, before the work begins.
     await host.yieldNow();
-    await receivePipes(inputs, action.mostBytes ?? MAX_YAML_BYTES, host);
+    await receivePipes(inputs, action.maxInputBytes ?? MAX_YAML_BYTES, host);
     return await action.execute(request, show, { ...host, progress: terminalProgress(show, host) }, backend);
   } catch (error) {
     const known =

@@ -9,21 +9,32 @@ import { threadId } from 'node:worker_threads';
 import { showSourcesInStacks } from './source-stacks.mjs';
 
 /**
- * Runs a bundle with the code that V8 has compiled for it in earlier processes. The bundle NAME.mjs only calls this: its code is the
- * script NAME.mjs.js, since Node 20 keeps no compiled code of modules. The cache is NAME.mjs.TAG.cache, one for each version and
- * setting of V8. It only saves time: one that is missing, damaged or of other code is not used, and none is written where that fails.
+ * Runs a bundle with the code that V8 compiled for it in earlier processes.
+ *
+ * The bundle NAME.mjs only calls this module. Its code is the script NAME.mjs.js, because Node 20 cannot
+ * cache the compiled code of modules. The cache is NAME.mjs.TAG.cache, one for each version and configuration
+ * of V8. It only saves time: a cache that is missing, corrupt or outdated is ignored, and so is a failure to
+ * write one.
  */
 
-/** V8 compiles a function when it is first called. After so many milliseconds, a command has called most of those that it will. */
+/**
+ * The time after which the cache counts as complete. V8 compiles a function on its first call, and by then a
+ * command has called most of its functions.
+ */
 const COMPLETE_MS = 2000;
 
-/** A cache begins with a digest of the script and of all that follows, and with how long its process had run. */
+/**
+ * The length of a cache's digest, which covers the script and the rest of the cache. It is followed by how
+ * long the writing process had run.
+ */
 const DIGEST_BYTES = 20;
 const HEAD_BYTES = DIGEST_BYTES + 2;
 
 /**
- * @param {ImportMeta} meta that of the bundle
- * @returns {Promise<unknown>} its default export
+ * Loads and runs a bundle.
+ *
+ * @param {ImportMeta} meta the bundle's `import.meta`
+ * @returns {Promise<unknown>} the bundle's default export
  */
 export async function loadBundle(meta) {
   const start = performance.now();
@@ -33,7 +44,8 @@ export async function loadBundle(meta) {
   const found = cacheOf(bundle, source);
   const script = new Script(source.toString(), { filename, cachedData: found?.code });
   let keptMs = found === null || script.cachedDataRejected === true ? 0 : found.ranMs;
-  // What has run twice as long has compiled more: so the cache of `--help` gives way to that of a run.
+  // A process that has run twice as long has compiled more, so the cache of a real run replaces that of
+  // `--help`.
   const keep = () => {
     const ranMs = Math.min(Math.ceil(performance.now() - start), COMPLETE_MS);
     if (keptMs === COMPLETE_MS || ranMs < Math.min(2 * keptMs, COMPLETE_MS)) return;
@@ -46,7 +58,7 @@ export async function loadBundle(meta) {
   /** @type {unknown} */
   const exported = await script.runInThisContext()(meta, createRequire(meta.url), defaultOf);
   if (typeof exported !== 'function') return exported;
-  // A thread of a campaign has neither an exit nor timers: it only does tasks.
+  // A worker thread has no exit event and runs no timers, so the cache is saved after its tasks.
   return async (/** @type {unknown} */ task) => {
     /** @type {unknown} */
     const answer = await exported(task);
@@ -55,21 +67,30 @@ export async function loadBundle(meta) {
   };
 }
 
-/** @param {{ __esModule?: boolean, default?: unknown }} module */
+/**
+ * Returns the default export of a required module, as an `import` would.
+ *
+ * @param {{ __esModule?: boolean, default?: unknown }} module
+ */
 function defaultOf(module) {
   return module.__esModule === true && 'default' in module ? module.default : module;
 }
 
-/** @param {string} bundle */
+/**
+ * Returns the path of a bundle's cache.
+ *
+ * @param {string} bundle
+ */
 function cacheFile(bundle) {
   const name = `${bundle}.${cachedDataVersionTag()}.cache`;
-  // An installed package is never changed.
+  // Never write into an installed package.
   const at = name.indexOf(`${sep}node_modules${sep}`);
   return at < 0 ? name : join(name.slice(0, at), 'node_modules/.cache/lockstep', basename(name));
 }
 
 /**
- * V8 itself compares only the length of the script, and trusts the data.
+ * Computes the digest that validates a cache. V8 itself only compares the script's length, and trusts the
+ * data.
  *
  * @param {Buffer} source
  * @param {Buffer} cache
@@ -83,6 +104,8 @@ function digestOf(source, cache) {
 }
 
 /**
+ * Reads a bundle's cache, or returns null if it is missing or invalid.
+ *
  * @param {string} bundle
  * @param {Buffer} source
  */
@@ -97,6 +120,8 @@ function cacheOf(bundle, source) {
 }
 
 /**
+ * Writes a bundle's cache atomically, ignoring any error.
+ *
  * @param {string} bundle
  * @param {Buffer} source
  * @param {Script} script

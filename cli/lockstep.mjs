@@ -1,9 +1,10 @@
 #!/usr/bin/env node
 import { setFlagsFromString } from 'node:v8';
 
-/** `npx lockstep …`: what `npm run sim -- …` is in a checkout. */
+/** The entry point of `npx lockstep …`, which equals `npm run sim -- …` in a checkout. */
 
-// As the checkout's script has it: campaigns are a tenth quicker. Here it reaches the threads of a campaign, not this one.
+// The checkout's script sets the same flag, which makes campaigns a tenth faster. Here it only affects the
+// worker threads.
 setFlagsFromString('--max-semi-space-size=32');
 process.argv.splice(2, 0, 'sim');
 await import('./launch.mjs');

@@ -10,7 +10,7 @@ import { command } from './command.ts';
 import { endWithoutLeftovers } from './leftovers.ts';
 import { processHost } from './process-host.ts';
 
-// A system is the same wherever it is loaded, and so is what its properties say.
+// A system and the texts of its properties must not depend on the machine's locale.
 useNeutralLocale();
 const host = processHost(import.meta.url);
 const backend = createBackend(host);

@@ -18,13 +18,13 @@ declare const __LOCKSTEP_PROGRAM_DIGEST__: string | undefined;
 declare const __LOCKSTEP_MUTANT__: string | undefined;
 declare const __LOCKSTEP_VERSION__: string | undefined;
 
-/** Seeds that are drawn are short enough to be read aloud. */
+/** The upper bound of random seeds, which keeps them short enough to read aloud. */
 const DRAWN_SEEDS = 1_000_000_000;
 
 /**
- * The machine this process runs on.
+ * Returns the host for this process: its streams, clock, signals and threads.
  *
- * @param program URL of the program that runs, which its threads are to run, too
+ * @param program the URL of the running program, which its worker threads also run
  */
 export function processHost(program: string): CommandHost {
   return {
@@ -43,7 +43,7 @@ export function processHost(program: string): CommandHost {
     processors: availableParallelism(),
     clock: () => performance.now(),
     drawSeed: () => randomInt(DRAWN_SEEDS),
-    // Twice, because the first turn may be over without a look at the signals.
+    // Yield twice, because one turn of the event loop may pass without a check for signals.
     yieldNow: () => new Promise((resolve) => setImmediate(() => setImmediate(resolve))),
     prompt,
     onHangUp(action) {
@@ -85,15 +85,15 @@ function launch(argv: readonly string[], interrupt?: Pick<Interrupt, 'onPress'>)
       child.kill('SIGTERM');
       setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
     });
-    const said = { stdout: '', stderr: '' };
+    const output = { stdout: '', stderr: '' };
     for (const stream of ['stdout', 'stderr'] as const) {
       child[stream].setEncoding('utf8').on('data', (piece: string) => {
-        said[stream] += piece;
+        output[stream] += piece;
       });
     }
     child.on('error', reject);
     child.on('close', (code) => {
-      resolve({ code, ...said });
+      resolve({ code, ...output });
     });
   });
 }

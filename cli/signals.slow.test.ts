@@ -22,12 +22,12 @@ afterEach(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-/** What the launcher says of a command that was not loaded yet. */
+/** The launcher's message for a signal that arrives before the command has loaded. */
 const WHILE_LOADING = /^interrupted before the command began\n$/;
 
 /**
- * Runs a command with an open pipe as its standard input, and ends it by a signal. Where it was not loaded by then, it is
- * given twice as long.
+ * Runs a command with an open pipe as its standard input, and ends it with a signal. If it had not loaded by
+ * then, it is retried with twice the delay.
  */
 async function ended(
   entry: string,
@@ -52,7 +52,7 @@ async function ended(
   }
 }
 
-/** A history that no search decides. */
+/** A history that no search can decide in time. */
 function hardHistory(): string {
   const stream = new Stream('hard');
   const shape = { operations: 2_000, processes: 50, guessed: 1, failed: 2, unknown: 2, silent: 0 };
@@ -74,7 +74,7 @@ function hardHistory(): string {
     .join('');
 }
 
-describe.each(['SIGINT', 'SIGTERM'] as const)('%s ends', { timeout: TIMEOUT_MS }, (signal) => {
+describe.each(['SIGINT', 'SIGTERM'] as const)('the signal %s ends', { timeout: TIMEOUT_MS }, (signal) => {
   it.each([
     ['check-history', ['--model', 'kv']],
     ['check-config', []],

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 /**
- * Has stack traces name the sources in the place of a bundle. Node's own support of source maps reads the map at each start, and
- * is slow to unpack it for the first stack, which every system of a user asks for.
+ * Makes stack traces name the source files instead of the bundle. Node's own source map support reads the map
+ * at every start, and is slow to decode it for the first stack, which every user's system requests.
  *
- * @param {string} script what stack traces call the bundle
+ * @param {string} script the bundle's name in stack traces
  * @param {string} mapFile
  */
 export function showSourcesInStacks(script, mapFile) {
@@ -21,7 +21,7 @@ export function showSourcesInStacks(script, mapFile) {
         (place, line, column) => placeOf((map ??= mapIn(mapFile)), line - 1, column - 1) ?? place,
       );
     } catch {
-      return stack; // without its map
+      return stack; // The map is unreadable, so keep the original stack.
     }
   };
 }
@@ -42,13 +42,15 @@ const NEXT_LINE = ';'.charCodeAt(0);
  */
 
 /**
+ * Reads and decodes a source map.
+ *
  * @param {string} file
  * @returns {SourceMap}
  */
 function mapIn(file) {
   /** @type {{ sources: string[], mappings: string }} */
   const { sources, mappings } = JSON.parse(readFileSync(file, 'utf8'));
-  // Each number has a digit at least, and is the difference to the same one of the segment before.
+  // Each number takes at least one digit, and is the difference from the same field of the previous segment.
   const segments = new Int32Array(mappings.length);
   const sums = new Int32Array(4);
   const lines = [0];
@@ -67,7 +69,7 @@ function mapIn(file) {
     value |= (digit & 31) << shift;
     shift += 5;
     if (digit >= 32) continue;
-    // A fifth one stands for a name.
+    // A fifth field is the index of a name, which is not needed.
     if (field < 4)
       segments[length++] = sums[field] = (sums[field] ?? 0) + (value & 1 ? -(value >> 1) : value >> 1);
     field += 1;
@@ -78,10 +80,12 @@ function mapIn(file) {
 }
 
 /**
+ * Maps a position in the bundle to its source.
+ *
  * @param {SourceMap} map
  * @param {number} line
  * @param {number} column
- * @returns {string | null} as a stack trace has it; null if no source has this place
+ * @returns {string | null} the location as a stack trace shows it, or null if it has no source
  */
 function placeOf({ folder, sources, segments, lines }, line, column) {
   for (let at = (lines[line + 1] ?? 0) - 4; at >= (lines[line] ?? 0); at -= 4) {

@@ -3,57 +3,61 @@ import type { CommandHost } from './command-host.ts';
 import type { ExitCode } from './exit-code.ts';
 import type { ShowOptions } from './options/command-request.ts';
 import type { RawOptions } from './options/raw-options.ts';
-import type { Show } from './output/show.ts';
+import type { Printer } from './output/show.ts';
 
-/** What the arguments ask a command for, read and checked. */
+/** The parsed and validated arguments of a command. */
 export interface Request extends ShowOptions {
   readonly command: string;
-  /** The known bug that the code is to have in it, or null; absent: it makes no difference. */
+  /** The known bug to patch into the code, or null. Absent for commands that it does not affect. */
   readonly mutant?: string | null;
 }
 
-/** What a command does, and with which files. */
+/** The implementation of a command, and the files that it reads. */
 export interface Action<R extends Request = Request> {
-  /** The files that it reads, as paths from the current directory; absent: none. */
+  /** Returns the files that the command reads, relative to the current directory. Default: none. */
   inputs?(request: R): readonly string[];
-  /** How long each of them may be; absent: as long as YAML may. */
-  readonly mostBytes?: number;
+  /** The maximum size of each input file. Default: the limit for YAML files. */
+  readonly maxInputBytes?: number;
   execute(
     request: R,
-    show: Show,
+    show: Printer,
     host: CommandHost,
     backend: SimulationBackend,
   ): ExitCode | Promise<ExitCode>;
 }
 
-/** What a subcommand was given. */
-export interface Given {
-  /** The words behind its name. */
-  readonly words: readonly string[];
-  /** Its own options. */
+/** The raw arguments and options of a subcommand. */
+export interface SubcommandArguments {
+  /** The positional arguments after the subcommand's name. */
+  readonly positionals: readonly string[];
+  /** The subcommand's own options. */
   readonly own: Readonly<Partial<Record<string, string | true>>>;
-  /** Those of the whole command. */
+  /** The options of the top-level command. */
   readonly raw: RawOptions;
 }
 
-/** A subcommand: all that the help, the reading of its arguments and its errors need, and what it does. */
+/** The definition of a subcommand: its help, its arguments and options, and its implementation. */
 export interface Subcommand<R extends Request = Request> extends Action<R> {
   readonly name: string;
-  /** What the help says in one line. */
+  /** The one-line description in `--help`. */
   readonly about: string;
-  /** The words behind its name, `<file>` or `[subject]`, each with what it is. */
-  readonly words?: readonly (readonly [syntax: string, about: string])[];
-  /** What it takes, with an example, for users who leave it out. */
+  /** The positional arguments, such as `<file>` or `[subject]`, each with its description. */
+  readonly positionals?: readonly (readonly [syntax: string, about: string])[];
+  /** A description of the required argument with an example, for the error when it is missing. */
   readonly takes?: string;
-  /** Its own options, each with what it does. */
+  /** The subcommand's own options, each with its description. */
   readonly options?: readonly (readonly [flags: string, about: string])[];
-  /** The options of the whole command that it understands. */
+  /** The top-level options that the subcommand accepts. */
   readonly accepts: readonly (keyof RawOptions)[];
-  /** Stands below its help: what else it accepts, examples, exit codes. */
+  /** The text below the subcommand's help: further options, examples and exit codes. */
   readonly help?: string;
-  /** @throws {CommandError} of kind `usage`, if what was given makes no sense */
-  read(given: Given): Omit<R, 'command' | keyof ShowOptions>;
+  /**
+   * Converts the raw arguments to a request.
+   *
+   * @throws {CommandError} of kind `usage` if they are invalid
+   */
+  read(given: SubcommandArguments): Omit<R, 'command' | keyof ShowOptions>;
 }
 
-/** How results are shown, which most subcommands leave to the user. */
-export const SHOWING = ['json', 'quiet', 'verbose'] as const;
+/** The output format options, which most subcommands accept. */
+export const OUTPUT_OPTIONS = ['json', 'quiet', 'verbose'] as const;

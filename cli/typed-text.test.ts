@@ -23,7 +23,7 @@ function file(name: string, content: string): string {
 
 const HEAD = 'name: mine\nsummary: “mine”, with a\u00a0space\n';
 
-describe('a character that looks like a plain one is named with its position', () => {
+describe('a look-alike of an ASCII character is reported with its position', () => {
   it.each<[what: string, text: string, message: RegExp]>([
     [
       'a no-break space behind a colon',
@@ -72,7 +72,7 @@ describe('a character that looks like a plain one is named with its position', (
     );
   });
 
-  it('and is no matter in a summary', async () => {
+  it('but is accepted in a summary', async () => {
     expect(
       await run(
         '--scenario',
@@ -103,13 +103,13 @@ describe('a fraction where a share belongs', () => {
     ['.5', '50%'],
     ['0.01..0.05', '1%..5%'],
     ['3', '3%'],
-  ])('%s is taken for %s', async (written, meant) => {
+  ])('%s is read as %s', async (written, meant) => {
     expect(await run('--scenario', file('mine.yaml', `${HEAD}network: { loss: ${written} }\n`))).toBe(2);
     expect(sandbox.stderr).toContain(`did you mean ${meant}?`);
   });
 });
 
-describe('control characters are shown by their numbers', () => {
+describe('control characters are shown as code points', () => {
   const SEED = 'a\u001b[2J\u202e\u009b\nx';
 
   it('in the report of a run, and its command', async () => {
@@ -118,14 +118,14 @@ describe('control characters are shown by their numbers', () => {
     expect(sandbox.stdout).not.toMatch(/[^\P{Cc}\n]|\p{Cf}/u);
   });
 
-  it('on a terminal as well, where colours stay', async () => {
+  it('on a terminal as well, where colours are kept', async () => {
     sandbox.isTerminal = true;
     expect(await sandbox.run(new FakeBackend(), '--seed', SEED)).toBe(0);
     expect(sandbox.stdout).toContain('\u001b[32m');
     expect(sandbox.stdout.replace(/\u001b\[\d+m/g, '')).not.toMatch(/[^\P{Cc}\n\r]|\p{Cf}/u);
   });
 
-  it('in a document, which holds the seed as it is', async () => {
+  it('in JSON output, which still holds the exact seed', async () => {
     expect(await sandbox.run(new FakeBackend(), '--seed', SEED, '--json')).toBe(0);
     expect(sandbox.stdout).not.toMatch(/[^\P{Cc}\n]|\p{Cf}/u);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ seed: SEED });

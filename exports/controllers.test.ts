@@ -14,7 +14,7 @@ const specOf = (plan: Partial<FaultPlan>): ReturnType<typeof cluster.specOf> =>
   cluster.specOf({ seed: 1, nodes: 3, duration: 15 * SECOND, plan: { faults: [], requests: [], ...plan } });
 
 describe('a run with a given plan', () => {
-  it('checks the own property beside the built-in ones, and has no other faults', () => {
+  it("checks the user's property beside the built-in ones, and injects no other faults", () => {
     const spec = specOf({});
     const { violation, properties } = run(spec);
     expect([violation, spec.plan.faults]).toEqual([null, []]);
@@ -22,7 +22,7 @@ describe('a run with a given plan', () => {
     expect(held).toEqual(expect.arrayContaining(['three-controllers-run', 'one-leader-per-term']));
   });
 
-  it('shows an invariant only the controllers that run', () => {
+  it('shows an invariant only the controllers that are running', () => {
     const { violation } = run(
       specOf({ faults: [{ at: 2 * SECOND, fault: { kind: 'crash', node: 'ctrl2' } }] }),
     );

@@ -25,7 +25,9 @@ interface Cluster {
 const NAMES = ['a', 'b', 'c'];
 const MEMBERS = NAMES.map((_, id) => ({ id, incarnation: id + 1, suffrage: 'voter' as const }));
 
-/** The run of a cluster of three that is asked these things, one every two seconds, and whose leader then crashes. */
+/**
+ * Runs a three-node cluster that gets these requests, one every two seconds, and whose leader then crashes.
+ */
 function cluster(requests: readonly RaftRequest<KeyValue>[], answers: RaftResponse<KeyValue>[]): RunResult {
   const process = raft({ ...RAFT_DEFAULTS, reads: 'read-index' }, keyValueMachine);
   const listening: PropertyFamily<Cluster> = {
@@ -73,7 +75,7 @@ function cluster(requests: readonly RaftRequest<KeyValue>[], answers: RaftRespon
   });
 }
 
-it('replicates what the exported simulator asks of it, across the crash of its leader', () => {
+it("the exported Raft process replicates the simulator's requests across a crash of its leader", () => {
   const first: RaftResponse<KeyValue>[] = [];
   cluster([{ kind: 'open-session', tag: 1 }], first);
   expect(first).toEqual([{ kind: 'session', tag: 1, session: expect.any(Number) as number }]);
@@ -93,7 +95,7 @@ it('replicates what the exported simulator asks of it, across the crash of its l
   expect(answers[2]).toMatchObject({ kind: 'answer', tag: 3, answer: 7 });
 });
 
-it('can be a node of a system that is defined in one go, which freezes its states', () => {
+it('the exported Raft process can be a node in defineSystem, which freezes its states', () => {
   const process = raft(RAFT_DEFAULTS, keyValueMachine);
   const nodes = NAMES.map((name, id): [string, NodeDefinition] => {
     const durable = initialDurable(MEMBERS, id + 1, keyValueMachine);
@@ -109,7 +111,7 @@ it('can be a node of a system that is defined in one go, which freezes its state
   expect(properties.find(({ id }) => id === 'a-member-leads')?.exercised).toBeGreaterThan(0);
 });
 
-it('shows that members diverge in a rolling upgrade whose next version applies a command otherwise', () => {
+it('members diverge in a rolling upgrade whose next version applies a command differently', () => {
   const stricter: Machine<KeyValue> = {
     ...keyValueMachine,
     apply: (state, command) =>
@@ -131,7 +133,8 @@ it('shows that members diverge in a rolling upgrade whose next version applies a
       const disk = { kind: 'durable', durable: initialDurable(MEMBERS, id + 1, keyValueMachine) } as const;
       return [name, { process: raft(RAFT_DEFAULTS, keyValueMachine), next: raft(RAFT_DEFAULTS, next), disk }];
     });
-    // The leader opens a session each second. One has the index of its entry, and the third entry is one of these.
+    // The leader opens a session each second. A session's id is the index of its entry, and the third entry
+    // is one of these.
     const requests = Array.from({ length: 60 }, (_, key) => key).flatMap((key) => {
       const put = {
         kind: 'command',

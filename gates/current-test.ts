@@ -4,7 +4,7 @@ import { testFileOf } from './test-location.ts';
 import type { TestLocation } from './test-location.ts';
 
 import * as vitest from 'vitest';
-/** The test that is being run just now. */
+/** Returns the name and file of the vitest test that is currently running. */
 export function thisTest(): TestLocation {
   checkPeer(PEERS.gates);
   const { currentTestName, testPath } = vitest.expect.getState();
@@ -14,9 +14,9 @@ export function thisTest(): TestLocation {
   return { test: currentTestName, file: testFileOf(testPath) };
 }
 
-/** Milliseconds until the test that is being run fails, whatever it does; null if it may take as long as it likes. */
+/** Returns the milliseconds until the current test times out, or null if it has no timeout. */
 export function timeLeft(): number | null {
-  // Vitest has it since 4.1.
+  // `TestRunner` exists since vitest 4.1.
   const runner = vitest.TestRunner as Partial<typeof vitest.TestRunner> | undefined;
   const test = runner?.getCurrentTest?.<RunnerTestCase | undefined>();
   const start = test?.result?.startTime;

@@ -5,19 +5,19 @@ import { digestOfText } from '../sim/index.ts';
 
 /** The environment variables that override the options of gates. */
 export interface EnvironmentOverrides {
-  /** `LOCKSTEP_REPLAY`: the trace to be run again instead of anything new. */
+  /** `LOCKSTEP_REPLAY`: the path of a trace to replay instead of generating runs. */
   readonly replay: string | null;
   /** `LOCKSTEP_GATE_SEED`: the seed of the generated values, a number or any other text; `random` for a random one. */
   readonly seed: string | null;
   /** `LOCKSTEP_GATE_RUNS`: how many values each gate tries. */
   readonly runs: number | null;
-  /** `LOCKSTEP_SHARD`: the part of its runs that each gate makes, such as 3/16. */
+  /** `LOCKSTEP_SHARD`: the shard of its runs that each gate executes, such as 3/16. */
   readonly shard: Pick<Shard, 'number' | 'of'> | null;
 }
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Reads the variables; an empty one says nothing. */
+/** Reads the overrides from the environment. An empty variable counts as unset. */
 export function readOverrides(environment: Environment, chance: () => number): EnvironmentOverrides {
   const text = (name: string): string | null => {
     const value = (environment[name] ?? '').trim();
@@ -41,12 +41,12 @@ export function readOverrides(environment: Environment, chance: () => number): E
   };
 }
 
-/** fast-check's seed of a gate: 32 bits of the text that was given, together with the name of the gate. */
+/** Derives a gate's 32-bit fast-check seed from the given seed and the gate's name. */
 export function drawingSeed(name: string, seed: string): number {
   return digestOfText(`${name}\n${seed}`) | 0;
 }
 
-/** The first seed of a gate over a system: a number is one, any other text stands for one. */
+/** Returns the first seed of a gate over a system: a number itself, or the hash of any other text. */
 export function firstSeed(seed: number | string): number {
   const given = parseSeed(String(seed));
   return typeof given === 'number' ? given : digestOfText(given) >>> 0;

@@ -66,7 +66,7 @@ afterEach(() => {
   }
 });
 
-/** What a gate says when it fails. */
+/** Returns the message of a failing gate. */
 function failure<D>(given: Gate<D, Ring>): string {
   try {
     gate(given);
@@ -88,21 +88,21 @@ function hashOf(report: string): string {
   return (JSON.parse(footer) as { readonly hash: string }).hash;
 }
 
-/** The plan that is left, as the report shows it. */
+/** Returns the shrunk plan as the report shows it. */
 function planIn(report: string): FaultPlan {
   const { plan } = JSON.parse(/^\{[^]*?^\}$/m.exec(report)?.[0] ?? '') as GateInput;
   return plan;
 }
 
 describe('a gate', () => {
-  it('passes what holds, and says how often it was exercised', () => {
+  it('passes if the properties hold, and reports how often they were exercised', () => {
     const { runs, exercised, hashes } = gate({ ...sound, exercise: ['one-holder'] });
     expect(runs).toBe(5);
     expect(exercised['one-holder']).toBeGreaterThan(500);
     expect(new Set(hashes).size).toBe(5);
   });
 
-  it('draws the same values each time, and others from another seed', () => {
+  it('generates the same values each time, and different ones from another seed', () => {
     const { hashes } = gate(sound);
     expect(gate(sound).hashes).toEqual(hashes);
     const others = gate({ ...sound, seed: 1 }).hashes;
@@ -113,7 +113,7 @@ describe('a gate', () => {
     expect(gate(sound).hashes).toHaveLength(7);
   });
 
-  it('runs each value in one of the parts', () => {
+  it('runs each value in exactly one shard', () => {
     const whole = gate(sound).hashes;
     const hashes = [1, 2, 3, 4, 5, 6].map((number) => {
       vi.stubEnv('LOCKSTEP_SHARD', `${number}/6`);
@@ -124,7 +124,7 @@ describe('a gate', () => {
     expect(gate(sound).hashes).toEqual([whole[1], whole[3]]);
   });
 
-  it('has a part fail alone, and say how to run it again', () => {
+  it('fails only in the affected shard, and says how to rerun it', () => {
     const parts = [1, 2].map((number) => {
       vi.stubEnv('LOCKSTEP_SHARD', `${number}/2`);
       return failure(broken);
@@ -138,14 +138,14 @@ describe('a gate', () => {
     expect(gate({ ...sound, budget: '1h' }).runs).toBe(5);
   });
 
-  it('warns if its plans ask for something, and no node is reached', () => {
+  it('warns if its plans have requests but none reaches a node', () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue();
     const asking = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), plan: inVain }) };
     gate(asking);
     expect(warn.mock.calls).toEqual([[expect.stringContaining('no request of any plan reached a node')]]);
   });
 
-  it('names what makes a run that passes come out differently', () => {
+  it('names the cause if a passing run is not deterministic', () => {
     const spec = (input: GateInput): RunSpec<Ring> => ({ ...sound.spec(input), seed: Math.random() });
     expect(() => gate({ ...sound, spec })).toThrow(
       /different result when it was run again: .*\n.*Math\.random is called: /,
@@ -159,7 +159,7 @@ describe('a gate', () => {
     );
   });
 
-  it('tells what is wrong with a run that cannot be, and does not take it for a violation', () => {
+  it('reports an invalid run as an error, and not as a violation', () => {
     const spec = (input: GateInput): RunSpec<Ring> => ({
       ...broken.spec(input),
       span: { chaos: -1, recovery: 0 },
@@ -169,7 +169,7 @@ describe('a gate', () => {
 });
 
 describe('a gate that fails', () => {
-  it('shows the smallest run that fails in the same way, with its report and where that is kept', () => {
+  it('shows the shrunk run with its report and the paths of its files', () => {
     const report = failure(broken);
     expect(report).toMatch(
       /^VIOLATED {2}one-holder\n[^]*?\n {2}property {3}At most one node holds the token\./,
@@ -194,7 +194,7 @@ describe('a gate that fails', () => {
     sandbox.remove();
   });
 
-  it('makes no more runs to shrink it than it may', () => {
+  it('stays within its limit of shrinking runs', () => {
     let runs = 0;
     const spec = (input: GateInput): RunSpec<Ring> => {
       runs += 1;
@@ -208,7 +208,7 @@ describe('a gate that fails', () => {
     expect(few).toBeLessThan(runs / 3);
   });
 
-  it('does not slip from one failure to another while it shrinks', () => {
+  it('does not switch to a different failure while it shrinks', () => {
     // The other one is violated as soon as nothing crashes any more.
     const spec = (input: GateInput): RunSpec<Ring> => {
       const given = broken.spec(input);
@@ -227,7 +227,7 @@ describe('a gate that fails', () => {
     expect(report).toMatch(/^VIOLATED {2}one-holder/);
   });
 
-  it('detects a process that is not the same twice', () => {
+  it('detects a process that is not deterministic', () => {
     let times = 0;
     const spec = (input: GateInput): RunSpec<Ring> => {
       times += 1;
@@ -252,14 +252,14 @@ describe('a gate that fails', () => {
 });
 
 describe('the replay of a counterexample', () => {
-  it('makes the same run again', () => {
+  it('repeats the same run', () => {
     const report = failure(broken);
     vi.stubEnv('LOCKSTEP_REPLAY', traceOf(report));
     const again = failure(broken);
     expect(again).toMatch(/^Reproduced: every event matches the trace\.\n\nVIOLATED {2}one-holder/);
   });
 
-  it('passes once the code was put right, and names the first event that differs', () => {
+  it('passes once the code is fixed, and names the first event that differs', () => {
     const report = failure(broken);
     const corrected = {
       ...broken,
@@ -279,7 +279,7 @@ describe('the replay of a counterexample', () => {
     expect(lines).toContain('Current verdict:\n\nPASSED');
   });
 
-  it('refuses a trace of another test, and what is no trace', () => {
+  it('rejects a trace of another test, and a file that is not a trace', () => {
     const report = failure(broken);
     const file = traceOf(report);
     const text = readFileSync(file, 'utf8');

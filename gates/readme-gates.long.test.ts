@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { block, timeless, transcript } from '../dev/documents/testing/readme.ts';
 import { Project } from './testing/project.ts';
 
-describe("the README's gate of one's own", () => {
+describe("the README's example of a fast-check gate", () => {
   let project: Project;
   beforeAll(() => {
     project = new Project({ 'ring.ts': block('ring.ts'), 'ring.test.ts': block('ring.test.ts') });
@@ -13,7 +13,7 @@ describe("the README's gate of one's own", () => {
     project.remove();
   });
 
-  /** What vitest says of the test that failed, up to the place in the file. */
+  /** Returns vitest's message for the failed test, up to the source location. */
   function failure(stdout: string): string[] {
     const told = /^ FAIL [^]*?(?=^ ❯ )/m.exec(stdout)?.[0] ?? stdout;
     // This checkout has two projects of tests, and vitest names the one.
@@ -32,7 +32,7 @@ describe("the README's gate of one's own", () => {
     const [title, verdict, ...rest] = failure(again.stdout);
     expect(title).toBe(transcript('ring.test.ts')[0]);
     expect(verdict).toBe('Counterexample: Reproduced: every event matches the trace.');
-    // The same, but for what was drawn and how to draw it again.
+    // The same report, except for the generated input and the command that generates it again.
     const shown = transcript('ring.test.ts');
     const until = shown.findIndex((line) => line.startsWith('  report '));
     expect(until).toBeGreaterThan(8);
@@ -40,7 +40,7 @@ describe("the README's gate of one's own", () => {
     expect(shown).toContain(rest.at(-1));
   });
 
-  it('comes to the same where it imports the sources, as programs for a checkout do', () => {
+  it('gives the same result when it imports the sources, as programs written for a checkout do', () => {
     for (const file of ['ring.ts', 'ring.test.ts']) {
       const text = block(file).replace("'lockstep/vitest'", "'./gates/index.ts'");
       project.write(file, text.replaceAll("'lockstep'", "'./sim/index.ts'"));

@@ -2,8 +2,8 @@ import { describe } from 'vitest';
 import { gate } from './gate.ts';
 
 /**
- * How many seeds of each. These are few, because the campaigns of `.ci/run` make more runs of each scenario, and quicker;
- * with `LOCKSTEP_GATE_RUNS` and `LOCKSTEP_GATE_SEED` they are as many, and as fresh, as one likes.
+ * The number of seeds for each scenario. They are few, because the campaigns of `.ci/run` run more of them,
+ * faster. `LOCKSTEP_GATE_RUNS` and `LOCKSTEP_GATE_SEED` select more or different seeds.
  */
 const GATES: readonly (readonly [scenario: string, runs: number])[] = [
   ['swarm', 2],

@@ -2,24 +2,24 @@ import { describe, expect, it } from 'vitest';
 import { thisTest, timeLeft } from './current-test.ts';
 import { commandOf } from './test-location.ts';
 
-describe('the place of a gate', () => {
-  it('is the test that runs just now', () => {
+describe('the test location of a gate', () => {
+  it('is the currently running test', () => {
     expect(thisTest()).toEqual({
       test: 'the place of a gate > is the test that runs just now',
       file: 'gates/test-location.test.ts',
     });
   });
 
-  it('may have a time limit, of which some is left', { timeout: 500_000 }, () => {
+  it('reports the time left if the test has a timeout', { timeout: 500_000 }, () => {
     expect(timeLeft()).toBeGreaterThan(0);
     expect(timeLeft()).toBeLessThanOrEqual(500_000);
   });
 
-  it('may have none', { timeout: 0 }, () => {
+  it('reports no time limit if the test has no timeout', { timeout: 0 }, () => {
     expect(timeLeft()).toBeNull();
   });
 
-  it('is run alone by a command that finds its name, whatever stands in it', () => {
+  it('gives a command that runs only this test, whatever characters its name has', () => {
     const name = "a (b) > isn't 100 % [c|d]*";
     const command = commandOf({ test: name, file: 'a b.test.ts' }, { LOCKSTEP_REPLAY: 'x y' });
     expect(command).toBe(

@@ -3,17 +3,17 @@ import { shellQuote } from '../reports/index.ts';
 
 /** The test that a gate is in. */
 export interface TestLocation {
-  /** The test's name below those of its suites: `ring > has one holder`. */
+  /** The test's full name, including its suites, such as `ring > has one holder`. */
   readonly test: string;
-  /** Its file, from the directory that the tests were started in. */
+  /** The test's file, relative to the directory in which the tests were started. */
   readonly file: string;
-  /** Vitest's id of it, which is the same on every machine; absent: the names are enough. */
+  /** Vitest's id of the test, which is the same on every machine. Absent if the names are unique. */
   readonly id?: string;
-  /** Absent: vitest. */
+  /** The test runner. Default: vitest. */
   readonly runner?: 'jest' | 'node:test';
 }
 
-/** A path as {@link TestLocation.file} has it. */
+/** Converts a test file's path to the form of {@link TestLocation.file}. */
 export function testFileOf(path: string): string {
   return relative(process.cwd(), path).replaceAll('\\', '/');
 }
@@ -25,15 +25,15 @@ export function commandOf(
 ): string {
   const set = Object.entries(variables).map(([name, value]) => `${name}=${shellQuote(value)}`);
   // Runners look for a pattern in the names of suites and test, with spaces between them.
-  const pattern = test.split(' > ').map(literal).join('.+');
-  const words =
+  const pattern = test.split(' > ').map(escapeRegExp).join('.+');
+  const parts =
     runner === 'node:test'
       ? ['node --test', `--test-name-pattern=${shellQuote(pattern)}`, shellQuote(file)]
       : [runner === 'jest' ? 'npx jest' : 'npx vitest run', shellQuote(file), '-t', shellQuote(pattern)];
-  return [...set, ...words].join(' ');
+  return [...set, ...parts].join(' ');
 }
 
-/** A text as a regular expression that finds it. */
-function literal(text: string): string {
+/** Escapes a text for use in a regular expression. */
+function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

@@ -12,7 +12,7 @@ import {
   rewriteParserError,
   unknownCommandError,
 } from './option-errors.ts';
-import { showOf } from '../options/raw-options.ts';
+import { showOptionsOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import { runOptions, runOrCampaign } from '../options/run-or-campaign.ts';
 
@@ -108,21 +108,21 @@ function addSubcommand(
   program: Command,
   take: (parsed: ParsedRequest) => void,
 ): void {
-  const { name, about, words = [], options = [], accepts, help } = subcommand;
+  const { name, about, positionals = [], options = [], accepts, help } = subcommand;
   const command = program
     .command(name)
     .description(about)
     .helpOption('-h, --help', 'print this help')
     .configureHelp({ styleTitle: bold });
-  for (const argument of words) command.argument(...argument);
+  for (const argument of positionals) command.argument(...argument);
   for (const option of options) command.option(...option);
   if (help !== undefined) command.addHelpText('after', `\n${help}`);
   rejectRepeatedOptions(command);
   command.action(() => {
     rejectOtherOptions(name, program, accepts);
     const raw = program.opts<RawOptions>();
-    const parsed = subcommand.read({ words: command.args, own: command.opts(), raw });
-    take({ request: { command: name, ...parsed, ...showOf(raw) }, action: subcommand });
+    const parsed = subcommand.read({ positionals: command.args, own: command.opts(), raw });
+    take({ request: { command: name, ...parsed, ...showOptionsOf(raw) }, action: subcommand });
   });
 }
 

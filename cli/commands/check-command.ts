@@ -12,7 +12,7 @@ import { EXIT } from '../exit-code.ts';
 import type { JunitOptions } from '../options/command-request.ts';
 import { jobsOf, junitOf, outOf } from '../options/raw-options.ts';
 import { systemValue } from '../options/values.ts';
-import { SHOWING } from '../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../subcommand.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 
 const DEFAULT_MS = 120_000;
@@ -21,9 +21,9 @@ const DEFAULT_MS = 120_000;
 export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   name: 'check',
   about: 'find races and half-finished requests in a service, without invariants',
-  words: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
+  positionals: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
   options: [['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail']],
-  accepts: [...SHOWING, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
+  accepts: [...OUTPUT_OPTIONS, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
   help: withActualCommand(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
 --junit, --json, --quiet, --verbose (with minor findings), --keep (write the experiment of each
 finding beside the system, as a regression test).
@@ -38,9 +38,9 @@ Examples:
 
 Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
 `),
-  read: ({ words, own, raw }) => ({
+  read: ({ positionals, own, raw }) => ({
     system: raw.system === undefined ? null : systemValue(raw.system),
-    tests: words,
+    tests: positionals,
     forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
     jobs: jobsOf(raw),
     shard: raw.shard === undefined ? null : parseShardNumber('--shard', raw.shard),

@@ -2,10 +2,10 @@ import type { SettingLine } from '../../sim/index.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { EXIT } from '../exit-code.ts';
 import { notesOf } from '../../runner/files/scenario-loader.ts';
-import type { Show } from '../output/show.ts';
+import type { Printer } from '../output/show.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
-import { SHOWING } from '../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../subcommand.ts';
 import { withActualCommand } from '../../reports/index.ts';
 import { pathValue } from '../options/values.ts';
 
@@ -19,7 +19,11 @@ export interface CheckConfigRequest extends Request {
  * would start with it. Settings that a start needs may be missing without an error, because a file may hold
  * only some of them.
  */
-export function checkConfig({ file }: CheckConfigRequest, show: Show, backend: SimulationBackend): ExitCode {
+export function checkConfig(
+  { file }: CheckConfigRequest,
+  show: Printer,
+  backend: SimulationBackend,
+): ExitCode {
   const { settings, lines, start, ignored = [] } = backend.checkConfiguration(file);
   if (show.json) {
     const started = start === undefined ? {} : { start: { outcome: start.outcome, reasons: start.reasons } };
@@ -40,7 +44,7 @@ export function checkConfig({ file }: CheckConfigRequest, show: Show, backend: S
   return EXIT.passed;
 }
 
-function table(lines: readonly SettingLine[], show: Show): string[] {
+function table(lines: readonly SettingLine[], show: Printer): string[] {
   const name = Math.max(...lines.map((line) => line.name.length));
   const value = Math.max(...lines.map((line) => line.value.length));
   return lines.map((line) => {
@@ -53,9 +57,9 @@ function table(lines: readonly SettingLine[], show: Show): string[] {
 export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
   name: 'check-config',
   about: "validate a controller's configuration and print its effective settings",
-  words: [['<file>', "a controller's YAML"]],
+  positionals: [['<file>', "a controller's YAML"]],
   takes: "the controller's configuration: check-config ctrl1.yaml",
-  accepts: SHOWING,
+  accepts: OUTPUT_OPTIONS,
   help: withActualCommand(`Also accepted: --json, --quiet, --verbose.
 
 Example:
@@ -67,7 +71,7 @@ error is reported with its line and column, the value found, the value expected,
 docs/configuration.md lists every key. To see the effect of the settings, run a scenario with them:
 --scenario slow-network --config /etc/ziti/ctrl1.yaml
 `),
-  read: ({ words: [file = ''] }) => ({ file: pathValue('check-config', file) }),
+  read: ({ positionals: [file = ''] }) => ({ file: pathValue('check-config', file) }),
   inputs: ({ file }) => [file],
   execute: (request, show, _host, backend) => checkConfig(request, show, backend),
 };

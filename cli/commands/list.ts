@@ -6,8 +6,8 @@ import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import { oneOf, systemValue } from '../options/values.ts';
-import type { Show } from '../output/show.ts';
-import { SHOWING } from '../subcommand.ts';
+import type { Printer } from '../output/show.ts';
+import { OUTPUT_OPTIONS } from '../subcommand.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 
 /** The subjects that the `list` command can show. */
@@ -25,7 +25,7 @@ export interface ListRequest extends Request {
 }
 
 /** Prints the available scenarios, properties or known bugs. */
-export function list(request: ListRequest, show: Show, backend: SimulationBackend): ExitCode {
+export function list(request: ListRequest, show: Printer, backend: SimulationBackend): ExitCode {
   const subjects = request.subject === null ? LIST_SUBJECTS : [request.subject];
   const listings = subjects.map((subject): Listing => {
     switch (subject) {
@@ -59,8 +59,8 @@ export function list(request: ListRequest, show: Show, backend: SimulationBacken
 export const LIST: Subcommand<ListRequest> = {
   name: 'list',
   about: 'list scenarios, properties and mutants',
-  words: [['[subject]', 'scenarios, properties or mutants']],
-  accepts: [...SHOWING, 'system'],
+  positionals: [['[subject]', 'scenarios, properties or mutants']],
+  accepts: [...OUTPUT_OPTIONS, 'system'],
   help: withActualCommand(`Also accepted: --system (list those of your own system), --json, --quiet (names only),
 --verbose.
 
@@ -68,7 +68,7 @@ Examples:
   npm run sim -- list
   npm run -s sim -- list properties --json
 `),
-  read: ({ words: [subject], raw }) => listedOf(subject, raw),
+  read: ({ positionals: [subject], raw }) => listedOf(subject, raw),
   execute: async (request, show, _host, backend) =>
     list(
       request,

@@ -1,16 +1,16 @@
 import type { CampaignRequest, RunRequest } from '../../runner/backend/run-request.ts';
 
-/** How results are shown. */
+/** The options that select the output format. */
 export interface ShowOptions {
   readonly json: boolean;
   readonly quiet: boolean;
-  /** Whether the tables come before the summary; absent: they do not. */
+  /** Whether the detailed tables are printed before the summary. Default: false. */
   readonly verbose?: boolean;
 }
 
-/** Of those whose results CI servers read. */
+/** The options of the commands that can write JUnit XML. */
 export interface JunitOptions {
-  /** Path of the JUnit XML that is to be written; null: none. */
+  /** The path of the JUnit XML file to write, or null for none. */
   readonly junit: string | null;
 }
 

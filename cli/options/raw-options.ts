@@ -4,12 +4,12 @@ import { durationValue } from '../../runner/host/option-values.ts';
 import type { ShowOptions } from './command-request.ts';
 import { integerValue, pathValue } from './values.ts';
 
-/** How long it may take to explain a run, where nothing is said. */
+/** The default time limit for explaining a run. */
 const DEFAULT_EXPLAIN_MS = 30_000;
 
 const MAX_JOBS = 1024;
 
-/** The options as commander hands them over: texts, and true where a value was left out. */
+/** The options as Commander parses them: strings, or true for a flag or an omitted value. */
 export interface RawOptions {
   readonly seed?: string | true;
   readonly seeds?: string;
@@ -43,19 +43,19 @@ export interface RawOptions {
   readonly verbose?: true;
 }
 
-/** Runs at a time; null for as many as there are processors. */
+/** Parses `--jobs`. Returns null for one job per processor. */
 export function jobsOf({ jobs }: RawOptions): number | null {
   return jobs === undefined ? null : integerValue('--jobs', jobs, 1, MAX_JOBS);
 }
 
-/** How what is found is shown. */
-export function showOf({ json, quiet, verbose }: RawOptions): ShowOptions {
+/** Parses the options that select the output format. */
+export function showOptionsOf({ json, quiet, verbose }: RawOptions): ShowOptions {
   if (quiet === true && verbose === true)
     throw new CommandError('usage', '--verbose cannot be used with --quiet: use only one');
   return { json: json === true, quiet: quiet === true, ...(verbose === true ? { verbose } : {}) };
 }
 
-/** For how many milliseconds a smaller run is looked for; 0 for not at all. */
+/** Returns the time limit for shrinking in milliseconds, or 0 if shrinking is disabled. */
 export function shrinkTimeOf({ shrink, shrinkFor }: RawOptions): number {
   if (shrink !== false)
     return shrinkFor === undefined ? DEFAULT_SHRINK_MS : durationValue('--shrink-for', shrinkFor) / 1000;
@@ -63,7 +63,7 @@ export function shrinkTimeOf({ shrink, shrinkFor }: RawOptions): number {
   throw new CommandError('usage', '--shrink-for cannot be used with --no-shrink: use only one');
 }
 
-/** For how many milliseconds it is looked for why clients waited. */
+/** Parses the time limit for explaining clients' waits, in milliseconds. */
 export function explainTimeOf(given: string | undefined, option = '--explain-for'): number {
   return given === undefined ? DEFAULT_EXPLAIN_MS : durationValue(option, given) / 1000;
 }
@@ -73,7 +73,7 @@ export function outOf({ out }: RawOptions): string {
   return out === undefined ? DEFAULT_OUT : pathValue('--out', out);
 }
 
-/** Where JUnit XML goes; null for nowhere. */
+/** Returns the path of the JUnit XML file, or null if none was requested. */
 export function junitOf({ junit }: RawOptions): string | null {
   return junit === undefined ? null : pathValue('--junit', junit);
 }

@@ -7,25 +7,25 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import type { CampaignCommand, RunCommand } from './command-request.ts';
-import { explainTimeOf, jobsOf, junitOf, outOf, showOf, shrinkTimeOf } from './raw-options.ts';
+import { explainTimeOf, jobsOf, junitOf, outOf, showOptionsOf, shrinkTimeOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
 import {
   integerValue,
   pathValue,
-  scenarioBesideSystem,
+  scenarioWithSystemError,
   seedRangeValue,
   seedValue,
   systemValue,
-  wordListValue,
+  nameListValue,
 } from './values.ts';
 
-/** As in a scenario's file; it keeps a slip of the finger from filling the memory. */
+/** The maximum cluster size, as in scenario files. It keeps a typo from exhausting the memory. */
 const MAX_NODES = 101;
 
-/** How far a campaign goes that waits for something, where nothing is said: it may never happen. */
+/** The default seed range of a campaign that waits for something, which may never happen. */
 const DEFAULT_SEEDS = '1..1000';
 
-/** All options of the whole command; subcommands understand some of them. */
+/** Returns the options of the top-level command. Each subcommand accepts some of them. */
 export function runOptions(): Option[] {
   return [
     new Option(
@@ -89,9 +89,9 @@ export function runOptions(): Option[] {
 }
 
 /**
- * What the options ask for where no subcommand is named.
+ * Converts the options to the request for a run or a campaign, when no subcommand is given.
  *
- * @throws {CommandError} of kind `usage`, if they make no sense or do not go together
+ * @throws {CommandError} of kind `usage` if the options are invalid or conflict
  */
 export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
   const options = {
@@ -99,7 +99,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
     durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
     config: raw.config === undefined ? null : pathValue('--config', raw.config),
-    properties: raw.properties === undefined ? null : wordListValue('--properties', raw.properties),
+    properties: raw.properties === undefined ? null : nameListValue('--properties', raw.properties),
     mutant: raw.mutant ?? null,
     ...(raw.upgradeFrom === undefined ? {} : { upgradeFrom: raw.upgradeFrom }),
     out: outOf(raw),
@@ -107,7 +107,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     ...((raw.shrinkFor !== undefined || raw.keep === true) && { shrinksAgain: true }),
     ...(raw.keep === true && { keeps: true }),
     junit: junitOf(raw),
-    ...showOf(raw),
+    ...showOptionsOf(raw),
   };
   if (raw.explainFor !== undefined && raw.explain !== true)
     throw new CommandError('usage', '--explain-for requires --explain');
@@ -163,7 +163,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
   };
 }
 
-/** The option, if there is one, that ends a campaign at a moment that its seeds do not say. */
+/** Returns the option, if any, that can end a campaign before its last seed. */
 function openEndOf(raw: RawOptions): string | undefined {
   if (raw.for !== undefined) return '--for';
   if (raw.untilCovered === true) return '--until-covered';
@@ -179,7 +179,10 @@ function expectQueueable(raw: RawOptions): void {
     throw new CommandError('usage', `--queue ${why}: workers share a range of seeds`);
 }
 
-/** The options with the seeds that confirm a fix: others than those that the failure was seen in, as a rule. */
+/**
+ * Replaces `--until-sure` by the seed range that confirms a fix. The range starts after the seeds in which
+ * the failure was usually seen.
+ */
 function withConfirmingSeeds(text: string, { untilSure: _, ...raw }: RawOptions): RawOptions {
   const given = (['seed', 'seeds'] as const).find((name) => raw[name] !== undefined);
   const other = given === undefined ? openEndOf(raw) : `--${given}`;
@@ -193,7 +196,7 @@ function withConfirmingSeeds(text: string, { untilSure: _, ...raw }: RawOptions)
   return { ...raw, seeds: `${runs + 1}..${runs + seedsToConfirm(failures, runs)}` };
 }
 
-/** Options that say something about the clusters that ship. */
+/** The options that only apply to the built-in clusters. */
 const OF_CLUSTERS = ['scenario', 'nodes', 'config'] as const;
 
 function scenarioOf(raw: RawOptions): string {
@@ -202,7 +205,7 @@ function scenarioOf(raw: RawOptions): string {
       ? DEFAULT_SYSTEM.catalogue.standard
       : pathValue('--scenario', raw.scenario);
   const other = OF_CLUSTERS.find((name) => raw[name] !== undefined);
-  if (other === 'scenario') throw scenarioBesideSystem();
+  if (other === 'scenario') throw scenarioWithSystemError();
   if (other !== undefined) throw new CommandError('usage', `--${other} cannot be used with --system`);
   return systemValue(raw.system);
 }

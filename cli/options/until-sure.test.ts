@@ -3,7 +3,7 @@ import { readRequest } from '../arguments/read-request.ts';
 
 const read = (...argv: string[]): unknown => readRequest(argv, { version: '0', colours: false });
 
-it('makes as many runs as a fix needs, with other seeds', () => {
+it('--until-sure runs as many new seeds as are needed to confirm a fix', () => {
   expect(read('--until-sure', '5/200')).toMatchObject({
     request: { command: 'campaign', from: 201, to: 320 },
   });
@@ -17,6 +17,6 @@ it.each([
   [['--until-sure', '0/4'], "such as 5/200, not '0/4'"],
   [['--until-sure', '1/4', '--seeds', '1..9'], '--until-sure chooses the seeds: omit --seeds'],
   [['--until-sure', '1/4', '--until-covered'], 'omit --until-covered'],
-])('is explained where it makes no sense: %j', (argv, message) => {
+])('--until-sure rejects the invalid options %j with an explanation', (argv, message) => {
   expect(() => read(...argv)).toThrow(message);
 });

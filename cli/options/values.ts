@@ -5,7 +5,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { trimInvisible } from '../../runner/host/option-values.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 
-/** The value of `--seed`. */
+/** Parses the value of `--seed`. */
 export function seedValue(given: string): Seed {
   const text = trimInvisible(given);
   if (text === '')
@@ -13,7 +13,7 @@ export function seedValue(given: string): Seed {
   return parseSeed(text);
 }
 
-/** The value of `--seeds`: a range of numbers, both ends included. */
+/** Parses the value of `--seeds`, an inclusive range of integers. */
 export function seedRangeValue(text: string): { from: number; to: number } {
   const parts = /^(.*)\.\.(.*)$/.exec(trimInvisible(text));
   const [from, to] = [parts?.[1] ?? '', parts?.[2] ?? ''].map((end) => parseSeed(trimInvisible(end)));
@@ -32,7 +32,7 @@ export function seedRangeValue(text: string): { from: number; to: number } {
   return { from, to };
 }
 
-/** The value of an option that counts something. */
+/** Parses an integer option within a range. */
 export function integerValue(option: string, text: string, min: number, max: number): number {
   const digits = trimInvisible(text);
   const value = /^\d{1,15}$/.test(digits) ? Number(digits) : NaN;
@@ -42,27 +42,27 @@ export function integerValue(option: string, text: string, min: number, max: num
   return value;
 }
 
-/** The value of an option that is a list of words with commas between them. */
-export function wordListValue(option: string, text: string): string[] {
-  const words = text.split(',').map(trimInvisible);
-  if (words.includes('')) {
+/** Parses an option that is a comma-separated list of distinct names. */
+export function nameListValue(option: string, text: string): string[] {
+  const names = text.split(',').map(trimInvisible);
+  if (names.includes('')) {
     throw new CommandError('usage', `${option} takes comma-separated names, such as a,b, not '${text}'`);
   }
-  const twice = words.find((word, at) => words.indexOf(word) !== at);
+  const twice = names.find((name, at) => names.indexOf(name) !== at);
   if (twice !== undefined) {
     throw new CommandError('usage', `${option} names ${twice} twice: name it once`);
   }
-  return words;
+  return names;
 }
 
-/** The value of an option that names a file or a directory. */
+/** Validates an option that names a file or a directory. */
 export function pathValue(option: string, text: string): string {
   if (text === '' || text.includes('\0'))
     throw new CommandError('usage', `${option} takes a path, not '${text}'`);
   return text;
 }
 
-/** The value of `--system`: the path of a module. */
+/** Parses the value of `--system`, the path of a module. */
 export function systemValue(text: string): string {
   const path = pathValue('--system', text);
   if (isSystemPath(path)) return pathOfModule(path);
@@ -72,22 +72,22 @@ export function systemValue(text: string): string {
   );
 }
 
-/** What a command is given, if it is one of the words that it takes; null: nothing. */
+/** Parses an optional argument that must be one of `choices`. Returns null if it was omitted. */
 export function oneOf<T extends string>(
   command: string,
-  words: readonly T[],
-  word: string | undefined,
+  choices: readonly T[],
+  given: string | undefined,
 ): T | null {
-  if (word === undefined) return null;
-  const known = words.find((each) => each === word);
+  if (given === undefined) return null;
+  const known = choices.find((each) => each === given);
   if (known !== undefined) return known;
-  const nearest = nearestWord(word, words);
+  const nearest = nearestWord(given, choices);
   const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
-  throw new CommandError('usage', `${command} takes ${words.join(', ')} or nothing, not '${word}'${hint}`);
+  throw new CommandError('usage', `${command} takes ${choices.join(', ')} or nothing, not '${given}'${hint}`);
 }
 
-/** Why `--scenario` and `--system` are not given together, and what to give instead. */
-export function scenarioBesideSystem(): CommandError {
+/** Returns the error for `--scenario` together with `--system`, which says what to use instead. */
+export function scenarioWithSystemError(): CommandError {
   return new CommandError('usage', '--scenario cannot be used with --system', {
     notes: ['A scenario file names its system itself (system:), so --scenario FILE is enough.'],
   });

@@ -30,8 +30,8 @@ const path = (): string => join(sandbox.directory, 'results/a/r.xml');
 const written = (): string => readFileSync(path(), 'utf8');
 const suiteName = (): string | undefined => xmlRoot(written()).children[0]?.attributes['name'];
 
-describe('--junit', () => {
-  it('of a run that passes is valid, in a folder that is made, beside what is printed', async () => {
+describe('the --junit file', () => {
+  it('of a passing run is valid, gets its folder created, and does not replace the printed output', async () => {
     expect(await run('--seed', '17', '--quiet')).toBe(0);
     expect(sandbox.stdout).toMatch(/^passed {2}chaos, seed 17/);
     expect(await schemaErrors(written())).toEqual([]);
@@ -49,7 +49,7 @@ describe('--junit', () => {
     ]);
   });
 
-  it('of a run that fails has its report, and what it was shrunk to', async () => {
+  it('of a failed run has its report and its shrunk scenario', async () => {
     bench.outcome = (seed) => resultOf(seed, true);
     bench.shrinks = 3;
     expect(await run('--seed', '17')).toBe(1);
@@ -59,7 +59,7 @@ describe('--junit', () => {
     expect(failure?.text).toContain('reports/out/chaos-17/scenario.yaml');
   });
 
-  it('of a campaign goes with --json, and has its failures', async () => {
+  it('of a campaign can be combined with --json, and has its failures', async () => {
     bench.outcome = (seed) => resultOf(seed, seed === 2);
     bench.shrinks = 3;
     expect(await run('--seeds', '1..3', '--json')).toBe(1);
@@ -74,7 +74,7 @@ describe('--junit', () => {
   });
 
   it.each([[['--seed', '2']], [['--seeds', '1..3']]])(
-    'of %j has the failure while that is still being shrunk: a time limit must not take it away',
+    'of %j has the failure while shrinking is still running, so that a CI timeout cannot lose it',
     async (argv) => {
       bench.outcome = (seed) => resultOf(seed, seed === 2);
       bench.shrinks = 1;
@@ -91,7 +91,7 @@ describe('--junit', () => {
     },
   );
 
-  it('of a campaign that a fault ends at once names its properties, of which nothing is known', async () => {
+  it('of a campaign that an error ends at once lists its properties without results', async () => {
     bench.outcome = () => {
       throw new Error('boom');
     };
@@ -99,7 +99,7 @@ describe('--junit', () => {
     expect(outcomes(written())).toMatchObject({ completed: 'error', 'one-leader-per-term': 'skipped' });
   });
 
-  it('that cannot be written in the end does not take the verdict with it', async () => {
+  it('does not lose the verdict if it cannot be written at the end', async () => {
     bench.outcome = (seed) => {
       mkdirSync(path(), { recursive: true });
       return resultOf(seed, true);
@@ -126,7 +126,7 @@ describe('--junit', () => {
     expect(outcomes(written())).toMatchObject({ completed: 'passed', 'leader-returns': 'error' });
   });
 
-  it('of a campaign that Ctrl-C has stopped has what is known, and an error', async () => {
+  it('of an interrupted campaign has the results so far, and an error', async () => {
     bench.outcome = (seed) => resultOf(seed, seed === 2);
     sandbox.tickMs = 100;
     sandbox.onYield = () => {
@@ -139,7 +139,7 @@ describe('--junit', () => {
     expect(error?.attributes['message']).toMatch(/ interrupted after \d of 1,000 seeds, violated so far/);
   });
 
-  it('of a campaign that a fault ends has what is known, and the fault, also with --json', async () => {
+  it('of a campaign that an error ends has the results so far and the error, also with --json', async () => {
     bench.outcome = (seed) => {
       if (seed === 3) throw new Error('boom');
       return resultOf(seed, seed === 2);
@@ -156,14 +156,14 @@ describe('--junit', () => {
     }
   });
 
-  it('has an error where a run came out differently', async () => {
+  it('has an error if a run was not deterministic', async () => {
     bench.outcome = () => resultOf(bench.runs.length, true);
     expect(await run('--seed', '1')).toBe(3);
     expect(suiteName()).toBe('chaos-1');
     expect(testCase(written(), 'completed').children[0]?.attributes['type']).toBe('nondeterminism');
   });
 
-  it('of a run that Ctrl-C has stopped before its report has the violation all the same', async () => {
+  it('of a run that was interrupted before its report still has the violation', async () => {
     bench.outcome = (seed) => resultOf(seed, true);
     let yields = 0;
     sandbox.onYield = () => {
@@ -173,7 +173,7 @@ describe('--junit', () => {
     expect(outcomes(written())).toMatchObject({ completed: 'error', 'one-leader-per-term': 'failure' });
   });
 
-  it('of a replay says how it came out, or where it parts from its trace', async () => {
+  it('of a replay has its verdict, or the point where it diverges from its trace', async () => {
     expect(await run('replay', 'a/trace.jsonl')).toBe(0);
     expect(outcomes(written())).toMatchObject({ completed: 'passed', 'one-leader-per-term': 'passed' });
     bench.divergence = { line: 12, event: 11, expected: 'this', seen: 'that' };
@@ -222,7 +222,7 @@ describe('--junit', () => {
     expect(outcomes(written())).toEqual({ completed: 'error', 'no-noop': 'passed', 'vote-twice': 'skipped' });
   });
 
-  it('says what is wrong with the scenario, where a server looks for results', async () => {
+  it('reports an invalid scenario, so that the CI server shows the error', async () => {
     expect(await run('--seeds', '1..3', '--scenario', './broken.yaml')).toBe(2);
     expect(outcomes(written())).toEqual({ completed: 'error' });
     expect(testCase(written(), 'completed').children[0]).toMatchObject({
@@ -231,7 +231,7 @@ describe('--junit', () => {
     });
   });
 
-  it('holds what is forbidden in XML by its number', async () => {
+  it('shows characters that XML forbids as code points', async () => {
     bench.outcome = (seed) => {
       const result = resultOf(seed, true);
       if (result.violation === null) return result;
@@ -253,7 +253,7 @@ describe('--junit is refused before any work, with exit code 2,', () => {
     expect(bench.runs).toEqual([]);
   };
 
-  it('where it is a directory, or is to be one', async () => {
+  it('if the path is a directory, or ends with a slash', async () => {
     mkdirSync(join(sandbox.directory, 'there'));
     await refused(
       'there',
@@ -263,21 +263,21 @@ describe('--junit is refused before any work, with exit code 2,', () => {
     await refused('new/', /it is a directory/);
   });
 
-  it('where a link, or a device, would be taken away', async () => {
+  it('if it would replace a link or a device', async () => {
     symlinkSync('elsewhere', join(sandbox.directory, 'link'));
     await refused('link', /cannot write link: it is not a regular file/);
     await refused('/dev/null', /cannot write \/dev\/null: it is not a regular file/);
   });
 
-  it('below something that is no directory', async () => {
+  it('if its parent is not a directory', async () => {
     writeFileSync(join(sandbox.directory, 'file'), '');
     await refused('file/r.xml', /cannot write .*: not a directory/);
     await refused('/proc/none/r.xml', /^error: cannot write \/proc/);
   });
 });
 
-describe('what stood in the file of --junit before', () => {
-  it('is removed before the first result, so that no server takes it for the new one', async () => {
+describe('an existing --junit file', () => {
+  it('is removed before the first result, so that no CI server mistakes it for the new one', async () => {
     mkdirSync(join(sandbox.directory, 'results/a'), { recursive: true });
     writeFileSync(path(), 'old');
     let there = true;
@@ -290,7 +290,7 @@ describe('what stood in the file of --junit before', () => {
     expect(written()).not.toBe('old');
   });
 
-  it('stays where the file cannot be meant', async () => {
+  it('is kept if the command line is invalid', async () => {
     mkdirSync(join(sandbox.directory, 'results/a'), { recursive: true });
     writeFileSync(path(), 'old');
     expect(await run('--sed', '1')).toBe(2);

@@ -20,9 +20,10 @@ export class JunitFile {
   private earlier: readonly JunitSuite[] = [];
 
   /**
-   * `path` as given; null: no file is wanted. `inputs`: files that must not be replaced, as paths from the directory.
+   * `path` is as the user gave it, or null if no file is wanted. `inputs` are files that must not be
+   * replaced.
    *
-   * @throws {CommandError} of kind `output` if it cannot be written
+   * @throws {CommandError} of kind `output` if the file cannot be written
    */
   constructor(
     path: string | null,
@@ -44,9 +45,10 @@ export class JunitFile {
   }
 
   /**
-   * Writes the results so far, instead of the earlier ones. `earlier`: suites that stand before this one.
+   * Writes the results so far, replacing the file's content. `earlier` are suites that precede this one.
    *
-   * @throws {CommandError} of kind `output`, with what was to be written in short: it must not be lost with the file
+   * @throws {CommandError} of kind `output`, with a summary of the results, so that they are not lost with
+   *   the file
    */
   replace(suite: () => JunitSuite, earlier: readonly JunitSuite[] = []): void {
     this.hold(suite);
@@ -56,24 +58,24 @@ export class JunitFile {
       this.write(this.path);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      throw new CommandError('output', error.message, { notes: inShort(this.suite), cause: error });
+      throw new CommandError('output', error.message, { notes: summarize(this.suite), cause: error });
     }
   }
 
-  /** Keeps what is known by now for {@link JunitFile.breakOff}, which may come next. */
+  /** Stores the results so far without writing them, in case {@link JunitFile.writeError} is called next. */
   hold(suite: () => JunitSuite): void {
     if (this.path !== null) this.suite = suite();
   }
 
   /** Adds the error that ended the command. */
-  breakOff(error: CommandError): void {
+  writeError(error: CommandError): void {
     if (this.path === null) return;
     const text = [error.line(), ...error.notes].join('\n');
     this.suite = suiteWithError(this.suite, error.kind, error.message, text);
     try {
       this.write(this.path);
     } catch {
-      // The first error is the one to report, and usually this is the same.
+      // Report the first error instead, which usually has the same cause.
     }
   }
 
@@ -85,8 +87,8 @@ export class JunitFile {
   }
 }
 
-/** What is wrong, in a line each, or that nothing is. */
-function inShort({ name, cases }: JunitSuite): string[] {
+/** Summarises a suite: one line for each failed case, or one line that says that it passed. */
+function summarize({ name, cases }: JunitSuite): string[] {
   const wrong = cases.flatMap(({ name: id, outcome }) =>
     'message' in outcome ? [`Unwritten result of ${name}: ${id}: ${outcome.message}`] : [],
   );
@@ -94,15 +96,15 @@ function inShort({ name, cases }: JunitSuite): string[] {
 }
 
 /**
- * Makes sure, by trying, that a file can be made and renamed to this one; and that this takes away no directory, no device
- * and no link to somewhere else.
+ * Checks that a file can be written at this path, by trying it, and that doing so would not replace a
+ * directory, a device or a link.
  */
 function expectReplaceable(path: string, given: string): void {
   const refusal = (what: string): CommandError =>
     new CommandError('output', `cannot write ${given}: it is ${what}; --junit takes the name of a file`);
   if (/[/\\]$/.test(given)) throw refusal('a directory');
   new OutputFile(path).abandon();
-  const there = lstatSync(path, { throwIfNoEntry: false });
-  if (there === undefined || there.isFile()) return;
-  throw refusal(there.isDirectory() ? 'a directory' : 'not a regular file');
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats === undefined || stats.isFile()) return;
+  throw refusal(stats.isDirectory() ? 'a directory' : 'not a regular file');
 }

@@ -5,8 +5,11 @@ import type { CommandHost, Output } from '../command-host.ts';
 import type { JunitOptions, ShowOptions } from '../options/command-request.ts';
 import { JunitFile } from './junit-file.ts';
 
-/** Where results go: one JSON document, or lines for people; never both. And a file for CI servers, beside either. */
-export class Show {
+/**
+ * The command's output: either one JSON document or text for people, never both. It also writes the JUnit
+ * file.
+ */
+export class Printer {
   readonly json: boolean;
   readonly quiet: boolean;
   private readonly verbose: boolean;
@@ -18,9 +21,9 @@ export class Show {
   private readonly junit: JunitFile;
 
   /**
-   * `inputs`: files that must not be replaced, as paths from the current directory.
+   * `inputs` are files that must not be replaced, relative to the current directory.
    *
-   * @throws {CommandError} of kind `output` if the file for CI servers cannot be written
+   * @throws {CommandError} of kind `output` if the JUnit file cannot be written
    */
   constructor(
     { json, quiet, verbose = false, junit = null }: ShowOptions & Partial<JunitOptions>,
@@ -38,7 +41,7 @@ export class Show {
     this.junit = new JunitFile(junit, host, inputs);
   }
 
-  /** The one document of `--json`. */
+  /** Prints the single document of `--json`. */
   document(document: object): void {
     // JSON.stringify leaves some control characters as they are.
     const text = JSON.stringify(document).replace(/[\u007f-\u009f]|\p{Cf}/gu, (sign) =>
@@ -50,39 +53,43 @@ export class Show {
     this.stdout.write(`${text}\n`);
   }
 
-  /** What another program reads, as it is; with `--json`, within the document. */
+  /** Prints text for another program unchanged, or wrapped in a document with `--json`. */
   text(text: string): void {
     if (this.json) this.document({ schema: 1, text });
     else this.stdout.write(text);
   }
 
-  /** Lines for people. */
+  /** Prints lines of text, with control characters escaped. */
   lines(lines: readonly string[]): void {
-    this.stdout.write(`${this.shown(lines.join('\n'))}\n`);
+    this.stdout.write(`${this.escape(lines.join('\n'))}\n`);
   }
 
-  private shown(text: string): string {
+  private escape(text: string): string {
     return this.paint.red('') === '' ? printable(text) : printableInColour(text);
   }
 
-  /** The last lines of a result; above them its tables, which begin with an empty line, where they are asked for. */
+  /**
+   * Prints the summary of a result. With `--verbose`, it is preceded by the tables, which must begin with an
+   * empty line.
+   */
   result(summary: readonly string[], tables: () => readonly string[]): void {
     this.lines(this.verbose ? [...tables().slice(1), '', ...summary] : summary);
   }
 
-  /** A line beside the result, which must not get into the document. */
+  /** Prints a line that is not part of the result. With `--json`, it goes to stderr. */
   aside(line: string): void {
-    (this.json ? this.stderr : this.stdout).write(`${this.shown(line)}\n`);
+    (this.json ? this.stderr : this.stdout).write(`${this.escape(line)}\n`);
   }
 
-  /** What the user has to know of the files that were read, unless only the verdict is wanted. */
+  /** Prints notes for the user, except with `--quiet`. */
   notes(lines: readonly string[] = []): void {
     if (!this.quiet) for (const line of lines) this.aside(line);
   }
 
   /**
-   * Writes the results for CI servers, and replaces earlier ones. Call it before {@link Show.document} and {@link
-   * Show.lines}: an error must not follow a document. `earlier`: suites that stand before it.
+   * Writes the JUnit file, replacing earlier results. Call it before {@link Printer.document} and
+   * {@link Printer.lines}, because an error must not follow a JSON document. `earlier` are suites that
+   * precede this one.
    *
    * @throws {CommandError} of kind `output` if the file cannot be written
    */
@@ -90,23 +97,23 @@ export class Show {
     this.junit.replace(suite, earlier);
   }
 
-  /** The results for CI servers, to be written if an error comes next. */
+  /** Stores the results so far, which go into the JUnit file if an error follows. */
   suiteSoFar(suite: () => JunitSuite): void {
     this.junit.hold(suite);
   }
 
-  /** Why there is no result, or no more of it. */
+  /** Prints the error that ended the command, and adds it to the JUnit file. */
   error(error: CommandError): void {
-    this.junit.breakOff(error);
+    this.junit.writeError(error);
     if (this.json) {
       this.document(error.document());
       return;
     }
     const { red, dim } = this.errorPaint;
-    // After Ctrl-C, no error is shown.
+    // An interruption is not labelled as an error.
     const opening = error.kind === 'interrupted' ? '' : `${red('error:')} `;
     const lines = [`${opening}${printable(error.line())}`, ...error.notes.map(printable)];
-    // What is broken here has to be found here, so the place in the code helps; a user's mistake has none.
+    // A stack trace helps with an internal error, but not with a user's mistake.
     if (error.kind === 'internal' && error.cause instanceof Error)
       lines.push('', dim(error.cause.stack ?? ''));
     this.stderr.write(`${lines.join('\n')}\n`);

@@ -23,7 +23,7 @@ function terminal(columns = 100): { host: CommandHost; written: () => string } {
 }
 
 describe('the progress of a campaign', () => {
-  it('tells on a terminal what is done, the rate, the failures and the time left', () => {
+  it('shows the completed runs, the rate, the failures and the time left on a terminal', () => {
     const { host, written } = terminal();
     const progress = workProgress(plan, request, host);
     progress.update({ done: 5, failures: 1, elapsedMs: 10_000 });
@@ -32,7 +32,7 @@ describe('the progress of a campaign', () => {
     expect(written()).toContain('5 of 10 runs, 0.50/s, 1 failure, 10 s left');
   });
 
-  it('tells in a line every half minute without a terminal, but not beside a document', () => {
+  it('prints a line every 30 seconds without a terminal, but not with --json', () => {
     const sandbox = new Sandbox();
     sandbox.remove();
     const told: string[] = [];
@@ -77,7 +77,7 @@ describe('the progress of a campaign', () => {
     expect(written()).toMatch(/1 min left[^]* 40 s left/);
   });
 
-  it('is silent in a pipe, for the quiet, and on a dumb terminal', () => {
+  it('is silent in a pipe, with --quiet, and on a dumb terminal', () => {
     const { host, written } = terminal();
     const pipe = { ...host, stderr: { ...host.stderr, isTerminal: false } };
     const dumb = { ...host, environment: { TERM: 'dumb' } };
@@ -94,8 +94,8 @@ describe('the progress of a campaign', () => {
   });
 });
 
-describe('the share that is done', () => {
-  it('goes by seeds, by time, or by whichever ends first', () => {
+describe('the completed fraction', () => {
+  it('is based on seeds, on time, or on whichever limit is reached first', () => {
     expect(shareDone({ done: 5, elapsedMs: 1, total: 10, forMs: null })).toBe(0.5);
     expect(shareDone({ done: 5, elapsedMs: 15_000, total: null, forMs: 60_000 })).toBe(0.25);
     expect(shareDone({ done: 5, elapsedMs: 59_000, total: 10, forMs: 60_000 })).toBeCloseTo(0.983, 3);
@@ -103,10 +103,10 @@ describe('the share that is done', () => {
   });
 });
 
-describe('the status in words', () => {
+describe('the status line', () => {
   const runs = { what: 'runs', atMost: false };
 
-  it('knows singular and plural, and no end where there is none yet', () => {
+  it('uses singular and plural correctly, and omits the time left while it is unknown', () => {
     expect(workStatus({ done: 0, failures: 0, elapsedMs: 0 }, 0, { ...runs, total: null })).toBe(
       '0 runs, 0/s, no failures',
     );
@@ -115,14 +115,14 @@ describe('the status in words', () => {
     );
   });
 
-  it('tells how many workers share it', () => {
+  it('shows the number of workers', () => {
     const work = { done: 2, failures: 0, elapsedMs: 1_000, workers: 4 };
     expect(workStatus(work, 0.5, { ...runs, total: 4 })).toBe(
       '2 of 4 runs, 2.00/s, 4 workers, no failures, 1 s left',
     );
   });
 
-  it('tells of a campaign its virtual time, what has failed, and how much it has seen', () => {
+  it("shows a campaign's virtual time, failed properties and coverage", () => {
     const work = {
       done: 20,
       failures: 4,
@@ -140,7 +140,7 @@ describe('the status in words', () => {
     );
   });
 
-  it('leaves out what matters least where there is no room for it', () => {
+  it('omits the least important parts if there is no room', () => {
     const work = {
       done: 20,
       failures: 4,
@@ -157,7 +157,7 @@ describe('the status in words', () => {
     expect(within(10)).toBe('40 s left');
   });
 
-  it('gives a bound where it may end before', () => {
+  it('says "at most" for the time left if the work may end early', () => {
     const words = { ...runs, total: 100, atMost: true };
     expect(workStatus({ done: 20, failures: 0, elapsedMs: 10_000 }, 0.2, words)).toBe(
       '20 of 100 runs, 2.00/s, no failures, at most 40 s left',

@@ -10,16 +10,16 @@ import type { ShowOptions } from '../options/command-request.ts';
 /** After this long without an update, the display counts the time left down on its own. */
 const TICK_MS = 1000;
 
-/** How often a line tells of the progress where there is no terminal. */
+/** The interval between progress lines when there is no terminal. */
 const LINE_MS = 30_000;
 
-/** Now and then a line, for logs. */
-function inLines(host: CommandHost, { what, ...plan }: WorkPlan): Progress {
-  let toldAt = host.clock();
+/** Reports progress as an occasional line, for logs. */
+function lineProgress(host: CommandHost, { what, ...plan }: WorkPlan): Progress {
+  let printedAt = host.clock();
   return {
     update(work) {
-      if (host.clock() - toldAt < LINE_MS) return;
-      toldAt = host.clock();
+      if (host.clock() - printedAt < LINE_MS) return;
+      printedAt = host.clock();
       const share = shareDone({ ...work, total: plan.total, forMs: plan.forMs });
       host.stderr.write(`${workStatus(work, share, { what, ...plan })}\n`);
     },
@@ -27,26 +27,29 @@ function inLines(host: CommandHost, { what, ...plan }: WorkPlan): Progress {
   };
 }
 
-/** A progress bar if stderr is a terminal, otherwise a line now and then; nothing with --quiet, or beside a document. */
+/**
+ * Returns the progress display for a campaign or similar work: a bar if stderr is a terminal, and otherwise
+ * an occasional line. It shows nothing with `--quiet`, or with `--json` in a pipe.
+ */
 export function workProgress(
-  { forMs, ...words }: WorkPlan,
+  { forMs, ...labels }: WorkPlan,
   request: Pick<ShowOptions, 'quiet'> & Partial<Pick<ShowOptions, 'json'>>,
   host: CommandHost,
 ): Progress {
   const { stderr, environment } = host;
   const { stream } = stderr;
-  const { total, what } = words;
+  const { total, what } = labels;
   if (request.quiet) return NO_METER;
   if (!stderr.isTerminal || stream === null || environment['TERM'] === 'dumb')
-    return request.json === false ? inLines(host, { ...words, forMs }) : NO_METER;
+    return request.json === false ? lineProgress(host, { ...labels, forMs }) : NO_METER;
   const bar = new SingleBar(barOptions(stream));
-  const asked = total === null ? what : `${total} ${what}`;
+  const label = total === null ? what : `${total} ${what}`;
   bar.start(100, 0, {
-    status: `${asked}, ${forMs === null ? 'time left not known yet' : formatLeft(forMs)}`,
+    status: `${label}, ${forMs === null ? 'time left not known yet' : formatLeft(forMs)}`,
   });
   let latest: { readonly work: WorkDone; readonly at: number; readonly endMs: number } | null = null;
   const show = (work: WorkDone, share: number): void => {
-    bar.update(Math.min(100, share * 100), { status: workStatus(work, share, words, statusWidth(stream)) });
+    bar.update(Math.min(100, share * 100), { status: workStatus(work, share, labels, statusWidth(stream)) });
   };
   const ticking = setInterval(() => {
     if (latest === null) return;
@@ -70,11 +73,11 @@ export function workProgress(
   };
 }
 
-/** Widest bar, and its share of a narrow terminal. */
+/** The maximum width of a bar. `BAR_SHARE` is its fraction of a narrow terminal. */
 const BAR_WIDTH = 24;
 const BAR_SHARE = 1 / 5;
 
-/** How every bar looks. */
+/** Returns the options that all progress bars share. */
 export function barOptions(stream: NodeJS.WritableStream): Options {
   return {
     stream,
@@ -89,7 +92,7 @@ export function barOptions(stream: NodeJS.WritableStream): Options {
   };
 }
 
-/** How wide the words beside a bar can be, so that the line is not cut off. */
+/** Returns the width that is left for the text beside a bar. */
 export function statusWidth(stream: NodeJS.WritableStream): number {
   return widthOf(stream) - barWidth(stream) - 4;
 }

@@ -29,7 +29,7 @@ function displayed(quiet = false): {
 
 const minutes = (count: number): number => count * 60_000_000;
 
-it('shows how far a long run is, and the time left, which begins anew when the run is made again', () => {
+it('shows the progress and time left of a long run, and restarts the estimate when the run is repeated', () => {
   const { progress, at, written } = displayed();
   at(5_000);
   progress.update({ now: 1, events: 1, share: 0.001 });
@@ -46,7 +46,7 @@ it('shows how far a long run is, and the time left, which begins anew when the r
   expect(written()).toContain('chaos, seed 3, 5 min of virtual time, 2 s left');
 });
 
-it('is silent for the quiet', () => {
+it('shows no progress with --quiet', () => {
   const { progress, at, written } = displayed(true);
   progress.update({ now: 1, events: 1, share: 0.001 });
   at(15_000);

@@ -7,10 +7,10 @@ import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
 import { barOptions, barStream, statusWidth } from './progress.ts';
 
-/** Most runs end before a progress bar is of use. */
-const TIMEOUT_MS = 1_000;
+/** The delay before the bar appears, because most runs end sooner. */
+const SHOW_AFTER_MS = 1_000;
 
-/** A bar on the terminal that stderr is, with the time left. A run that is made again begins anew. */
+/** Returns the progress bar of a single run, with the time left. It restarts when the run is repeated. */
 export function runProgress(
   what: string,
   options: Pick<ShowOptions, 'quiet'>,
@@ -23,11 +23,11 @@ export function runProgress(
   let before = 0;
   return {
     update({ now, share = 0 }) {
-      // Before its first event, a trace may be read for long.
+      // Reading a trace can take long before the first event, so start the clock only then.
       if (before === 0 || share < before) start = host.clock();
       before = share;
       const elapsedMs = host.clock() - start;
-      if (share > 0 && elapsedMs >= TIMEOUT_MS) {
+      if (share > 0 && elapsedMs >= SHOW_AFTER_MS) {
         const status = fitLine(
           [
             { text: what, rank: 1 },

@@ -5,8 +5,8 @@ import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
 import { barOptions, statusWidth } from './progress.ts';
 
-/** When the bar appears, and how often a line is written where there is no terminal. */
-const [TIMEOUT_MS, LINE_MS] = [1_000, 30_000];
+/** The delay before the bar appears, and the interval between lines when there is no terminal. */
+const [SHOW_AFTER_MS, LINE_MS] = [1_000, 30_000];
 
 /** Shows how far a search has come: a bar on a terminal, else a line now and then. */
 export function searchProgress(
@@ -16,12 +16,12 @@ export function searchProgress(
 ): Meter<SearchState> {
   const stream = stderr.isTerminal && environment['TERM'] !== 'dumb' ? stderr.stream : null;
   let bar: SingleBar | null = null;
-  let toldAt = 0;
+  let printedAt = 0;
   return {
     update({ states, depth, walks, elapsedMs }) {
-      const isDue = stream === null ? !json && elapsedMs - toldAt >= LINE_MS : elapsedMs >= TIMEOUT_MS;
+      const isDue = stream === null ? !json && elapsedMs - printedAt >= LINE_MS : elapsedMs >= SHOW_AFTER_MS;
       if (quiet || !isDue) return;
-      toldAt = elapsedMs;
+      printedAt = elapsedMs;
       const texts = [
         `depth ${depth}`,
         `${count(states)} states`,

@@ -6,7 +6,7 @@ import type { CommandHost } from '../command-host.ts';
 import type { ShowOptions } from '../options/command-request.ts';
 import { barOptions, barStream, statusWidth } from './progress.ts';
 
-/** A bar of the time for the explanation of the smallest run. */
+/** Returns the progress bar for analysing the shrunk run, measured against its time limit. */
 export function explanationProgress(
   maxMs: number,
   options: Pick<ShowOptions, 'quiet'>,
@@ -27,7 +27,7 @@ export function explanationProgress(
   };
 }
 
-/** A bar of the time that there is, on the terminal that stderr is. */
+/** Returns the progress bar for shrinking, measured against its time limit. */
 export function shrinkProgress(
   shrinkMs: number,
   options: Pick<ShowOptions, 'quiet'>,

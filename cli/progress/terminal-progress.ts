@@ -1,14 +1,14 @@
 import { duration, printable } from '../../reports/index.ts';
 import type { ProgressListener } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
-import type { Show } from '../output/show.ts';
+import type { Printer } from '../output/show.ts';
 import { workProgress } from './progress.ts';
 import { runProgress } from './run-progress.ts';
 import { searchProgress } from './search-progress.ts';
 import { explanationProgress, shrinkProgress } from './shrink-progress.ts';
 
 /** Shows the runner's progress: notes with the result, and bars or occasional lines on stderr. */
-export function terminalProgress(show: Show, host: CommandHost): ProgressListener {
+export function terminalProgress(show: Printer, host: CommandHost): ProgressListener {
   const toStderr = (line: string): void => host.stderr.write(`${printable(line)}\n`);
   return {
     notes: (lines) => show.notes(lines),

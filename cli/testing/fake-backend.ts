@@ -21,23 +21,23 @@ import type {
   SimulationBackend,
 } from '../../runner/backend/simulation-backend.ts';
 
-/** How far each run is when it lets others have a turn. */
+/** The position that each fake run reports when it yields. */
 const MIDDLE = { now: 90_000_000, events: 12_345 };
 
-/** A backend whose runs come out as the test says. */
+/** A backend whose results are scripted by the test. */
 export class FakeBackend implements SimulationBackend {
-  /** The outcome of each run of a seed; called for every run, so that a run can come out differently. */
+  /** Returns the result for a seed. It is called for every run, so a repeated run can differ. */
   outcome: (seed: Seed) => RunResult = () => passedResult;
   required: readonly string[] = [];
-  /** Whether its scenarios check no state to be seen. */
-  unknowing = false;
-  /** Digest of what each scenario says. */
+  /** Whether the scenarios have no `sometimes` properties. */
+  hasNoStates = false;
+  /** The digest of every scenario. */
   scenarioDigest = '5ce7a310';
-  /** What the code of a user's system has read. */
+  /** The external inputs that the system reports. */
   inputs: ExternalInputs = {};
-  /** How many steps shrinking takes; 0: it finds nothing. */
+  /** The number of steps that shrinking takes. With 0, it finds nothing. */
   shrinks = 0;
-  /** How a replay parts from its trace. */
+  /** The divergence that a replay reports, if any. */
   divergence: Divergence | null = null;
   traceSeed: Seed = 42;
   traceDigest = 'c0de00000000c0de';
@@ -79,7 +79,7 @@ export class FakeBackend implements SimulationBackend {
       name: nameOrPath,
       digest: this.scenarioDigest,
       inputs: () => this.inputs,
-      properties: sampleProperties.filter(({ kind }) => !this.unknowing || kind !== 'sometimes'),
+      properties: sampleProperties.filter(({ kind }) => !this.hasNoStates || kind !== 'sometimes'),
       required: this.required,
       searchable() {
         throw new Error('a mock scenario cannot be searched');
@@ -163,7 +163,7 @@ export class FakeBackend implements SimulationBackend {
   }
 }
 
-/** A search that takes this many steps. */
+/** A fake shrinking search that takes a given number of steps. */
 class FakeShrinking implements ShrinkSearch {
   attempts = 0;
   private readonly steps: number;
@@ -195,7 +195,7 @@ class FakeShrinking implements ShrinkSearch {
   }
 }
 
-/** The same result, in which this property was exercised, or was not. */
+/** Returns a copy of a result in which a property was exercised the given number of times. */
 export function exercising(result: RunResult, id: string, times: number): RunResult {
   const properties = result.properties.map((property) =>
     property.id === id
@@ -205,7 +205,7 @@ export function exercising(result: RunResult, id: string, times: number): RunRes
   return { ...result, properties };
 }
 
-/** The result of a seed whose hash depends on it, violated or not. */
+/** Returns a passing or violated result whose hash depends on the seed. */
 export function resultOf(seed: Seed, violated: boolean): RunResult {
   const hash = String(seed).padStart(16, '0');
   return violated ? { ...violatedResult, hash } : { ...passedResult, hash };

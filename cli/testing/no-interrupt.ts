@@ -1,4 +1,4 @@
 import type { YieldNow } from '../../runner/host/slices.ts';
 
-/** Without Ctrl-C. */
+/** A `yieldNow` for tests, which never interrupts. */
 export const noInterrupt: YieldNow = () => Promise.resolve();

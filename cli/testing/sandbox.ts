@@ -8,7 +8,10 @@ import type { CommandHost } from '../command-host.ts';
 import { command } from '../command.ts';
 import type { ExitCode } from '../exit-code.ts';
 
-/** A machine of the test's own: an empty directory, streams that remember, a clock that goes by steps. */
+/**
+ * A fake host for tests of the command: an empty directory, captured output, and a clock that advances in
+ * steps.
+ */
 export class Sandbox {
   readonly directory = mkdtempSync(join(tmpdir(), 'lockstep-cli-'));
   stdout = '';
@@ -23,9 +26,9 @@ export class Sandbox {
   startThreads: StartThreads | null = null;
   processors = 1;
   drawn = 8_675_309;
-  /** How far the clock goes on each time it is read. */
+  /** The number of milliseconds that the clock advances each time it is read. */
   tickMs = 1;
-  /** Called whenever the command lets other things happen. */
+  /** Called whenever the command yields to the event loop. */
   onYield: () => void = () => undefined;
   private now = 0;
   private interrupt: (() => void) | null = null;
@@ -79,13 +82,13 @@ export class Sandbox {
     return command(argv, this.host(), backend);
   }
 
-  /** Ctrl-C. Returns whether the command listened. */
+  /** Simulates Ctrl-C. Returns whether the command was listening for it. */
   pressCtrlC(): boolean {
     this.interrupt?.();
     return this.interrupt !== null;
   }
 
-  /** Takes the directory away. */
+  /** Deletes the directory. */
   remove(): void {
     rmSync(this.directory, { recursive: true, force: true });
   }

@@ -3,5 +3,5 @@ import type { FaultName } from '../../sim/index.ts';
 /** A kind of fault, such as `crash` or `partition`. `suspend` is a pause that also stops the node's clock. */
 export type FaultKind = FaultName;
 
-// What `faultPlans` draws if nothing is said.
+// The fault kinds that `faultPlans` generates by default.
 export { FAULT_KINDS } from '../../sim/index.ts';

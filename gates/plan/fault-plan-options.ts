@@ -26,5 +26,5 @@ export interface FaultPlanOptions {
   readonly atMost?: number;
 }
 
-/** The options, with what holds where nothing was said. */
+/** The options of {@link faultPlans}, with the defaults filled in. */
 export type FaultSettings = Required<FaultPlanOptions>;

@@ -34,8 +34,8 @@ function shareOf<A>(items: readonly A[], holds: (item: A) => boolean): number {
   return items.filter(holds).length / items.length;
 }
 
-describe('plans of faults', () => {
-  it('are such as the world accepts, with any profile', () => {
+describe('generated fault plans', () => {
+  it('are valid for the simulator with any profile', () => {
     const requests = schedules({ nodes: ['a'], bodies: fc.jsonValue(), span: SECOND });
     for (const favourites of [[], ['@leader']]) {
       const plans = faultPlans({ ...options, favourites }, requests);
@@ -48,7 +48,7 @@ describe('plans of faults', () => {
     }
   });
 
-  it('are so for one node, for a moment, and for a time of microseconds', () => {
+  it('are valid for a single node, a single instant, and a span of microseconds', () => {
     for (const few of [{ nodes: ['a'] }, { span: 1 }, { span: 50, timeout: 3 }]) {
       fc.assert(
         fc.property(faultPlans({ ...options, ...few }), (plan) => {
@@ -64,20 +64,20 @@ describe('plans of faults', () => {
     for (const { faults } of drawn()) expect(faults).toEqual(faults.toSorted((a, b) => a.at - b.at));
   });
 
-  it('reach every kind of fault, and no other than was asked for', () => {
+  it('contain every requested kind of fault, and no other', () => {
     expect(new Set(faultsOf(drawn()).map(({ kind }) => kind))).toEqual(new Set(ALL));
     const two = faultsOf(drawn({ kinds: ['crash', 'pause'] })).map(({ kind }) => kind);
     expect(new Set(two)).toEqual(new Set(['crash', 'pause']));
   });
 
-  it('suspend machines only where that is asked for', () => {
+  it('suspend machines only on request', () => {
     const asked = faultsOf(drawn({ kinds: ['suspend'] }));
     expect(new Set(asked.map(faultName))).toEqual(new Set(['suspend']));
     const usual = fc.sample(faultPlans({ nodes: NAMES, span: SECOND }), { numRuns: 300, seed: 1 });
     expect(faultsOf(usual).map(faultName)).not.toContain('suspend');
   });
 
-  it('arm crashes for every moment there is, and cut off, split and flap in every way', () => {
+  it('use every crash trigger, and every form of isolation, partition and flapping', () => {
     const told = new Set(faultsOf(drawn()).map((fault) => JSON.stringify(fault)));
     const parts = [
       '"on":"save"',
@@ -94,7 +94,7 @@ describe('plans of faults', () => {
       ).toBe(true);
   });
 
-  it('lack each kind wholly now and then, however many faults they have', () => {
+  it('sometimes omit a kind entirely, however many faults they have', () => {
     const full = drawn().filter(({ faults }) => faults.length >= 8);
     expect(full.length).toBeGreaterThan(200);
     for (const kind of ALL) {
@@ -104,7 +104,7 @@ describe('plans of faults', () => {
     expect(full.some((plan) => new Set(faultsOf([plan]).map(({ kind }) => kind)).size === 1)).toBe(true);
   });
 
-  it('last shorter than the timeout as often as longer', () => {
+  it('have faults shorter than the timeout as often as longer ones', () => {
     const times = faultsOf(drawn()).flatMap((fault) =>
       'for' in fault && fault.for !== undefined ? [fault.for] : [],
     );
@@ -112,14 +112,14 @@ describe('plans of faults', () => {
     expect(shareOf(times, (time) => time > TIMEOUT)).toBeGreaterThan(0.4);
   });
 
-  it('strike one upon the other, though there is time enough', () => {
+  it('cluster their faults in time, even in a long span', () => {
     const close = ({ faults }: FaultPlan): boolean =>
       faults.some(({ at }, position) => position > 0 && at - (faults[position - 1]?.at ?? 0) <= TIMEOUT);
     const full = drawn().filter(({ faults }) => faults.length >= 5);
     expect(shareOf(full, close)).toBeGreaterThan(0.5);
   });
 
-  it('strike favourites half of the time, and about the times that are given', () => {
+  it('target the favourite nodes half of the time, and cluster around the given times', () => {
     const one = faultsOf(drawn({ favourites: ['@leader'], kinds: ['crash', 'pause', 'isolate'] }));
     const share = shareOf(one, (fault) => nodesOfFault(fault).includes('@leader'));
     expect(share).toBeGreaterThan(0.4);
@@ -128,7 +128,7 @@ describe('plans of faults', () => {
     expect(shareOf(near, (at) => at >= 50 * SECOND && at <= 50 * SECOND + TIMEOUT)).toBeGreaterThan(0.15);
   });
 
-  it('need a node', () => {
+  it('require at least one node', () => {
     expect(() => faultPlans({ nodes: [], span: 1 })).toThrow('there must be at least one node');
   });
 });

@@ -5,9 +5,9 @@ import type { FaultPlan, TimedFault, TimedRequest } from '../../sim/index.ts';
 import { faultOf } from './faults.ts';
 import { FAULT_KINDS } from './fault-kinds.ts';
 import type { FaultPlanOptions, FaultSettings } from './fault-plan-options.ts';
-import { inOrder, simplerPlans } from '../shrink/simpler-plan.ts';
+import { sortByTime, simplerPlans } from '../shrink/simpler-plan.ts';
 import { shrunkBy } from '../shrink/shrunk-by.ts';
-import { anchorsIn, striking } from './fault-times.ts';
+import { anchorsIn, injectionTimes } from './fault-times.ts';
 
 /**
  * Arbitrary of fault plans, with requests if an arbitrary of them is given. Each plan uses a random subset of the kinds
@@ -26,19 +26,19 @@ export function faultPlans(
   const settings = faultSettingsOf(options);
   const plans = fc
     .record({ faults: swarm(settings), requests })
-    .map((plan): FaultPlan => ({ faults: inOrder(plan.faults), requests: inOrder(plan.requests) }));
+    .map((plan): FaultPlan => ({ faults: sortByTime(plan.faults), requests: sortByTime(plan.requests) }));
   return shrunkBy(plans, (plan, context) => simplerPlans(plan, settings.span, context));
 }
 
 function swarm(settings: FaultSettings): fc.Arbitrary<readonly TimedFault[]> {
-  const mood = fc.record({
+  const swarmChoice = fc.record({
     kinds: fc.subarray([...settings.kinds], { minLength: Math.min(1, settings.kinds.length) }),
     anchors: anchorsIn(settings),
   });
-  return mood.chain(({ kinds, anchors }): fc.Arbitrary<readonly TimedFault[]> => {
+  return swarmChoice.chain(({ kinds, anchors }): fc.Arbitrary<readonly TimedFault[]> => {
     if (kinds.length === 0) return fc.constant([]);
     const fault = fc.oneof({ withCrossShrink: true }, ...kinds.map((kind) => faultOf(settings, kind)));
-    const timed = fc.record({ at: striking(settings, anchors), fault });
+    const timed = fc.record({ at: injectionTimes(settings, anchors), fault });
     return fc.array(timed, { maxLength: settings.atMost, size: 'max' });
   });
 }

@@ -3,20 +3,23 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { FaultSettings } from './fault-plan-options.ts';
 
-/** Times are whole multiples of this, so that they are short to write; of one microsecond where all happens in a second. */
-function grain({ span, timeout }: FaultSettings): Micros {
+/**
+ * Returns the unit of generated times: a millisecond, which keeps them short to write, or a microsecond for
+ * very short runs.
+ */
+function timeUnit({ span, timeout }: FaultSettings): Micros {
   return Math.min(span, timeout * 20) >= SECOND ? MILLISECOND : 1;
 }
 
-/** A time from `low` to `high`, both included where they lie on the grid. */
+/** Arbitrary of a time from `low` to `high` inclusive, in whole units. */
 export function timeIn(settings: FaultSettings, low: Micros, high: Micros): fc.Arbitrary<Micros> {
-  const unit = grain(settings);
+  const unit = timeUnit(settings);
   const min = Math.ceil(low / unit);
   return fc.integer({ min, max: Math.max(min, Math.floor(high / unit)) }).map((units) => units * unit);
 }
 
-/** How long a fault lasts: below and above the timeout alike. */
-export function lasting(settings: FaultSettings): fc.Arbitrary<Micros> {
+/** Arbitrary of a fault's duration, which is below the timeout as often as above it. */
+export function faultDurations(settings: FaultSettings): fc.Arbitrary<Micros> {
   const { timeout } = settings;
   return fc.oneof(
     { withCrossShrink: true },
@@ -25,8 +28,11 @@ export function lasting(settings: FaultSettings): fc.Arbitrary<Micros> {
   );
 }
 
-/** When a fault strikes: anywhere, or about one of the times given, or of some that were drawn for all faults of a plan. */
-export function striking(settings: FaultSettings, anchors: readonly Micros[]): fc.Arbitrary<Micros> {
+/**
+ * Arbitrary of a fault's start time: either anywhere in the span, or shortly after one of the given times or
+ * anchors.
+ */
+export function injectionTimes(settings: FaultSettings, anchors: readonly Micros[]): fc.Arbitrary<Micros> {
   const { span, timeout } = settings;
   const anywhere = timeIn(settings, 0, span - 1);
   const about = [...settings.near, ...anchors].filter((anchor) => anchor < span);
@@ -37,7 +43,7 @@ export function striking(settings: FaultSettings, anchors: readonly Micros[]): f
   return fc.oneof(anywhere, close);
 }
 
-/** Times that several faults of a plan strike about, one upon the other. */
+/** Arbitrary of the anchor times around which the faults of a plan cluster. */
 export function anchorsIn(settings: FaultSettings): fc.Arbitrary<readonly Micros[]> {
   return fc.array(timeIn(settings, 0, settings.span - 1), { maxLength: 3, size: 'max' });
 }

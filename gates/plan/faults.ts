@@ -2,13 +2,16 @@ import * as fc from 'fast-check';
 import { buildFault, fieldsOf, isValueField } from '../../sim/index.ts';
 import type { Fault, FaultKey, FieldType, FieldValues, Micros, StrikePoint } from '../../sim/index.ts';
 import type { FaultSettings } from './fault-plan-options.ts';
-import { lasting, timeIn } from './fault-times.ts';
-import { nodeOrLink, sides, someLink, targetNode } from './fault-targets.ts';
+import { faultDurations, timeIn } from './fault-times.ts';
+import { nodeOrLink, partitionSides, someLink, targetNode } from './fault-targets.ts';
 
 /** For each type of field, an arbitrary of its values. Undefined omits the field. */
 type FieldArbitraries = { readonly [T in FieldType]: fc.Arbitrary<FieldValues[T] | undefined> };
 
-/** A fault of a kind. Shrinks to a plainer one: among fewer nodes, shorter, at once rather than armed. */
+/**
+ * Arbitrary of a fault of one kind. It shrinks to a simpler fault: with fewer nodes, shorter, and immediate
+ * rather than armed.
+ */
 export function faultOf(settings: FaultSettings, key: FaultKey): fc.Arbitrary<Fault> {
   const arbitraries = fieldArbitraries(settings);
   const fields = fieldsOf(key).flatMap(([name, field]) =>
@@ -27,33 +30,36 @@ function fieldArbitraries(settings: FaultSettings): FieldArbitraries {
     link: someLink(settings),
     target: nodeOrLink(settings),
     targetOrAll: fc.oneof(fc.constant('all'), node),
-    groups: sides(settings),
-    duration: lasting(settings),
+    groups: partitionSides(settings),
+    duration: faultDurations(settings),
     period: timeIn(settings, Math.max(1, timeout / 50), timeout),
-    latency: slowness(settings),
+    latency: latencyRanges(settings),
     share: share(),
-    // At the bound as often as within it: that is where leases are decided.
+    // Generate the bound itself as often as values within it, because leases fail at the bound.
     ppm: fc.oneof(fc.integer({ min: -driftPpm, max: driftPpm }), fc.constantFrom(driftPpm, -driftPpm)),
     // A flag is on once in four times.
     flag: fc.nat(3).map((n) => n === 3 || undefined),
-    trigger: strikePoint(settings),
+    trigger: triggers(settings),
   };
 }
 
-/** A share from 5 % to all. */
+/** Arbitrary of a fraction from 5 % to 100 %. */
 function share(): fc.Arbitrary<number> {
   return fc.integer({ min: 1, max: 20 }).map((n) => n / 20);
 }
 
-/** Delays below the timeout, or long enough for a message to outlive it. */
-function slowness(settings: FaultSettings): fc.Arbitrary<readonly [Micros, Micros]> {
+/** Arbitrary of a latency range, either below the timeout or long enough for a message to outlast it. */
+function latencyRanges(settings: FaultSettings): fc.Arbitrary<readonly [Micros, Micros]> {
   return fc
-    .tuple(lasting(settings), fc.boolean())
+    .tuple(faultDurations(settings), fc.boolean())
     .map(([longest, varies]) => [varies ? 0 : Math.floor(longest / 2), longest]);
 }
 
-/** At once half of the time, else between two effects. */
-function strikePoint({ messageKinds }: FaultSettings): fc.Arbitrary<StrikePoint | undefined> {
+/**
+ * Arbitrary of a fault's trigger: none half of the time, so that it is immediate, and otherwise a save or a
+ * send.
+ */
+function triggers({ messageKinds }: FaultSettings): fc.Arbitrary<StrikePoint | undefined> {
   const n = fc.integer({ min: 1, max: 12 });
   const message = messageKinds.length === 0 ? [] : [fc.constantFrom(...messageKinds)];
   return fc.oneof(

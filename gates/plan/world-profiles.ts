@@ -77,7 +77,7 @@ export function seeds(): fc.Arbitrary<number> {
   return fc.noShrink(fc.noBias(fc.nat(0x7fffffff)));
 }
 
-/** From hardly any delay up to some longest one, the same for all messages or any up to it. */
+/** Arbitrary of a latency range up to `longest`: either one constant delay, or any delay up to a maximum. */
 function delays(longest: Micros): fc.Arbitrary<MicrosRange> {
   const unit = longest >= 20 * MILLISECOND ? MILLISECOND : 1;
   return fc
@@ -88,7 +88,10 @@ function delays(longest: Micros): fc.Arbitrary<MicrosRange> {
     ]);
 }
 
-/** None half of the time; else the greatest, or much less: what is rare is survived for long enough to do harm. */
+/**
+ * Arbitrary of a loss or duplication rate: zero half of the time, and otherwise `greatest` or much less. A
+ * system survives a rare fault for long enough to reach a bad state.
+ */
 function rates(greatest: number): fc.Arbitrary<number> {
   if (greatest === 0) return fc.constant(0);
   const some = fc.constantFrom(100, 30, 10, 3, 1).map((part) => greatest / part);

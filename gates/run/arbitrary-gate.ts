@@ -10,18 +10,18 @@ import { commandOf } from '../test-location.ts';
 import { reportCounterexample } from './counterexample-report.ts';
 import { replayOf } from './replay-counterexample.ts';
 import { RunBudget, boundsOf } from './run-budget.ts';
-import { Trials } from './trial.ts';
+import { TrialRunner } from './trial.ts';
 import { unexercisedLines } from './unexercised.ts';
 import * as fc from 'fast-check';
 
-/** fast-check makes no more runs than these, however much time there is. */
+/** The maximum number of runs that fast-check accepts. */
 const MAX_RUNS = 2 ** 31 - 1;
 
 /**
- * Runs the values that fast-check draws, within a test of vitest. Nothing else happens meanwhile, for the user's test goes on
- * as soon as it returns.
+ * Runs the values that fast-check generates, inside a vitest test. It is synchronous, because the user's test
+ * continues as soon as it returns.
  *
- * @param from the function that the user has called
+ * @param from the function that the user called
  * @throws {Counterexample} if a property was violated
  */
 export function arbitraryGate<D, T extends ProcessTypes>(
@@ -44,18 +44,18 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const bounds = boundsOf({ ...given, runs: overrides.runs ?? given.runs }, 100);
   const numRuns = bounds.runs === null ? MAX_RUNS : bounds.runs + examples.length;
   const { shard } = overrides;
-  // One machine runs the first value, the next one the second, and so on: a budget may end each of them at any time.
+  // Shards take the values in turn, because a time budget may end each of them at any point.
   const shareOf = (total: number): number =>
     shard === null ? total : Math.ceil((total - shard.number + 1) / shard.of);
   const runBudget = new RunBudget({ ...bounds, runs: shareOf(numRuns), limitMs: timeLeft() });
-  const trials = new Trials(spec, {
+  const trials = new TrialRunner(spec, {
     budget: given.shrinkRuns ?? 500,
     redraws: true,
     isOurs: (number) => shard === null || number % shard.of === shard.number % shard.of,
     allows(runs) {
-      const news = runBudget.news(runs);
-      // What vitest itself writes waits until the test is over.
-      if (news !== null) writeSync(process.stderr.fd, `${location.test}: ${news}\n`);
+      const progress = runBudget.progressMessage(runs);
+      // Write directly to stderr, because vitest buffers its own output until the test ends.
+      if (progress !== null) writeSync(process.stderr.fd, `${location.test}: ${progress}\n`);
       return runBudget.allows(runs);
     },
   });
@@ -69,19 +69,19 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const shrinkage = trials.outcome();
   const runs = trials.hashes.length;
   if (shrinkage !== null) {
-    const asWished = {
+    const variables = {
       ...(overrides.seed === null ? {} : { LOCKSTEP_GATE_SEED: overrides.seed }),
       ...(overrides.runs === null ? {} : { LOCKSTEP_GATE_RUNS: String(overrides.runs) }),
       ...(shard === null ? {} : { LOCKSTEP_SHARD: `${shard.number}/${shard.of}` }),
     };
-    const rerun = commandOf(location, asWished);
+    const rerun = commandOf(location, variables);
     const found = { ...shrinkage, run: runs, runs: bounds.runs === null ? null : shareOf(bounds.runs) };
     throw new Counterexample(reportCounterexample(found, spec, location, { ...reportOptions, rerun }), from);
   }
-  // What this part has not exercised, others may have.
+  // Other shards may have exercised what this one has not.
   const idle = unexercisedLines(shard === null ? (given.exercise ?? []) : [], trials);
   if (idle !== null) throw new Counterexample(idle, from);
-  if (trials.askedInVain)
+  if (trials.deliveredNoRequest)
     console.warn(`${location.test}: no request of any plan reached a node, so nothing was tested.`);
   if (runBudget.wasCut) {
     const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import type { TestLocation } from '../test-location.ts';
 
-/** Where a counterexample's files go, as paths from the directory that the tests were started in. */
+/** The paths of a counterexample's files, relative to the directory in which the tests were started. */
 interface CounterexampleFiles {
   readonly trace: string;
   readonly report: string;
 }
 
-/** Longest name of a directory. */
+/** The maximum length of a directory's name. */
 const MAX_NAME_LENGTH = 100;
 
 /** The files of a test's newest counterexample. */
@@ -16,7 +16,7 @@ export function filesOf(location: TestLocation): CounterexampleFiles {
   return { trace: join(directory, 'trace.jsonl'), report: join(directory, 'report.txt') };
 }
 
-/** Each test has a directory of its own. */
+/** Returns the output directory of a test. Each test has its own. */
 export function directoryOf({ file, test }: TestLocation): string {
   const base = file.replace(/\.test\.[cm]?[jt]sx?$/, '');
   const name = `${base}-${test}`

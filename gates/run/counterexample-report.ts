@@ -9,16 +9,16 @@ import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { filesOf } from './counterexample-files.ts';
 import { formatJson } from './format-json.ts';
-import { gateTrace, replayed } from './gate-trace.ts';
+import { gateTrace, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions, ReportedRun } from './reported-run.ts';
 import { expectSameRun } from './same-run.ts';
-import type { Shrinkage } from './trial.ts';
+import type { ShrinkOutcome } from './trial.ts';
 
-/** A counterexample, and which of the runs was the first to fail. */
-export interface Found<D> extends Shrinkage<D> {
+/** A shrunk counterexample, with the number of the first run that failed. */
+export interface FoundCounterexample<D> extends ShrinkOutcome<D> {
   readonly run: number;
-  /** How many there would have been; null: as many as the time allows. */
+  /** The planned number of runs, or null if only a time budget limits them. */
   readonly runs: number | null;
 }
 
@@ -26,13 +26,13 @@ export interface Found<D> extends Shrinkage<D> {
 const HERE = process.cwd();
 
 /**
- * Writes the trace and the report of the smallest counterexample, checks that the trace can be replayed, and returns
+ * Writes the trace and the report of the smallest counterexample, checks that the trace replays, and returns
  * the lines of the test's error.
  *
- * @throws {Error} if the run comes out differently when it is made again
+ * @throws {Error} if the run is not deterministic
  */
 export function reportCounterexample<D, T extends ProcessTypes>(
-  found: Found<D>,
+  found: FoundCounterexample<D>,
   spec: (input: D) => RunSpec<T>,
   location: TestLocation,
   reportOptions: Pick<ReportOptions, 'rerun' | 'vocabulary'>,
@@ -55,7 +55,7 @@ export function reportCounterexample<D, T extends ProcessTypes>(
     trace.abandon();
     throw error;
   }
-  const { divergence } = replayed(readTrace(files.trace, HERE), spec);
+  const { divergence } = replayGateTrace(readTrace(files.trace, HERE), spec);
   if (divergence !== null) {
     const { line, expected, seen } = divergence;
     throw new Error(
@@ -63,13 +63,16 @@ export function reportCounterexample<D, T extends ProcessTypes>(
         `${files.trace}:${line}\n  in the trace  ${expected}\n  in this run   ${seen}`,
     );
   }
-  const left = leftOver(found, spec);
+  const left = shrunkInputLines(found, spec);
   writeFileWhole(resolve(HERE, files.report), printableFile([...reported.lines, '', ...left]));
   return [...reported.summary, '', ...left].map(printable);
 }
 
-/** How the counterexample was found, and the value that it follows from. */
-function leftOver<D, T extends ProcessTypes>(found: Found<D>, spec: (input: D) => RunSpec<T>): string[] {
+/** Describes how the counterexample was found, and prints its shrunk input. */
+function shrunkInputLines<D, T extends ProcessTypes>(
+  found: FoundCounterexample<D>,
+  spec: (input: D) => RunSpec<T>,
+): string[] {
   const { run, runs, attempts, spent, first, best } = found;
   const { faults, requests } = spec(first.input).plan;
   const amounts = [

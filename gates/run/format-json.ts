@@ -1,13 +1,13 @@
-/** Widest line of formatted data. */
+/** The maximum width of a line. */
 const WIDTH = 100;
 
-/** Plain data as JSON in lines: what fits into one is not broken. */
+/** Formats plain data as JSON lines, keeping on one line whatever fits. */
 export function formatJson(value: unknown): string[] {
-  return broken(value, '', '', '');
+  return wrapValue(value, '', '', '');
 }
 
-function broken(value: unknown, indent: string, before: string, after: string): string[] {
-  const whole = `${indent}${before}${spaced(value)}${after}`;
+function wrapValue(value: unknown, indent: string, before: string, after: string): string[] {
+  const whole = `${indent}${before}${inlineJson(value)}${after}`;
   if (whole.length <= WIDTH || typeof value !== 'object' || value === null) return [whole];
   const deeper = `${indent}  `;
   const entries = Array.isArray(value)
@@ -16,16 +16,18 @@ function broken(value: unknown, indent: string, before: string, after: string): 
   const [open, close] = Array.isArray(value) ? ['[', ']'] : ['{', '}'];
   return [
     `${indent}${before}${open}`,
-    ...entries.flatMap(([name, item], at) => broken(item, deeper, name, at < entries.length - 1 ? ',' : '')),
+    ...entries.flatMap(([name, item], at) =>
+      wrapValue(item, deeper, name, at < entries.length - 1 ? ',' : ''),
+    ),
     `${indent}${close}${after}`,
   ];
 }
 
 /** JSON in one line, with a space wherever one reads better. */
-function spaced(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(spaced).join(', ')}]`;
+function inlineJson(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inlineJson).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
-  const fields = fieldsOf(value).map(([name, item]) => `${JSON.stringify(name)}: ${spaced(item)}`);
+  const fields = fieldsOf(value).map(([name, item]) => `${JSON.stringify(name)}: ${inlineJson(item)}`);
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 

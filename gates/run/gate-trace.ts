@@ -25,13 +25,16 @@ export function gateTrace<T extends ProcessTypes>(
   return new TraceWriter(header, line);
 }
 
-/** The value that a trace's run was made from, as the test's own `spec` takes it. Null if it is not of a gate. */
+/** Returns the generated input that a trace's header stores, or null if no gate wrote the trace. */
 export function gateInputOf({ header }: Trace): { readonly input: unknown } | null {
   return isTestConfiguration(header.configuration) ? { input: header.configuration.drawn } : null;
 }
 
-/** Makes the run of a trace again, and compares it event by event. */
-export function replayed<D, T extends ProcessTypes>(trace: Trace, spec: (input: D) => RunSpec<T>): Replay {
+/** Repeats the run of a gate's trace, and compares it event by event. */
+export function replayGateTrace<D, T extends ProcessTypes>(
+  trace: Trace,
+  spec: (input: D) => RunSpec<T>,
+): Replay {
   const found = gateInputOf(trace);
   if (found === null) throw new Error('the trace was not written by a gate');
   return replayTrace(trace, () => spec(found.input as D));

@@ -2,12 +2,12 @@ import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
-import { gateInputOf, replayed } from './gate-trace.ts';
+import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { printable } from '../../reports/index.ts';
 
-/** How a replay came out. */
+/** The verdict, hash and report of a replayed counterexample. */
 interface GateReplay {
   readonly violated: boolean;
   readonly hash: string;
@@ -15,9 +15,9 @@ interface GateReplay {
 }
 
 /**
- * Makes the run of a trace again: it comes out as it did, or the first difference is named.
+ * Replays a counterexample's trace, and reports either that it was reproduced or where it first differs.
  *
- * @throws {Error} if the trace is of another test, or the run is not the same twice
+ * @throws {Error} if the trace belongs to another test, or if the run is not deterministic
  */
 export function replayOf<D, T extends ProcessTypes>(
   file: string,
@@ -31,7 +31,7 @@ export function replayOf<D, T extends ProcessTypes>(
   if (found === null || scenario !== location.test) {
     throw new Error(`LOCKSTEP_REPLAY: ${file} is a trace of "${scenario}", and this is "${location.test}"`);
   }
-  const { divergence, result } = replayed(trace, spec);
+  const { divergence, result } = replayGateTrace(trace, spec);
   const replay = commandOf(location, { LOCKSTEP_REPLAY: file });
   const input = found.input as D;
   const again = reportedRun(spec(input), {

@@ -10,7 +10,7 @@ import type { RunReport, Vocabulary } from '../../reports/index.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec, TraceEvent, TraceSink } from '../../sim/index.ts';
 
-/** What a report has beside the run itself. */
+/** The information that a gate's report needs besides the run itself. */
 export interface ReportOptions {
   /** The gate's name. */
   readonly name: string;
@@ -18,16 +18,16 @@ export interface ReportOptions {
   readonly files: RunReport['files'];
   /** The command that replays the trace. */
   readonly replay: string;
-  /** The command that draws and shrinks all over again. */
+  /** The command that generates and shrinks the inputs again. */
   readonly rerun: string | null;
 }
 
-/** A run that was made to be reported. */
+/** The result of a run, with its formatted reports. */
 export interface ReportedRun {
   readonly result: RunResult;
-  /** All that is known; empty if nothing was violated. */
+  /** The full report. Empty if nothing was violated. */
   readonly lines: readonly string[];
-  /** The same in short: what was violated, what led there, and how to replay it. */
+  /** The summary: the violation, its causal chain, and the replay command. */
   readonly summary: readonly string[];
 }
 
@@ -57,7 +57,7 @@ export function reportedRun<T extends ProcessTypes>(
   return {
     result,
     lines: failureReport(report, context, plainPaint),
-    // Programs look for the command behind these words.
+    // Existing programs look for the command after the label "replay it".
     summary: failureSummary(report, context, plainPaint).map((line) =>
       line.replace(/^ {2}replay {3}/, '  replay it'),
     ),

@@ -1,21 +1,24 @@
 import { durationValue } from '../../runner/host/option-values.ts';
 import { shareDone, workStatus } from '../../runner/host/work-status.ts';
 
-/** How much a gate may try. */
+/** The limits on a gate's runs. */
 export interface Bounds {
-  /** Null: as many runs as the time allows. */
+  /** The number of runs, or null for as many as the time allows. */
   readonly runs: number | null;
-  /** Real time in milliseconds; null: as long as the runs take. */
+  /** The wall-clock budget in milliseconds, or null for no limit. */
   readonly budgetMs: number | null;
-  /** What comes later than this fails, whatever it is; absent: nothing does. */
+  /** The time in milliseconds after which the test itself times out, if it has a timeout. */
   readonly limitMs?: number | null;
 }
 
-/** Progress is reported after this many milliseconds, and then ever more rarely, up to once a minute. */
-const FIRST_NEWS_MS = 5_000;
-const RAREST_NEWS_MS = 60_000;
+/** The delay before the first progress report. The interval then grows up to a minute. */
+const FIRST_PROGRESS_MS = 5_000;
+const MAX_PROGRESS_INTERVAL_MS = 60_000;
 
-/** The bounds that follow from a gate's options. `runs` holds where there is neither a number of runs nor a budget. */
+/**
+ * Returns the limits that follow from a gate's options. `runs` is the default if they give neither a number
+ * of runs nor a budget.
+ */
 export function boundsOf(
   given: { readonly runs?: number | undefined; readonly budget?: string | undefined },
   runs: number,
@@ -29,7 +32,7 @@ export class RunBudget {
   private readonly bounds: Bounds;
   private readonly clock: () => number;
   private readonly start: number;
-  private nextNewsMs = FIRST_NEWS_MS;
+  private nextProgressMs = FIRST_PROGRESS_MS;
   private slowestMs = 0;
   private lastMs = 0;
   private isCut = false;
@@ -40,12 +43,12 @@ export class RunBudget {
     this.start = clock();
   }
 
-  /** Whether more runs would have been made, but for {@link Bounds.limitMs}. */
+  /** Whether {@link Bounds.limitMs} stopped the gate before its planned end. */
   get wasCut(): boolean {
     return this.isCut;
   }
 
-  /** Whether another run may begin after `runs` of them; the first one always may. */
+  /** Whether another run may begin after `done` runs. The first one always may. */
   allows(done: number): boolean {
     const { runs, budgetMs, limitMs = null } = this.bounds;
     const { elapsedMs } = this;
@@ -58,11 +61,11 @@ export class RunBudget {
     return !this.isCut;
   }
 
-  /** The progress after `runs` runs; null if it is too early for a report. */
-  news(done: number): string | null {
+  /** Returns a progress message after `done` runs, or null if it is too early for one. */
+  progressMessage(done: number): string | null {
     const { elapsedMs } = this;
-    if (elapsedMs < this.nextNewsMs) return null;
-    this.nextNewsMs = elapsedMs + Math.min(elapsedMs, RAREST_NEWS_MS);
+    if (elapsedMs < this.nextProgressMs) return null;
+    this.nextProgressMs = elapsedMs + Math.min(elapsedMs, MAX_PROGRESS_INTERVAL_MS);
     const { runs: total, budgetMs: forMs } = this.bounds;
     const share = shareDone({ done, elapsedMs, total, forMs });
     if (share === 1) return null;

@@ -3,7 +3,11 @@ import { repeatLater } from '../../runner/system/repeat-later.ts';
 import { stackInFiles } from '../../runner/host/stack-places.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 
-/** @throws {Error} with the causes if a run came out differently when it was made again */
+/**
+ * Checks that two executions of a run gave the same result.
+ *
+ * @throws {Error} with possible causes if they differ
+ */
 export function expectSameRun<T extends ProcessTypes>(
   spec: () => RunSpec<T>,
   first: RunResult,
@@ -15,7 +19,7 @@ export function expectSameRun<T extends ProcessTypes>(
   );
 }
 
-/** Makes a run again, at another time of the day. */
+/** Repeats a run with the real clock shifted, and throws if the result differs. */
 export function expectRepeatable<T extends ProcessTypes>(spec: () => RunSpec<T>, first: RunResult): void {
   expectSameRun(spec, first, repeatLater(spec, stackInFiles).result);
 }

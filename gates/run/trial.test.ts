@@ -2,9 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
 import { ringSpec } from '../testing/ring-protocol.ts';
 import type { Ring } from '../testing/ring-protocol.ts';
-import { Trials } from './trial.ts';
+import { TrialRunner } from './trial.ts';
 
-/** So many crashes of a ring that each of them makes fail, and a name that no run depends on. */
+/**
+ * An input with the given number of crashes, each of which breaks the ring, and a name that does not affect
+ * the run.
+ */
 interface GateInput {
   readonly crashes: number;
   readonly name: string;
@@ -20,11 +23,11 @@ const spec = ({ crashes }: GateInput): ReturnType<typeof ringSpec> => ({
   },
 });
 
-const trials = (canBeReported: (input: GateInput) => boolean): Trials<GateInput, Ring> =>
-  new Trials(spec, { budget: 100, canBeReported });
+const trials = (canBeReported: (input: GateInput) => boolean): TrialRunner<GateInput, Ring> =>
+  new TrialRunner(spec, { budget: 100, canBeReported });
 
-describe('a smaller value', () => {
-  it('counts although it cannot be reported, until there is one that can', () => {
+describe('a smaller input during shrinking', () => {
+  it('is accepted even if it cannot be reported, until one that can is found', () => {
     const judged = trials(({ name }) => name === 'short');
     expect(judged.passes({ crashes: 4, name: 'too long' })).toBe(false);
     expect(judged.passes({ crashes: 3, name: 'too long' })).toBe(false);
@@ -35,7 +38,7 @@ describe('a smaller value', () => {
     expect(judged.outcome()?.best.input).toEqual({ crashes: 1, name: 'short' });
   });
 
-  it('is no value that passes, and is run once only', () => {
+  it('is rejected if it passes, and is run only once', () => {
     const judged = trials(() => true);
     expect(judged.passes({ crashes: 2, name: 'short' })).toBe(false);
     expect(judged.passes({ crashes: 0, name: 'short' })).toBe(true);

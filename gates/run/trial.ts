@@ -3,52 +3,55 @@ import { kindOfFailure, run, traceLine, withCause } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';
 
-/** A value that makes a run fail, and how. */
+/** A generated input whose run fails, with the run's result. */
 interface FailingTrial<D> {
   readonly input: D;
   readonly result: RunResult;
 }
 
-/** How a search for something smaller went. */
-export interface Shrinkage<D> {
+/** The result of shrinking a failing input. */
+export interface ShrinkOutcome<D> {
   /** The first value that failed. */
   readonly first: FailingTrial<D>;
   /** The smallest that failed in the same way. */
   readonly best: FailingTrial<D>;
-  /** Runs made to that end. */
+  /** The number of runs that shrinking made. */
   readonly attempts: number;
   /** Whether the budget was used up. */
   readonly spent: boolean;
 }
 
-/** What shrinking may do. */
+/** The limits and hooks that control a gate's runs and its shrinking. */
 interface TrialLimits<D> {
-  /** Most runs that are made to that end. */
+  /** The maximum number of runs for shrinking. */
   readonly budget: number;
-  /** Whether a number `seed` among what was drawn may be replaced where less happens. */
+  /** Whether shrinking may try other values for an input's numeric `seed` when the plan gets smaller. */
   readonly redraws?: boolean;
-  /** Whether the value of this number is to be run, before the first failure: another machine runs the others. Absent: all are. */
+  /** Whether this shard runs the input with this number, before the first failure. Default: it runs all. */
   isOurs?(number: number): boolean;
-  /** Whether another run may begin after `runs` of them, before the first failure. Absent: it may. */
+  /** Whether another run may begin after `runs` runs, before the first failure. Default: always. */
   allows?(runs: number): boolean;
-  /** Whether a value can be written to a report: once one can, no other counts. Absent: all can. */
+  /**
+   * Whether an input can be written to a report. Once one can, shrinking accepts only such inputs. Default:
+   * all can.
+   */
   canBeReported?(input: D): boolean;
 }
 
 /**
- * Runs values one by one, for fast-check. The first failure begins the shrinking, in which only failures of the same
- * kind count, and only as many runs are made as the budget allows. No value runs twice. A number `seed` in a value is
- * the world's: for a value with fewer faults or requests, other seeds are tried as well.
+ * Runs fast-check's inputs one by one. After the first failure it shrinks: only failures of the same kind
+ * count, the number of runs is limited, and no input runs twice. A numeric `seed` in an input is the
+ * simulator's seed, so other seeds are also tried for an input with fewer faults or requests.
  */
-export class Trials<D, T extends ProcessTypes> {
+export class TrialRunner<D, T extends ProcessTypes> {
   /** How often each property was exercised in the runs before the first failure. */
   readonly exercised = new Map<string, number>();
-  /** Hashes of these runs. */
+  /** The hashes of the runs up to the first failure. */
   readonly hashes: string[] = [];
   private readonly spec: (input: D) => RunSpec<T>;
   private readonly limits: TrialLimits<D>;
   private readonly tried = new Set<string>();
-  /** Values so far, before the first failure. */
+  /** The number of inputs that were generated before the first failure. */
   private drawn = 0;
   private failure: { first: FailingTrial<D>; kind: string } | null = null;
   private best: FailingTrial<D> | null = null;
@@ -63,44 +66,45 @@ export class Trials<D, T extends ProcessTypes> {
     this.limits = limits;
   }
 
-  /** The smallest so far that is known to fail; null before the first. */
+  /** The smallest input that is known to fail, or null before the first failure. */
   get failing(): FailingTrial<D> | null {
     return this.best;
   }
 
-  /** Whether no more runs may be made to shrink a failure. */
+  /** Whether the budget of shrinking runs is used up. */
   get isSpent(): boolean {
     return this.attempts >= this.limits.budget;
   }
 
-  /** Whether the plans of the runs have asked for something, and no node was reached. */
-  get askedInVain(): boolean {
+  /** Whether the plans had requests, but none of them reached a node. */
+  get deliveredNoRequest(): boolean {
     return this.requests.planned > 0 && this.requests.delivered === 0;
   }
 
-  /** Whether the value may pass. */
+  /** The predicate for fast-check: returns false if the input fails in the relevant way. */
   readonly passes = (input: D): boolean => {
     if (this.error !== null) return true;
     const { failure } = this;
     if (failure === null && this.limits.isOurs?.((this.drawn += 1)) === false) return true;
-    // Ends it all, and is no failure.
+    // This stops fast-check without a failure.
     if (failure === null && this.limits.allows?.(this.hashes.length) === false)
       throw new fc.PreconditionFailure(true);
     try {
       return failure === null ? this.firstPasses(input) : this.smallerPasses(input, failure.kind);
     } catch (thrown) {
-      // No violation, but a run that cannot be. Among smaller ones it is only one that does not fail in the same way.
+      // An error is not a violation. During shrinking, it only means that this input does not fail in the
+      // same way.
       if (failure === null) this.error = { thrown };
       return failure !== null;
     }
   };
 
   /**
-   * What has come of it: null if nothing failed.
+   * Returns the result of shrinking, or null if nothing failed.
    *
-   * @throws whatever a run has thrown
+   * @throws the error that a run has thrown, if any
    */
-  outcome(): Shrinkage<D> | null {
+  outcome(): ShrinkOutcome<D> | null {
     if (this.failure === null || this.best === null) {
       if (this.error !== null) throw this.error.thrown;
       return null;
@@ -129,7 +133,7 @@ export class Trials<D, T extends ProcessTypes> {
   }
 
   private smallerPasses(input: D, kind: string): boolean {
-    // fast-check goes on to the end of its list; nothing is made of what it offers any more.
+    // fast-check keeps offering candidates to the end of its list, but they are no longer run.
     if (this.isSpent) return true;
     for (const draw of this.drawsOf(input)) {
       const key = traceLine({ draw });
@@ -149,7 +153,10 @@ export class Trials<D, T extends ProcessTypes> {
     return true;
   }
 
-  /** With the seed that the best so far has; if less happens in it, with a few others, too. */
+  /**
+   * Returns the variants of a candidate to try: with the best input's seed, and if its plan is smaller, with
+   * a few other seeds too.
+   */
   private drawsOf(input: D): readonly D[] {
     if (this.limits.redraws !== true || this.best === null || !hasSeed(input) || !hasSeed(this.best.input))
       return [input];
@@ -159,7 +166,7 @@ export class Trials<D, T extends ProcessTypes> {
   }
 }
 
-/** What is smaller often fails just the same, only not with the delays that it happens to get. */
+/** The extra seeds for a smaller input, which often has the same bug but needs other delays to show it. */
 const OTHER_SEEDS = [1, 2, 3, 4];
 
 function hasSeed(input: unknown): input is { readonly seed: number } {

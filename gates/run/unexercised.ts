@@ -1,11 +1,11 @@
 import { formatCount } from '../../reports/index.ts';
 import type { ProcessTypes } from '../../sim/index.ts';
-import type { Trials } from './trial.ts';
+import type { TrialRunner } from './trial.ts';
 
-/** What is wrong with runs that have not put a property to the test which they should have; null if nothing is. */
+/** Returns the error lines for required properties that no run exercised, or null if all were exercised. */
 export function unexercisedLines<D, T extends ProcessTypes>(
   ids: readonly string[],
-  { exercised, hashes }: Trials<D, T>,
+  { exercised, hashes }: TrialRunner<D, T>,
 ): string[] | null {
   const idle = ids.filter((id) => (exercised.get(id) ?? 0) === 0);
   if (idle.length === 0) return null;

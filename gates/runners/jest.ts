@@ -3,7 +3,7 @@ import { gateTest } from '../system/system-gate.ts';
 import type { SystemGate } from '../system/system-gate.ts';
 import { testFileOf } from '../test-location.ts';
 
-/** The globals of a jest test file. Lockstep runs outside its sandbox, and does not see them. */
+/** The globals of a jest test file. They must be passed in, because Lockstep runs outside jest's sandbox. */
 export interface JestGlobals {
   readonly test?: (name: string, body: () => Promise<void>, timeoutMs: number) => void;
   readonly expect?: { getState(): { readonly currentTestName?: string; readonly testPath?: string } };

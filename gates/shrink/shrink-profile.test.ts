@@ -9,7 +9,7 @@ const calm: WorldProfile = {
   clocks: { driftPpm: 0 },
 };
 
-/** What is wrong with the profile, and nothing else is. */
+/** A profile with only the given kind of unreliability. */
 const WRONGS: Record<string, WorldProfile> = {
   loss: { ...calm, network: { ...calm.network, loss: 0.05 } },
   duplicates: { ...calm, network: { ...calm.network, duplicate: 0.05 } },
@@ -18,12 +18,12 @@ const WRONGS: Record<string, WorldProfile> = {
   'a disk that takes its time': { ...calm, disk: { latency: [0, 10 * MILLISECOND] } },
 };
 
-describe('calmer profiles', () => {
-  it.each(Object.entries(WRONGS))('are without %s', (_what, profile) => {
+describe('the simpler candidates of a world profile', () => {
+  it.each(Object.entries(WRONGS))('include one without %s', (_what, profile) => {
     expect([...calmerProfiles(profile)].map(({ value }) => value)).toContainEqual(calm);
   });
 
-  it('have delays that do not vary, each of them one of those that were drawn', () => {
+  it('have constant delays, each of which is one of the generated values', () => {
     const latency = [10 * MILLISECOND, 30 * MILLISECOND] as const;
     const steadier = [...calmerProfiles({ ...calm, network: { ...calm.network, latency } })];
     expect(steadier.map(({ value }) => value.network.latency)).toEqual(
@@ -31,7 +31,7 @@ describe('calmer profiles', () => {
     );
   });
 
-  it('are none where all is calm', () => {
+  it('are empty for a profile that is already fault-free', () => {
     expect([...calmerProfiles(calm)]).toEqual([]);
   });
 });

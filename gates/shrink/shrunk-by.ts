@@ -1,18 +1,21 @@
 import * as fc from 'fast-check';
 
-/** A simpler value to try instead, and what the search for still simpler ones is to know should it fail. */
+/** A shrinking candidate, with the context that further shrinking needs if it fails. */
 export interface Simpler<A> {
   readonly value: A;
-  /** Plain data; absent: nothing. */
+  /** Plain data that is passed back when this value is shrunk further. */
   readonly context?: unknown;
 }
 
-/** Yields what is simpler than a value, the simplest first: each simpler by a measure that falls. */
+/**
+ * Yields the shrinking candidates of a value, the simplest first. Each must be strictly simpler, so that
+ * shrinking terminates.
+ */
 type Simplify<A> = (value: A, context: unknown) => Iterable<Simpler<A>>;
 
 /**
- * Draws as another arbitrary does, and shrinks by what the values mean. Without regard to how a value came about, so that
- * values which were written down, such as examples, shrink too.
+ * Returns an arbitrary that generates like `arbitrary`, but shrinks with `simplify`. Shrinking depends only
+ * on the value, so that hand-written examples shrink too.
  */
 export function shrunkBy<A>(arbitrary: fc.Arbitrary<A>, simplify: Simplify<A>): fc.Arbitrary<A> {
   return new ShrunkBy(arbitrary, simplify);

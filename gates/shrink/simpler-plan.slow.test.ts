@@ -12,7 +12,7 @@ const SPAN = 10 * SECOND;
 const requests = schedules({ nodes: NAMES, bodies: fc.nat(9), span: SPAN });
 const plans = faultPlans({ nodes: NAMES, span: SPAN }, requests);
 
-/** What fast-check leaves of the first plan for which this fails. */
+/** Returns fast-check's shrunk form of the first plan for which the predicate fails. */
 function left(passes: (plan: FaultPlan) => boolean, examples: [FaultPlan][] = []): FaultPlan {
   const { counterexample } = fc.check(fc.property(plans, passes), { seed: 1, numRuns: 1000, examples });
   if (counterexample === null) throw new Error('nothing failed');
@@ -23,7 +23,7 @@ const isCrashOf = (name: string, { fault }: TimedFault): boolean =>
   fault.kind === 'crash' && fault.node === name;
 
 describe('a plan', () => {
-  it('shrinks to the faults and requests that matter, as plain, short and round in time as can be', () => {
+  it('shrinks to the faults and requests that matter, as simple and short as possible, at round times', () => {
     const { faults, requests } = left(
       (plan) => !plan.faults.some((each) => isCrashOf('a', each)) || plan.requests.length < 3,
     );
@@ -40,7 +40,7 @@ describe('a plan', () => {
     });
   });
 
-  it('shrinks although it was written down, as an example', () => {
+  it('shrinks even if it was written by hand as an example', () => {
     const crash = (node: string, at: number): TimedFault => ({
       at,
       fault: { kind: 'crash', node, for: 1234 },
@@ -50,7 +50,7 @@ describe('a plan', () => {
     expect(faults).toEqual([{ at: 2_000_000, fault: { kind: 'crash', node: 'a' } }]);
   });
 
-  it('shrinks to plans that the world accepts, in order of time, and comes to an end', () => {
+  it('shrinks only to valid plans in time order, and terminates', () => {
     fc.assert(
       fc.property(plans, fc.infiniteStream(fc.nat(9)), (plan, choices) => {
         let now = plan;
@@ -74,8 +74,8 @@ describe('a plan', () => {
   });
 });
 
-describe('surroundings', () => {
-  it('shrink to calm ones', () => {
+describe('world profiles', () => {
+  it('shrink to fault-free ones', () => {
     const { counterexample } = fc.check(
       fc.property(worldProfiles(), ({ network }) => network.latency[1] < 50_000),
       { seed: 1 },

@@ -3,15 +3,16 @@ import type { FaultPlan, Micros, TimedFault } from '../../sim/index.ts';
 import type { Simpler } from './shrunk-by.ts';
 
 /**
- * Plans with less in them, then with simpler faults, then at rounder times. `span` is when the faults must have struck. Once
- * a piece could be spared the search goes on with pieces of that size; once a fault could be made simpler, with single ones.
+ * Yields the shrinking candidates of a plan: first with fewer items, then with simpler faults, then at
+ * rounder times. Faults must start before `span`. After a chunk was removed, shrinking continues with chunks
+ * of that size, and after a fault was simplified, with single items.
  */
 export function* simplerPlans(
   plan: FaultPlan,
   span: Micros,
   context: unknown,
 ): Generator<Simpler<FaultPlan>> {
-  yield* lists(plan, context);
+  yield* shorterPlans(plan, context);
   for (const [position, timed] of plan.faults.entries()) {
     for (const simpler of simplerFaults(timed, span)) yield single(withFault(plan, position, simpler));
   }
@@ -23,34 +24,38 @@ export function* simplerPlans(
   for (const [position, request] of plan.requests.entries()) {
     for (const at of rounderTimes(request.at)) {
       if (at >= span) continue;
-      yield single({ ...plan, requests: inOrder(plan.requests.with(position, { ...request, at })) });
+      yield single({ ...plan, requests: sortByTime(plan.requests.with(position, { ...request, at })) });
     }
   }
 }
 
-function* lists(plan: FaultPlan, context: unknown): Generator<Simpler<FaultPlan>> {
+function* shorterPlans(plan: FaultPlan, context: unknown): Generator<Simpler<FaultPlan>> {
   const size = typeof context === 'number' ? context : Infinity;
-  for (const [faults, context] of without(plan.faults, size)) yield { value: { ...plan, faults }, context };
-  for (const [requests, context] of without(plan.requests, size))
+  for (const [faults, context] of withoutChunks(plan.faults, size))
+    yield { value: { ...plan, faults }, context };
+  for (const [requests, context] of withoutChunks(plan.requests, size))
     yield { value: { ...plan, requests }, context };
 }
 
-/** Without all of the items, each half, each quarter and so on, the last first; only pieces of at most this size. */
-function* without<A>(
+/**
+ * Yields the list without all its items, then without each half, each quarter and so on, the last chunk
+ * first. Only chunks of at most `maxSize` items are removed.
+ */
+function* withoutChunks<A>(
   items: readonly A[],
-  most: number,
+  maxSize: number,
 ): Generator<readonly [left: readonly A[], size: number]> {
   if (items.length === 0) return;
-  if (most === Infinity) yield [[], Infinity];
+  if (maxSize === Infinity) yield [[], Infinity];
   for (let size = Math.ceil(items.length / 2); ; size = Math.ceil(size / 2)) {
-    if (size <= most && size < items.length) {
+    if (size <= maxSize && size < items.length) {
       for (let end = items.length; end > 0; end -= size) {
         yield [[...items.slice(0, Math.max(0, end - size)), ...items.slice(end)], size];
       }
     }
     if (size === 1) break;
   }
-  if (items.length === 1 && most !== Infinity) yield [[], 1];
+  if (items.length === 1 && maxSize !== Infinity) yield [[], 1];
 }
 
 function single(value: FaultPlan): Simpler<FaultPlan> {
@@ -58,10 +63,10 @@ function single(value: FaultPlan): Simpler<FaultPlan> {
 }
 
 function withFault(plan: FaultPlan, position: number, fault: TimedFault): FaultPlan {
-  return { ...plan, faults: inOrder(plan.faults.with(position, fault)) };
+  return { ...plan, faults: sortByTime(plan.faults.with(position, fault)) };
 }
 
-/** By time; ties stay as they are. */
-export function inOrder<A extends { readonly at: number }>(items: readonly A[]): readonly A[] {
+/** Sorts items by time, keeping the order of ties. */
+export function sortByTime<A extends { readonly at: number }>(items: readonly A[]): readonly A[] {
   return items.toSorted((a, b) => a.at - b.at);
 }

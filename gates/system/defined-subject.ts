@@ -11,10 +11,13 @@ import { ImpureProcessError, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';
 import { yieldNow } from './subject.ts';
-import type { ObservedRun, Subject } from './subject.ts';
+import type { ObservedRun, GateSubject } from './subject.ts';
 
-/** A system as a test has it. Most gates pass, and need nothing of the command: it is loaded for those that do not. */
-export function definedSubject(system: DefinedSystem, location: TestLocation): Subject {
+/**
+ * Returns the subject for a system that a test has defined or imported. The runner is loaded lazily, because
+ * most gates pass and do not need it.
+ */
+export function definedSubject(system: DefinedSystem, location: TestLocation): GateSubject {
   return {
     required: system.properties.filter(({ id }) => id !== ASSERTIONS_HOLD),
     run: (seed) => observedRun(system, seed),
@@ -47,7 +50,7 @@ export function definedSubject(system: DefinedSystem, location: TestLocation): S
   };
 }
 
-/** The run of a seed, and what its programs have tried. */
+/** Runs a seed, and returns its result with the attempts of its programs. */
 async function observedRun(system: DefinedSystem, seed: Seed): Promise<ObservedRun> {
   const observer = system.programs === undefined ? null : programObserver();
   const result = await resultOf(system, seed, observer?.watches);

@@ -6,7 +6,7 @@ import { explore } from './explore.ts';
 
 const BOUNDS = { crashes: 0, timers: { begin: 1, 'outcome-missing': 1 }, duplicates: 0 };
 
-it('returns how far a search came that found nothing', async () => {
+it('explore returns the coverage of a search that found nothing', async () => {
   const system = twoPhaseCommit({ impatient: false });
   const whole = await explore(system, BOUNDS);
   const part = await explore(system, { ...BOUNDS, depth: 4 });
@@ -14,14 +14,14 @@ it('returns how far a search came that found nothing', async () => {
   expect(whole.states).toBeGreaterThan(part.states);
 });
 
-it('throws the report of a violation', async () => {
+it('explore throws the report of a violation', async () => {
   const error = await explore(twoPhaseCommit({ impatient: true }), BOUNDS).catch((thrown: unknown) => thrown);
   const { message } = error as Error;
   rmSync(dirname(dirname(/^ {2}html +(.*)$/m.exec(message)?.[1] ?? 'no/such/page')), { recursive: true });
   expect(message).toMatch(/VIOLATED {2}all-nodes-agree[^]*in 9 steps[^]*timer outcome-missing fires/);
 });
 
-it('refuses a misspelt bound', async () => {
+it('explore rejects a misspelt bound', async () => {
   await expect(explore(twoPhaseCommit({ impatient: false }), { crashs: 1 } as never)).rejects.toThrow(
     "there is no bound 'crashs'",
   );

@@ -52,19 +52,22 @@ export async function explore(system: DefinedSystem, options: ExploreOptions = {
   const called = new Counterexample([], explore);
   const location = thisTest();
   try {
-    const outcome = await withNeutralLocale(() => searched(system, options, location));
+    const outcome = await withNeutralLocale(() => runSearch(system, options, location));
     if (typeof outcome !== 'string') return outcome;
     throw called.saying(outcome.split('\n'));
   } catch (error) {
-    // What the command says of a system that is wrong needs no stack.
+    // The error for an invalid system needs no stack trace.
     throw error instanceof CommandError && error.kind !== 'internal'
       ? called.saying([error.line(), ...error.notes])
       : error;
   }
 }
 
-/** What was reached, or the text of the failure. The runner's code is loaded only by tests that search. */
-async function searched(
+/**
+ * Runs the search, and returns its coverage or the text of its failure. The runner's code is loaded only by
+ * tests that search.
+ */
+async function runSearch(
   system: DefinedSystem,
   options: ExploreOptions,
   location: TestLocation,

@@ -15,10 +15,13 @@ import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { resultOf } from './defined-subject.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
-import type { CampaignSubject, Subject } from './subject.ts';
+import type { CampaignSubject, GateSubject } from './subject.ts';
 import { testHost } from './test-host.ts';
 
-/** See {@link Subject.report}. The command runs the system's module, if there is one, and else what the test has defined. */
+/**
+ * See {@link GateSubject.report}. It runs the system's module if there is one, and otherwise the system as the
+ * test defined it.
+ */
 export async function reportOfDefined(
   system: DefinedSystem,
   seed: Seed,
@@ -36,7 +39,7 @@ export async function reportOfDefined(
   return runInTest(loaded.path, seed, location, backend, module === null ? byTest(location) : undefined);
 }
 
-/** See {@link Subject.campaign}. */
+/** See {@link GateSubject.campaign}. */
 export async function campaignOfDefined(
   system: DefinedSystem,
   seed: Seed,
@@ -49,7 +52,7 @@ export async function campaignOfDefined(
   const loaded =
     module === null
       ? withinTest(system, location, await digestOfModule(location.file))
-      : // What is tested is what the test has.
+      : // Test the very object that the test has, not the reloaded one.
         { ...module, system, stackOf: eitherOf(stackInFiles, module.stackOf) };
   return {
     scenario: loaded.path,
@@ -58,7 +61,9 @@ export async function campaignOfDefined(
   };
 }
 
-/** Some errors come from the system as the test has it, others from the module as it was loaded again. */
+/**
+ * Combines two stack readers, because an error can come from the test's system or from its reloaded module.
+ */
 function eitherOf(inTest: StackOf, inModule: StackOf): StackOf {
   return (error) => {
     const places = inTest(error);
@@ -66,12 +71,12 @@ function eitherOf(inTest: StackOf, inModule: StackOf): StackOf {
   };
 }
 
-/** See {@link Subject.replay}. */
+/** See {@link GateSubject.replay}. */
 export function replayOfDefined(
   system: DefinedSystem,
   file: string,
   location: TestLocation,
-): ReturnType<Subject['replay']> {
+): ReturnType<GateSubject['replay']> {
   const host = testHost();
   const backend = {
     mutants: () => [],
@@ -87,13 +92,13 @@ export function replayOfDefined(
   return replayInTest(file, backend, byTest(location));
 }
 
-/** The system as the test has it, in the place of one that was loaded from its module. */
+/** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
 function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {
   const name = basename(file).replace(/(\.(test|spec))?\.[cm]?[jt]sx?$/, '');
   return { path: `./${file}`, name, digest, system, reload: null, stackOf: stackInFiles };
 }
 
-/** How runs are repeated that only the test can make. */
+/** Returns the rerun command for runs that only the test can execute. */
 function byTest(location: TestLocation): GateCommand {
   return { test: commandOf(location, {}) };
 }

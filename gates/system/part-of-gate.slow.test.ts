@@ -9,15 +9,15 @@ import { always, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, Process, ProcessTypes } from '../../sim/index.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import type { TestLocation } from '../test-location.ts';
-import { complaintAbout } from './system-gate.ts';
+import { runGate } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
-/** As if it were in a test file of a user's, which is bundled for its digest. */
+/** The location of a test in a user's file, which is bundled to compute its digest. */
 const WHERE = { file: 'examples/lock.test.ts', test: 'a gate in parts', id: '1_0' };
 
 const folder = directoryOf(WHERE);
 
-/** What one part of a gate says; null if nothing fails in it. */
+/** Returns the error message of one shard of a gate, or null if it passes. */
 function said(
   system: DefinedSystem | string,
   options: SystemGate,
@@ -26,14 +26,17 @@ function said(
   where: TestLocation = WHERE,
 ): Promise<string | null> {
   const overrides = { replay: null, seed: null, runs: null, shard: { number, of } };
-  return complaintAbout(system, options, overrides, where);
+  return runGate(system, options, overrides, where);
 }
 
 interface Counter extends ProcessTypes {
   readonly State: number;
 }
 
-/** A node that counts its requests, and how far it may come, which is checked from `first` on. Only this test has it. */
+/**
+ * A node that counts its requests, with a limit that is checked from `first` on. It is defined only in this
+ * test.
+ */
 function counting(most: number, first = 0): DefinedSystem {
   const process: Process<Counter> = {
     timers: [],
@@ -53,14 +56,14 @@ function counting(most: number, first = 0): DefinedSystem {
   });
 }
 
-/** The files that the parts have written. */
+/** The files that the shards have written. */
 function partFiles(directory = folder): string[] {
   return readdirSync(directory)
     .filter((name) => /-\d+-of-\d+\.json$/.test(name))
     .map((name) => join(directory, name));
 }
 
-/** What the command comes to in the folder in which the tests run. */
+/** Runs the command in the folder in which the tests run. */
 async function lockstep(...argv: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
   const sandbox = new Sandbox();
   const host = { ...sandbox.host(), directory: process.cwd() };
@@ -93,8 +96,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-describe('the parts of a gate', () => {
-  it('add up to the document of a single run and of the command, in any order', async () => {
+describe('the shards of a gate', () => {
+  it('merge into the same JSON output as a single run and as the command, in any order', async () => {
     const options = { seed: 55, runs: 16 };
     const problem = await said(lock, options, 1, 1);
     expect(problem).toMatch(/^VIOLATED {2}lock: 16 runs \(seeds 55\.\.70\), 1 failure/);
@@ -109,7 +112,7 @@ describe('the parts of a gate', () => {
     expect(await documentOf(...campaign)).toEqual(whole);
   });
 
-  it('need not exercise every property, which merge finds out', async () => {
+  it('need not exercise every property, which merge checks instead', async () => {
     const idle = counting(999, 999);
     for (const number of [1, 2]) expect(await said(idle, { runs: 4 }, number, 2)).toBeNull();
     const { code, stdout } = await lockstep('merge', ...partFiles());
@@ -117,7 +120,7 @@ describe('the parts of a gate', () => {
     expect(code).toBe(4);
   });
 
-  it('can be more than there are seeds', async () => {
+  it('can outnumber the seeds', async () => {
     expect(await said(counting(0), { seed: 9, runs: 1 }, 1, 1)).toContain('seed 9');
     const whole = await documentOf('merge', ...partFiles());
     rmSync(folder, { recursive: true });
@@ -127,14 +130,14 @@ describe('the parts of a gate', () => {
     expect(await documentOf('merge', ...partFiles())).toEqual(whole);
   });
 
-  it('name the test in their commands where only it has the system', async () => {
+  it('name the test in their commands if only the test has the system', async () => {
     const problem = await said(counting(0), { seed: 5, runs: 3 }, 2, 3);
     const test = "npx vitest run examples/lock.test.ts -t 'a gate in parts'";
     expect(problem).toContain(`retest     LOCKSTEP_GATE_SEED=7 LOCKSTEP_GATE_RUNS=3 ${test}\n`);
     expect(problem).toMatch(/^ {2}replay {5}LOCKSTEP_REPLAY=\S+\/shrunk\/trace\.jsonl npx vitest run /m);
   });
 
-  it('are told apart from those of other gates, also of the same name', async () => {
+  it('are kept apart from those of other gates, even of the same name', async () => {
     const others = [WHERE, { ...WHERE, id: '1_1' }, { ...WHERE, test: 'another gate', id: '1_2' }];
     for (const number of [2, 1])
       for (const [most, where] of [999, 0, 999].map((each, at) => [each, others[at]] as const))
@@ -161,7 +164,7 @@ describe('the parts of a gate', () => {
     rmSync(another, { recursive: true });
   });
 
-  it('need a number of runs', async () => {
+  it('require a number of runs', async () => {
     expect(await said(counting(999), { budget: '1s' }, 1, 2)).toMatch(
       /^LOCKSTEP_SHARD divides a number of runs/,
     );

@@ -14,28 +14,28 @@ import type { TestLocation } from '../test-location.ts';
 import { codeDigest } from './code-digest.ts';
 import { DEFAULT_OPTIONS } from './run-in-test.ts';
 import type { GateSeeds } from './seeds-of-gate.ts';
-import type { Subject } from './subject.ts';
+import type { GateSubject } from './subject.ts';
 import type { SystemGate } from './system-gate.ts';
 import { TestMessage, testHost } from './test-host.ts';
 
-/** Which of a gate's runs are made here. */
-interface GatePart extends Pick<Shard, 'number' | 'of' | 'from'>, Pick<GateSeeds, 'own'> {
+/** The shard of a gate's runs that this process executes. */
+interface GateShard extends Pick<Shard, 'number' | 'of' | 'from'>, Pick<GateSeeds, 'own'> {
   readonly bounds: Bounds;
 }
 
 /**
- * Makes one part of a gate's runs, as `--shard` of the command does, and writes the file that `merge` adds up. A part goes on
- * after a failure, and need not exercise every property. Null if nothing is wrong; otherwise what the test's error says.
+ * Runs one shard of a gate, as `--shard` does, and writes the file for `merge`. A shard continues after a
+ * failure, and need not exercise every property. Returns the test's error message, or null if it passes.
  */
-export async function complaintAboutPart(
-  subject: Subject,
+export async function runGateShard(
+  subject: GateSubject,
   { exercise }: SystemGate,
-  { number, of, own, from, bounds }: GatePart,
+  { number, of, own, from, bounds }: GateShard,
   location: TestLocation,
 ): Promise<string | null> {
   if (bounds.runs === null)
     return 'LOCKSTEP_SHARD divides a number of runs, and this gate has only a budget: give it runs, or set LOCKSTEP_GATE_RUNS.';
-  // They belong to no range of seeds that could be added up.
+  // A scenario's own seeds are outside the range that is merged, so they run separately.
   for (const seed of own.filter((_, index) => index % of === number - 1)) {
     const { result } = await subject.run(seed);
     if (result.violation !== null) return subject.report(seed, result);
@@ -77,8 +77,8 @@ export async function complaintAboutPart(
       },
       work: () => ({
         update({ done }) {
-          const news = runBudget.news(done);
-          if (news !== null) console.log(news);
+          const progress = runBudget.progressMessage(done);
+          if (progress !== null) console.log(progress);
         },
         end: () => undefined,
       }),

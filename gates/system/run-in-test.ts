@@ -8,7 +8,7 @@ import { failureMessage, runSeed } from '../../runner/seed/run-seed.ts';
 import type { SeedResult } from '../../runner/seed/run-seed.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import type { TestLocation } from '../test-location.ts';
-import type { Subject } from './subject.ts';
+import type { GateSubject } from './subject.ts';
 import { TestMessage, testHost } from './test-host.ts';
 
 /** The options of a run that a gate does not change. */
@@ -47,7 +47,7 @@ export async function replayInTest(
   file: string,
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
   gate?: GateCommand,
-): ReturnType<Subject['replay']> {
+): ReturnType<GateSubject['replay']> {
   const message = new TestMessage();
   const replayed = await replayTrace({ file, mutant: null }, testHost(message, gate), backend);
   message.add([replayed.comparison, '', ...reportLines(replayed, message.paint)]);

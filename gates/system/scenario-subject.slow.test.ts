@@ -4,29 +4,32 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RACE_SCENARIO, raceSystem } from '../../runner/shrink/testing/race.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { codeDigest } from './code-digest.ts';
-import { complaintAbout } from './system-gate.ts';
+import { runGate } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
-/** What a gate over a scenario says; null if it passes. `overridden`: the number of runs that the environment asks for. */
+/**
+ * Returns the error message of a gate over a scenario, or null if it passes. `overridden` is the number of
+ * runs that the environment sets.
+ */
 function said(
   scenario: string,
   options: SystemGate,
   overridden: number | null = null,
 ): Promise<string | null> {
   const overrides = { replay: null, seed: null, runs: overridden, shard: null };
-  return complaintAbout(scenario, options, overrides, { file: 'scenarios/calm.test.ts', test: 'a gate' });
+  return runGate(scenario, options, overrides, { file: 'scenarios/calm.test.ts', test: 'a gate' });
 }
 
 describe('a gate over a scenario', () => {
-  it('asks for no property in its only run, as the test of a failure that is fixed', async () => {
+  it('requires no property to be exercised if it has a single run, as a regression test does', async () => {
     expect(await said('swarm', { runs: 1, seed: 42 })).toBeNull();
     const exercise = ['election-contested'];
     expect(await said('swarm', { runs: 1, seed: 42, exercise })).toContain('  election-contested: ');
-    // That the environment asks for fewer runs makes no such test of it.
+    // A single run that comes from the environment does not make it a regression test.
     expect(await said('swarm', { runs: 9, seed: 42 }, 1)).toContain('  election-contested: ');
   });
 
-  it('finds it beside the test', async () => {
+  it('finds the scenario file beside the test', async () => {
     expect(await said('./calm.yaml', { runs: 1 })).toBeNull();
     expect(await said('./clam.yaml', { runs: 1 })).toContain('there is no such file');
   });
@@ -45,7 +48,7 @@ describe('a gate over a scenario that another simulator has shrunk', () => {
     return join(sandbox.directory, 'stored.yaml');
   }
 
-  it('fails while the bug is there at other times, also in the first shard', async () => {
+  it('fails if the bug still occurs with other timings, also in the first shard', async () => {
     const file = stored(raceSystem(1020, 1400));
     expect(await said(file, { runs: 1 })).toMatch(
       /code has changed since this scenario was shrunk[^]*VIOLATED {2}no-race/,
@@ -53,7 +56,7 @@ describe('a gate over a scenario that another simulator has shrunk', () => {
     vi.spyOn(console, 'log').mockReturnValue();
     const overrides = { replay: null, seed: null, runs: null, shard: { number: 1, of: 2 } };
     const location = { file: 'scenarios/calm.test.ts', test: 'a shard' };
-    expect(await complaintAbout(file, { runs: 1 }, overrides, location)).toContain('VIOLATED  no-race');
+    expect(await runGate(file, { runs: 1 }, overrides, location)).toContain('VIOLATED  no-race');
   });
 
   it('passes with a note once it is fixed, and without one if the same code has shrunk it', async () => {

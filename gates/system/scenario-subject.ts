@@ -9,15 +9,15 @@ import { recheck } from '../../runner/shrink/recheck.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
 import { yieldNow } from './subject.ts';
-import type { Subject } from './subject.ts';
+import type { GateSubject } from './subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
- * A scenario that the command knows by this name or path.
+ * Returns the subject for a scenario, given by its name or path.
  *
- * @throws {CommandError} if there is none, or it is wrong
+ * @throws {CommandError} if the scenario is missing or invalid
  */
-export async function scenarioSubject(named: string, location: TestLocation): Promise<Subject> {
+export async function scenarioSubject(named: string, location: TestLocation): Promise<GateSubject> {
   const nameOrPath = besideTest(named, location) ?? named;
   const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
   const changes = { nodes: null, durationMicros: null, config: null, properties: null };
@@ -47,7 +47,10 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
   };
 }
 
-/** The path of a file that stands beside the test, and not in the directory that the tests were started in. */
+/**
+ * Resolves a scenario's path relative to the test file, if it does not exist in the current directory.
+ * Returns null otherwise.
+ */
 function besideTest(path: string, { file }: TestLocation): string | null {
   if (!isScenarioPath(path) || existsSync(path)) return null;
   const beside = join(dirname(file), path).replaceAll('\\', '/');

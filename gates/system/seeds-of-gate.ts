@@ -1,23 +1,24 @@
 import type { Seed } from '../../reports/index.ts';
 import { firstSeed } from '../environment-overrides.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
-import type { Subject } from './subject.ts';
+import type { GateSubject } from './subject.ts';
 import type { SystemGate } from './system-gate.ts';
 
-/** With which seeds a gate runs. */
+/** The seeds that a gate runs. */
 export interface GateSeeds {
-  /** These come first, whatever the number of runs: a scenario asks for them itself, and the others do not have them. */
+  /** The scenario's own seeds that are not in the range. They run first, whatever the number of runs. */
   readonly own: readonly Seed[];
-  /** The first of the others, which are one after the other. */
+  /** The first seed of the consecutive range. */
   readonly from: number;
 }
 
 /**
- * A seed that the gate names replaces those of its scenario, and one that the environment names for all gates replaces both. But a
- * failure that was found once is looked for in every build. `isRegression`: whether the gate is there for nothing else.
+ * Chooses a gate's seeds. The gate's seed overrides the scenario's, and the environment's overrides both.
+ * However, the seed of a known failure runs in every build. `isRegression` says that the gate exists only for
+ * that failure.
  */
 export function seedsOfGate(
-  { seeds = [] }: Pick<Subject, 'seeds'>,
+  { seeds = [] }: Pick<GateSubject, 'seeds'>,
   { seed }: Pick<SystemGate, 'seed'>,
   overrides: Pick<EnvironmentOverrides, 'seed'>,
   isRegression: boolean,

@@ -2,42 +2,42 @@ import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simula
 import type { GateCommand, RunEvidence, Seed } from '../../reports/index.ts';
 import type { PropertyInfo, RunResult } from '../../sim/index.ts';
 
-/** How a run came out, and what was tried in it. */
+/** The result of a run, with the attempts that show whether it tested anything. */
 export interface ObservedRun extends RunEvidence {
   readonly result: RunResult;
 }
 
-/** What a gate runs, by seed. */
-export interface Subject {
+/** The system or scenario that a gate tests, with the operations that the gate needs. */
+export interface GateSubject {
   /** The properties that must be exercised, if the gate does not name them. */
   readonly required: readonly PropertyInfo[];
-  /** The seeds that a scenario asks for itself; absent: none. */
+  /** The seeds that a scenario file asks for, if any. */
   readonly seeds?: readonly Seed[];
   run(seed: Seed): Promise<ObservedRun>;
-  /** Makes the run of a seed again. `first`: how it came out. */
+  /** Repeats the run of a seed to check determinism. `first` is its earlier result. */
   repeat(seed: Seed, first: RunResult): Promise<RepeatedRun>;
-  /** Has the command run a seed that fails: it writes the files, and makes the failure smaller. Returns what it says. */
+  /** Reruns a failing seed with the runner, which writes its files and shrinks it. Returns the report. */
   report(seed: Seed, failed: RunResult): Promise<string>;
-  /** The same for the command's campaigns. `seed`: the first one. */
+  /** Prepares the subject for the runner's campaigns. `seed` is the first seed. */
   campaign(seed: number): Promise<CampaignSubject>;
   /**
-   * Tries other timings of a scenario that another simulator has shrunk. Returns the report if one fails; otherwise it logs a
-   * note. Null if none fails, or the scenario is no such one.
+   * Tries other timings of a scenario that another simulator version has shrunk. Returns the report if one
+   * fails. Otherwise it logs a note if the scenario is stale, and returns null.
    */
   recheck?(): Promise<string | null>;
-  /** Has the command replay a trace. */
+  /** Replays a trace with the runner, and returns its verdict and report. */
   replay(trace: string): Promise<{ readonly violated: boolean; readonly text: string }>;
 }
 
-/** What a campaign within a test runs. */
+/** The scenario of a campaign that runs inside a test. */
 export interface CampaignSubject extends Pick<SimulationBackend, 'open'> {
-  /** What the command calls it: a name or a path. */
+  /** The scenario's name or path. */
   readonly scenario: string;
-  /** The test, where the command cannot make the runs on its own. */
+  /** The test to rerun, if the command cannot execute the runs on its own. */
   readonly gate?: GateCommand;
 }
 
-/** Lets vitest have a turn, or it takes the test for one that hangs. */
+/** Yields to the event loop, so that vitest does not consider the test to be hanging. */
 export function yieldNow(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);

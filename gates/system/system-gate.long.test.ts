@@ -12,19 +12,19 @@ import type { DefinedSystem, Process, ProcessTypes } from '../../sim/index.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import { Project, failureOf } from '../testing/project.ts';
-import { complaintAbout } from './system-gate.ts';
+import { runGate } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
 const WHERE = { file: 'gates/system/system-gate.long.test.ts', test: 'a gate of the test' };
 const NO_WISHES: EnvironmentOverrides = { replay: null, seed: null, runs: null, shard: null };
 
-/** What a gate says; null if it passes. */
+/** Returns a gate's error message, or null if it passes. */
 function said(
   system: DefinedSystem | string,
   options: SystemGate,
   overrides: Partial<EnvironmentOverrides> = {},
 ): Promise<string | null> {
-  return complaintAbout(system, options, { ...NO_WISHES, ...overrides }, WHERE);
+  return runGate(system, options, { ...NO_WISHES, ...overrides }, WHERE);
 }
 
 interface Sender extends ProcessTypes {
@@ -65,7 +65,7 @@ function traceOf(said: string | null): string {
 }
 
 describe('a gate over a system', () => {
-  it('tries as many seeds as it should, and one of them twice', async () => {
+  it('runs the requested number of seeds, and one of them twice', async () => {
     const generated: (number | string)[] = [];
     const system = sending(() => 0);
     const counted: DefinedSystem = {
@@ -85,7 +85,7 @@ describe('a gate over a system', () => {
     expect(generated).toEqual([1, 1]);
   });
 
-  it('names the place where a process is not pure', async () => {
+  it('names the source location of an impure process', async () => {
     expect(
       await said(
         sending(() => Math.random()),
@@ -156,7 +156,7 @@ describe('a gate over a system', () => {
     expect(existsSync(trace.replace('/trace.jsonl', '.old2'))).toBe(false);
   });
 
-  it('runs what shrinking has left, as a test that it stays fixed', async () => {
+  it('runs a shrunk scenario as a regression test', async () => {
     const first = await said(lockSystem({ saves: false }), { runs: 1, seed: 4 });
     // The file holds the seed.
     const [, scenario = ''] = /^ {2}run +npm run sim -- --scenario (.*)$/m.exec(first ?? '') ?? [];
@@ -224,7 +224,7 @@ describe('a test file with gates', () => {
     project.remove();
   });
 
-  /** What a command that a report shows comes to in the project's folder. */
+  /** Runs a command from a report in the project's folder. */
   async function lockstep(line: string): Promise<{ code: number; said: string }> {
     const sandbox = new Sandbox();
     const host = { ...sandbox.host(), directory: project.directory };
@@ -242,7 +242,7 @@ describe('a test file with gates', () => {
     expect(stdout).toContain('2 failed | 1 passed (3)');
   });
 
-  it('names the page of the run in an annotation of the test', () => {
+  it("names the run's HTML report in an annotation of the test", () => {
     const pages = [...stdout.matchAll(/HTML report: (reports\/out\/gates\/\S+\/report\.html)/g)];
     expect(pages.length).toBeGreaterThanOrEqual(2);
     for (const [, page = ''] of pages) expect(existsSync(join(project.directory, page)), page).toBe(true);
@@ -263,7 +263,7 @@ describe('a test file with gates', () => {
     expect((await lockstep(`${scenario} --no-shrink --quiet`)).code).toBe(1);
   });
 
-  it('begins with the shrunk run and the command that replays it, then has the run as it was found', () => {
+  it('shows the shrunk run and its replay command first, and then the original run', () => {
     const report = failureOf('has one token', stdout);
     expect(report).toMatch(
       /VIOLATED {2}.*\n {2}ring, seed \d+, shrunk to [^]*?\n {2}actual [^]*?\n {2}replay +\S.*\/shrunk\/trace\.jsonl\n/,
@@ -273,7 +273,7 @@ describe('a test file with gates', () => {
     expect(commandsIn(found, 'run')).toEqual([expect.stringMatching(/ --system \.\/ring\.ts$/)]);
   });
 
-  it('makes parts of its runs, which the command adds up', async () => {
+  it('runs shards, which the command merges', async () => {
     const { stdout, status } = project.typed(
       "LOCKSTEP_SHARD=1/1 LOCKSTEP_GATE_RUNS=4 npx vitest run token.test.ts -t 'passes'",
     );
@@ -284,7 +284,7 @@ describe('a test file with gates', () => {
     expect(code).toBe(0);
   });
 
-  it('is to replay what only the test can define', () => {
+  it('tells the user to replay through the test if only the test defines the system', () => {
     const [replay = ''] = commandsIn(failureOf('is defined here', stdout), 'replay');
     const [, trace = ''] =
       /^LOCKSTEP_REPLAY=(\S+) npx vitest run token\.test\.ts -t 'is defined here'$/.exec(replay) ?? [];

@@ -28,10 +28,11 @@ export interface SystemGate {
 }
 
 /**
- * The body of a test that runs a system, or a scenario by its name or path, with one seed after the other. It rejects with the report
- * of the first run that violates a property. `onReport` receives the path of its HTML page.
+ * Returns the body of a test that runs a system, or a scenario by its name or path, with one seed after
+ * another. The body rejects with the report of the first failing run, and passes the path of its HTML report
+ * to `onReport`.
  *
- * @param from the function that the user has called
+ * @param from the function that the user called
  */
 export function gateTest(
   name: string,
@@ -44,7 +45,7 @@ export function gateTest(
   const declared = new Counterexample([], from);
   return async (location, onReport) => {
     const overrides = readOverrides(process.env, () => Math.floor(Math.random() * 2 ** 31));
-    const problem = await complaintAbout(system, options, overrides, location);
+    const problem = await runGate(system, options, overrides, location);
     if (problem === null) return;
     const page = /^ {2}html +(\S.*)$/m.exec(problem)?.[1];
     if (page !== undefined) await onReport?.(page);
@@ -52,8 +53,11 @@ export function gateTest(
   };
 }
 
-/** Makes the runs, or the one that is to be replayed. Null if nothing is wrong; otherwise what the test's error says. */
-export async function complaintAbout(
+/**
+ * Executes a gate's runs, or the requested replay. Returns the test's error message, or null if the gate
+ * passes.
+ */
+export async function runGate(
   ...gate: [
     system: DefinedSystem | string,
     options: SystemGate,
@@ -62,16 +66,16 @@ export async function complaintAbout(
   ]
 ): Promise<string | null> {
   try {
-    return await withNeutralLocale(() => complaintAboutRuns(...gate));
+    return await withNeutralLocale(() => runGateSeeds(...gate));
   } catch (error) {
-    // What the command says of a system that is wrong needs no stack.
+    // The error for an invalid system needs no stack trace.
     if (error instanceof CommandError && error.position !== null)
       return [error.line(), ...error.notes].join('\n');
     throw error;
   }
 }
 
-async function complaintAboutRuns(
+async function runGateSeeds(
   system: DefinedSystem | string,
   options: SystemGate,
   overrides: EnvironmentOverrides,
@@ -87,12 +91,12 @@ async function complaintAboutRuns(
     console.log(text);
     return null;
   }
-  // What has violated a property may well not exercise it any more once it is fixed.
+  // Once its bug is fixed, a shrunk scenario may no longer exercise the property.
   const isRegression = typeof system === 'string' && options.runs === 1;
   const { own, from } = seedsOfGate(subject, options, overrides, isRegression);
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
   if (overrides.shard !== null) {
-    const { complaintAboutPart } = await import('./part-of-gate.ts');
+    const { complaintAboutPart: runGateShard } = await import('./part-of-gate.ts');
     const problem = await complaintAboutPart(
       subject,
       options,
@@ -107,9 +111,9 @@ async function complaintAboutRuns(
   let done = 0;
   for (; done < own.length || runBudget.allows(done - own.length); done += 1) {
     const seed = own[done] ?? from + done - own.length;
-    const made = await subject.run(seed);
-    const { result } = made;
-    evidence.add(made);
+    const observed = await subject.run(seed);
+    const { result } = observed;
+    evidence.add(observed);
     const { violation } = result;
     // One run that passes is repeated, and every run that fails.
     if (done === 0 || violation !== null) {
@@ -122,8 +126,8 @@ async function complaintAboutRuns(
       return `${await subject.report(seed, result)}\n\nRun ${done + 1}${total} was the first to fail.`;
     }
     for (const each of result.properties) if (each.exercised > 0) exercised.add(each.id);
-    const news = done < own.length ? null : runBudget.news(done + 1 - own.length);
-    if (news !== null) console.log(news);
+    const progress = done < own.length ? null : runBudget.progressMessage(done + 1 - own.length);
+    if (progress !== null) console.log(progress);
   }
   const stillFailing = await subject.recheck?.();
   if (typeof stillFailing === 'string') return stillFailing;
@@ -136,7 +140,7 @@ async function complaintAboutRuns(
       `Nothing was violated in ${formatCount(done, 'run')}, and nothing was tested:`,
       ...indented(vacuous),
     ].join('\n');
-    // A plan that was made small may well ask in vain where nothing is wrong any more: that is said, and no failure.
+    // Once its bug is fixed, a shrunk plan's requests may all fail legitimately, so this is only logged.
     if (!isRegression || evidence.evidence.programs.some(neverRuns)) return problem;
     console.log(problem);
   }

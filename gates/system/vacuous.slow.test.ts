@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { complaintAbout } from './system-gate.ts';
+import { runGate } from './system-gate.ts';
 import { always, defineSystem, httpClient, program } from '../../exports/index.ts';
 import { campaignDocumentSchema, runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { createBackend } from '../../runner/create-backend.ts';
@@ -35,7 +35,7 @@ function write(name: string, text: string): void {
   writeFileSync(join(sandbox.directory, name), text);
 }
 
-/** The campaign over a system with these nodes and requests, with its exit code. */
+/** Runs a campaign over a system with these nodes and requests, and returns its output and exit code. */
 async function campaignOf(nodes: string, requests: string, ...options: string[]) {
   write(
     'system.ts',
@@ -53,7 +53,7 @@ async function campaignOf(nodes: string, requests: string, ...options: string[])
 const SERVED = `server: program('./server.ts')`;
 const ANN = `ann: [{ url: 'http://server:8080' }]`;
 
-describe('a campaign has tested nothing', () => {
+describe('a campaign is vacuous', () => {
   it.each([
     [
       'whose requests go to the wrong port',
@@ -99,14 +99,14 @@ describe('a campaign has tested nothing', () => {
       'no program reached another',
     ],
   ])('%s', async (_what, nodes, requests, reason) => {
-    // Whatever is checked: what the user leaves out need not be exercised.
+    // The selection of properties makes no difference, although omitted ones need not be exercised.
     const { code, document } = await campaignOf(nodes, requests, '--properties', 'it-holds');
     expect(document.vacuous?.join('\n')).toContain(reason);
     expect([code, document.verdict]).toEqual([4, 'vacuous']);
   });
 });
 
-describe('a campaign has tested something', () => {
+describe('a campaign is not vacuous', () => {
   it.each([
     ['whose requests are answered', `${SERVED}, ann: httpClient()`, ANN],
     ['of a program that is alone', `ann: program('./client.ts')`, `ann: [{ call: 'works' }]`],
@@ -116,7 +116,7 @@ describe('a campaign has tested something', () => {
     expect([code, document.verdict, document.vacuous]).toEqual([0, 'passed', undefined]);
   });
 
-  it('where some calls are rejected, and says so', async () => {
+  it('if only some calls are rejected, which it reports', async () => {
     const nodes = `${SERVED}, ann: program('./client.ts'), bob: httpClient()`;
     const requests = `${ANN.replace('ann', 'bob')}, ann: [{ call: 'loud' }]`;
     const { code, document } = await campaignOf(nodes, requests, '--junit', 'results.xml');
@@ -165,7 +165,7 @@ it('a campaign and a run name the request that never succeeded while others did,
   }
 });
 
-it('names the cause everywhere', async () => {
+it('every output format names the reason why nothing was tested', async () => {
   const nodes = `server: program('./ended.ts', { restart: '1s' }), ann: httpClient()`;
   await campaignOf(nodes, ANN, '--junit', 'results.xml');
   const junit = readFileSync(join(sandbox.directory, 'results.xml'), 'utf8');
@@ -178,7 +178,7 @@ it('names the cause everywhere', async () => {
   expect(sandbox.stdout).toMatch(/^VACUOUS {2}system, seed 1: 1 node, 1 client, /);
   expect(sandbox.stdout).toMatch(/^ {2}vacuous {4}none of \d+ requests succeeded: /m);
   expect(sandbox.stdout.match(/server exited/g)).toHaveLength(1);
-  // More seeds would show as little.
+  // More seeds would not help here.
   const page = 'npm run sim -- --seed 1 --system ./system.ts --duration 30s --report';
   expect(sandbox.stdout).toContain(`next       ${page}`);
   await sandbox.run(backend, ...run.slice(0, 2), '--seeds', '1..2', '--jobs', '1', '--duration', '30s');
@@ -197,7 +197,7 @@ it('names the cause everywhere', async () => {
   const overrides = { replay: null, seed: null, runs: null, shard: null };
   const where = { file: 'gates/system/vacuous.slow.test.ts', test: 'a gate' };
   const options = { runs: 1, exercise: ['it-holds'] };
-  const said = (await complaintAbout(system, options, overrides, where)) ?? '';
+  const said = (await runGate(system, options, overrides, where)) ?? '';
   const words = (text: string): string => text.replace(/[\d,]+/g, '#');
   expect(words(said)).toContain(words(vacuous[0] ?? 'no reason'));
 });

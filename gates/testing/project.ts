@@ -12,15 +12,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../../dev/documents/testing/readme.ts';
 
-/** What the files of a project need beside themselves. */
-const HOUSE = [
+/** The files and folders of the checkout that are linked into a test project. */
+const LINKED_PATHS = [
   ...['core', 'sim', 'scenarios', 'cli', 'gates', 'node_modules', 'package.json'],
   'vitest.config.ts',
 ];
 
-/** What a command has come to. */
-export interface Typed {
-  /** Both streams. */
+/** The output and exit status of a shell command. */
+export interface ShellResult {
+  /** The combined stdout and stderr. */
   readonly stdout: string;
   readonly status: number | null;
 }
@@ -30,10 +30,10 @@ export class Project {
   readonly directory = mkdtempSync(join(tmpdir(), 'lockstep-project-'));
 
   constructor(files: Readonly<Record<string, string>>) {
-    // What the tests find is written to reports/out, and belongs to the project.
+    // The tests write their findings to reports/out, which must belong to the project.
     mkdirSync(join(this.directory, 'reports'));
     const reports = readdirSync(join(ROOT, 'reports')).filter((name) => name !== 'out');
-    for (const name of [...HOUSE, ...reports.map((each) => join('reports', each))])
+    for (const name of [...LINKED_PATHS, ...reports.map((each) => join('reports', each))])
       symlinkSync(join(ROOT, name), join(this.directory, name));
     for (const [name, text] of Object.entries(files)) this.write(name, text);
   }
@@ -48,8 +48,8 @@ export class Project {
     return readFileSync(join(this.directory, name), 'utf8');
   }
 
-  /** Runs a command there as a user would; without the environment of the vitest that is running. */
-  typed(command: string): Typed {
+  /** Runs a shell command in the project as a user would, without the running vitest's environment. */
+  typed(command: string): ShellResult {
     const environment = Object.entries(process.env).filter(
       ([name]) => !/^(VITEST|LOCKSTEP|NODE_ENV|TEST$)/.test(name),
     );
@@ -61,13 +61,13 @@ export class Project {
     return { stdout, status };
   }
 
-  /** Takes the folder away. */
+  /** Deletes the folder. */
   remove(): void {
     rmSync(this.directory, { recursive: true, force: true });
   }
 }
 
-/** What vitest says of a test that failed, up to the place in the file. */
+/** Extracts vitest's message for a failed test, up to the source location. */
 export function failureOf(test: string, stdout: string): string {
   const at = stdout.indexOf(` > ${test}\n`, stdout.indexOf(' FAIL '));
   if (at < 0) throw new Error(`vitest reports no failed test '${test}':\n${stdout}`);

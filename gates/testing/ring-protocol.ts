@@ -16,14 +16,18 @@ export const NAMES: readonly string[] = ['a', 'b', 'c'];
 
 const WORK: [number, number] = [10 * MILLISECOND, 20 * MILLISECOND];
 
-/** The first node makes the token. With `again` it does so each time that it starts, which is wrong; else only at first. */
+/**
+ * Returns a ring member. The first node creates the token: once, or with `again` at every start, which is the
+ * bug.
+ */
 function member(again: boolean): Process<Ring> {
   let made = false;
   return {
     timers: ['work'],
     start(self, _disk, _incarnation, _now, out) {
       const holds = self === 0 && (again || !made);
-      // Kept outside its state, which a process must not do; here it is right, as each run has a process of its own.
+      // A process must not keep data outside its state. It is safe here, because each run creates its own
+      // process.
       made ||= self === 0;
       if (holds) out.setTimer(0, ...WORK);
       return { self, holds };
@@ -66,7 +70,7 @@ const families: readonly PropertyFamily<Ring>[] = [
   },
 ];
 
-/** A quiet run of the ring, of ten seconds. */
+/** Returns a fault-free, ten-second run of the ring. */
 export function ringSpec(seed: number, makesTokensAgain = true): RunSpec<Ring> {
   const process = member(makesTokensAgain);
   return {

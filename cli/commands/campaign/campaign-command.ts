@@ -11,7 +11,7 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { CampaignCommand } from '../../options/command-request.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 import { showKept } from '../run/show-run.ts';
 import type { Action } from '../../subcommand.ts';
 import { showCampaign } from './show-campaign.ts';
@@ -19,7 +19,7 @@ import { showCampaign } from './show-campaign.ts';
 /** Runs a campaign, prints its summary, and returns the exit code. */
 export async function executeCampaign(
   request: CampaignCommand,
-  show: Show,
+  show: Printer,
   host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {

@@ -8,13 +8,13 @@ import type { ExitCode } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf, outOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { showCampaign } from './show-campaign.ts';
 
 /** Prints the merged campaigns. The most severe verdict decides the exit code. */
-function executeMerge(request: MergeRequest, show: Show, host: CommandHost): ExitCode {
+function executeMerge(request: MergeRequest, show: Printer, host: CommandHost): ExitCode {
   const merged = mergeShards(request, host);
   const [last, ...earlier] = merged
     .map(({ gate, summary, rerun }) => {
@@ -28,7 +28,7 @@ function executeMerge(request: MergeRequest, show: Show, host: CommandHost): Exi
   return [EXIT.violated, EXIT.vacuous].find((code) => codes.includes(code)) ?? EXIT.passed;
 }
 
-function showMerged(merged: readonly MergedCampaign[], show: Show): void {
+function showMerged(merged: readonly MergedCampaign[], show: Printer): void {
   const [only, ...others] = merged;
   if (only !== undefined && others.length === 0) showCampaign(only.summary, only.rerun, show);
   else if (show.json)
@@ -47,22 +47,22 @@ function showMerged(merged: readonly MergedCampaign[], show: Show): void {
 export const MERGE: Subcommand<Request & MergeRequest & JunitOptions> = {
   name: 'merge',
   about: 'combine the results of a campaign split with --shard',
-  words: [['<file...>', 'the shard files, or a folder that contains them']],
+  positionals: [['<file...>', 'the shard files, or a folder that contains them']],
   takes: 'the files that --shard has written: merge reports/out/*-of-16.json',
-  accepts: [...SHOWING, 'junit', 'report', 'out'],
+  accepts: [...OUTPUT_OPTIONS, 'junit', 'report', 'out'],
   help: withActualCommand(`Also accepted: --report (HTML report of the whole campaign), --out, --junit, --json, --quiet, --verbose.
 
 Example:
   npm run sim -- --seeds 1..1600 --shard 3/16      on the third of sixteen machines
   npm run sim -- merge reports/out/*-of-16.json    the same result as on one machine
 `),
-  read: ({ words, raw }) => ({
-    files: words.map((file) => pathValue('merge', file)),
+  read: ({ positionals, raw }) => ({
+    files: positionals.map((file) => pathValue('merge', file)),
     page: raw.report === true,
     out: outOf(raw),
     junit: junitOf(raw),
   }),
   inputs: ({ files }) => files,
-  mostBytes: MAX_LINES_BYTES,
+  maxInputBytes: MAX_LINES_BYTES,
   execute: executeMerge,
 };

@@ -5,13 +5,13 @@ import {
   campaignVerdictLine,
 } from '../../../reports/index.ts';
 import type { CampaignSummary, Rerun } from '../../../reports/index.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 
 /**
  * Prints a campaign as JSON, as one line or as a summary, according to the options. `rerun` has the options
  * that, together with a seed, repeat one of its runs.
  */
-export function showCampaign(summary: CampaignSummary, rerun: Rerun, show: Show): void {
+export function showCampaign(summary: CampaignSummary, rerun: Rerun, show: Printer): void {
   if (show.json) show.document(campaignDocument(summary));
   else if (show.quiet) show.lines([campaignVerdictLine(summary, show.paint)]);
   else {

@@ -101,7 +101,7 @@ describe('a campaign with --until-covered', () => {
   });
 
   it('is rejected if the scenario has no coverage goal', async () => {
-    bench.unknowing = true;
+    bench.hasNoStates = true;
     expect(await run('--seeds', '1..9', '--json')).toBe(2);
     const { error } = errorDocumentSchema.parse(JSON.parse(sandbox.stdout));
     expect(error).toMatchObject({

@@ -13,9 +13,9 @@ import type { RunCommand } from '../../options/command-request.ts';
 import { explainTimeOf } from '../../options/raw-options.ts';
 import { runOrCampaign } from '../../options/run-or-campaign.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 import { executeRun } from '../run/run-command.ts';
-import { SHOWING } from '../../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
 /** The options of the `explain` command. */
@@ -32,7 +32,7 @@ interface ExplainRequest extends Request {
 
 async function explain(
   request: ExplainRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
@@ -47,7 +47,7 @@ async function explain(
   return showExplanation(await explainSeed(run, forMs, host, system.backend), show);
 }
 
-function showExplanation(explanation: Explanation, show: Show): ExitCode {
+function showExplanation(explanation: Explanation, show: Printer): ExitCode {
   if (show.json) show.document(explanationDocument(explanation));
   else show.lines(explanationReport(explanation, show.paint).slice(0, show.quiet ? 1 : undefined));
   return explanation.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
@@ -57,9 +57,9 @@ function showExplanation(explanation: Explanation, show: Show): ExitCode {
 export const EXPLAIN: Subcommand<ExplainRequest> = {
   name: 'explain',
   about: 'find the faults that made clients wait in a run',
-  words: [['[run]', 'its trace.jsonl, its scenario, or a module that defines a system']],
+  positionals: [['[run]', 'its trace.jsonl, its scenario, or a module that defines a system']],
   accepts: [
-    ...SHOWING,
+    ...OUTPUT_OPTIONS,
     'seed',
     'scenario',
     'system',
@@ -85,7 +85,7 @@ Examples:
 The run is repeated with fewer faults and other delays to find the faults that cause each wait:
 with only these faults the wait recurs, and without them it does not.
 `),
-  read({ words: [target], raw }) {
+  read({ positionals: [target], raw }) {
     const isTrace = target !== undefined && /[./]/.test(target) && !isScenario(target);
     if (target !== undefined && (raw.scenario ?? raw.system) !== undefined)
       throw new CommandError(
@@ -116,7 +116,7 @@ with only these faults the wait recurs, and without them it does not.
     };
   },
   inputs: ({ trace, run }) => (trace === null ? inputsOfRun(run) : [trace]),
-  mostBytes: MAX_LINES_BYTES,
+  maxInputBytes: MAX_LINES_BYTES,
   execute: explain,
 };
 

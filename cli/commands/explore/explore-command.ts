@@ -14,13 +14,13 @@ import type { RawOptions } from '../../options/raw-options.ts';
 import {
   integerValue,
   pathValue,
-  scenarioBesideSystem,
+  scenarioWithSystemError,
   seedValue,
   systemValue,
-  wordListValue,
+  nameListValue,
 } from '../../options/values.ts';
-import { SHOWING } from '../../subcommand.ts';
-import type { Given, Request, Subcommand } from '../../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
+import type { SubcommandArguments, Request, Subcommand } from '../../subcommand.ts';
 
 const DEFAULT_MS = 60_000;
 const MAX_TIMES = 1_000_000;
@@ -41,7 +41,7 @@ export const EXPLORE: Subcommand<Request & ExploreRequest> = {
     ['--strategy <NAME>', 'breadth, walks, or both (default)'],
     ['--no-reduction', 'disable symmetry and partial-order reduction'],
   ],
-  accepts: [...SHOWING, 'system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out'],
+  accepts: [...OUTPUT_OPTIONS, 'system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out'],
   help: withActualCommand(`Also accepted: --system, --scenario, --for (default: 60s), --jobs, --seed (of the walks; default: 1),
 --properties, --mutant, --out, --json, --quiet. A system can have other defaults: see docs/explore.md.
 
@@ -66,7 +66,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
       forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
       jobs: jobsOf(raw),
       seed: typeof raw.seed === 'string' ? seedValue(raw.seed) : 1,
-      properties: raw.properties === undefined ? null : wordListValue('--properties', raw.properties),
+      properties: raw.properties === undefined ? null : nameListValue('--properties', raw.properties),
       mutant: raw.mutant ?? null,
       out: outOf(raw),
     };
@@ -84,7 +84,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
 };
 
 function searchTargetOf({ system, scenario }: RawOptions): string {
-  if (system !== undefined && scenario !== undefined) throw scenarioBesideSystem();
+  if (system !== undefined && scenario !== undefined) throw scenarioWithSystemError();
   if (system !== undefined) return systemValue(system);
   if (scenario === undefined)
     throw new CommandError(
@@ -103,13 +103,13 @@ function notSearchableError(scenario: string): CommandError {
   );
 }
 
-function boundsOf(own: Given['own']): SearchBounds {
+function boundsOf(own: SubcommandArguments['own']): SearchBounds {
   const bounds = (['requests', 'crashes', 'timers', 'duplicates'] as const).flatMap(
     (name): (readonly [string, SearchBounds['timers']])[] => {
       const text = own[name];
       if (typeof text !== 'string') return [];
       if (name !== 'timers' || !text.includes('=')) return [[name, boundValue(`--${name}`, text)] as const];
-      const named = wordListValue('--timers', text).map((pair) => {
+      const named = nameListValue('--timers', text).map((pair) => {
         const [timer = '', times = ''] = pair.split(/=(?=[^=]*$)/);
         return [timer.trim(), boundValue(`--timers ${timer}`, times)] as const;
       });

@@ -10,8 +10,8 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { integerValue, pathValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { historyInSlices } from './history-file.ts';
 import { HISTORY_MODELS, rulesOf } from './history-models.ts';
@@ -45,7 +45,7 @@ const EXIT_CODES: Readonly<Record<HistoryVerdict, ExitCode>> = {
  */
 export async function checkHistory(
   request: CheckHistoryRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
 ): Promise<ExitCode> {
   const { file, model, steps } = request;
@@ -154,14 +154,14 @@ const MAX_STEPS = 1_000_000_000_000;
 export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
   name: 'check-history',
   about: 'check whether a client history is linearizable, and show where it is not',
-  words: [['<file>', 'a history: JSON Lines, EDN of Jepsen or Maelstrom, or a log for Porcupine']],
+  positionals: [['<file>', 'a history: JSON Lines, EDN of Jepsen or Maelstrom, or a log for Porcupine']],
   takes: 'the history to check: check-history history.jsonl --model kv',
   options: [
     ['--model <MODEL>', `the data model: ${HISTORY_MODELS.join(', ')}`],
     ['--initial <VALUE>', 'initial value of each register or key, such as 0 (default: none)'],
     ['--steps <N>', 'max steps of the search (default: 50,000,000)'],
   ],
-  accepts: SHOWING,
+  accepts: OUTPUT_OPTIONS,
   help: withActualCommand(`Also accepted: --json, --quiet, --verbose.
 
 Example:
@@ -191,14 +191,14 @@ Exit codes: 0 linearizable; 1 not linearizable: the smallest window that no orde
 2 invalid file: line and column are reported; 4 vacuous: no operation was completed (none has type
 ok), or undecided: the search reached the limit of --steps.
 `),
-  read: ({ words: [file = ''], own: { model, initial, steps } }) => ({
+  read: ({ positionals: [file = ''], own: { model, initial, steps } }) => ({
     file: pathValue('check-history', file),
     model: historyModelOf(model),
     ...(typeof initial === 'string' ? { initial: initialValue(initial) } : {}),
     steps: typeof steps === 'string' ? integerValue('--steps', steps, 1, MAX_STEPS) : null,
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MAX_LINES_BYTES,
+  maxInputBytes: MAX_LINES_BYTES,
   execute: checkHistory,
 };
 

@@ -9,8 +9,8 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { oneOf } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { POSTGRES_FILES } from './postgres-files.ts';
 import { STARTER_FILES, workflowFile } from './starter-files.ts';
@@ -64,7 +64,7 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
 /** Writes a small example system, its test and a GitHub workflow. It never replaces a file. */
 export function init(
   { example }: { readonly example: InitExample },
-  show: Show,
+  show: Printer,
   { directory }: CommandHost,
 ): ExitCode {
   const { system, seeds, remark, needs } = EXAMPLES[example];
@@ -117,7 +117,7 @@ function missingForTest(
   return missing.length === 0 ? [] : [['for the test', `${addForDevelopment} ${missing.join(' ')}`]];
 }
 
-async function initService(show: Show, host: CommandHost): Promise<ExitCode> {
+async function initService(show: Printer, host: CommandHost): Promise<ExitCode> {
   const { systemFile, guess, port } = await setUpService(host);
   if (show.json)
     show.document({
@@ -134,9 +134,11 @@ async function initService(show: Show, host: CommandHost): Promise<ExitCode> {
 export const INIT: Subcommand<InitRequest> = {
   name: 'init',
   about: 'create an example with a bug, or a system for your own service',
-  words: [['[example]', 'tickets (the default); postgres: a service with PostgreSQL; service: this project']],
-  accepts: SHOWING,
-  read: ({ words: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),
+  positionals: [
+    ['[example]', 'tickets (the default); postgres: a service with PostgreSQL; service: this project'],
+  ],
+  accepts: OUTPUT_OPTIONS,
+  read: ({ positionals: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),
   execute: ({ example }, show, host) =>
     example === 'service' ? initService(show, host) : init({ example }, show, host),
 };

@@ -7,8 +7,8 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { memberTable } from './member-table.ts';
 import type { ShownMember } from './member-table.ts';
@@ -59,7 +59,7 @@ const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or
 /** Sends an operator's request to a controller on this machine, and prints the response. */
 export async function sendControllerRequest(
   request: CtlRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
 ): Promise<ExitCode> {
   const { config, verb, backup } = request;
@@ -92,7 +92,12 @@ export async function sendControllerRequest(
   return EXIT.passed;
 }
 
-async function keepBackup(file: string, content: Buffer, show: Show, host: CommandHost): Promise<ExitCode> {
+async function keepBackup(
+  file: string,
+  content: Buffer,
+  show: Printer,
+  host: CommandHost,
+): Promise<ExitCode> {
   await writeNewFile(resolve(host.directory, file), content).catch((error: unknown) => {
     const notes = ['A backup does not overwrite files: name a new file in an existing folder.'];
     throw new CommandError('output', `cannot write the backup: ${reasonOf(error)}`, {
@@ -142,7 +147,7 @@ function doneLine({ verb, controller }: CtlRequest, { unchanged }: { readonly un
 export const CTL: Subcommand<CtlRequest> = {
   name: 'ctl',
   about: 'list and change the members of a cluster, back it up, or recover it',
-  words: [
+  positionals: [
     ['<request>', Object.keys(VERBS).join(', ')],
     ['[controller]', 'its address to add it, otherwise its id; for backup and restore, a file'],
   ],
@@ -150,7 +155,7 @@ export const CTL: Subcommand<CtlRequest> = {
     ['--learner', 'with add: add it as a non-voter'],
     ['--yes', 'with recover and restore: skip the confirmation'],
   ],
-  accepts: [...SHOWING, 'config'],
+  accepts: [...OUTPUT_OPTIONS, 'config'],
   help: withActualCommand(`It needs --config: the YAML of a controller that runs on this machine. Also accepted: --json, --quiet.
 
 Examples:
@@ -164,7 +169,7 @@ Any member accepts requests. If the cluster refuses, the exit code is 2. See doc
 recover and restore make a stopped controller the only member of a new cluster: with its own
 data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/recovery.md.
 `),
-  read({ words: [name = '', controller], own: { learner, yes }, raw: { config } }) {
+  read({ positionals: [name = '', controller], own: { learner, yes }, raw: { config } }) {
     if (config === undefined)
       throw new CommandError(
         'usage',

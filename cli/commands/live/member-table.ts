@@ -1,5 +1,5 @@
 import { columns } from '../../../reports/index.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 
 /** A member as `list` shows it. */
 export interface ShownMember {
@@ -25,7 +25,7 @@ function isOutside({ isSelf, isConnected, raftConnCount }: ShownMember): boolean
 /** Formats a table of the members, and of the other nodes that are connected to this controller. */
 export function memberTable(
   members: readonly ShownMember[],
-  { paint }: Pick<Show, 'paint'>,
+  { paint }: Pick<Printer, 'paint'>,
 ): readonly string[] {
   const titles = ['Id', 'Address', 'Votes', 'Leads', 'Connected', 'Version'];
   const yes = (is: boolean): string => (is ? 'yes' : 'no');

@@ -6,7 +6,7 @@ import { CommandError } from '../../../runner/host/command-error.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 import { readLiveConfig } from './read-location.ts';
 import { startFailure } from './run-controller.ts';
 
@@ -25,7 +25,7 @@ interface RecoveryRequest {
  */
 export async function recoverCluster(
   { config, backup, isConfirmed }: RecoveryRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
 ): Promise<ExitCode> {
   const confirm = async ({ text }: RecoveryPlan): Promise<boolean> => {

@@ -14,8 +14,8 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { outOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
 /** The options of the `replay-recording` command. */
@@ -42,7 +42,7 @@ interface ReplayedRecording {
 /** Replays controllers' recordings step by step, and optionally writes them as one trace. */
 export function replayRecordings(
   { files, trace, out }: ReplayRecordingRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
 ): Promise<ExitCode> {
   return interruptible(host, async ({ yieldNow }) => {
@@ -156,9 +156,9 @@ async function withReadErrors<T>(file: string, read: () => Promise<T>): Promise<
 export const REPLAY_RECORDING: Subcommand<ReplayRecordingRequest> = {
   name: 'replay-recording',
   about: 'replay the recordings of live controllers and compare step by step',
-  words: [['<file...>', 'files written by controller --record']],
+  positionals: [['<file...>', 'files written by controller --record']],
   takes: 'files written by controller --record: replay-recording ctrl1.jsonl',
-  accepts: [...SHOWING, 'trace', 'out'],
+  accepts: [...OUTPUT_OPTIONS, 'trace', 'out'],
   help: withActualCommand(`Also accepted: --trace (one trace of all of them, for the command show), --out, --json, --quiet.
 
 Example:
@@ -167,8 +167,8 @@ Example:
 
 Exit code 3: a controller's behaviour differs from its recording.
 `),
-  read: ({ words, raw }) => ({
-    files: words.map((file) => pathValue('replay-recording', file)),
+  read: ({ positionals, raw }) => ({
+    files: positionals.map((file) => pathValue('replay-recording', file)),
     trace: raw.trace === true,
     out: outOf(raw),
   }),

@@ -26,10 +26,10 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { jobsOf, junitOf } from '../../options/raw-options.ts';
-import { seedRangeValue, systemValue, wordListValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
+import { seedRangeValue, systemValue, nameListValue } from '../../options/values.ts';
+import type { Printer } from '../../output/show.ts';
 import { workProgress } from '../../progress/progress.ts';
-import { SHOWING } from '../../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
 /** The options of the `mutants` command, which measures how quickly known bugs are found. */
@@ -55,7 +55,7 @@ export interface MutantsRequest extends Request, JunitOptions {
  */
 export async function findMutants(
   request: MutantsRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
@@ -196,7 +196,7 @@ export const MUTANTS: Subcommand<MutantsRequest> = {
     ['--only <ID,ID>', 'only these bugs (see list mutants)'],
     ['--shrink', 'shrink the first failure of each (up to a minute per bug)'],
   ],
-  accepts: [...SHOWING, 'system', 'junit', 'seeds', 'jobs'],
+  accepts: [...OUTPUT_OPTIONS, 'system', 'junit', 'seeds', 'jobs'],
   help: withActualCommand(`Also accepted: --system (the bugs of your own system), --seeds (default: 1..200), --jobs
 (default: all processors), --junit, --json, --quiet, --verbose.
 
@@ -213,7 +213,7 @@ missed. The report then says whether no run reached it, or no property noticed i
 `),
   read: ({ own: { only, shrink }, raw }) => ({
     ...(raw.system !== undefined && { system: systemValue(raw.system) }),
-    only: typeof only === 'string' ? wordListValue('--only', only) : null,
+    only: typeof only === 'string' ? nameListValue('--only', only) : null,
     shrink: shrink === true,
     ...seedRangeValue(raw.seeds ?? DEFAULT_SEEDS),
     jobs: jobsOf(raw),

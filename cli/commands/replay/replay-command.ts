@@ -7,16 +7,16 @@ import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
 import { showRun } from '../run/show-run.ts';
-import { SHOWING } from '../../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
 /** The command `replay`. */
 export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
   name: 'replay',
   about: 'replay a trace and compare event by event',
-  words: [['<file>', 'the trace.jsonl of a run']],
+  positionals: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
-  accepts: [...SHOWING, 'junit', 'mutant'],
+  accepts: [...OUTPUT_OPTIONS, 'junit', 'mutant'],
   help: withActualCommand(`Also accepted: --mutant (the one that the trace was written with), --junit, --json, --quiet,
 --verbose.
 
@@ -28,13 +28,13 @@ code is that of the run: 0, or 1 for a reproduced violation. At the first differ
 the line, the recorded event and the actual event are printed. If the code has changed since the
 trace was written, its plan is run again and the current verdict is reported.
 `),
-  read: ({ words: [file = ''], raw }) => ({
+  read: ({ positionals: [file = ''], raw }) => ({
     file: pathValue('replay', file),
     mutant: raw.mutant ?? null,
     junit: junitOf(raw),
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MAX_LINES_BYTES,
+  maxInputBytes: MAX_LINES_BYTES,
   async execute(request, show, host, backend) {
     const replayed = await replayTrace(request, host, backend, (scenario, seed) => {
       show.suiteSoFar(() => emptySuite(runSuiteName(scenario, seed)));

@@ -17,8 +17,8 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { windowOf } from './shown-window.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import type { ShowTraceRequest } from './show-request.ts';
 
@@ -32,7 +32,7 @@ const SCRIPTED = 'Only a script can reproduce this run: the HTML report has mess
 /** Shows a trace: as a page beside it, or a part of it in the terminal. */
 export async function showTrace(
   request: ShowTraceRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
 ): Promise<ExitCode> {
@@ -73,7 +73,7 @@ export async function showTrace(
 export const SHOW: Subcommand<ShowTraceRequest> = {
   name: 'show',
   about: 'show a trace as an HTML report, or a part of it as text',
-  words: [['<file>', 'the trace.jsonl of a run']],
+  positionals: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to show: show reports/out/…/trace.jsonl',
   options: [
     ['--text', 'print the events instead'],
@@ -82,7 +82,7 @@ export const SHOW: Subcommand<ShowTraceRequest> = {
     ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text)'],
     ['--node <NAME,NAME>', 'print only events of these nodes (with --text)'],
   ],
-  accepts: [...SHOWING, 'mutant'],
+  accepts: [...OUTPUT_OPTIONS, 'mutant'],
   help: withActualCommand(`Also accepted: --mutant (the one that the trace was written with), --json, --quiet.
 
 Examples:
@@ -94,12 +94,12 @@ The HTML report or export is written next to the trace; with --text, it is print
 replayed to recover the states of all nodes. If the code has changed and the run diverges, the
 report has only the messages.
 `),
-  read: ({ words: [file = ''], own, raw }) => ({
+  read: ({ positionals: [file = ''], own, raw }) => ({
     file: pathValue('show', file),
     mutant: raw.mutant ?? null,
     ...windowOf(own),
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MAX_LINES_BYTES,
+  maxInputBytes: MAX_LINES_BYTES,
   execute: showTrace,
 };

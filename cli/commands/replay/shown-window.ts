@@ -4,7 +4,7 @@ import type { ExportFormat } from '../../../runner/replay/export-trace.ts';
 import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { ShowTraceRequest } from './show-request.ts';
-import { wordListValue } from '../../options/values.ts';
+import { nameListValue } from '../../options/values.ts';
 
 /** The raw options that select the part of a run which `show` prints. */
 export interface RawWindow {
@@ -44,7 +44,7 @@ export function windowOf(
     ...(format === undefined ? {} : { format }),
     from,
     to,
-    nodes: raw.node === undefined ? [] : wordListValue('--node', raw.node),
+    nodes: raw.node === undefined ? [] : nameListValue('--node', raw.node),
   };
 }
 

@@ -5,7 +5,7 @@ import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { durationValue } from '../../../runner/host/option-values.ts';
 import { EXIT } from '../../exit-code.ts';
 import { pathValue } from '../../options/values.ts';
-import { SHOWING } from '../../subcommand.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
 /** The default time limit of the `why` command. */
@@ -15,9 +15,9 @@ const DEFAULT_MS = 60_000;
 export const WHY: Subcommand<Request & TraceAnalysis> = {
   name: 'why',
   about: 'find the event after which the failure of a trace became likely',
-  words: [['<file>', 'the trace.jsonl of a failed run']],
+  positionals: [['<file>', 'the trace.jsonl of a failed run']],
   takes: 'the trace of a failed run: why reports/out/…/shrunk/trace.jsonl',
-  accepts: [...SHOWING, 'mutant', 'for', 'report'],
+  accepts: [...OUTPUT_OPTIONS, 'mutant', 'for', 'report'],
   help: withActualCommand(`Also accepted: --for (time limit; default: 60s), --report (write an HTML report that shows
 the result along the run), --mutant (the one that the trace was written with), --json, --quiet.
 
@@ -29,14 +29,14 @@ The run is replayed up to one of its events, and continued many times from there
 and timeouts, and without later faults. The result is the event after which most continuations fail,
 and before which few do. A shrunk run gives the clearest result.
 `),
-  read: ({ words: [file = ''], raw }) => ({
+  read: ({ positionals: [file = ''], raw }) => ({
     file: pathValue('why', file),
     mutant: raw.mutant ?? null,
     forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
     page: raw.report === true,
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MAX_LINES_BYTES,
+  maxInputBytes: MAX_LINES_BYTES,
   async execute(request, show, host, backend) {
     const { found, curve } = await findDecisiveEvent(request, host, backend);
     if (show.json) show.document({ schema: 1, ...found, curve });

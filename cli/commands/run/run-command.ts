@@ -8,14 +8,14 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { RunCommand, ShowOptions } from '../../options/command-request.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 import type { Action } from '../../subcommand.ts';
 import { showKept, showRun, showShrunk } from './show-run.ts';
 
 /** Runs one seed, prints its report, and returns the exit code. */
 export async function executeRun(
   request: RunCommand,
-  show: Show,
+  show: Printer,
   host: CommandHost,
   backend: Pick<SimulationBackend, 'open'>,
 ): Promise<ExitCode> {

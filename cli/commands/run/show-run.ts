@@ -15,10 +15,10 @@ import {
 import type { KeptTest, Paint, RunReport, ShrunkReport } from '../../../reports/index.ts';
 import type { SeedResult } from '../../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../../command-host.ts';
-import type { Show } from '../../output/show.ts';
+import type { Printer } from '../../output/show.ts';
 
 /** Prints a run as JSON, as one line or as a summary, according to the options. */
-export function showRun({ report, context }: SeedResult, show: Show): void {
+export function showRun({ report, context }: SeedResult, show: Printer): void {
   if (show.json) show.document(runDocument(report));
   else if (show.quiet) show.lines(quietLines(report, show.paint));
   else if (context === null) show.result(runSummary(report, show.paint), () => runTables(report, show.paint));
@@ -40,7 +40,7 @@ function quietLines(report: RunReport, paint: Paint): string[] {
 }
 
 /** Shows the shrunk run below the report of the original one. */
-export function showShrunk(shrunk: ShrunkReport, show: Show, { mutant }: CommandHost): void {
+export function showShrunk(shrunk: ShrunkReport, show: Printer, { mutant }: CommandHost): void {
   if (show.quiet) show.lines([shrunkLine(shrunk), shrunk.rerun]);
   else {
     const { paint } = show;
@@ -50,7 +50,7 @@ export function showShrunk(shrunk: ShrunkReport, show: Show, { mutant }: Command
 }
 
 /** Shows the regression test that `--keep` has written, if any. A JSON document already contains it. */
-export function showKept(kept: KeptTest | undefined, show: Show): void {
+export function showKept(kept: KeptTest | undefined, show: Printer): void {
   if (kept === undefined || show.json) return;
   show.lines(show.quiet ? [kept.test] : ['', ...keptTestLines(kept, show.paint)]);
 }

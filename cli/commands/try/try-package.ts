@@ -12,8 +12,8 @@ import type { CampaignCommand } from '../../options/command-request.ts';
 import type { RawOptions } from '../../options/raw-options.ts';
 import { runOrCampaign } from '../../options/run-or-campaign.ts';
 import { oneOf } from '../../options/values.ts';
-import type { Show } from '../../output/show.ts';
-import { SHOWING } from '../../subcommand.ts';
+import type { Printer } from '../../output/show.ts';
+import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { findUsage } from './find-usage.ts';
 import type { FoundUsage } from './find-usage.ts';
@@ -48,7 +48,7 @@ const KEEPING: Readonly<Record<Persistence, string>> = {
 
 async function tryPackage(
   request: TryRequest,
-  show: Show,
+  show: Printer,
   host: CommandHost,
   backend: SimulationBackend,
 ): Promise<ExitCode> {
@@ -168,7 +168,7 @@ function writeNew(files: Readonly<Record<string, string>>, { directory }: Comman
 export const TRY: Subcommand<TryRequest> = {
   name: 'try',
   about: 'generate a system for an installed package, run it, and show the first failure',
-  words: [['<package>', 'a store, a lock or a queue that the project has installed']],
+  positionals: [['<package>', 'a store, a lock or a queue that the project has installed']],
   takes: 'the name of a package, such as try keyv-file',
   options: [
     ['--property <NAME>', `the property to check: ${PROPERTIES.join(', ')} (default: what fits its methods)`],
@@ -177,7 +177,7 @@ export const TRY: Subcommand<TryRequest> = {
       `its methods, for ${PACKAGE_KINDS.map(({ name: kind, calls }) => `a ${kind} ${calls}`).join(', ')} (default: the usual names)`,
     ],
   ],
-  accepts: [...SHOWING, 'seeds', 'jobs', 'out', 'shrink', 'shrinkFor'],
+  accepts: [...OUTPUT_OPTIONS, 'seeds', 'jobs', 'out', 'shrink', 'shrinkFor'],
   help: withActualCommand(`Also accepted: --seeds (default: ${DEFAULT_SEEDS}), --jobs, --out, --no-shrink and --shrink-for, as for a campaign;
 --json, --quiet, --verbose.
 
@@ -189,7 +189,7 @@ Examples:
 The system is written to the folder lockstep/, where it can be changed and run again. The package runs only in the
 simulation. Exit codes are those of a campaign.
 `),
-  read({ words: [specifier = ''], own, raw }) {
+  read({ positionals: [specifier = ''], own, raw }) {
     const text = (name: string): string | undefined =>
       typeof own[name] === 'string' ? own[name] : undefined;
     const property = oneOf('--property', PROPERTIES, text('property')) ?? null;
