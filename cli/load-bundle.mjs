@@ -61,9 +61,9 @@ export async function loadBundle(meta) {
   // A worker thread has no exit event and runs no timers, so the cache is saved after its tasks.
   return async (/** @type {unknown} */ task) => {
     /** @type {unknown} */
-    const answer = await exported(task);
+    const result = await exported(task);
     keep();
-    return answer;
+    return result;
   };
 }
 

@@ -90,7 +90,7 @@ it('controllers are recovered and restored as the manual says', async () => {
     ['no', 2],
     ['yes', 0],
   ] as const) {
-    const host = { ...sandbox.host(), ask: () => Promise.resolve(typed) };
+    const host = { ...sandbox.host(), prompt: () => Promise.resolve(typed) };
     expect(await command(['ctl', 'recover', '--config', 'ctrl1.yml'], host, createBackend(host))).toBe(code);
   }
   await start('ctrl1', 'ctrl3');

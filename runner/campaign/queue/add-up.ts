@@ -18,7 +18,7 @@ const COUNT_EVERY_MS = 5_000;
 const SLOWEST = 10;
 
 /** The parts of a running campaign that collecting results needs. */
-interface CampaignParts extends Pick<RunningCampaign, 'inputs' | 'elapsed' | 'keep'> {
+interface CampaignParts extends Pick<RunningCampaign, 'inputs' | 'elapsed' | 'saveIfDue'> {
   readonly tally: Pick<RunningCampaign['tally'], 'runs' | 'append' | 'progress'>;
   readonly progress: Pick<RunningCampaign['progress'], 'update'>;
   readonly interrupt: Pick<RunningCampaign['interrupt'], 'pressed'>;
