@@ -44,9 +44,9 @@ interface ParserOptions {
  */
 export function readRequest(argv: readonly string[], conditions: ParserOptions): ParsedArguments {
   let text = '';
-  const found: { asked?: ParsedRequest } = {};
+  const found: { parsed?: ParsedRequest } = {};
   const program = commandLine(conditions, (parsed) => {
-    found.asked = parsed;
+    found.parsed = parsed;
   });
   for (const command of [program, ...program.commands]) {
     command.exitOverride().configureOutput({
@@ -69,8 +69,8 @@ export function readRequest(argv: readonly string[], conditions: ParserOptions):
       json: argv.includes('--json'),
     };
   }
-  if (found.asked === undefined) throw new Error('no command handled the arguments');
-  return { kind: 'request', ...found.asked };
+  if (found.parsed === undefined) throw new Error('no command handled the arguments');
+  return { kind: 'request', ...found.parsed };
 }
 
 function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) => void): Command {

@@ -134,7 +134,7 @@ export class PackageProbe {
         const call = (...given: readonly [string, ...unknown[]]): Promise<unknown> =>
           Promise.race([
             world.call(name, ...given),
-            world.sleep(TIMEOUT).then(() => Promise.reject(new Error('no answer'))),
+            world.sleep(TIMEOUT).then(() => Promise.reject(new Error('no response'))),
           ]);
         await world.start(name, this.node);
         await call('open', asFunctionBody(usage));
@@ -159,7 +159,7 @@ export class PackageProbe {
 
   private async script<R>(steps: (world: ScriptWorld) => Promise<R>): Promise<ExperimentOutcome<R>> {
     let outcome: ExperimentOutcome<R> = {
-      error: new Error('it has not ended'),
+      error: new Error('the experiment did not finish'),
     };
     try {
       // Catch errors inside the script, because a failed script would write a trace to the disk.

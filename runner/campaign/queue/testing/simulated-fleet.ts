@@ -138,7 +138,7 @@ async function coordinate(
   };
   const course = {
     ...{ tally, elapsed, interrupt: NO_INTERRUPT, inputs: new InputCollector('fleet', undefined) },
-    ...{ progress: { update: log }, keep: everyTwoSeconds(elapsed) },
+    ...{ progress: { update: log }, saveIfDue: everyTwoSeconds(elapsed) },
   };
   await collectResults(course, {
     ...{ server, log, total, untilInterrupt: untilPressed(NO_INTERRUPT) },
