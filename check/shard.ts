@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Probe } from './experiment/probes/probe.ts';
-import type { Shard } from '../runner/backend/seed-share.ts';
+import type { Shard } from '../runner/backend/shard.ts';
 
 /** One of several machines that share a check. */
 export type CheckShard = Pick<Shard, 'number' | 'of'>;

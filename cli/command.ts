@@ -8,7 +8,7 @@ import type { CommandHost } from './command-host.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
 import type { ExitCode } from './exit-code.ts';
 import { readRequest } from './arguments/read-request.ts';
-import { Printer } from './output/show.ts';
+import { Printer } from './output/printer.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
 
 /** Executes the request in the arguments, prints the result, and returns the exit code. Never throws. */

@@ -3,7 +3,7 @@ import type { CommandHost } from './command-host.ts';
 import type { ExitCode } from './exit-code.ts';
 import type { ShowOptions } from './options/command-request.ts';
 import type { RawOptions } from './options/raw-options.ts';
-import type { Printer } from './output/show.ts';
+import type { Printer } from './output/printer.ts';
 
 /** The parsed and validated arguments of a command. */
 export interface Request extends ShowOptions {

@@ -1,5 +1,5 @@
-import { parseShardNumber } from '../runner/backend/seed-share.ts';
-import type { Shard } from '../runner/backend/seed-share.ts';
+import { parseShardNumber } from '../runner/backend/shard.ts';
+import type { Shard } from '../runner/backend/shard.ts';
 import { parseSeed } from '../reports/index.ts';
 import { digestOfText } from '../sim/index.ts';
 

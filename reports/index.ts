@@ -35,7 +35,7 @@ export { missedDeadline } from './failure/missed-deadline.ts';
 export { SubsystemHistory } from './failure/subsystem-history.ts';
 export type { SubsystemStates } from './failure/subsystem-history.ts';
 export { ReportedEvents } from './failure/reported-events.ts';
-export { canOverlap } from './failure/same-thing.ts';
+export { canOverlap } from './failure/same-resource.ts';
 export { usedBy } from './failure/trace-fields.ts';
 export { FailureTimeline } from './failure/failure-timeline.ts';
 export type { ViolationAnalysis, NeededLoss, NeededSteps } from './failure/failure-timeline.ts';

@@ -7,7 +7,7 @@ import { backgroundTables, survey } from '../experiment/probes/survey.ts';
 import type { CheckFinding } from '../experiment/verdict/finding.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { withUserErrors } from '../../runner/system/blame.ts';
+import { withUserErrors } from '../../runner/system/user-errors.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { prove } from './proof.ts';
 import type { CheckTask, TaskAnswer, Tasks } from './tasks.ts';

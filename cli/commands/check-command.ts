@@ -6,7 +6,7 @@ import { verdictOf } from '../../check/check-report.ts';
 import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
 import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
 import { withActualCommand, emptySuite } from '../../reports/index.ts';
-import { parseShardNumber } from '../../runner/backend/seed-share.ts';
+import { parseShardNumber } from '../../runner/backend/shard.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { EXIT } from '../exit-code.ts';
 import type { JunitOptions } from '../options/command-request.ts';

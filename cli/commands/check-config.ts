@@ -2,7 +2,7 @@ import type { SettingLine } from '../../sim/index.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { EXIT } from '../exit-code.ts';
 import { notesOf } from '../../runner/files/scenario-loader.ts';
-import type { Printer } from '../output/show.ts';
+import type { Printer } from '../output/printer.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { OUTPUT_OPTIONS } from '../subcommand.ts';

@@ -2,7 +2,7 @@ import { Option } from 'commander';
 import { seedsToConfirm } from '../../reports/index.ts';
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { queueAddress } from '../../runner/backend/queue-address.ts';
-import { seedsOf, shardValue } from '../../runner/backend/seed-share.ts';
+import { seedsOf, shardValue } from '../../runner/backend/shard.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';

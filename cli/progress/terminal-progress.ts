@@ -1,7 +1,7 @@
 import { duration, printable } from '../../reports/index.ts';
 import type { ProgressListener } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
-import type { Printer } from '../output/show.ts';
+import type { Printer } from '../output/printer.ts';
 import { workProgress } from './progress.ts';
 import { runProgress } from './run-progress.ts';
 import { searchProgress } from './search-progress.ts';

@@ -1,6 +1,6 @@
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { repeatLater } from '../../runner/system/repeat-later.ts';
-import { stackInFiles } from '../../runner/host/stack-places.ts';
+import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 
 /**

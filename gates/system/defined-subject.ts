@@ -6,7 +6,7 @@ import { isSameRun } from '../../runner/run/nondeterminism.ts';
 import { inSlices } from '../../runner/run/run-world.ts';
 import { causesOfDifference } from '../../runner/system/first-difference.ts';
 import { faultOf, repeatLater, strictRun } from '../../runner/system/repeat-later.ts';
-import { stackInFiles } from '../../runner/host/stack-places.ts';
+import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { ImpureProcessError, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';

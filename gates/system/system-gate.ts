@@ -96,7 +96,7 @@ async function runGateSeeds(
   const { own, from } = seedsOfGate(subject, options, overrides, isRegression);
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
   if (overrides.shard !== null) {
-    const { runGateShard } = await import('./part-of-gate.ts');
+    const { runGateShard } = await import('./gate-shard.ts');
     const problem = await runGateShard(subject, options, { ...overrides.shard, own, from, bounds }, location);
     return problem ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
   }

@@ -1,7 +1,7 @@
 import type { TraceEvent, Violation } from '../../sim/index.ts';
 import { Causes } from './causes.ts';
 import { conflictingSteps } from './conflicts.ts';
-import { timersBetweenSenders } from './ended-between.ts';
+import { timersBetweenSenders } from './timers-between-senders.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
 import type { InjectedFault } from './injected-faults.ts';
 import { delays, silences, stops, injectedFaults } from './injected-faults.ts';
-import { isSameResource } from './same-thing.ts';
+import { isSameResource } from './same-resource.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isLost, hasNote, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';
 

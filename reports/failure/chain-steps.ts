@@ -3,8 +3,8 @@ import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { describeInput, describeEffects } from './described-event.ts';
-import { timersBetweenSenders } from './ended-between.ts';
-import { canOverlap } from './same-thing.ts';
+import { timersBetweenSenders } from './timers-between-senders.ts';
+import { canOverlap } from './same-resource.ts';
 import type { FieldChange } from './subsystem-history.ts';
 import type { Effect } from './trace-fields.ts';
 import {

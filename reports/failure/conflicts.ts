@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../sim/index.ts';
-import { isSameResource } from './same-thing.ts';
+import { isSameResource } from './same-resource.ts';
 import { nodeOf, usesOf, groupsOf } from './trace-fields.ts';
 import type { ResourceUse } from './trace-fields.ts';
 

@@ -11,7 +11,7 @@ import { duplicateOf, withFirstCopies } from './duplicates.ts';
 import { withinSubsystem } from './node-steps.ts';
 import { subsystemChain } from './subsystem-chain.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
-import { remainingPlanEvents, remainingPlanSteps } from './left-of-plan.ts';
+import { remainingPlanEvents, remainingPlanSteps } from './remaining-plan.ts';
 import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
 import { withFiredFaults } from './fired-faults.ts';
 

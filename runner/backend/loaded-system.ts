@@ -1,7 +1,7 @@
 import type { Flow } from '../../exports/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import type { ExternalInputs } from './external-inputs.ts';
-import type { StackOf } from '../host/stack-places.ts';
+import type { StackOf } from '../host/stack-locations.ts';
 
 /** A user's system, loaded from its module. */
 export interface LoadedSystem {

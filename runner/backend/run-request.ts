@@ -1,7 +1,7 @@
 import type { Seed } from '../../reports/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { QueueAddress } from './queue-address.ts';
-import type { Shard } from './seed-share.ts';
+import type { Shard } from './shard.ts';
 
 /** The options that single runs and campaigns share. */
 export interface RunOptions {

@@ -33,7 +33,7 @@ import type {
   Watch,
 } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
-import type { FailureAnalysis } from './explained.ts';
+import type { FailureAnalysis } from './failure-analysis.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { Mutant } from './mutant-catalogue.ts';
 

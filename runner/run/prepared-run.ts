@@ -13,7 +13,7 @@ import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { withTimeLimit } from '../host/time-limit.ts';
-import { analyzeViolation } from './explained.ts';
+import { analyzeViolation } from './analyze-violation.ts';
 import { runWithTrace } from './recorded-run.ts';
 import { inSlices, runWorld, unguarded, untracedRun } from './run-world.ts';
 import type { Guard } from './run-world.ts';

@@ -9,7 +9,7 @@ import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import { readTrace } from '../replay/trace-file.ts';
 import { expectReproducedRun, writeTracePage } from '../replay/trace-page.ts';
-import { chooseSeed } from './chosen-seed.ts';
+import { chooseSeed } from './choose-seed.ts';
 
 /** Finds the faults that made clients wait in the run of a seed, within `forMs` milliseconds. */
 export function explainSeed(

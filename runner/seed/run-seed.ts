@@ -24,7 +24,7 @@ import { execute, rerunCommand } from '../run/execute.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { isToBeShrunk, shrinkFailure } from '../shrink/shrink-failure.ts';
-import { chooseSeed } from './chosen-seed.ts';
+import { chooseSeed } from './choose-seed.ts';
 import { recheckedRun } from './rechecked-run.ts';
 
 /** A run with its report, and the shrunk run if there is one. */

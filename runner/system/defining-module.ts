@@ -4,7 +4,7 @@ import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { loadSystem } from './load-system.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { parseStackLocations } from '../host/stack-places.ts';
+import { parseStackLocations } from '../host/stack-locations.ts';
 
 /**
  * Finds the module whose default export is a system that a test has imported. `isSame` tells whether a loaded

@@ -19,10 +19,10 @@ import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
 import { describeUpgradedNodes } from '../upgrade/upgraded-nodes.ts';
 import { bugsOf } from './own-files.ts';
-import { ModuleSourceMap } from './module-places.ts';
+import { ModuleSourceMap } from './module-source-map.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
-import { InputRecorder } from './recorded-inputs.ts';
-import { stackInFiles } from '../host/stack-places.ts';
+import { InputRecorder } from './input-recorder.ts';
+import { stackInFiles } from '../host/stack-locations.ts';
 import { SHIPPED } from '../files/system-path.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 

@@ -2,7 +2,7 @@ import type { ImpureCall, Micros, SystemInput } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { attributeError } from './blame.ts';
+import { attributeError } from './user-errors.ts';
 
 /**
  * Generates the input of a user's system for a seed. With `quick`, it does not check the generator for clocks

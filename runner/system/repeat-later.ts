@@ -4,8 +4,8 @@ import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../.
 import { CommandError } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { RepeatedRun } from '../backend/simulation-backend.ts';
-import { formatLocation } from '../host/stack-places.ts';
-import type { StackOf } from '../host/stack-places.ts';
+import { formatLocation } from '../host/stack-locations.ts';
+import type { StackOf } from '../host/stack-locations.ts';
 
 /** Repeats a run with the real clock shifted, and reports the impure calls that it makes. */
 export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stackOf: StackOf): RepeatedRun {

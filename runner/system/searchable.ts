@@ -6,7 +6,7 @@ import { pathFrom } from '../files/system-path.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { inSlices } from '../run/run-world.ts';
-import { attributeError, withUserErrors } from './blame.ts';
+import { attributeError, withUserErrors } from './user-errors.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { specOf, systemRun } from './system-run.ts';

@@ -24,7 +24,7 @@ import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
 import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
-import { withUserErrors } from './blame.ts';
+import { withUserErrors } from './user-errors.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';

@@ -28,11 +28,11 @@ import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../ba
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
-import { attributeError, withUserErrors } from './blame.ts';
+import { attributeError, withUserErrors } from './user-errors.ts';
 import { extendingForm } from './extending-form.ts';
 import { causesOfDifference } from './first-difference.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { withErrorLocations } from './located.ts';
+import { withErrorLocations } from './error-locations.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 

@@ -11,7 +11,7 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { CampaignCommand } from '../../options/command-request.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { showKept } from '../run/show-run.ts';
 import type { Action } from '../../subcommand.ts';
 import { showCampaign } from './show-campaign.ts';

@@ -8,7 +8,7 @@ import type { ExitCode } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf, outOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { showCampaign } from './show-campaign.ts';

@@ -5,7 +5,7 @@ import {
   campaignVerdictLine,
 } from '../../../reports/index.ts';
 import type { CampaignSummary, Rerun } from '../../../reports/index.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 
 /**
  * Prints a campaign as JSON, as one line or as a summary, according to the options. `rerun` has the options

@@ -1,8 +1,8 @@
 import { withActualCommand } from '../../../reports/index.ts';
 import { expectBundledWith } from '../../../runner/backend/expect-mutants.ts';
 import { queueAddress } from '../../../runner/backend/queue-address.ts';
-import { runWorker } from '../../../runner/campaign/queue/work.ts';
-import type { WorkerRequest } from '../../../runner/campaign/queue/work.ts';
+import { runWorker } from '../../../runner/campaign/queue/run-worker.ts';
+import type { WorkerRequest } from '../../../runner/campaign/queue/run-worker.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { EXIT } from '../../exit-code.ts';
 import { jobsOf } from '../../options/raw-options.ts';

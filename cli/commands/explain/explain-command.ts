@@ -13,7 +13,7 @@ import type { RunCommand } from '../../options/command-request.ts';
 import { explainTimeOf } from '../../options/raw-options.ts';
 import { runOrCampaign } from '../../options/run-or-campaign.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { executeRun } from '../run/run-command.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';

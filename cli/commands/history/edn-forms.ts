@@ -1,6 +1,6 @@
 import type { TraceText } from '../../../sim/index.ts';
-import type { Excerpt } from './history-fault.ts';
-import { HistorySyntaxError } from './history-fault.ts';
+import type { Excerpt } from './history-syntax-error.ts';
+import { HistorySyntaxError } from './history-syntax-error.ts';
 import { truncateForMessage } from './history-line.ts';
 
 /** Matches what may be skipped between maps: white space, commas, comments, and the tags of records. */

@@ -1,7 +1,7 @@
 import { parseEDNString } from 'edn-data';
 import type { TraceText } from '../../../sim/index.ts';
-import type { Excerpt } from './history-fault.ts';
-import { HistorySyntaxError } from './history-fault.ts';
+import type { Excerpt } from './history-syntax-error.ts';
+import { HistorySyntaxError } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine, truncateForMessage } from './history-line.ts';
 import { ednForms } from './edn-forms.ts';

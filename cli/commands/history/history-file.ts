@@ -3,7 +3,7 @@ import type { Sliced } from '../../../sim/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../../../runner/files/input-file.ts';
 import { linesOf } from '../../../runner/files/input-lines.ts';
-import { HistorySyntaxError } from './history-fault.ts';
+import { HistorySyntaxError } from './history-syntax-error.ts';
 import { firstLineOf, formatOf } from './history-format.ts';
 import type { HistoryRules } from './history-models.ts';
 import { HistoryReader } from './history-reader.ts';

@@ -1,7 +1,7 @@
 import type { TraceText } from '../../../sim/index.ts';
 import { ednOperations } from './edn-operations.ts';
-import type { Excerpt } from './history-fault.ts';
-import { HistorySyntaxError, positionOfContent } from './history-fault.ts';
+import type { Excerpt } from './history-syntax-error.ts';
+import { HistorySyntaxError, positionOfContent } from './history-syntax-error.ts';
 import type { HistoryLine } from './history-line.ts';
 import { truncateForMessage } from './history-line.ts';
 import { jsonLine } from './json-line.ts';

@@ -1,7 +1,7 @@
 import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
 import { lookAlikeIn } from '../../../sim/index.ts';
-import type { Excerpt, TextPosition } from './history-fault.ts';
-import { HistorySyntaxError, positionIn, positionOfContent } from './history-fault.ts';
+import type { Excerpt, TextPosition } from './history-syntax-error.ts';
+import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
 
 /**
  * The syntax of field names in a history format: how to print one, and how to find its value in the source.

@@ -1,5 +1,5 @@
 import type { HistoryEvent, ProcessName, Scalar } from '../../../sim/index.ts';
-import { HistorySyntaxError } from './history-fault.ts';
+import { HistorySyntaxError } from './history-syntax-error.ts';
 import type { HistoryLine } from './history-line.ts';
 import { modelWith } from './history-models.ts';
 import type { HistoryFunction, HistoryInput, HistoryRules } from './history-models.ts';

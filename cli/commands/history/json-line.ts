@@ -1,7 +1,7 @@
 import { findJsonSyntaxError } from '../../../sim/trace/json-syntax.ts';
 import { isRecord } from '../../../sim/trace/line-reader.ts';
-import type { Excerpt } from './history-fault.ts';
-import { HistorySyntaxError, positionIn, positionOfContent } from './history-fault.ts';
+import type { Excerpt } from './history-syntax-error.ts';
+import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine, formatValue } from './history-line.ts';
 

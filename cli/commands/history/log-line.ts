@@ -1,5 +1,5 @@
 import { ednValue } from './edn-operations.ts';
-import type { Excerpt } from './history-fault.ts';
+import type { Excerpt } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine } from './history-line.ts';
 

@@ -7,7 +7,7 @@ import { PrometheusMonitor, RunningController } from '../../../live/index.ts';
 import { WebClient } from '../../../live/testing/web-client.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import { readLiveConfig } from './read-location.ts';
+import { readLiveConfig } from './read-live-config.ts';
 
 const settings = [
   'electionTimeout: 1s',

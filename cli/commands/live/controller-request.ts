@@ -7,12 +7,12 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { memberTable } from './member-table.ts';
 import type { ShownMember } from './member-table.ts';
-import { readLiveConfig } from './read-location.ts';
+import { readLiveConfig } from './read-live-config.ts';
 import { recoverCluster } from './recover-cluster.ts';
 
 /** The requests that an operator can make with `ctl`. */

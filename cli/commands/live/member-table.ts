@@ -1,5 +1,5 @@
 import { columns } from '../../../reports/index.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 
 /** A member as `list` shows it. */
 export interface ShownMember {

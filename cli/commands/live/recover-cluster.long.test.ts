@@ -6,7 +6,7 @@ import { WebClient } from '../../../live/testing/web-client.ts';
 import { command } from '../../command.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import { readLiveConfig } from './read-location.ts';
+import { readLiveConfig } from './read-live-config.ts';
 
 const settings = ['electionTimeout: 500ms', 'heartbeatTimeout: 500ms', 'leaderLeaseTimeout: 500ms'];
 const IDS = ['ctrl1', 'ctrl2', 'ctrl3'];

@@ -6,8 +6,8 @@ import { CommandError } from '../../../runner/host/command-error.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
-import type { Printer } from '../../output/show.ts';
-import { readLiveConfig } from './read-location.ts';
+import type { Printer } from '../../output/printer.ts';
+import { readLiveConfig } from './read-live-config.ts';
 import { startFailure } from './run-controller.ts';
 
 /** The options for recovering a stopped controller, or for restoring it from a backup. */

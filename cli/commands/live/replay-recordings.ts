@@ -14,7 +14,7 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { outOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 

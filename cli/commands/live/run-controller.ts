@@ -8,7 +8,7 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { pathValue } from '../../options/values.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
-import { readLiveConfig } from './read-location.ts';
+import { readLiveConfig } from './read-live-config.ts';
 
 /** The options of the `controller` command. */
 export interface ControllerRequest extends Request {

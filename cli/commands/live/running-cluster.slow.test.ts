@@ -4,7 +4,7 @@ import { writeClusterFiles } from '../../../live/cluster/cluster-files.ts';
 import { RunningController } from '../../../live/index.ts';
 import { WebClient } from '../../../live/testing/web-client.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
-import { readLiveConfig } from './read-location.ts';
+import { readLiveConfig } from './read-live-config.ts';
 
 const settings = ['electionTimeout: 2s', 'heartbeatTimeout: 2s', 'leaderLeaseTimeout: 2s'];
 

@@ -20,14 +20,14 @@ import {
   scenarioOption,
   searchOptions,
   seedsFailingWithoutBug,
-} from '../../../runner/mutants/hunt.ts';
+} from '../../../runner/mutants/mutant-search.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { jobsOf, junitOf } from '../../options/raw-options.ts';
 import { seedRangeValue, systemValue, nameListValue } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { workProgress } from '../../progress/progress.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';

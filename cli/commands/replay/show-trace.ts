@@ -17,7 +17,7 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { windowOf } from './shown-window.ts';
 import { pathValue } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import type { ShowTraceRequest } from './show-request.ts';

@@ -8,7 +8,7 @@ import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { RunCommand, ShowOptions } from '../../options/command-request.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import type { Action } from '../../subcommand.ts';
 import { showKept, showRun, showShrunk } from './show-run.ts';
 

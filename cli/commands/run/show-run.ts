@@ -15,7 +15,7 @@ import {
 import type { KeptTest, Paint, RunReport, ShrunkReport } from '../../../reports/index.ts';
 import type { SeedResult } from '../../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../../command-host.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 
 /** Prints a run as JSON, as one line or as a summary, according to the options. */
 export function showRun({ report, context }: SeedResult, show: Printer): void {

@@ -12,7 +12,7 @@ import type { CampaignCommand } from '../../options/command-request.ts';
 import type { RawOptions } from '../../options/raw-options.ts';
 import { runOrCampaign } from '../../options/run-or-campaign.ts';
 import { oneOf } from '../../options/values.ts';
-import type { Printer } from '../../output/show.ts';
+import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { findUsage } from './find-usage.ts';

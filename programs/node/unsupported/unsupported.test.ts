@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { faultOf } from '../../../runner/system/repeat-later.ts';
-import { stackInFiles } from '../../../runner/host/stack-places.ts';
+import { stackInFiles } from '../../../runner/host/stack-locations.ts';
 import { ImpureProcessError, always, createWorld, defineSystem } from '../../../sim/index.ts';
 import { loadPrograms } from '../../runtime/load-programs.ts';
 import { program } from '../../runtime/program.ts';

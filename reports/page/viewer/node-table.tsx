@@ -3,7 +3,7 @@ import type { DecodedRun } from '../decoded-run.ts';
 import { factsAt, plainAt, valueAt } from '../decoded-state.ts';
 import { inFlight } from '../event-effects.ts';
 import { paletteOf, roleAt } from './colours.ts';
-import { OperatorView } from './operator-answers.tsx';
+import { OperatorView } from './operator-view.tsx';
 import { RunName } from './run-name.tsx';
 
 /** The maximum number of state fields that get a column. */

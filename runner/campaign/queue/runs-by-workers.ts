@@ -1,7 +1,7 @@
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import type { RunningCampaign, RunSource } from '../run-source.ts';
-import { collectResults } from './add-up.ts';
-import { withFailureFiles } from './failure-files-here.ts';
+import { collectResults } from './collect-results.ts';
+import { withFailureFiles } from './local-failure-files.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { queuedCampaign } from './queued-campaign.ts';

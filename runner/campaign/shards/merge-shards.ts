@@ -5,8 +5,8 @@ import type { Host } from '../../host/host.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
 import { ShortestFailures } from '../../shrink/shrink-kinds.ts';
 import { writeCampaignPage } from '../campaign-page-file.ts';
-import { groupShards } from './gathered-parts.ts';
-import type { GatheredCampaign } from './gathered-parts.ts';
+import { groupShards } from './group-shards.ts';
+import type { GatheredCampaign } from './group-shards.ts';
 import { partFilesOf, readShard } from './shard-file.ts';
 
 /** The options of the `merge` command: the shard files, and where its HTML report goes. */

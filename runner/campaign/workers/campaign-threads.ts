@@ -8,7 +8,7 @@ import { deserializeError, serializeError } from '../../threads/serialized-error
 import type { SerializedError } from '../../threads/serialized-error.ts';
 import { startThreadPool } from '../../threads/thread-pool.ts';
 import type { ThreadJob } from '../../threads/thread-pool.ts';
-import { RangeRunner } from '../queue/range-runs.ts';
+import { RangeRunner } from '../queue/range-runner.ts';
 import type {
   CampaignSetup,
   CampaignThreads,

@@ -1,7 +1,7 @@
 import type { ReportedEvents, SubsystemStates } from '../../reports/index.ts';
 import { isShrunk } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
-import type { FailureAnalysis } from '../backend/explained.ts';
+import type { FailureAnalysis } from '../backend/failure-analysis.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { OutOfTime, orOnTimeout } from '../host/time-limit.ts';
 import { neededLosses } from './needed-losses.ts';

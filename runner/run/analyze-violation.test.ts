@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { ReportedEvents } from '../../reports/index.ts';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { Process, ProcessTypes, SystemRun } from '../../sim/index.ts';
-import type { FailureAnalysis } from '../backend/explained.ts';
+import type { FailureAnalysis } from '../backend/failure-analysis.ts';
 import { withTimeLimit } from '../host/time-limit.ts';
-import { analyzeViolation } from './explained.ts';
+import { analyzeViolation } from './analyze-violation.ts';
 
 interface Types extends ProcessTypes {
   readonly State: number;

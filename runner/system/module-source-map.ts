@@ -1,8 +1,8 @@
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
-import { functionOf } from '../host/stack-places.ts';
-import type { StackLocation } from '../host/stack-places.ts';
+import { functionOf } from '../host/stack-locations.ts';
+import type { StackLocation } from '../host/stack-locations.ts';
 
 /** A module that was bundled in memory. */
 interface BundledModule {

@@ -10,7 +10,7 @@ import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
-import { joinCampaign } from './take-part.ts';
+import { joinCampaign } from './join-campaign.ts';
 import { pause, untilPressed } from './until-pressed.ts';
 
 /** The options of the `worker` command, which executes the runs of queued campaigns. */

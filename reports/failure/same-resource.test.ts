@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { canOverlap } from './same-thing.ts';
+import { canOverlap } from './same-resource.ts';
 
 it.each([
   ['/orders.json', '/orders.json', true],

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { ImpureProcessError, LocatedError, isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
-import { formatLocation } from '../host/stack-places.ts';
-import type { StackOf, StackLocation } from '../host/stack-places.ts';
+import { formatLocation } from '../host/stack-locations.ts';
+import type { StackOf, StackLocation } from '../host/stack-locations.ts';
 
 /** The maximum number of stack frames that a message names, starting with the innermost. */
 const MAX_LOCATIONS = 4;
