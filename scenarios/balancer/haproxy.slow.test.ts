@@ -71,7 +71,7 @@ function failing(fall: number): readonly CheckedServer[] {
   return (['silence', 'no-handshake', 429] as const).map((answer, i) => {
     return {
       name: `ctrl${i + 1}`,
-      answers: [200, ...Array.from({ length: fall }, (): CheckResponse => answer)],
+      responses: [200, ...Array.from({ length: fall }, (): CheckResponse => answer)],
     };
   });
 }
@@ -151,7 +151,7 @@ describe.concurrent('HAProxy with a plain check', () => {
     const lines = [`balance ${word}`, 'default-server inter 100ms fall 1'];
     const haproxy = await Haproxy.start(
       lines,
-      names.map((name) => ({ name, answers: [] })),
+      names.map((name) => ({ name, responses: [] })),
       true,
     );
     const sockets: Socket[] = [];
@@ -199,8 +199,8 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
     ['keeps clients connected to a server that it marks down', [], 'open'],
     ['closes their connections with shutdown-sessions', [`default-server ${SHUTDOWN_SESSIONS}`], 'closed'],
   ])('%s (S3.4)', async (_name, lines, expected) => {
-    const answers = Array.from({ length: 20 }, (_, check): CheckResponse => (check < 3 ? 200 : 429));
-    const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, answers }));
+    const responses = Array.from({ length: 20 }, (_, check): CheckResponse => (check < 3 ? 200 : 429));
+    const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, responses }));
     // A busy machine delays checks. `inter` is also the timeout of their TLS handshake, and `timeout check` that of the response.
     const haproxy = await Haproxy.start(
       ['timeout check 5s', 'default-server inter 2s fastinter 300ms', ...lines],

@@ -126,7 +126,7 @@ describe('balancer-follows (S3.3)', () => {
 
   it('allows requests over an existing connection that may stay open', () => {
     const lost = (played: Played): Played => played.holdsLease(0, MS).pass(5_000 * MS);
-    const passedOn = { client: 4, server: 0, asked: 1, tag: 7, refused: false };
+    const passedOn = { client: 4, server: 0, clientTag: 1, tag: 7, refused: false };
     const answered = { ...passedOn, tag: 0 };
     const kept = lost(new Played()).connects([answered]).connects([passedOn]);
     expect(kept.sendsTo(0).end().violated).toEqual([]);
