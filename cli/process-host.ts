@@ -59,7 +59,7 @@ export function processHost(program: string): CommandHost {
   };
 }
 
-/** Ctrl-C, and what `timeout`, containers and CI servers send when time is up. */
+/** The signals that interrupt the command: Ctrl-C, and the one that `timeout`, containers and CI servers send. */
 const STOPS = ['SIGINT', 'SIGTERM'] as const;
 
 async function prompt(question: string): Promise<string | null> {

@@ -10,7 +10,7 @@ export function seedText(seed: Seed): string {
   return printable(String(seed)).replaceAll('\n', '\\u{a}');
 }
 
-/** The seed as options of the command line, quoted for a POSIX shell where it must be. */
+/** Formats a seed as a `--seed` option, quoted for a POSIX shell if necessary. */
 export function seedArguments(seed: Seed): string {
   const text = String(seed);
   return text.startsWith('-') ? `--seed=${shellQuote(text)}` : `--seed ${shellQuote(text)}`;
@@ -35,7 +35,7 @@ export function runDirectory(scenario: string, seed: Seed): string {
   return `${fileNamePart(scenario)}-${fileNamePart(String(seed))}`;
 }
 
-/** A text as part of a file name: what a file name cannot hold everywhere is escaped as `%` and its UTF-8 bytes. */
+/** Makes a text safe as part of a file name, by percent-encoding the UTF-8 bytes of unportable characters. */
 function fileNamePart(text: string): string {
   const escaped = Array.from(new TextEncoder().encode(text), (byte) => {
     const character = String.fromCharCode(byte);

@@ -15,7 +15,7 @@ import type { CommandHost } from '../command-host.ts';
 export class JunitFile {
   private readonly path: string | null;
   private readonly fixed: JunitSuite['properties'];
-  /** Before the first result, the suite has only the command's name. */
+  /** The latest results. Before the first one, the suite is empty. */
   private suite = emptySuite('command');
   private earlier: readonly JunitSuite[] = [];
 

@@ -13,7 +13,7 @@ interface FailingTrial<D> {
 export interface ShrinkOutcome<D> {
   /** The first value that failed. */
   readonly first: FailingTrial<D>;
-  /** The smallest that failed in the same way. */
+  /** The smallest input that failed in the same way. */
   readonly best: FailingTrial<D>;
   /** The number of runs that shrinking made. */
   readonly attempts: number;

@@ -9,7 +9,7 @@ export interface JestGlobals {
   readonly expect?: { getState(): { readonly currentTestName?: string; readonly testPath?: string } };
 }
 
-/** Jest has no way to switch the timeout off. */
+/** The largest possible test timeout, because jest has no way to disable it. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /** The `gate` of `lockstep/jest`, for one test file. */

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Process, PropertyFamily, RunSpec } from '../../sim/index.ts';
 
-/** A token goes round a ring. */
+/** The process types of a test protocol that passes a token round a ring. */
 export interface Ring {
   readonly State: { readonly self: number; readonly holds: boolean };
   readonly Durable: never;

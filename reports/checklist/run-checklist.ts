@@ -4,7 +4,7 @@ import { checklistOf } from './checklist.ts';
 import type { Checklist } from './checklist.ts';
 import type { Injected } from './injected.ts';
 
-/** Some fields of a run's report, and some of its result. */
+/** A run's report, reduced to the given fields of the report and of its result. */
 type Part<Field extends keyof RunReport, Result extends keyof RunResult> = Pick<RunReport, Field> & {
   readonly result: Pick<RunResult, Result>;
 };

@@ -8,7 +8,7 @@ const FAULTS = 0;
 const EVENTS = 1;
 const ROLES = 2;
 
-/** An event takes no time, but a flow needs a slice at both ends. */
+/** The duration of an event's slice, in microseconds. Events take no time, but a flow needs a slice at both ends. */
 const MIN_DURATION = 1;
 
 /**

@@ -24,6 +24,8 @@ export function causalChain(
   const end = endOf(events, violation);
   const shown = positionsOf(events, violation.evidence ?? []);
   if (end === null) return [...faultsDuring(events, shown), ...shown].map((at) => events[at] as TraceEvent);
+  // Follow the causes backwards from the violation and from each witness, preferring a chain that begins with
+  // a fault.
   const causes = new Causes(events, end);
   const seen = positionsOf(events, witnesses).filter((at) => at !== end);
   const chain =
@@ -33,6 +35,8 @@ export function causalChain(
         )
       : chainWithoutWitnesses(events, violation, causes, end);
   const selected = [...chain, ...diskLossAfter(events, violation, end), ...shown];
+  // Add the other side of any race: the steps of others that used the same resources, and the requests behind
+  // them.
   const others = conflictingSteps(events, selected, end);
   const requests = others.flatMap((at) => requestBehind(events, causes, at) ?? []);
   const ended = timersBetweenSenders(events, selected);

@@ -48,7 +48,7 @@ export interface ChainStep {
   readonly states?: readonly NodeFieldList[];
 }
 
-/** Some fields of a node's state. */
+/** A node's name, and the state fields that a report shows for it. */
 export interface NodeFieldList {
   readonly node: string;
   readonly fields: StateFields;
@@ -111,6 +111,7 @@ export function chainSteps(
   const isOfEnd = (event: TraceEvent): boolean => groupsOf(event).some((each) => ending.has(each));
   const failure = lastFailure(chain, vocabulary);
   let first = 0;
+  // One step covers the events from `first` to the event that ends it, which differ only if the step saves.
   for (const [i, ended] of chain.entries()) {
     const after = chain.slice(i + 1);
     if (endsStep(ended, after[0])) {
@@ -206,7 +207,7 @@ function actsAfterWait(event: TraceEvent): boolean {
   return event.e === 'timer' && hasActed(event);
 }
 
-/** Whether an event changes something that others use, or reads what is changed after it. */
+/** Whether an event writes a resource, or reads one that a later event writes. */
 function isContested(event: TraceEvent, after: readonly TraceEvent[]): boolean {
   const read = usedBy(event, 'reads');
   return (

@@ -173,7 +173,7 @@ function formatDelivery(fate: unknown): string {
   }
 }
 
-/** Traces say `nobody` where a symbol such as `@leader` fits no node. */
+/** Formats the reason why a fault was skipped. Traces record `nobody` if a target such as `@leader` matches no node. */
 function formatSkipped(why: unknown): string {
   if (why === 'fault model') return 'outside the fault model';
   return why === 'nobody' ? 'no matching node' : String(why);

@@ -47,7 +47,7 @@ export interface NeededSteps {
 
 /** A randomly lost message without whose loss the violation does not occur. */
 export interface NeededLoss {
-  /** The number of the event in which it was sent. */
+  /** The number of the event that sent the message. */
   readonly event: number;
   readonly to: string;
 }
@@ -267,7 +267,7 @@ function neededChain(
   { events: steps, changeOf }: NeededSteps,
 ): readonly TraceEvent[] {
   const needed = new Set([...steps, ...(violation.evidence ?? [])]);
-  /** When the saves of these steps are durable, by node. */
+  /** The time at which each node's pending save becomes durable. */
   const saved = new Map<string | null, number>();
   const chain = events.filter((event) => {
     const node = nodeOf(event);

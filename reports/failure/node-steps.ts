@@ -6,7 +6,7 @@ import { effectsOf, nodeOf } from './trace-fields.ts';
 export interface NodeStep {
   readonly node: string;
   readonly input: TraceEvent;
-  /** All its events, starting with the input. */
+  /** All events of the step, starting with its input. */
   readonly events: readonly TraceEvent[];
   readonly end: TraceEvent;
 }

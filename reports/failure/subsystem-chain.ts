@@ -21,7 +21,7 @@ const LATE_MICROS = 1_000_000;
  */
 const MAX_NODES = 3;
 
-/** The remark on the event from which a missed deadline was counted. */
+/** The text that marks the event from which a missed deadline was counted. */
 const CLOCK_STARTS = 'the deadline counts from here';
 
 /** The explanation of a violation that is available without the state of its subsystem. */

@@ -93,6 +93,7 @@ export function selectSteps(
   const preferred = isDeadline
     ? [...ownChanges.slice(0, PREFERRED_CHANGES), ...otherChanges, ...inputs]
     : [...senders.slice(0, 1), ...latestNeeded, ...ownChanges.slice(0, PREFERRED_CHANGES), ...senders];
+  // The candidates in order of importance. Only the first `MAX_STEPS` distinct ones are kept.
   const ranked = [
     ...decisive,
     ...(clockStart === undefined ? [] : [clockStart]),
@@ -127,7 +128,7 @@ export function selectSteps(
 
 /** The steps of a run, with the queries that the selection needs. */
 class StepIndex {
-  /** The steps that changed the subsystem's state, oldest first. The first starts only initialize it. */
+  /** The steps that changed the subsystem's state, oldest first. The initial starts do not count. */
   readonly changing: readonly NodeStep[];
   private readonly steps: readonly NodeStep[];
   private readonly events: readonly TraceEvent[];

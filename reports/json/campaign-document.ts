@@ -33,7 +33,7 @@ export interface CampaignDocument {
   readonly hash: string;
   readonly eventsPerSecond: number;
   readonly virtualPerReal: number;
-  /** The rows that the summary leads with. */
+  /** The rows of the checklist at the top of the summary. */
   readonly checklist: readonly ChecklistRow[];
   readonly properties: readonly CampaignPropertyDocument[];
   readonly failures: readonly FailureDocument[];

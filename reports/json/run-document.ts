@@ -28,7 +28,7 @@ export interface RunDocument {
   readonly hash: string;
   /** The number of cluster members. */
   readonly nodes: number;
-  /** The rows that the summary leads with. */
+  /** The rows of the checklist at the top of the summary. */
   readonly checklist: readonly ChecklistRow[];
   readonly properties: readonly PropertyDocument[];
   readonly measures: Readonly<Record<string, Measure>>;
@@ -59,7 +59,7 @@ export interface RunDocument {
   readonly shrunk?: ShrunkDocument;
   /** The regression test that `--keep` has written for a shrunk scenario that passes. */
   readonly kept?: KeptTest;
-  /** Present if the scenario was shrunk with another simulator, and its own run passed. */
+  /** The result of trying other timings. Present if another simulator version shrank the scenario, and the run passed. */
   readonly recheck?: NonNullable<RunReport['recheck']>;
   /** The explanation of why clients waited. */
   readonly explanation?: object;

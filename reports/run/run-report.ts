@@ -45,7 +45,7 @@ export interface RunReport extends RunEvidence {
   /** The id of the known bug that was patched into the code, if any. */
   readonly mutant?: string;
   readonly files: RunFiles;
-  /** The system's own part of the report, where the run was observed for one. */
+  /** The system's own section of the report, such as its operators' view. Absent if the run was not observed for it. */
   readonly operator?: ReportText;
   /**
    * Returns the system's own presentation of the run's findings. If absent, `findings` are listed as they
@@ -60,7 +60,7 @@ export interface RunReport extends RunEvidence {
   readonly shrunk?: ShrunkReport;
   /** The regression test that `--keep` has written for a shrunk scenario that passes. That of a failure is part of `shrunk`. */
   readonly kept?: KeptTest;
-  /** Present if its scenario was shrunk with another simulator, and the requested run passed. */
+  /** The result of trying other timings. Present if another simulator version shrank the scenario, and the run passed. */
   readonly recheck?: RecheckReport;
 }
 

@@ -12,7 +12,7 @@ export interface SearchReport {
   readonly scenario: string;
   readonly seed: Seed;
   readonly bounds: Required<SearchBounds>;
-  /** Whether the system keeps the search out of some states. */
+  /** Whether the system's `explore.within` excludes some states from the search. */
   readonly isNarrowed: boolean;
   /** Ids of the invariants, and of the properties that only seeds can check. */
   readonly checked: readonly string[];
@@ -24,7 +24,7 @@ export interface SearchReport {
    * step.
    */
   readonly reached: Coverage & { readonly bounds: readonly BoundName[] };
-  /** Declared timers that never fired, and what only runs of seeds reach. Null after a violation or an interrupt. */
+  /** The timers that never fired, and the states and messages that only seeded runs reach. Null after a violation or Ctrl-C. */
   readonly neverReached: Coverage | null;
   readonly realMs: number;
   readonly threads: number;

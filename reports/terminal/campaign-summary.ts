@@ -39,7 +39,7 @@ const MAX_SEEDS = 5;
 /** The maximum number of required properties that are listed with their descriptions. */
 const REQUIRED_NAMED = 3;
 
-/** The last lines of a campaign: the verdict, what was checked, what failed or needs attention, the next command. */
+/** Formats the summary of a campaign: its verdict, checklist, failures and warnings, and the suggested next command. */
 export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
   const { events, realMs, hash, injected, checklist } = summary;
   const clearest = clearestFailure(summary.failures);

@@ -3,7 +3,7 @@ import type { Checklist } from '../checklist/checklist.ts';
 import { TERMINAL_WIDTH, wrapped } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** A longer title does not widen the column of titles. */
+/** The maximum width of the checklist's title column. A longer title overflows it. */
 const MAX_TITLE_WIDTH = 40;
 
 /** The checklist, a line for each row: `✓ single leader  9 elections, never two leaders`. */

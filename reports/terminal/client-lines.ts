@@ -12,7 +12,7 @@ import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** The table lists the clients with the lowest share of served requests. */
+/** The maximum number of clients in the table, which lists those with the lowest share of served requests. */
 const MAX_CLIENTS = 10;
 
 /**

@@ -17,7 +17,7 @@ import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** The report of a run that violated a property: what, where, what led there, and how to see it again. */
+/** Formats the full report of a failed run: the violation, its causal chain, the last events and the replay command. */
 export function failureReport(report: RunReport, context: FailureContext, paint: Paint): string[] {
   const { violation } = report.result;
   if (violation === null) throw new Error('a failure report needs a violation');

@@ -52,12 +52,12 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
   ];
 }
 
-/** The line of the headline that a violation fails, if there is one. */
+/** Returns the line that names the checklist headline of a violation, or no line if it has none. */
 export function failedHeadline(violation: Violation, { properties }: RunReport, paint: Paint): string[] {
   return optionalLine(headlineOf(violation, properties)).map((title) => `  ${paint.red('✗')} ${title}`);
 }
 
-/** What a report says about a violation. */
+/** A violation, with the details that a summary shows about it. */
 interface ReportedViolation {
   readonly violation: Violation;
   /** The description of the violated property. */

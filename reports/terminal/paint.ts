@@ -17,13 +17,13 @@ export const colourPaint: Paint = {
   cyan: (text) => `\u001b[36m${text}\u001b[39m`,
 };
 
-/** What decides about colours: whether the stream is a terminal, and the environment. */
+/** The conditions that decide whether output is coloured: the stream's type and the environment. */
 interface PaintConditions {
   readonly isTerminal: boolean;
   readonly environment: Readonly<Record<string, string | undefined>>;
 }
 
-/** Colours on a terminal only, and none where NO_COLOR is set to anything (https://no-color.org) or the terminal is dumb. */
+/** Chooses coloured output for a terminal, unless NO_COLOR is set (https://no-color.org) or the terminal is dumb. */
 export function paintFor({ isTerminal, environment }: PaintConditions): Paint {
   const isDisabled = (environment['NO_COLOR'] ?? '') !== '' || environment['TERM'] === 'dumb';
   return isTerminal && !isDisabled ? colourPaint : plainPaint;

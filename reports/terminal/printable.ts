@@ -15,7 +15,7 @@ export function printable(text: string): string {
   return text.replace(COMMANDS, (sign) => `\\u{${(sign.codePointAt(0) ?? 0).toString(16)}}`);
 }
 
-/** The content of a text file with these lines. People print such a file on a terminal, so it is escaped in the same way. */
+/** Joins lines into the content of a text file, with control characters escaped because people print such files. */
 export function printableFile(lines: readonly string[]): string {
   return `${printable(lines.join('\n'))}\n`;
 }

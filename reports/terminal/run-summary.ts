@@ -16,7 +16,7 @@ import { SUMMARY_WIDTH, injectedLines, summaryFacts, timeLines, vacuousLines } f
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
 
-/** The last lines of a run that violated nothing: the verdict, what was checked, what needs attention, the next command. */
+/** Formats the summary of a passing run: its verdict, checklist and warnings, and the suggested next command. */
 export function runSummary(report: RunReport, paint: Paint): string[] {
   const { result, realMs, isRoutine, next, explain, files, rerun, mutant } = report;
   // The effects of generated faults are expected: `--verbose` lists them.

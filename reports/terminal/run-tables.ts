@@ -63,7 +63,7 @@ export function runTables(report: RunReport, paint: Paint): string[] {
   ];
 }
 
-/** One line that says how a run ended: all there is with `--quiet`. */
+/** Formats the verdict of a run as one line, as `--quiet` prints it. */
 export function verdictLine(report: RunReport, paint: Paint): string {
   const { seed, result } = report;
   const run = `${scenarioTitle(report)}, seed ${seedText(seed)}`;

@@ -52,7 +52,7 @@ export function shrunkTables(shrunk: ShrunkReport, paint: Paint): string[] {
   ];
 }
 
-/** The first event in which the failing run differs from the most similar passing run, as each of them has it. */
+/** Formats the first event at which the failing run and the most similar passing run differ, with one line for each. */
 export function nearestPassLines(nearest: NearestPass | undefined): string[] {
   const difference = nearest === undefined ? null : differenceOf(nearest);
   if (nearest === undefined || difference === null) return [];

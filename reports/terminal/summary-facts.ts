@@ -30,7 +30,7 @@ export function injectedLines(injected: Injected): string[] {
   return wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
 }
 
-/** How the virtual time of a run divides into its duration and its recovery. */
+/** Formats the lengths of a run's fault phase and recovery phase, for a summary. */
 export function timeLines(injected: Injected | null): string[] {
   const phases = injected === null ? null : formatPhases(injected);
   return phases === null ? [] : wrapAtCommas(phases, SUMMARY_WIDTH);

@@ -17,7 +17,7 @@ export interface EventWindow {
   readonly nodes: readonly string[];
 }
 
-/** The events of a part of a run, as the chain of causes shows them. */
+/** Formats the events in a time range of a run as a table, for `show --text`. */
 export function windowLines(
   events: Iterable<TraceEvent>,
   { from, to, nodes }: EventWindow,

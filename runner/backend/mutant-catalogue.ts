@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A known bug: a small change of a system's sources, which it may be loaded with. */
+/** A known bug: a small patch that can be applied to a system's sources, to check that its properties find it. */
 export interface Mutant {
   readonly id: string;
   /** A one-sentence description of the bug. */

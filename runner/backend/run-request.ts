@@ -40,7 +40,7 @@ export type ReportDetail = 'verdict' | 'operators' | 'unexpected-waits' | 'all-w
 export interface RunRequest extends RunOptions {
   /** The seed, or null for a random one. */
   readonly seed: Seed | null;
-  /** Write the trace even if nothing is violated. */
+  /** Whether to write the trace even if nothing is violated. */
   readonly trace: boolean;
   /** Whether to write the HTML report and the trace even if nothing is violated. Default: false. */
   readonly page?: boolean;
@@ -48,7 +48,7 @@ export interface RunRequest extends RunOptions {
    * The time limit for explaining why clients waited, in milliseconds. If absent, waits are not explained.
    */
   readonly explainMs?: number;
-  /** How much the report says about what operators and clients would have seen, which takes time to find out. */
+  /** How much the run observes beyond its verdict. More detail takes more time. */
   readonly detail: ReportDetail;
 }
 
@@ -81,7 +81,7 @@ export interface CampaignRequest extends RunOptions {
 
 /** Identifies one gate among the tests of a project. */
 export interface GateIdentity {
-  /** Its file and the names of its suites and test: `ring.test.ts > has one token`. */
+  /** The test's file, suites and name, such as `ring.test.ts > has one token`. */
   readonly name: string;
   /**
    * Vitest's id of the test, which is the same on every machine. It distinguishes tests with the same name.

@@ -33,7 +33,7 @@ export const DEFAULT_SYSTEM = {
   obstacleToDefault,
   /** The parts of the system that are small enough for a search of every order, by name. */
   searched: MODEL_CHECKED_SYSTEMS,
-  /** The import path by which a user's module extends it, with its exports. */
+  /** The import path through which a user's module extends the built-in system, with its exports. */
   entryPoint: ['lockstep/controllers', controllers] as const,
 };
 

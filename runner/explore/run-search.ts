@@ -74,6 +74,8 @@ export async function runSearch(
           pool = await startThreadPool(startThreads, SEARCH_JOB, { searched, search: setup }, options);
           worker = null;
         }
+        // Send the rest of the round to the threads at once. Results are still taken in order, so the search
+        // is deterministic.
         if (pool !== undefined)
           for (let next = Math.max(at, pending.length); next < round.length; next += 1)
             pending[next] = ignoreUnhandled(pool.run(round[next] ?? task, 'the search'));

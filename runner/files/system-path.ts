@@ -8,7 +8,7 @@ import { CommandError, messageOf } from '../host/command-error.ts';
  */
 export const SHIPPED = 'lockstep:';
 
-/** Whether what is to be run is named by the path of a module that defines a system, and not by a scenario. */
+/** Whether a name refers to a system, either a module or a built-in one for searches, rather than to a scenario. */
 export function isSystemPath(nameOrPath: string): boolean {
   return /\.[cm]?[jt]sx?$/.test(nameOrPath) || nameOrPath.startsWith(SHIPPED);
 }

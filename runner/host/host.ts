@@ -12,7 +12,7 @@ export interface ProcessResult {
 /** The placeholder digest for code that is not bundled, as in a test that runs the sources directly. */
 export const UNKNOWN_CODE = 'unbundled';
 
-/** The machine and the client that the runner works for. The command, the gates and tests each provide one. */
+/** The runner's environment: directory, clock, threads, Ctrl-C and progress. The command, gates and tests each provide one. */
 export interface Host {
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Directory that relative paths start from. */
@@ -20,7 +20,7 @@ export interface Host {
   readonly version: string;
   /** Digest of the code that decides what a seed does, for the header of traces. */
   readonly codeDigest: string;
-  /** The same digest where {@link Host.codeDigest} is unknown, for shrunk scenarios. It takes time to compute. */
+  /** Computes the code's digest for shrunk scenarios, if {@link Host.codeDigest} is unknown. This is slow. */
   readonly computeCodeDigest?: () => string;
   /** A digest of all of Lockstep's code, which machines compare before they share a campaign. */
   readonly programDigest: string;

@@ -9,7 +9,7 @@ export interface Interrupt {
   pressed(): boolean;
   /** Calls `action` when Ctrl-C is pressed, or at once if it already was. */
   onPress(action: () => void): void;
-  /** Lets Ctrl-C be noticed; throws a {@link CommandError} of kind `interrupted` if it was pressed. */
+  /** Yields to the event loop, and throws a {@link CommandError} of kind `interrupted` if Ctrl-C was pressed. */
   readonly yieldNow: YieldNow;
 }
 

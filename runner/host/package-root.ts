@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 
-/** A bundle is one folder below the root, this source file two, and its compiled module in `dist/` three. */
+/** The folders that may be the package's root: one level up from a bundle, two from this source, three from `dist/`. */
 const CANDIDATES = ['../', '../../', '../../../'].map((above) => new URL(above, import.meta.url));
 
 /** The root folder of the checkout or of the installed package. */

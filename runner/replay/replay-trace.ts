@@ -97,7 +97,7 @@ async function replayOpened(
   return { report, context, comparison: comparisonOf(replayed, trace, host.codeDigest) };
 }
 
-/** Whether a change of the code can be detected: tests run without a digest of the code. */
+/** Whether both the trace's and the current code digest are known. Tests run without one. */
 function isKnown({ codeDigest }: OpenTrace, ours: string): boolean {
   return codeDigest !== UNKNOWN_CODE && ours !== UNKNOWN_CODE;
 }

@@ -9,7 +9,7 @@ import { neededSteps } from './needed-steps.ts';
 import { nextChange } from './next-change.ts';
 import { witnessesOf } from './witnesses.ts';
 
-/** What was observed during the traced run. */
+/** The enriched events and subsystem states that were recorded during the traced run. */
 interface Observed<T extends ProcessTypes> {
   readonly reported: ReportedEvents<T>;
   /** The run's last event, or the entry for its missed deadline. */

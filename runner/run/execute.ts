@@ -82,7 +82,7 @@ export interface Execution {
   readonly watched: boolean;
   /** Yields to the event loop during the run, so that Ctrl-C is noticed. */
   readonly yieldNow: YieldNow;
-  /** Whether a violation is worth a trace and a report. */
+  /** Whether a trace and a report should be written for a violation. */
   wantsFiles(violation: Violation): boolean;
 }
 

@@ -47,6 +47,7 @@ export async function neededLosses<T extends ProcessTypes>(
   if (!(await isViolated(watch))) return [];
   const keys = draws.came.filter(({ name }) => name.endsWith('/loss')).map(({ key }) => key);
   if (keys.length !== lost.length || keys.length > MAX_LOSSES) return [];
+  // Search for the smallest set of losses that still causes the failure, letting all other messages arrive.
   const search = fewestNeeded([...keys.keys()]);
   let round = search.next();
   while (round.done !== true) {

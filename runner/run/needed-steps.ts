@@ -49,6 +49,7 @@ export async function neededSteps<T extends ProcessTypes>(
   const whole = chosen.whole(specOf());
   if (whole === null || !(await isViolated(whole))) return null;
   if (chosen.seen.at(-1)?.event !== violation.event) return null;
+  // Keep the known steps, and search for the smallest set of further steps that reproduces the violation.
   const always = new Set([...known, violation.event]);
   const given = chosen.seen.filter(({ event }) => always.has(event));
   const search = fewestNeeded(chosen.seen.filter(({ event }) => !always.has(event)));

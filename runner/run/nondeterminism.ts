@@ -1,7 +1,7 @@
 import { OUT_OF_MEMORY } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 
-/** Whether two runs came out the same. */
+/** Whether two executions have the same hash, event count and verdict, or both ran out of memory. */
 export function isSameRun(first: RunResult, second: RunResult): boolean {
   if ([first, second].every(({ violation }) => violation?.cause === OUT_OF_MEMORY)) return true;
   return first.hash === second.hash && first.events === second.events && first.verdict === second.verdict;

@@ -94,7 +94,7 @@ export function preparedRun<T extends ProcessTypes>(
   };
 }
 
-/** Which state is worth recording depends on the violation, so an untraced run, which is much faster, comes first. */
+/** Returns an observer of the subsystem that the violated property reads, or null. A fast untraced run finds the violation. */
 async function subsystemHistory<T extends ProcessTypes>(
   run: SystemRun<T>,
   yieldNow: YieldNow,

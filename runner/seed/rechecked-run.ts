@@ -4,7 +4,7 @@ import { execute } from '../run/execute.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
 import { isOwnSeed, recheck } from '../shrink/recheck.ts';
 
-/** The run that gives the verdict. */
+/** The run that decides the verdict of a scenario: the requested one, or a failing variation of it. */
 interface RecheckedRun extends ExecutedRun {
   /** The varied scenario that this run belongs to. Present only if it is not the requested run. */
   readonly varied?: OpenScenario;

@@ -5,7 +5,7 @@ import type { ProcessTypes, RunSpec, TraceEvent } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from '../run/run-world.ts';
 
-/** A longer run is not small enough to be compared event by event. */
+/** The maximum number of events of a run that is compared event by event. */
 const MAX_EVENTS = 20_000;
 
 /**

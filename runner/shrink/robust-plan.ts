@@ -40,7 +40,7 @@ const MAX_ROUNDS = 3;
 /** Whether the run of an input fails in the same way as the shrunk run. */
 type Fails = (input: SystemInput) => Promise<boolean>;
 
-/** An input that fails, and how reliably its plan does. */
+/** A failing input, with a measure of how reliably its plan fails. */
 export interface RobustPlan {
   readonly input: SystemInput;
   readonly robustness: Robustness;

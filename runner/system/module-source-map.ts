@@ -6,11 +6,11 @@ import type { StackLocation } from '../host/stack-locations.ts';
 
 /** A module that was bundled in memory. */
 interface BundledModule {
-  /** Its absolute path. */
+  /** The module's absolute path. */
   readonly file: string;
-  /** Its path as given. */
+  /** The module's path as the user gave it. */
   readonly path: string;
-  /** Its source map, as JSON. */
+  /** The bundle's source map, as JSON. */
   readonly map: string;
 }
 

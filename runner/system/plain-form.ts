@@ -153,7 +153,7 @@ export function plainForm(
   };
 }
 
-/** Distinguishes traces of users' systems from those of the built-in clusters. */
+/** The `system` value in a trace's header that marks a user's system rather than a built-in cluster. */
 export const MODULE = 'module';
 
 /** The configuration in the header of a trace of a user's system. */

@@ -165,13 +165,13 @@ export function openSystem(
   return { ...opened(statedInput), stale: { ...stale, varied } };
 }
 
-/** The ids to check; null for all. Whether requests arrive is always checked. */
+/** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
 function selectedOf(all: readonly PropertyInfo[], ids: 'all' | readonly string[]): readonly string[] | null {
   if (ids === 'all') return null;
   return [...ids, ...all.flatMap(({ id }) => (id === REQUESTS_DELIVERED && !ids.includes(id) ? [id] : []))];
 }
 
-/** The properties with these ids, and those that every run has; null: all. */
+/** Returns the properties with these ids and the built-in ones, or all properties if `ids` is null. */
 function checkedOf(all: readonly PropertyInfo[], ids: readonly string[] | null): readonly PropertyInfo[] {
   const always = BUILT_IN.map(({ id }) => id);
   return ids === null ? all : selectProperties(all, [...ids, ...always]);

@@ -45,7 +45,7 @@ export interface ThreadData {
   readonly received: ReadonlyMap<string, Uint8Array>;
 }
 
-/** An error loses its class when it is copied between threads, so it is returned as data. */
+/** A task's result, or its error as plain data, because an error loses its class when it is copied between threads. */
 type ThreadResponse<Result> = { readonly result: Result } | { readonly error: SerializedError };
 
 /** Starts threads for a job. Each loads this same program, so that it has the same code and the same known bug. */

@@ -30,7 +30,7 @@ export type OperatorCommand =
 
 /** The options of the `ctl` command, which sends a request to a controller on this machine. */
 export interface CtlRequest extends Request {
-  /** Path of that controller's configuration. */
+  /** The path of the configuration of the local controller that receives the request. */
   readonly config: string;
   readonly verb: OperatorCommand;
   /** The address or id of the controller that the request concerns, or null if none was given. */

@@ -11,7 +11,7 @@ export type Persistence = 'memory' | 'files' | 'later';
 export interface PackageKind {
   /** The category's name, for messages. */
   readonly name: string;
-  /** The ready-made properties that fit it, with their options. The first is the default. */
+  /** The ready-made properties for this kind of package, with their options. The first is the default. */
   readonly properties: Readonly<Record<string, string>>;
   /** The placeholder for the methods that `--call` names. `usualCalls` lists their usual names. */
   readonly calls: string;
@@ -87,7 +87,7 @@ const RETRYING = `const retrying = (attempt) => async () => {
   return attempt();
 };`;
 
-/** An async function with these statements. */
+/** Returns the source of an async arrow function with these statements. */
 function block(statements: readonly string[], indent = ''): string {
   return ['async () => {', ...statements.map((line) => `  ${indent}${line}`), `${indent}}`].join('\n');
 }

@@ -7,7 +7,7 @@ import type { Usage } from './usage.ts';
 
 /** One export of a package, as the probe has found it. */
 export interface PackageExport {
-  /** The expression that names it: `pkg.default.Store`. */
+  /** The expression that refers to the export, such as `pkg.default.Store`. */
   readonly path: string;
   readonly isFunction: boolean;
   /** The names of the export's own methods. `instanceMethods` has those of its instances if it is a class. */

@@ -8,10 +8,10 @@ export interface Subject {
   readonly methods: readonly string[];
 }
 
-/** Methods that have to be called before anything else. */
+/** The usual names of the methods that initialise an object before it can be used. */
 const STARTS = ['init', 'initialize', 'open', 'load', 'connect', 'start', 'ready'];
 
-/** Functions that are likely to return such an object. */
+/** Matches the names of factory functions, which are likely to return a store, a lock or a queue. */
 const FACTORY = /\.(?:default|create|open|make|init|load|build|new)\w*$/;
 const CONSTRUCTOR = /\.(?:default|[A-Z]\w*)$/;
 

@@ -14,7 +14,7 @@ const TOP = 24;
 const BASELINE = 184;
 const HEIGHT = BASELINE + 22;
 
-/** A single outlier stays visible among thousands of samples. */
+/** The minimum height of a bar in pixels, so that a single outlier stays visible among thousands of samples. */
 const MIN_BAR_HEIGHT = 2;
 
 const MAX_X_INTERVALS = 7;

@@ -34,7 +34,7 @@ const SAMPLED = 20_000;
 
 const DROP = EVENT_KINDS.indexOf('drop');
 
-/** Everything that the drawing depends on. */
+/** The inputs for drawing the timeline: the run, the visible window, the selection and the colours. */
 export interface TimelineDrawing {
   readonly run: DecodedRun;
   /** The explained waits of clients. The faults that caused them are highlighted. */

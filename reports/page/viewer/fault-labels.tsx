@@ -11,7 +11,7 @@ const CHARACTER_WIDTH = 6.2;
 const PADDING = 7;
 const HEIGHT = 16;
 
-/** A label is a flag at the start of its fault: above or below the node's line, pointing right or left. */
+/** The possible positions of a label at the start of its fault: above or below the node's line, to the right or left. */
 const SLOTS = [
   { row: 'above', side: 'right' },
   { row: 'below', side: 'right' },

@@ -51,7 +51,7 @@ export function SequenceLines(drawing: Drawing): JSX.Element | null {
   );
 }
 
-/** The middle of a row. */
+/** Returns the y coordinate of the middle of a diagram row, in pixels. */
 function middle(rows: readonly RowBounds[], row: number): number {
   const place = rows[row];
   return place === undefined ? 0 : place.top + place.height / 2;

@@ -12,7 +12,7 @@ import { partFilesOf, readShard } from './shard-file.ts';
 /** The options of the `merge` command: the shard files, and where its HTML report goes. */
 export interface MergeRequest {
   readonly files: readonly string[];
-  /** Write a page of the whole campaign. */
+  /** Whether to write an HTML report of the whole campaign. */
   readonly page: boolean;
   /** The directory for the HTML report. */
   readonly out: string;

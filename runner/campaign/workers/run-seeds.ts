@@ -73,6 +73,7 @@ export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: See
     }
   }
 
+  // Each lane keeps one worker busy. It pauses if it gets too far ahead of the next seed to be consumed.
   async function lane(): Promise<void> {
     try {
       while (!ended && (chunks.upcoming === seeds.from || consumer.more())) {

@@ -5,7 +5,7 @@ import type { ExitCode } from '../../../cli/exit-code.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { createBackend } from '../../create-backend.ts';
 
-/** The cache, and the two folders above it, whose times change when it is created. */
+/** Matches the compile cache and the two folders above it, whose times change when it is created. */
 const CACHE = /(?:^|\/)node_modules(?:\/\.cache(?:\/lockstep(?:\/.*)?)?)?$/;
 
 /** A user's project with a git history, on a machine without a network. The command runs beside its folder, `project`. */
