@@ -38,7 +38,7 @@ export const balancerSchema = record(
     optional(
       'timeout',
       haproxyTime,
-      "HAProxy's `timeout check`: a server that is connected must respond within this. Where it is shorter than `timeout connect` and `inter`, HAProxy 2.6 may notice its end late: when the shorter of those is over. Default: a whole check may take `inter`.",
+      "HAProxy's `timeout check`: a server that is connected must respond within this. If it is shorter than `timeout connect` and `inter`, HAProxy 2.6 may detect the timeout late, when the shorter of those two expires. Default: a whole check may take `inter`.",
     ),
     optional(
       'connectTimeout',
@@ -48,12 +48,12 @@ export const balancerSchema = record(
     optional(
       'check',
       checkKindSchema,
-      "`http` or `httpchk`: the leader alone passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which every server passes that takes connections. So clients are sent to followers, too, which refuse them here, while OpenZiti's pass writes on to the leader; the report names this cause, and no property counts such a client as owed a response. Default http.",
+      "`http` or `httpchk`: only the leader passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which passes for every server that accepts connections. So clients are sent to followers, too, which refuse them here, while OpenZiti's pass writes on to the leader; the report names this cause, and no property counts such a client as owed a response. Default http.",
     ),
     optional(
       'balance',
       balanceSchema,
-      'How a server is chosen for a connection. For `source`, clients have one address after the other. Simulated requests have no URI, headers or cookies, so `uri`, `hdr` and the like are refused. Default roundrobin.',
+      'How a server is chosen for a connection. For `source`, clients have consecutive addresses. Simulated requests have no URI, headers or cookies, so `uri`, `hdr` and the like are refused. Default roundrobin.',
     ),
     optional(
       'mode',
@@ -63,7 +63,7 @@ export const balancerSchema = record(
     optional(
       'shutdownSessions',
       booleanSchema,
-      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report says so under `warnings`. Default false.",
+      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report lists this under `warnings`. Default false.",
     ),
   ],
 );

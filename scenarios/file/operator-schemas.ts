@@ -10,7 +10,7 @@ import { isActionOf } from './scenario.ts';
 import { at, span } from '../../sim/format/faults/time-fields.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
-const by = optional('by', requester, 'Who sends the request; by default random, usually the operator.');
+const by = optional('by', requester, 'The sender of the request. Default: random, usually the operator.');
 
 /** Every operator's action that a scenario can list, by the key that identifies it. */
 export const operatorVariants: readonly Variant<ScenarioAction>[] = [
@@ -24,22 +24,22 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
           required(
             'node',
             joiner,
-            'The node to add, which runs; or `foreign`, an initialized controller of another cluster, of which only the responses to the checks of a join are simulated.',
+            'The running node to add; or `foreign`, an initialized controller of another cluster, for which only the responses to join checks are simulated.',
           ),
           optional(
             'as',
             oneOf(['learner']),
-            'As a permanent learner; without it, as a voter once it has caught up.',
+            'Joins as a permanent learner. Default: it becomes a voter once it has caught up.',
           ),
           optional(
             'via',
             member,
-            'The controller that receives the request, possibly the joiner itself; without it, any of them.',
+            'The controller that receives the request, which can be the joining node itself. Default: any controller.',
           ),
           optional(
             'address',
             text('an address, valid or not', '.*'),
-            'Where the node is said to listen; without it, at its own address, which for `ctrl4` is `tls:ctrl4.lockstep:1280`.',
+            'The address given for the node. Default: its own address, which for `ctrl4` is `tls:ctrl4.lockstep:1280`.',
           ),
         ]),
         'Adds a running node to the cluster.',
@@ -51,7 +51,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
   ),
   ofNode(
     'init',
-    'Bootstraps a cluster with this controller alone; refused while it sees one of its deployment.',
+    'Bootstraps a cluster with this controller alone; rejected while it sees a cluster of its deployment.',
   ),
   variant(
     'apiDown',
@@ -81,7 +81,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
       required(
         'transfer',
         record('transfer: { to: NODE }, or transfer: {}', [
-          optional('to', member, 'Who is to lead; without it, the voter that is most up to date.'),
+          optional('to', member, 'The new leader. Default: the most up-to-date voter.'),
         ]),
         'Transfers leadership.',
       ),

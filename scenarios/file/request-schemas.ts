@@ -29,11 +29,11 @@ const cas = record('cas', [
       optional(
         'expected',
         count(0, 1_000_000_000),
-        'The value that must be there now; without it, the key must have none.',
+        'The expected current value. If omitted, the key must have no value.',
       ),
       value,
     ]),
-    'Writes a value if another one is there.',
+    'Writes a value if the key has the expected value (compare-and-set).',
   ),
 ]);
 

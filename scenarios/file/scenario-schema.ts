@@ -70,7 +70,7 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
       '[a-z][a-z0-9]*(-[a-z0-9]+)*',
       60,
     ),
-    'What `--scenario` calls it: small letters, digits and hyphens.',
+    'The name for `--scenario`: lowercase letters, digits and hyphens.',
   ),
   SUMMARY,
   optional(
@@ -84,7 +84,7 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional(
     'system',
     systemSchema,
-    'What is simulated. `raft`: plain Raft members; `controllers`: controllers, with everything that they do above Raft; `either`: one or the other, as the seed decides. Default raft.',
+    'What is simulated. `raft`: plain Raft members; `controllers`: controllers, with all their subsystems above Raft; `either`: one or the other, as the seed decides. Default raft.',
   ),
   optional('cluster', clusterSchema, 'The nodes and their settings.'),
   optional('network', networkSchema, NETWORK_DOC),
@@ -92,12 +92,12 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional(
     'workload',
     workloadSchema,
-    'What the clients do, each one operation after the other. They also try spares that have not been started, and wait `attemptTimeout` for each: with many spares the first responses come late. Late in the recovery each client writes and reads again, twice.',
+    'The client workload. Each client runs one operation at a time. They also try spares that have not been started, and wait `attemptTimeout` for each: with many spares the first responses come late. Late in the recovery each client writes and reads again, twice.',
   ),
   optional(
     'balancer',
     balancerSchema,
-    "A load balancer in front of the controllers, as HAProxy is with `option httpchk GET /health-checks/controller/raft` and `http-check expect status 200`. Clients are sent to the servers that are up.\n\nA number without a unit counts milliseconds, as in HAProxy: `inter: 2000` is 2 s. A server that does not respond is down after up to `fall` × (`inter` + the time that a check may take): 12 s with HAProxy's defaults. A member that is paused takes no connection here, while the kernel of a real machine does.",
+    "A load balancer in front of the controllers, as HAProxy is with `option httpchk GET /health-checks/controller/raft` and `http-check expect status 200`. Clients are sent to the servers that are up.\n\nA number without a unit counts milliseconds, as in HAProxy: `inter: 2000` is 2 s. A server that does not respond is down after up to `fall` × (`inter` + the time that a check may take): 12 s with HAProxy's defaults. A paused member accepts no connections in the simulation, while the kernel of a real machine does.",
   ),
   optional(
     'discovery',
@@ -107,7 +107,7 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional(
     'duration',
     durationRange(1, MAX_RUN),
-    "Duration of the faults and the workload; `--duration` overrides it. Of a range, each seed draws a length, short ones more often, so that long runs do not take most of a campaign's time. Default 5m.",
+    "Duration of the faults and the workload; `--duration` overrides it. For a range, each seed draws a duration, favouring short ones, so that long runs do not take most of a campaign's time. Default 5m.",
   ),
   optional(
     'recovery',

@@ -25,22 +25,22 @@ export const discoverySchema = record(
     optional(
       'seeds',
       oneOf(SEED_MODES),
-      "Whom each node's settings name: `all` others, `some` of them, `none`, or `any` of the three, drawn for each seed; without a service, `any` is not `none`. Default all.",
+      "The seeds in each node's settings: `all` other nodes, `some` of them, `none`, or `any` of the three, drawn for each seed; without a service, `any` is not `none`. Default all.",
     ),
     optional(
       'dns',
       countRange(0, 5),
-      'How many DNS resolvers there are: `dns1`, … Each names the nodes of `cluster.nodes`, running or not. Default 0.',
+      'How many DNS resolvers there are: `dns1`, … Each returns the nodes of `cluster.nodes`, running or not. Default 0.',
     ),
     optional(
       'registries',
       countRange(0, 5),
-      'How many registries there are: `registry1`, … Each names the nodes that have entered themselves lately. Default 0.',
+      'How many registries there are: `registry1`, … Each returns the nodes that have registered recently. Default 0.',
     ),
     optional(
       'lies',
       range(percentages),
-      'Share of the time, up to `truth`, in which a service responds wrongly, for 5 s to a minute each: it names nodes that were there once or never (_stale_), some of the nodes only (_partial_), no node (_missing_), or unknown and invalid addresses (_wrong_), or does not respond at all (_silent_). Default 0%.',
+      'Share of the time, up to `truth`, in which a service responds wrongly, for 5 s to a minute each: it returns former or nonexistent nodes (_stale_), some of the nodes only (_partial_), no node (_missing_), or unknown and invalid addresses (_wrong_), or does not respond at all (_silent_). Default 0%.',
     ),
     optional(
       'truth',
@@ -75,7 +75,7 @@ export const clusterSchema = record('the cluster: { nodes, spares, config, … }
   optional(
     'spares',
     countRange(0, 20),
-    'Further nodes with blank disks, off until a `start`, in the cluster after a `join`. Default 0.',
+    'Additional nodes with blank disks. They are off until a `start`, and become members after a `join`. Default 0.',
   ),
   optional(
     'preferredLeaders',
@@ -95,7 +95,7 @@ export const clusterSchema = record('the cluster: { nodes, spares, config, … }
   optional(
     'perNode',
     perNodeSchema,
-    'Per-node settings: these keys alone, because leases, the bounds of properties and what the cluster agrees on rest on the others being the same. A node that a seed does not have is left out.',
+    'Per-node settings. Only these keys are allowed, because leases, the bounds of properties and replicated state require the others to be equal. A node that does not exist in a run is ignored.',
   ),
 ]);
 
@@ -107,7 +107,11 @@ export const networkSchema = record(
   'the network: { latency, clientLatency, loss, duplicate, order, bandwidth }',
   [
     ...NETWORK_FIELDS,
-    optional('bandwidth', single(bandwidths), 'Bytes a second on each link. Default: unlimited.'),
+    optional(
+      'bandwidth',
+      single(bandwidths),
+      'Bandwidth of each link, in bytes per second. Default: unlimited.',
+    ),
   ],
 );
 
@@ -133,7 +137,11 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
     share,
     'Share of the operations that are a burst: several at once from one client. Default 0%.',
   ),
-  optional('idle', anyTime, 'Now and then no client sends a request for that long. Default: never.'),
+  optional(
+    'idle',
+    anyTime,
+    'The length of occasional idle periods, in which no client sends a request. Default: never.',
+  ),
   optional(
     'through',
     oneOf(THROUGH),
@@ -142,7 +150,7 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
   optional(
     'visits',
     range(rates),
-    'HTTP requests of all sorts to the web listeners of the members, with `system: controllers`. Default: none.',
+    'Various HTTP requests to the web listeners of the members, with `system: controllers`. Default: none.',
   ),
   optional(
     'attemptTimeout',
@@ -152,7 +160,7 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
   optional(
     'backoff',
     pause,
-    'How long it waits after a refusal that names no other node, drawn for each. Default 50ms..200ms.',
+    'How long a client waits after a rejection without a redirect, drawn each time. Default 50ms..200ms.',
   ),
   optional('patience', someTime, 'Timeout of a whole operation; its outcome is then unknown. Default 30s.'),
   optional(
@@ -167,34 +175,42 @@ export type WorkloadSettings = ValueOf<typeof workloadSchema>;
 
 /** The schema of a scenario's `chaos` section. */
 export const chaosSchema = record('chaos: { every, kinds, … }', [
-  optional('swarm', booleanSchema, 'Whether each seed draws whatever the file leaves out. Default false.'),
+  optional(
+    'swarm',
+    booleanSchema,
+    'Whether settings that the file omits are drawn for each seed. Default false.',
+  ),
   optional(
     'episodes',
     listOf(oneOf(EPISODES), 'episodes', { distinct: true }),
-    'Sequences of faults and requests that every run has, with `system: controllers`; the seed decides their times and targets. A run is lengthened to hold them, to at most 15 minutes, unless `--duration` is given. Default: none.',
+    'Sequences of faults and requests that every run has, with `system: controllers`; the seed decides their times and targets. A run is extended to fit them, to at most 15 minutes, unless `--duration` is given. Default: none.',
   ),
   optional('every', pace, 'Time from one fault to the next. Default 5s..40s.'),
   optional(
     'lasts',
     someTime,
-    'How long a fault lasts. Where the range reaches to both sides of the time that an election takes, as often shorter as longer. Default 1s..20s.',
+    'How long a fault lasts. If the range includes the duration of an election, shorter and longer faults are equally likely. Default 1s..20s.',
   ),
   optional(
     'kinds',
     weights('the kinds of fault with their weights, as in { isolate: 2, crash: 1 }', CHAOS_KINDS),
-    'What may happen, and how often. Default { isolate: 2, partition: 2, crash: 2 }.',
+    'The kinds of faults, and their weights. Default { isolate: 2, partition: 2, crash: 2 }.',
   ),
   optional(
     'absent',
     share,
-    'Chance for each kind not to occur in a seed at all: a fault that is always there hides what others would show. Default 0%.',
+    'The probability that a kind of fault is disabled for a seed. A fault that always occurs can mask the bugs that others would reveal. Default 0%.',
   ),
   optional('atLeader', share, 'Share of the faults that hit the leader. Default 50%.'),
-  optional('armed', share, 'Share of the crashes that wait for a moment, such as the n-th save. Default 0%.'),
+  optional(
+    'armed',
+    share,
+    'Share of the crashes that wait for a trigger, such as the n-th save. Default 0%.',
+  ),
   optional(
     'partitions',
     weights('the shapes of partitions with their weights, as in { halves: 1, ring: 1 }', PARTITION_SHAPES),
-    'How partitions look. Default: all shapes alike.',
+    'The weights of the partition shapes. Default: equal weights.',
   ),
 ]);
 

@@ -166,7 +166,7 @@ function formsOf(forms: readonly SchemaNode[]): readonly string[] {
   const shared = [...keys.values()].filter(({ variantKeys }) => variantKeys.length > 0);
   return [
     table(['key', 'takes', 'what happens', 'further keys'], rows),
-    'The keys beside and inside them:',
+    'Their additional and nested keys:',
     table(
       ['key', 'of', 'takes', 'meaning'],
       shared

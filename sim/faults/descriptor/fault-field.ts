@@ -78,12 +78,12 @@ export type FieldsOf<F> = { readonly [P in Exclude<keyof F, 'kind'>]: FieldFor<F
 export const NODE = { type: 'node', doc: 'The target member.' } as const;
 
 /** The `for` of a fault that must have an end. */
-export const DURATION = { type: 'duration', doc: 'How long it lasts.' } as const;
+export const DURATION = { type: 'duration', doc: 'How long the fault lasts.' } as const;
 
 /** The `for` of a fault that may last until it is healed. */
 export const OPTIONAL_DURATION = {
   type: 'duration',
-  doc: 'How long it lasts; without it, until it is healed.',
+  doc: 'How long the fault lasts. Default: until it is healed.',
   optional: true,
 } as const;
 

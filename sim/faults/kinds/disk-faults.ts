@@ -27,7 +27,7 @@ export const diskFull: FaultDescriptor<'diskFull'> = {
   scope: 'any',
   fields: { node: NODE, for: OPTIONAL_DURATION },
   syntax: 'nested',
-  doc: "Fills a member's disk: the next save fails, which crashes the member; it is back when there is room again.",
+  doc: "Fills a member's disk: the next save fails, which crashes the member; it restarts when the disk has space again.",
   noun: ['full disk', 'full disks'],
   label: 'full disk',
   describe: (fault, text) => `fill the disk of ${fault.node}${text.lasting(fault.for)}`,

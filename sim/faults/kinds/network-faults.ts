@@ -27,7 +27,7 @@ export const partition: FaultDescriptor<'partition'> = {
     for: OPTIONAL_DURATION,
   },
   syntax: 'flat',
-  doc: 'Cuts every link between members of different groups; members of no group keep theirs.',
+  doc: 'Cuts every link between members of different groups; members outside the groups keep their links.',
   noun: ['partition', 'partitions'],
   label: 'partition',
   describe(fault, text) {
@@ -52,7 +52,7 @@ export const isolate: FaultDescriptor<'isolate'> = {
   scope: 'any',
   fields: {
     node: NODE,
-    clients: { type: 'flag', doc: 'Whether clients no longer reach it either.', optional: true },
+    clients: { type: 'flag', doc: 'Whether the node is also isolated from clients.', optional: true },
     only: { type: 'selector', values: ['connection', 'session', 'dns'] },
     when: TRIGGER,
     for: OPTIONAL_DURATION,
@@ -89,7 +89,7 @@ export const cut: FaultDescriptor<'cut'> = {
   scope: 'any',
   fields: { link: LINK, for: OPTIONAL_DURATION },
   syntax: 'nestedLink',
-  doc: 'Cuts one directed link; what is in flight is lost.',
+  doc: 'Cuts one directed link; messages in flight are lost.',
   noun: ['cut link', 'cut links'],
   label: 'cut link',
   describe: (fault, text) => `cut ${text.target(fault.link)}${text.lasting(fault.for)}`,
@@ -103,12 +103,15 @@ export const flap: FaultDescriptor<'flap'> = {
   scope: 'any',
   fields: {
     target: TARGET,
-    up: { type: 'period', doc: 'How long it works each time.' },
-    down: { type: 'period', doc: 'How long it is cut each time; it is cut first.' },
+    up: { type: 'period', doc: 'How long the link is up in each cycle.' },
+    down: {
+      type: 'period',
+      doc: 'How long the link is down in each cycle. A cycle starts with the link down.',
+    },
     for: OPTIONAL_DURATION,
   },
   syntax: 'nested',
-  doc: 'Cuts and restores a link, or all links of a node, in turn. All attempts of a client may fall into the same phase.',
+  doc: 'Cuts and restores a link, or all links of a node, alternately. All attempts of a client may fall into the same phase.',
   noun: ['flapping link', 'flapping links'],
   label: 'flapping',
   describe(fault, text) {

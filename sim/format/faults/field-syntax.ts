@@ -130,8 +130,8 @@ function targetOrAll({ anyNode }: FaultNames): Schema<NodeRef | LinkRef> {
 /** Returns the syntax of a trigger: at most one of `onSave`, `afterSave`, `afterChange` and `afterSend`. */
 function triggerSyntax({ message }: FaultNames): FieldSyntax {
   const send = record('{ message: KIND, n: COUNT }', [
-    optional('message', message, 'The kind of message; without it, any kind.'),
-    optional('n', COUNT, 'After how many of them; without it, after the first.'),
+    optional('message', message, 'The kind of message. Default: any kind.'),
+    optional('n', COUNT, 'The number of such messages. Default: 1.'),
   ]);
   const keys = [
     optional(

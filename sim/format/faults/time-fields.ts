@@ -11,5 +11,5 @@ export const span: Schema<Micros> = single(durations, [1, Infinity]);
 export const at: Field<'at', Micros, false> = required(
   'at',
   single(durations),
-  'When, counted from the start of the run.',
+  'The time since the start of the run.',
 );

@@ -46,7 +46,7 @@ export const NETWORK_FIELDS = [
   optional(
     'order',
     oneOf(['any', 'fifo']),
-    '`any`: messages overtake each other; `fifo`: none does on the same link. Default any.',
+    '`any`: messages can be reordered; `fifo`: each link delivers in order. Default any.',
   ),
 ] as const;
 
