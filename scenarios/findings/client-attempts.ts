@@ -17,8 +17,8 @@ export class ClientAttempts implements ClusterMonitor {
   private unknownWrites = 0;
 
   onRequest(node: NodeIndex, id: number, body: ClusterTypes['Request'], origin: NodeIndex): void {
-    const what = origin < 0 ? clientTerms.asks(body) : null;
-    if (what !== null) this.open.set(id, { client: node, what });
+    const description = origin < 0 ? clientTerms.asks(body) : null;
+    if (description !== null) this.open.set(id, { client: node, what: description });
   }
 
   onRespond(_node: NodeIndex, id: number, body: ClusterTypes['Response']): void {

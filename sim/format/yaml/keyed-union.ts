@@ -59,9 +59,9 @@ export function keyedUnion<T>(union: Union<T>): Schema<T> {
       return variant === undefined ? UNREADABLE : variant.schema.read(node, location);
     },
     print(value) {
-      const word = union.keyOf(value);
-      const variant = union.variants.find((each) => each.key === word);
-      if (variant === undefined) throw new Error(`no form of a ${union.noun} is called ${word}`);
+      const variantKey = union.keyOf(value);
+      const variant = union.variants.find((each) => each.key === variantKey);
+      if (variant === undefined) throw new Error(`no form of a ${union.noun} is called ${variantKey}`);
       return variant.schema.print(value);
     },
     jsonSchema: () => ({ anyOf: union.variants.map(({ schema }) => schema.jsonSchema()) }),
