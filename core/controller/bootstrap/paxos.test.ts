@@ -173,7 +173,7 @@ describe('a proposer', () => {
     const { incarnation } = network.node(1);
     expect(network.node(0).state?.attempt).toMatchObject({
       promised: [{ node: 0 }, { node: 1, incarnation }],
-      charter: null,
+      proposal: null,
     });
   });
 

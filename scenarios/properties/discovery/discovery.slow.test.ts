@@ -280,10 +280,10 @@ describe('gossip-decides-nothing (S0.7)', () => {
     const attempt = {
       ballot,
       promised: [self],
-      reported: null,
+      highestAccepted: null,
       proposal: charter,
       accepted: [],
-      outbid: false,
+      rejected: false,
     };
     const founding = { ...state.membership.bootstrap, attempt };
     const membership = { ...state.membership, bootstrap: founding };
