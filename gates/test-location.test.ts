@@ -5,7 +5,7 @@ import { commandOf } from './test-location.ts';
 describe('the test location of a gate', () => {
   it('is the currently running test', () => {
     expect(thisTest()).toEqual({
-      test: 'the place of a gate > is the test that runs just now',
+      test: 'the test location of a gate > is the currently running test',
       file: 'gates/test-location.test.ts',
     });
   });
