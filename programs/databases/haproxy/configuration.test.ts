@@ -4,7 +4,7 @@ import { simulatedConfiguration } from './configuration.ts';
 
 const linesOf = (text: string) => simulatedConfiguration(text, 'haproxy.cfg').split('\n');
 
-it('leaves out what concerns the real machine, and keeps the line numbers', () => {
+it('removes directives about the real machine, and keeps the line numbers', () => {
   const text =
     'global\n  chroot /var/lib # jail\n  user haproxy\n  maxconn 9\nuserlist all\n  user ann password x';
   expect(linesOf(text)).toEqual([

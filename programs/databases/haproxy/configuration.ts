@@ -2,11 +2,14 @@ import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, normalize } from 'node:path';
 import { ProgramError } from '../../runtime/program-error.ts';
 
-/** Directives about the real machine and its processes. They do not change where a request goes. */
+/**
+ * Matches directives that configure the real machine and its processes. They do not affect routing, so they
+ * are removed.
+ */
 const IGNORED =
   /^\s*(daemon|master-worker|chroot|user(?=\s+\S+\s*$)|group(?=\s+\S+\s*$)|uid|gid|pidfile|nbthread|nbproc|cpu-map|ulimit-n|log|stats\s+socket|stats\s+timeout|server-state-file|ca-base|crt-base)(\s|$)/;
 
-const REFUSED: readonly (readonly [RegExp, string])[] = [
+const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [
     /^\s*(bind|server|default-server)\s.*\s(check-)?ssl(\s|$)/,
     'TLS. Programs cannot speak real TLS: use plain HTTP or TCP in this file',
@@ -15,11 +18,14 @@ const REFUSED: readonly (readonly [RegExp, string])[] = [
   [/^\s*resolvers\s/, 'DNS resolvers. Name the servers by their nodes'],
 ];
 
-/** Limits that HAProxy would take from the real machine. A `maxconn` of the user's overrides this one. */
+/**
+ * Settings that HAProxy would otherwise derive from the real machine. The user's own `maxconn` takes
+ * precedence.
+ */
 const DEFAULTS = ['global', 'nbthread 1', 'maxconn 400', 'no strict-limits'];
 
 /**
- * A user's configuration as the simulated HAProxy gets it, with the same line numbers.
+ * Rewrites a user's configuration for the simulated HAProxy, keeping the line numbers.
  *
  * @throws {ProgramError} at a line that cannot be simulated
  */
@@ -28,7 +34,7 @@ export function simulatedConfiguration(text: string, file: string): string {
     .split('\n')
     .map((line) => line.replace(/(^|\s)#.*/, (comment) => (/["']/.test(line) ? comment : '')));
   for (const [at, line] of lines.entries()) {
-    const [, what] = REFUSED.find(([pattern]) => pattern.test(line)) ?? [];
+    const [, what] = UNSUPPORTED.find(([pattern]) => pattern.test(line)) ?? [];
     if (what !== undefined)
       throw new ProgramError(`haproxy() does not simulate ${what}`, { file, line: at + 1 });
   }
@@ -39,8 +45,11 @@ export function simulatedConfiguration(text: string, file: string): string {
   return [...lines.map((line) => (IGNORED.test(line) ? '' : line)), ...defaults, ''].join('\n');
 }
 
-/** The files in or below its folder that a configuration names by relative paths, such as maps and error pages. */
-export function namedFiles(text: string, file: string): Readonly<Record<string, Buffer>> {
+/**
+ * Reads the files that a configuration refers to by relative paths inside its folder, such as maps and error
+ * pages.
+ */
+export function readReferencedFiles(text: string, file: string): Readonly<Record<string, Buffer>> {
   const paths = (text.match(/[\w./-]+\.\w+/g) ?? []).map((word) => normalize(word));
   const own = paths.filter(
     (path) => !isAbsolute(path) && !path.startsWith('..') && isFile(join(dirname(file), path)),

@@ -10,16 +10,20 @@ import { decodeText } from '../../runtime/text-file.ts';
 import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { ServerNodes } from '../shared/server/server-nodes.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';
-import { namedFiles, simulatedConfiguration } from './configuration.ts';
+import { readReferencedFiles, simulatedConfiguration } from './configuration.ts';
 
 /** Options of {@link haproxy}. */
 export interface HaproxyOptions {
-  /** The configuration file, relative to the calling module. Its servers are named by their nodes. */
+  /**
+   * The configuration file, relative to the calling module. It must use node names as the host names of its
+   * servers.
+   */
   readonly config: string;
 }
 
 /**
- * A node that runs a real HAProxy; needs Linux. It listens on the ports that its configuration binds.
+ * Creates a node that runs a real HAProxy. Requires Linux. It listens on the ports that its configuration
+ * binds.
  *
  * ```ts
  * nodes: { a: server, b: server, balancer: haproxy({ config: './haproxy.cfg' }) },
@@ -37,11 +41,11 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
     const file = pathOf(config, folderOf(calledHere));
     if (!existsSync(file)) throw new ProgramError('there is no such file', { file });
     const text = simulatedConfiguration(decodeText(readFileSync(file)), file);
-    const files = { ...namedFiles(text, file), 'haproxy.cfg': text };
+    const files = { ...readReferencedFiles(text, file), 'haproxy.cfg': text };
     const launcher = new Launcher({
       name: 'haproxy',
       executable: findExecutable('haproxy', 'haproxy()', 'On Debian and Ubuntu: apt-get install -y haproxy.'),
-      // In the foreground, and without splice().
+      // These flags keep HAProxy in the foreground and disable splice().
       args: ['-db', '-dS', '-f', 'haproxy.cfg'],
     });
     const nodes = new ServerNodes({

@@ -2,7 +2,10 @@ import { ConfigurationError } from '../../runtime/program-error.ts';
 import type { AdminSession } from './admin-session.ts';
 import { ADMIN_USER } from './admin-session.ts';
 
-/** Clients reach the real server from its own address, so only these hosts of an account match them. */
+/**
+ * The account hosts that can match a simulated client, because all clients reach the real server from its own
+ * address.
+ */
 const MATCHING_HOSTS = ['localhost', '%'];
 
 const MISSING_DEFINERS = `
@@ -25,14 +28,17 @@ async function createSuperuser(session: AdminSession, user: string, host: string
     await session.query(`revoke read_only admin on *.* from ${account}`);
 }
 
-/** Turns privileges on in a new server, and creates the accounts that always exist. */
+/** Enables privilege checks in a new server, and creates the built-in accounts. */
 export async function createAccounts(session: AdminSession): Promise<void> {
   await session.execute('flush privileges');
   await createSuperuser(session, ADMIN_USER, 'localhost');
   for (const user of ['root', '']) await createSuperuser(session, user, '%');
 }
 
-/** A dump names the definers of its objects, but not their accounts. Returns whether any was missing. */
+/**
+ * Creates accounts for the definers of views, triggers and routines, which a dump does not include. Returns
+ * whether any was missing.
+ */
 export async function createMissingDefiners(session: AdminSession): Promise<boolean> {
   const rows = await session.selectRows(MISSING_DEFINERS);
   for (const { definer } of rows) {

@@ -11,7 +11,10 @@ import type { ServerResponse } from './protocol.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
 
-/** A session of the simulator itself, for use while the server's clock may run ahead or stand still. */
+/**
+ * The simulator's own session with a MariaDB server. Waiting for a response may advance the server's clock
+ * beyond the run's.
+ */
 export class AdminSession {
   private readonly server: ServerProcess;
   private readonly connection: Connection;
@@ -21,7 +24,7 @@ export class AdminSession {
     this.connection = connection;
   }
 
-  /** Lets time pass until a server that has been started takes it. */
+  /** Opens a session, advancing the server's clock until the starting server accepts it. */
   static async open(server: ServerProcess): Promise<AdminSession> {
     let connection = await server.rounds.connect(PORT);
     while (connection.take().length === 0) {
@@ -34,19 +37,27 @@ export class AdminSession {
     return session;
   }
 
-  /** Carries out a statement, and lets time pass until it is done. */
+  /** Executes a statement, advancing the server's clock until the response arrives. */
   async query(statement: string): Promise<ServerResponse> {
     await this.send(statement);
     return this.waitForResponse();
   }
 
-  /** @throws {Error} if the server rejects the statement */
+  /**
+   * Executes a statement and discards its result.
+   *
+   * @throws {Error} if the server rejects the statement
+   */
   async execute(statement: string): Promise<void> {
     const response = await this.query(statement);
     if (response.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${response.message}`);
   }
 
-  /** @throws {Error} if the statement selects nothing */
+  /**
+   * Executes a query and returns its rows.
+   *
+   * @throws {Error} if the server responds with anything but a result set
+   */
   async selectRows(statement: string): Promise<readonly Record<string, unknown>[]> {
     const response = await this.query(statement);
     if (response.kind === 'rows') return rowsOf(response);
@@ -66,7 +77,11 @@ export class AdminSession {
     return this.server.rounds.send(this.connection, encodeQuery(statement));
   }
 
-  /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */
+  /**
+   * Returns the response to the last statement, or null if it is not complete yet.
+   *
+   * @throws {Error} if the server has closed the session
+   */
   takeResponse(): ServerResponse | null {
     const { connection } = this;
     const response = parseResponse(parsePackets(Buffer.concat(connection.output)).packets);

@@ -3,7 +3,7 @@ import type { ToldAction } from '../../../sim/index.ts';
 import { Conversation } from './conversation.ts';
 import { encodePacket, encodeQuery } from './protocol.ts';
 
-it('tells a change of a table after the end of the transaction that it commits', () => {
+it('traces a DDL statement after the transaction that it implicitly commits', () => {
   const conversation = new Conversation(() => 1);
   conversation.isLoggedIn = true;
   const told: ToldAction[] = [];

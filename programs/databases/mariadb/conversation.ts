@@ -11,23 +11,28 @@ import {
 import type { Packet } from './protocol.ts';
 import { formatResult, unquoteIdentifiers } from './format-packets.ts';
 
-/** What a client says to have its connection encrypted has this length. */
+/** The length of the body of an SSLRequest packet, with which a client requests TLS. */
 const TLS_REQUEST_BYTES = 32;
 const [OK, OTHER_METHOD, ERROR] = [0, 0xfe, 0xff];
 const DEADLOCK = 1213;
 const SCRAMBLE_BYTES = 20;
-/** The server commits an open transaction before such a statement, which is no part of it. */
+/** Matches DDL statements. The server implicitly commits an open transaction before it executes one. */
 const DDL_STATEMENT = /^\s*(?:alter|create|drop|rename|truncate)\b/i;
 
-/** Follows what one client and the server say to each other. Only the login is changed on its way. */
+/**
+ * Tracks the protocol state between one client and the server. Only the packets of the login are rewritten.
+ */
 export class Conversation {
-  /** Whether the login is over. A client can begin its session anew by another one. */
+  /** Whether the login is complete. A change-user or reset command sets it back to false. */
   isLoggedIn = false;
   private hasGreeted = false;
-  /** Named by the packets that are being passed on. */
+  /** The user name in the login packets that are currently being forwarded, or null. */
   private user: string | null = null;
-  /** The server has not seen the request for TLS, so its numbers of the login's packets are lower by one. */
-  private skipped = 0;
+  /**
+   * The offset between the client's and the server's sequence numbers during login: 1 after a TLS request,
+   * which the server never sees.
+   */
+  private sequenceOffset = 0;
   private unread: Buffer = Buffer.alloc(0);
   private responseBytes: Buffer = Buffer.alloc(0);
   private readonly prepared = new Map<number, string>();
@@ -45,7 +50,7 @@ export class Conversation {
     this.nextTransaction = nextTransaction;
   }
 
-  /** The statement that the server is to execute and has not answered; null if there is none. */
+  /** The statement that is awaiting the server's response, or null. */
   get statement(): string | null {
     return this.pendingCommand === null || this.pendingCommand.prepares ? null : this.pendingCommand.text;
   }
@@ -54,14 +59,17 @@ export class Conversation {
     return this.transaction !== null;
   }
 
-  /** Returns and clears the message of the error with which the server has responded; null for none. */
+  /** Returns and clears the message of the server's last error response, or null if there is none. */
   takeError(): string | null {
     const { error } = this;
     this.error = null;
     return error;
   }
 
-  /** `passed`: the bytes to forward to the server. `user`: the user that they log in. `encrypted`: the start of a TLS handshake. */
+  /**
+   * Processes bytes from the client. Returns the bytes to forward (`passed`), the user name if they contain a
+   * login (`user`), and the start of a TLS handshake if one was requested (`encrypted`).
+   */
   fromClient(data: Buffer): { readonly passed: Buffer; readonly user?: string; readonly encrypted?: Buffer } {
     const bytes = Buffer.concat([this.unread, data]);
     const { packets, rest } = parsePackets(bytes);
@@ -71,18 +79,23 @@ export class Conversation {
       first?.length === TLS_REQUEST_BYTES &&
       (first.readUInt32LE() & CAPABILITY.tls) !== 0
     ) {
-      this.skipped = 1;
+      this.sequenceOffset = 1;
       this.unread = Buffer.alloc(0);
       return { passed: Buffer.alloc(0), encrypted: bytes.subarray(4 + TLS_REQUEST_BYTES) };
     }
     this.unread = rest;
-    const passed = packets.map((packet) => (this.isLoggedIn ? this.command(packet) : this.login(packet)));
+    const passed = packets.map((packet) =>
+      this.isLoggedIn ? this.processCommand(packet) : this.rewriteLogin(packet),
+    );
     const { user } = this;
     this.user = null;
     return { passed: Buffer.concat(passed.map(encodePacket)), ...(user !== null && { user }) };
   }
 
-  /** Returns what goes on to the client. Nothing may have been said. */
+  /**
+   * Processes bytes from the server, traces the statement that they complete, and returns the bytes to
+   * forward. `data` may be empty.
+   */
   fromServer(data: Buffer, trace: (action: () => ToldAction) => void): Buffer {
     if (!this.isLoggedIn)
       return Buffer.concat(
@@ -129,14 +142,14 @@ export class Conversation {
     return data;
   }
 
-  private command(packet: Packet): Packet {
+  private processCommand(packet: Packet): Packet {
     const { sequence, body } = packet;
     const [kind] = body;
     if (sequence === 0 && (kind === COMMAND.changeUser || kind === COMMAND.reset)) {
       this.isLoggedIn = false;
-      this.skipped = 0;
+      this.sequenceOffset = 0;
       this.transaction = null;
-      if (kind === COMMAND.changeUser) return { sequence, body: this.request(body, true) };
+      if (kind === COMMAND.changeUser) return { sequence, body: this.stripPassword(body, true) };
     }
     const id = kind === COMMAND.execute && body.length > 4 ? body.readUInt32LE(1) : null;
     const hasText = kind === COMMAND.query || kind === COMMAND.prepare;
@@ -148,23 +161,26 @@ export class Conversation {
     return packet;
   }
 
-  private login({ sequence, body }: Packet): Packet {
-    const number = sequence - this.skipped;
+  private rewriteLogin({ sequence, body }: Packet): Packet {
+    const number = sequence - this.sequenceOffset;
     if (number === 0) return { sequence, body };
     // Later packets respond to a password challenge.
     if (number > 1) return { sequence: number, body: Buffer.alloc(0) };
-    const request = Buffer.from(this.request(body, false));
+    const request = Buffer.from(this.stripPassword(body, false));
     if (request.length >= 2) request.writeUInt16LE(request.readUInt16LE() & ~CAPABILITY.tls);
     return { sequence: number, body: request };
   }
 
-  private request(body: Buffer, isChangeUser: boolean): Buffer {
+  private stripPassword(body: Buffer, isChangeUser: boolean): Buffer {
     const request = withoutPassword(body, isChangeUser);
     this.user = request.user;
     return request.body;
   }
 
-  /** What passwords are mixed with follows from an address in the server's memory. None is checked, so any text will do. */
+  /**
+   * Makes a handshake packet deterministic. The password scramble depends on an address in the server's
+   * memory; no password is checked, so a constant replaces it.
+   */
   private rewriteHandshake(packet: Packet): Packet {
     const body = Buffer.from(packet.body);
     const afterName = body.indexOf(0, 1) + 1;
@@ -178,6 +194,6 @@ export class Conversation {
       body.fill('s', afterName, Math.min(body.length, afterName + SCRAMBLE_BYTES));
     this.hasGreeted = true;
     this.isLoggedIn = body[0] === OK || body[0] === ERROR;
-    return { sequence: packet.sequence + this.skipped, body };
+    return { sequence: packet.sequence + this.sequenceOffset, body };
   }
 }

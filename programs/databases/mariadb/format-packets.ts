@@ -2,14 +2,14 @@ import { shortStatements } from '../shared/short-statement.ts';
 import { COMMAND, parseResponse, parsePackets, rowsOf } from './protocol.ts';
 import type { ServerResponse } from './protocol.ts';
 
-/** A statement without the quotes around names. */
+/** Removes the backticks around the identifiers of a statement. */
 export function unquoteIdentifiers(statement: string): string {
   return statement.replace(/'(?:[^'\\]|\\[^])*'|`(\w+)`/g, (all, name?: string) => name ?? all);
 }
 
 const rowCount = (count: number): string => (count === 1 ? '1 row' : `${count} rows`);
 
-/** What has come of a statement, in the words that reports have for all databases: `UPDATE 1`, `1 row: 5`. */
+/** Formats a statement's result as reports do for all databases: `UPDATE 1`, `1 row: 5`. */
 export function formatResult(response: ServerResponse, statement = ''): string {
   if (response.kind === 'error') return `the error ${response.code}: ${response.message}`;
   if (response.kind === 'done') {
@@ -19,14 +19,14 @@ export function formatResult(response: ServerResponse, statement = ''): string {
   }
   const [row, ...others] = response.rows;
   const count = rowCount(response.rows.length);
-  // The rows of a prepared statement begin with 0, and are no texts.
+  // The rows of a prepared statement are binary and begin with 0.
   if (row === undefined || row[0] === 0 || others.length > 0) return count;
   return `${count}: ${Object.values(rowsOf(response)[0] ?? {})
     .map(String)
     .join(', ')}`;
 }
 
-/** What a client and MariaDB say to each other; null: these are other bytes. */
+/** Formats MariaDB protocol packets for the trace. Returns null if the bytes belong to another protocol. */
 export function formatPackets(bytes: Buffer): string | null {
   const { packets, rest } = parsePackets(bytes);
   const [first] = packets;

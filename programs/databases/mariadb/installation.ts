@@ -2,19 +2,26 @@ import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { ProgramError } from '../../runtime/program-error.ts';
 
-/** Where an installation has the SQL that makes the server's own tables, from the folder above that of the server. */
+/**
+ * Possible paths of the SQL file that creates the system tables, relative to the parent of the server's
+ * folder.
+ */
 const SYSTEM_TABLES = ['mariadb', 'mysql', '.'].flatMap((folder) =>
   ['mariadb', 'mysql'].map((name) => `share/${folder}/${name}_system_tables.sql`),
 );
 
-/** The files of MariaDB that Lockstep needs. */
+/** The paths of the MariaDB server executable and of the SQL file that creates its system tables. */
 export interface Installation {
   readonly server: string;
   readonly systemTables: string;
 }
 
-/** The MariaDB that is in `PATH`, or where packages put it. @throws {ProgramError} that says how to get one */
-export function installedServer(
+/**
+ * Finds MariaDB in `PATH` or in the usual package locations.
+ *
+ * @throws {ProgramError} with installation instructions if there is none
+ */
+export function findInstallation(
   { platform, arch }: { readonly platform: string; readonly arch: string } = process,
   folders: readonly string[] = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/usr/libexec'],
 ): Installation {

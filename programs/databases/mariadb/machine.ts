@@ -15,30 +15,33 @@ import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
 
-/** How long the server takes for what arrives at once, in microseconds of the run. */
+/** The range of the server's response delay, in microseconds of virtual time. */
 const SERVICE_MICROS = [100, 1000] as const;
 
 /** A client of the simulated machine, and its connection to the real server. */
 interface Client {
-  /** Where it is answered. */
+  /** The simulated socket to which responses are written. */
   socket: Socket;
   readonly conversation: Conversation;
   readonly session: ClientSession;
-  /** Null: it is about to be made. */
+  /** The connection to the real server, or null until it has been opened. */
   connection: Connection | null;
-  /** When the last answer leaves. */
-  answersAt: number;
+  /** The virtual time at which the latest response is sent, in microseconds. */
+  respondsAt: number;
 }
 
-/** What lasts through the crashes of a run. */
+/** The state of a MariaDB node that survives crashes within a run. */
 export interface Database {
   readonly server: ServerProcess;
   readonly watched: WatchedRows;
-  /** How many its clients have begun. */
+  /** The number of transactions that clients have begun. */
   transactions: number;
 }
 
-/** Carries what clients say to the real server, and back. Virtual time stands still until the server has nothing left to do. */
+/**
+ * Relays bytes between simulated clients and the real MariaDB server. Virtual time stops until the server is
+ * idle.
+ */
 export class MariaMachine {
   private readonly database: Database;
   private readonly program: RunningProgram;
@@ -47,7 +50,7 @@ export class MariaMachine {
   private readonly clients = new Set<Client>();
   private readonly sessions: ClientSessions;
   private alarm: Timer | null = null;
-  /** Whether what is watched may have changed. */
+  /** Whether the results of the `state` and `invariants` queries may have changed. */
   private isStale = true;
 
   constructor(database: Database, program: RunningProgram, adminSession: AdminSession) {
@@ -75,7 +78,7 @@ export class MariaMachine {
     const conversation = new Conversation(() => (database.transactions += 1));
     const session = this.sessions.open(socket);
     socket._keepAlive(SYSTEM_KEEP_ALIVE);
-    const client: Client = { socket, session, conversation, connection: null, answersAt: 0 };
+    const client: Client = { socket, session, conversation, connection: null, respondsAt: 0 };
     this.clients.add(client);
     this.enqueue(async () => {
       client.connection = await rounds.connect(PORT);
@@ -103,7 +106,7 @@ export class MariaMachine {
       this.enqueue(async () => {
         this.clients.delete(client);
         if (client.connection !== null) await rounds.disconnect(client.connection);
-        // Its locks are gone.
+        // The disconnect has released the session's locks.
         this.isStale = true;
       });
     });
@@ -127,7 +130,7 @@ export class MariaMachine {
     });
   }
 
-  /** What the server has said leaves the machine, after the time that the seed gives it. */
+  /** Forwards the server's output to a client after a seeded random delay. */
   private async reply(client: Client): Promise<void> {
     const { socket, connection, conversation } = client;
     if (connection === null) return;
@@ -143,20 +146,20 @@ export class MariaMachine {
     if (bytes.length === 0 && !isOver) return;
     this.isStale = true;
     if (isOver) this.clients.delete(client);
-    // Answers on a connection stay in order.
-    client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
+    // Responses on a connection stay in order.
+    client.respondsAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.respondsAt + 1);
     const error = conversation.takeError();
     if (error !== null) this.sessions.onError(client.session, error);
     if (statement === null)
-      this.sessions.onResponse(client.session, conversation.isInTransaction, client.answersAt);
-    kernel.after(client.answersAt - kernel.now, () => {
+      this.sessions.onResponse(client.session, conversation.isInTransaction, client.respondsAt);
+    kernel.after(client.respondsAt - kernel.now, () => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
       if (isOver) socket.end();
     });
   }
 
-  /** `RAND()` of a session would follow from its address in the server's memory. */
+  /** Seeds a session's `RAND()`, which would otherwise depend on an address in the server's memory. */
   private async seed(connection: Connection): Promise<void> {
     const [one, other] = [1, 2].map(() => this.program.kernel.random.int(1, 2 ** 30 - 2));
     const statement = `set rand_seed1 = ${String(one)}, rand_seed2 = ${String(other)}`;
@@ -165,7 +168,7 @@ export class MariaMachine {
     connection.take();
   }
 
-  /** Without the real folder of the server, as `@@datadir` has it. Lengths stay as they are. */
+  /** Replaces the server's real data directory, as in `@@datadir`, with a fixed path of the same length. */
   private maskDataDir(bytes: Buffer): Buffer {
     const { folder } = this.database.server;
     const length = Buffer.byteLength(folder);
@@ -174,7 +177,10 @@ export class MariaMachine {
     return bytes;
   }
 
-  /** Waits end, and InnoDB clears up, as time passes. */
+  /**
+   * Schedules a round for the server's next timer, so that waits time out and InnoDB does its background
+   * work.
+   */
   private setAlarm(): void {
     const { kernel } = this.program;
     const { rounds } = this.database.server;

@@ -36,7 +36,7 @@ const result = (work: string, seed?: number): Promise<unknown> =>
   inRun((world) => world.call('client', work), seed);
 const balances = (...all: number[]): object => all.map((balance) => ({ balance }));
 
-it('has times and random numbers that follow from the seed, and says nothing of the real machine', async () => {
+it('derives times and random numbers from the seed, and reveals nothing about the real machine', async () => {
   const first = await result('numbers');
   expect(JSON.stringify(first)).toMatch(
     /"time":"2026-01-01 12:00:0.*"folder":"\/+var\/lib\/mysql\/","host":"localhost"/,
@@ -45,7 +45,7 @@ it('has times and random numbers that follow from the seed, and says nothing of 
   expect(await result('numbers', 8)).not.toEqual(first);
 });
 
-it('lets sessions wait for locks and for time by the virtual clock', async () => {
+it('runs lock waits and sleeps on the virtual clock', async () => {
   expect(await result('waits')).toEqual({
     tooLong: ['ER_LOCK_WAIT_TIMEOUT', 50],
     slept: [[{ slept: 0 }], 7],
@@ -55,7 +55,7 @@ it('lets sessions wait for locks and for time by the virtual clock', async () =>
   });
 });
 
-it('ends a deadlock', async () => {
+it('resolves a deadlock', async () => {
   expect(await result('deadlock')).toEqual([
     ['done', 1],
     ['ER_LOCK_DEADLOCK', 0],
@@ -75,15 +75,15 @@ it('names the error that keeps repeating, also if the client ignores it', async 
   ]);
 });
 
-it('frees the locks of a client that has left', async () => {
+it('releases the locks of a client that has disconnected', async () => {
   expect(await result('leave')).toEqual([[{ got: 1 }], 2]);
 });
 
-it('takes clients that encrypt their connections, and long messages', async () => {
+it('accepts TLS connections and long messages', async () => {
   expect(await result('encrypted')).toEqual([true, 300_000, 500_000]);
 });
 
-it('shows what is committed, keeps that through crashes, and nothing of a disk that is wiped', async () => {
+it('exposes committed data, keeps it through crashes, and loses it when the disk is wiped', async () => {
   await inRun(async (world) => {
     const ask = (statement: string): Promise<unknown> => world.call('client', 'ask', statement);
     await ask('call pay_in(1, 5)');
@@ -104,7 +104,7 @@ it('shows what is committed, keeps that through crashes, and nothing of a disk t
   });
 });
 
-it('loses the last commits if it is told to write its log once a second', async () => {
+it('loses the last commits if it is configured to write its log once a second', async () => {
   await inRun(async (world) => {
     for (const statement of ['set global innodb_flush_log_at_trx_commit = 0', 'call pay_in(1, 5)'])
       await world.call('client', 'ask', statement);
@@ -118,7 +118,7 @@ it('loses the last commits if it is told to write its log once a second', async 
   });
 });
 
-it('goes on while a client has locked a table that is watched', async () => {
+it('keeps running while a client has locked a watched table', async () => {
   await inRun(async (world) => {
     for (const statement of ['lock tables accounts write', 'update accounts set balance = 1'])
       await world.call('client', 'ask', statement);
@@ -178,7 +178,7 @@ function bank(locks: boolean) {
   });
 }
 
-it('finds an update that is lost', async () => {
+it('finds a lost update', async () => {
   expect((await runSystem(bank(false), 1)).violation?.property).toBe('no-money-is-lost-or-made');
 });
 

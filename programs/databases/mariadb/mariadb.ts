@@ -45,15 +45,24 @@ export interface MariadbOptions {
    * property.
    */
   readonly invariants?: Readonly<Record<string, string>>;
-  /** A port of `localhost` on which all programs also reach it, for an address in their code: `3306`. Default: none. */
+  /**
+   * A port of `localhost` on which all programs can also reach the database, for hard-coded addresses:
+   * `3306`. Default: none.
+   */
   readonly localhost?: number;
 }
 
-/** How long it takes after a crash until it takes clients again, in microseconds of the run. */
+/**
+ * The range of the time after a crash until the server accepts clients again, in microseconds of virtual
+ * time.
+ */
 const RECOVERY_MICROS = [100_000, 900_000] as const;
 
-/** Lockstep's own session waits for no lock, sees only what is committed, and lasts. */
-const OWN_SETTINGS = [
+/**
+ * Settings for Lockstep's own session: it never waits for a lock, reads only committed data, and does not
+ * time out.
+ */
+const ADMIN_SETTINGS = [
   'set lock_wait_timeout = 0, innodb_lock_wait_timeout = 0, wait_timeout = 31536000, rand_seed1 = 1, rand_seed2 = 2',
   'set session transaction isolation level read committed, read only',
 ];
@@ -77,10 +86,13 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     throw new TypeError("mariadb: name the database that clients use: mariadb({ database: 'shop' })");
   expectMigrate('mariadb', migrate);
   const calledHere = new Error('called here');
-  /** What goes on in this run, by the names of nodes. `disk`: the simulated one that stands for its data. */
+  /** The databases of the current run by node name, each with the simulated disk that represents its data. */
   const running = new Map<string, { readonly database: Database; readonly disk: Disk }>();
 
-  /** The data that a server has left. A program that was killed finds the same disk, new or not. */
+  /**
+   * Returns the data that the node's previous server left, or null if its disk was wiped. A killed program
+   * keeps its disk, even a new one.
+   */
   const dataOf = ({ name: node, files }: RunningProgram): Database | null => {
     const before = running.get(node);
     return before !== undefined && (!files.disk.isNew || before.disk === files.disk) ? before.database : null;
@@ -94,9 +106,10 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
       database = { server: await template.server(), watched, transactions: 0 };
     }
     running.set(program.name, { database, disk: program.files.disk });
-    const own = await startServer(database.server, nextRoundInput(program), template.folder);
-    for (const statement of [`use ${quoteIdentifier(name)}`, ...OWN_SETTINGS]) await own.execute(statement);
-    return new MariaMachine(database, program, own);
+    const adminSession = await startServer(database.server, nextRoundInput(program), template.folder);
+    for (const statement of [`use ${quoteIdentifier(name)}`, ...ADMIN_SETTINGS])
+      await adminSession.execute(statement);
+    return new MariaMachine(database, program, adminSession);
   };
 
   let loaded: Template | undefined;

@@ -26,7 +26,10 @@ const OBJECTS = `
 const isStatement = ({ sequence, body }: Packet): boolean =>
   sequence === 0 && (body[0] === COMMAND.query || body[0] === COMMAND.execute);
 
-/** The template's server as a migration reaches it: every database name in a login leads to the database of the node. */
+/**
+ * Exposes the template's server to a migration. Every database name in a login is redirected to the node's
+ * database.
+ */
 export class MariadbTarget implements MigrationTarget {
   readonly folder: string;
   readonly statements = new RunningStatements();
@@ -34,7 +37,7 @@ export class MariadbTarget implements MigrationTarget {
   private readonly admin: AdminSession;
   private readonly database: string;
   private readonly clients = new Map<Socket, Connection>();
-  /** The server works in rounds, one at a time. */
+  /** Serializes work, because the server runs only one round at a time. */
   private queue: Promise<void> = Promise.resolve();
   private failure: { readonly error: unknown } | null = null;
   private isWaiting = false;
@@ -91,20 +94,20 @@ export class MariadbTarget implements MigrationTarget {
         this.statements.end(client);
       });
     });
-    client.on('close', () => this.enqueue(() => this.hangUp(client)));
+    client.on('close', () => this.enqueue(() => this.disconnect(client)));
   }
 
   async finish(): Promise<boolean> {
     await this.queue;
     this.enqueue(async () => {
-      for (const client of this.clients.keys()) await this.hangUp(client);
+      for (const client of this.clients.keys()) await this.disconnect(client);
     });
     await this.queue;
     if (this.failure !== null) throw this.failure.error;
     return this.hasRows(OBJECTS);
   }
 
-  private async hangUp(client: Socket): Promise<void> {
+  private async disconnect(client: Socket): Promise<void> {
     const connection = this.clients.get(client);
     this.clients.delete(client);
     if (connection !== undefined) await this.server.rounds.disconnect(connection);
@@ -127,7 +130,10 @@ export class MariadbTarget implements MigrationTarget {
       });
   }
 
-  /** The server's clock advances only while a statement waits, and no faster than real time: another session may release a lock. */
+  /**
+   * Schedules an advance of the server's clock while a statement waits. It is no faster than real time,
+   * because another session may still release a lock.
+   */
   private advanceLater(): void {
     if (this.isWaiting) return;
     this.isWaiting = true;

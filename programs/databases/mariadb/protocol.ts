@@ -1,19 +1,19 @@
 /** A packet of the protocol of MariaDB and MySQL. */
 export interface Packet {
-  /** Its place in an exchange: a command has 0. */
+  /** The packet's sequence number within an exchange. A command has 0. */
   readonly sequence: number;
   readonly body: Buffer;
 }
 
-/** The server's port. */
+/** The port of a MariaDB server. */
 export const PORT = 3306;
 
 const HEADER_BYTES = 4;
 
-/** The first bytes of commands. */
+/** The command codes, which are the first byte of a command packet. */
 export const COMMAND = { quit: 1, query: 3, changeUser: 17, prepare: 22, execute: 23, reset: 31 } as const;
 
-/** What a client or a server says that it can do. */
+/** The capability flags that clients and servers exchange in the handshake. */
 export const CAPABILITY = {
   withDatabase: 0x8,
   compress: 0x20,
@@ -24,7 +24,7 @@ export const CAPABILITY = {
   namedMethod: 0x8_0000,
 } as const;
 
-/** The whole packets at the beginning of these bytes, and what follows them. */
+/** Splits bytes into complete packets and the incomplete remainder. */
 export function parsePackets(bytes: Buffer): { readonly packets: readonly Packet[]; readonly rest: Buffer } {
   const packets: Packet[] = [];
   let at = 0;
@@ -37,7 +37,7 @@ export function parsePackets(bytes: Buffer): { readonly packets: readonly Packet
   return { packets, rest: bytes.subarray(at) };
 }
 
-/** A packet as it travels. */
+/** Encodes a packet with its header. */
 export function encodePacket({ sequence, body }: Packet): Buffer {
   const head = Buffer.alloc(HEADER_BYTES, sequence);
   head.writeUIntLE(body.length, 0, 3);
@@ -47,7 +47,7 @@ export function encodePacket({ sequence, body }: Packet): Buffer {
 const UTF8MB4 = 45;
 const LOGIN_HEADER_BYTES = 32;
 
-/** A request for a session, without a password. `capabilities`: what the client can do beside the least. */
+/** Encodes a login request without a password. `capabilities` are added to the required flags. */
 export function encodeLogin(user: string, capabilities: number): Buffer {
   const request = Buffer.alloc(LOGIN_HEADER_BYTES);
   request.writeUInt32LE(CAPABILITY.protocol41 | CAPABILITY.secureConnection | capabilities);
@@ -56,7 +56,9 @@ export function encodeLogin(user: string, capabilities: number): Buffer {
   return encodePacket({ sequence: 1, body: Buffer.concat([request, Buffer.from(`${user}\0\0${method}`)]) });
 }
 
-/** The body of a login request, with another database if it names one. A malformed one is left to the server. */
+/**
+ * Replaces the database name, if any, in the body of a login request. A malformed body is returned unchanged.
+ */
 export function withDatabase(body: Buffer, database: string): Buffer {
   if (body.length <= LOGIN_HEADER_BYTES || (body.readUInt32LE() & CAPABILITY.withDatabase) === 0) return body;
   const afterUser = body.indexOf(0, LOGIN_HEADER_BYTES) + 1;
@@ -67,7 +69,10 @@ export function withDatabase(body: Buffer, database: string): Buffer {
   return Buffer.concat([body.subarray(0, start), Buffer.from(database), body.subarray(end)]);
 }
 
-/** A login or change-user request without its password, and the user that it names. A malformed one is left to the server. */
+/**
+ * Removes the password from a login or change-user request, and returns the new body with the user name. A
+ * malformed body is returned unchanged.
+ */
 export function withoutPassword(body: Buffer, isChangeUser: boolean): { user: string; body: Buffer } {
   const start = isChangeUser ? 1 : LOGIN_HEADER_BYTES;
   const end = body.indexOf(0, start);
@@ -79,7 +84,7 @@ export function withoutPassword(body: Buffer, isChangeUser: boolean): { user: st
   };
 }
 
-/** A statement as it travels. */
+/** Encodes a statement as a `COM_QUERY` packet. */
 export function encodeQuery(statement: string): Buffer {
   return encodePacket({
     sequence: 0,
@@ -87,7 +92,7 @@ export function encodeQuery(statement: string): Buffer {
   });
 }
 
-/** Reads the fields of a packet one after the other. What is missing is 0. */
+/** Reads the fields of a packet in order. Missing bytes are read as 0. */
 class FieldReader {
   private readonly body: Buffer;
   private at: number;
@@ -102,7 +107,7 @@ class FieldReader {
     return part.reduceRight((sum, byte) => sum * 256 + byte, 0);
   }
 
-  /** A number whose first byte says how long it is; null stands for NULL. */
+  /** Reads a length-encoded integer. Returns null for SQL NULL. */
   number(): number | null {
     const first = this.fixed(1);
     return first < 251 ? first : first === 251 ? null : this.fixed([2, 3][first - 252] ?? 8);
@@ -114,7 +119,7 @@ class FieldReader {
   }
 }
 
-/** What the server has answered to a command. */
+/** The server's response to a command: an error, an OK packet or a result set. */
 export type ServerResponse =
   | { readonly kind: 'error'; readonly code: number; readonly message: string }
   | { readonly kind: 'done'; readonly changed: number; readonly isInTransaction: boolean }
@@ -130,7 +135,10 @@ const IN_TRANSACTION = 1;
 
 const isEofPacket = (body: Buffer): boolean => body[0] === END && body.length < 0xff_ffff;
 
-/** The first answer in these packets; null: it is not whole, or none to a statement. */
+/**
+ * Parses the first response in the packets. Returns null if it is incomplete or is not a response to a
+ * statement.
+ */
 export function parseResponse(packets: readonly Packet[]): ServerResponse | null {
   const bodies = packets.map(({ body }) => body);
   const [first] = bodies;
@@ -143,7 +151,7 @@ export function parseResponse(packets: readonly Packet[]): ServerResponse | null
   }
   const count = new FieldReader(first).number() ?? 0;
   const rest = bodies.slice(1 + count);
-  // For some clients, a mark follows the columns, too.
+  // For some clients, an EOF packet also follows the column definitions.
   const from = rest.length > 1 && rest[0]?.length === 5 && isEofPacket(rest[0]) ? 1 : 0;
   const end = rest.findIndex((body, at) => at >= from && isEofPacket(body));
   const last = rest[end];
@@ -160,10 +168,10 @@ function parseOkPacket(body: Buffer): { changed: number; isInTransaction: boolea
   return { changed, isInTransaction: (fields.fixed(2) & IN_TRANSACTION) !== 0 };
 }
 
-/** The types of columns that JSON has as numbers. */
+/** The codes of the column types whose values are converted to JSON numbers. */
 const NUMBERS: ReadonlySet<number> = new Set([0, 1, 2, 3, 4, 5, 8, 9, 13, 246]);
 
-/** The rows that a statement has returned which was not prepared. */
+/** Decodes the rows of a text result set, which is the response to a statement that was not prepared. */
 export function rowsOf({
   columns,
   rows,

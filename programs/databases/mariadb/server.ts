@@ -4,7 +4,10 @@ import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { RoundInput, ServerProcess } from '../shared/server/server-process.ts';
 import { AdminSession } from './admin-session.ts';
 
-/** Small files, which each run copies; and no work that Linux does beside the server's threads. */
+/**
+ * Server options that keep the files small, since each run copies them, and avoid asynchronous work in the
+ * Linux kernel.
+ */
 const SETTINGS = [
   'event-scheduler=disabled',
   'skip-stack-trace',
@@ -27,10 +30,13 @@ const SETTINGS = [
   'aria-pagecache-buffer-size=4M',
 ];
 
-/** A server begins so long before the time at which it is needed: its start takes some of its time. */
+/** How far a starting server's clock is set back, in microseconds, because its startup takes virtual time. */
 const START_MICROS = 5_000_000;
 
-/** Starts the servers at this path, and removes them. One that is not simulated has the real clock, and checks no privileges. */
+/**
+ * Creates the supervisor that starts and removes servers with the given executable. A server that is not
+ * simulated uses the real clock and checks no privileges.
+ */
 export function supervisorOf(server: string, isSimulated = true): ServerSupervisor {
   const pathOptions = ['datadir="$PWD/$name"', 'tmpdir="$PWD/$name"', 'socket="$PWD/$name.machine.socket"'];
   const user = process.getuid?.() === 0 ? ['user=root'] : [];
@@ -52,7 +58,10 @@ export function supervisorOf(server: string, isSimulated = true): ServerSupervis
   });
 }
 
-/** Starts a server on a copy of `source`, or again on its own data, and lets time pass until it takes a session. */
+/**
+ * Starts a server on a copy of `source`, or restarts it on its own data, and advances its clock until it
+ * accepts a session.
+ */
 export async function startServer(
   server: ServerProcess,
   { now, random }: RoundInput,

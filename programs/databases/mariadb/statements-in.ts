@@ -1,19 +1,21 @@
-/** A statement of a file. */
-export interface WrittenStatement {
+/** An SQL statement and its location in a file. */
+export interface SourceStatement {
   readonly text: string;
-  /** Where it begins, from 1. */
+  /** The 1-based line on which the statement begins. */
   readonly line: number;
 }
 
-/** Comments, except those that the server carries out: `/*!40101 … `. */
+/** Matches white space and comments, except the executable comments that begin with `/*!`. */
 const BLANK = /\s+|(?:--(?=\s|$)|#).*|\/\*(?!M?!)[^]*?\*\//y;
 const QUOTED = /'(?:[^'\\]|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`/y;
-/** Commands of the client `mariadb`, and not of the server. Its dumps begin with the second. */
+/**
+ * Matches commands of the `mariadb` client: `DELIMITER`, and the sandbox-mode comment with which dumps begin.
+ */
 const CLIENT_COMMAND = /delimiter[ \t]+(\S+).*|\/\*M?!999999\\-.*?\*\//iy;
 
-/** The statements of a file, as the client `mariadb` finds them. */
-export function statementsIn(sql: string): readonly WrittenStatement[] {
-  const statements: WrittenStatement[] = [];
+/** Splits an SQL file into statements, as the `mariadb` client does. */
+export function statementsIn(sql: string): readonly SourceStatement[] {
+  const statements: SourceStatement[] = [];
   let delimiter = ';';
   let begin: number | null = null;
   let [line, counted] = [1, 0];

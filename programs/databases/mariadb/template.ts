@@ -7,14 +7,14 @@ import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import type { Migration } from '../shared/migration/migration.ts';
 import { runMigration } from '../shared/migration/run-migration.ts';
 import { MariadbTarget } from './migration-target.ts';
-import { installedServer } from './installation.ts';
+import { findInstallation } from './installation.ts';
 import { createAccounts, createMissingDefiners } from './accounts.ts';
 import { AdminSession } from './admin-session.ts';
 import { ServerProcess } from '../shared/server/server-process.ts';
 import { startServer, supervisorOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
 
-/** What creates the tables. */
+/** The database name, schema files and migration from which a template is built. */
 export interface Setup {
   readonly database: string;
   readonly schema: readonly SchemaFile[];
@@ -25,10 +25,10 @@ const ER_NO_SUCH_USER = 1449;
 
 type TemplateData = Pick<Template, 'folder' | 'migrated'>;
 
-/** The data that a schema makes, of which each run gets a copy. */
+/** An initialized MariaDB data directory, of which each run gets a copy. */
 export class Template {
   readonly folder: string;
-  /** Digest of what a migration command has done; empty without one. */
+  /** A digest of the migration command's requests. Empty if there is no migration. */
   readonly migrated: string;
   private readonly supervisor: ServerSupervisor;
   private started = 0;
@@ -40,12 +40,13 @@ export class Template {
   }
 
   /**
-   * Threads that begin later take the data of this one. `digest`: of what the files say.
+   * Builds the template, or reuses the one that a parent thread built. `digest` identifies the contents of
+   * the schema files.
    *
-   * @throws {ProgramError} that says what is wrong with one of them, or that there is no server on this machine
+   * @throws {ProgramError} if a schema file is invalid, or no server is installed
    */
   static async of(setup: Setup, digest: string): Promise<Template> {
-    const { server, systemTables } = installedServer();
+    const { server, systemTables } = findInstallation();
     const supervisor = supervisorOf(server);
     const name = JSON.stringify(['lockstep', server, setup.database, setup.migration, digest]);
     const data =
@@ -55,14 +56,17 @@ export class Template {
     return new Template(supervisor, data);
   }
 
-  /** A server for one run, not started yet. All have names of the same length, since clients can ask for them. */
+  /**
+   * Creates a server for one run, without starting it. All server names have the same length, because clients
+   * can observe them.
+   */
   server(): Promise<ServerProcess> {
     this.started += 1;
     return ServerProcess.create(this.supervisor, `run${String(this.started).padStart(8, '0')}`);
   }
 }
 
-/** A name in a statement. */
+/** Quotes an identifier for use in a MariaDB statement. */
 export function quoteIdentifier(name: string): string {
   return `\`${name.replaceAll('`', '``')}\``;
 }
@@ -73,12 +77,12 @@ async function buildTemplate(
   { database, schema, migration }: Setup,
 ): Promise<TemplateData> {
   const server = await ServerProcess.create(supervisor, 'template');
-  const own = await startServer(server, { now: START_OF_RUN * 1000, random: 1 });
+  const bootstrapSession = await startServer(server, { now: START_OF_RUN * 1000, random: 1 });
   try {
-    await load(own, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
-    await createAccounts(own);
-    // That file has changed the settings of its session.
-    await own.close();
+    await load(bootstrapSession, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
+    await createAccounts(bootstrapSession);
+    // The system tables script has changed its session's settings, so a new session is needed.
+    await bootstrapSession.close();
     const session = await AdminSession.open(server);
     await load(session, database, schema);
     const target = new MariadbTarget(server, session, database, supervisor.folder);

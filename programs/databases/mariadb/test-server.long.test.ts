@@ -15,7 +15,7 @@ import {
   encodeQuery,
 } from './protocol.ts';
 
-it('admits any password and database name, and reads contents that a refill restores', async () => {
+it('accepts any password and database name, and takes snapshots that can be restored', async () => {
   const node = mariadb({ database: 'shop' });
   await node.load();
   const server = (await (node as typeof node & HasTestServer).testServer()) as TestServer;

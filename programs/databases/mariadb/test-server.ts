@@ -12,7 +12,7 @@ import {
 } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
-import { installedServer } from './installation.ts';
+import { findInstallation } from './installation.ts';
 import {
   parseResponse,
   encodePacket,
@@ -36,25 +36,28 @@ const BINARY_TYPE = /blob|binary|^bit$|geometry|point|polygon|linestring/;
 /** The length of an OK packet with small numbers and no message, as after BEGIN and COMMIT. */
 const PLAIN_OK_BYTES = 11;
 
-/** MariaDB for a project's tests. Every database name in a login leads to the database of the node. */
+/**
+ * A real MariaDB server for a project's own tests. Every database name in a login is redirected to the node's
+ * database.
+ */
 export class MariadbTestServer implements TestServer {
   readonly kind = 'mariadb';
   private readonly supervisor: ServerSupervisor;
   private readonly socket: string;
   private readonly database: string;
   private readonly inTransaction = new Set<Socket>();
-  /** By the result of {@link COLUMNS}. */
+  /** Caches the schema's SQL, keyed by the result of {@link COLUMNS}. */
   private readonly schemas = new Map<string, string>();
   private contents: DatabaseContents | undefined;
   private isStale = true;
 
   private constructor(database: string) {
-    this.supervisor = supervisorOf(installedServer().server, false);
+    this.supervisor = supervisorOf(findInstallation().server, false);
     this.socket = join(this.supervisor.folder, `${TEST_SERVER}.machine.socket`);
     this.database = database;
   }
 
-  /** `data`: the folder of a template. */
+  /** Starts a test server on a copy of the template folder `data`. */
   static async start(data: string, database: string): Promise<TestServer> {
     const server = new MariadbTestServer(database);
     await startServer(server.supervisor, data, () => listensAt(server.socket));

@@ -9,7 +9,7 @@ const ER_LOCK_WAIT_TIMEOUT = 1205;
 
 /** Runs the queries of `state` and `invariants` in the simulator's own session. */
 export class WatchedRows {
-  /** The result of `state`; undefined while there is none. */
+  /** The latest result of the `state` query, or undefined if there is none yet. */
   rows: readonly Row[] | undefined = undefined;
   private readonly watched: Watched;
   private readonly results = new InvariantResults();
@@ -28,10 +28,10 @@ export class WatchedRows {
     const rows = state === null ? undefined : await select(session, state);
     if (rows !== undefined && !('cause' in rows)) this.rows = rows;
     const notes: InvariantNote[] = [];
-    for (const [sentence, query] of Object.entries(invariants)) {
+    for (const [description, query] of Object.entries(invariants)) {
       const result = await select(session, query);
       notes.push(
-        ...this.results.update(sentence, 'cause' in result ? result : result.slice(0, MAX_SHOWN_ROWS)),
+        ...this.results.update(description, 'cause' in result ? result : result.slice(0, MAX_SHOWN_ROWS)),
       );
     }
     return notes;

@@ -8,7 +8,7 @@ import type { Document } from './protocol.ts';
 /** How long Lockstep waits for a server that starts, in microseconds of the server's clock. */
 const TIMEOUT_MICROS = 60_000_000;
 
-/** A connection of the simulator itself. */
+/** The simulator's own connection to a MongoDB server. */
 export class AdminClient {
   private readonly server: ServerProcess;
   private readonly decoding: DeserializeOptions;
@@ -20,7 +20,10 @@ export class AdminClient {
     this.server = server;
   }
 
-  /** Returns the response, or null if there is none after advancing the server's clock by `timeout` microseconds. */
+  /**
+   * Sends a command and returns the response, or null if there is none after advancing the server's clock by
+   * `timeout` microseconds.
+   */
   async request(command: Document, timeout = 0): Promise<Document | null> {
     const { server } = this;
     const { rounds } = server;
@@ -41,18 +44,25 @@ export class AdminClient {
     return null;
   }
 
-  /** How far the server's clock is ahead of a time. */
+  /** Returns how far the server's clock is ahead of `time`, in microseconds. */
   leadOver(time: number): number {
     return this.server.now - time;
   }
 
-  /** Sends a command that needs the network to complete, on a connection of its own. Nobody reads the response. */
+  /**
+   * Sends a command on a separate connection without reading the response. Used for commands that need the
+   * network to complete.
+   */
   async post(command: Document): Promise<void> {
     const { rounds } = this.server;
     await rounds.send(await rounds.connect(PORT), encodeCommand({ ...command, $db: 'admin' }));
   }
 
-  /** @throws {Error} unless the command succeeds */
+  /**
+   * Runs a command and returns its response.
+   *
+   * @throws {Error} unless the command succeeds
+   */
   async runCommand(command: Document): Promise<Document> {
     const response = await this.request(command, TIMEOUT_MICROS);
     if (response?.['ok'] === 1) return response;

@@ -36,7 +36,7 @@ it('reads document sequences, in chunks of any size', () => {
   ]);
 });
 
-it('takes any damaged message', () => {
+it('does not throw on a corrupted message', () => {
   const whole = response({ ok: 1, cursor: { firstBatch: [{ id: 1 }] } });
   fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {

@@ -7,7 +7,7 @@ const READS = new Set(['find', 'aggregate', 'count', 'distinct']);
 const WRITES = new Set(['insert', 'update', 'delete', 'findAndModify', 'createIndexes', 'create', 'drop']);
 const ENDS = new Set(['commitTransaction', 'abortTransaction']);
 
-/** The fields that say what a command does. The others are about its session. */
+/** The fields that hold a command's arguments. All other fields describe its session. */
 const ARGUMENTS = ['filter', 'query', 'pipeline', 'documents', 'updates', 'update', 'deletes', 'indexes'];
 
 function nameOf(command: Document): string {
@@ -20,7 +20,7 @@ export function isWrite(command: Document): boolean {
   return WRITES.has(name) || ['commitTransaction', 'aggregate', 'bulkWrite'].includes(name);
 }
 
-/** What a command does to the documents of its collection; null if it concerns none. */
+/** Returns whether a command reads or writes the documents of its collection, or null if it does neither. */
 export function accessOf(command: Document): 'read' | 'write' | null {
   const name = nameOf(command);
   if (READS.has(name)) return 'read';
@@ -36,7 +36,7 @@ function json(value: unknown): string {
   return JSON.stringify(Array.isArray(value) && value.length === 1 ? value[0] : value);
 }
 
-/** `find users {"email":"ann@example.com"}` */
+/** Formats a command for the trace: `find users {"email":"ann@example.com"}`. */
 export function formatCommand(command: Document): string {
   const name = nameOf(command);
   const target = command[name];
@@ -46,7 +46,7 @@ export function formatCommand(command: Document): string {
   return [name, ...(typeof target === 'string' ? [target] : []), ...given].join(' ');
 }
 
-/** `1 document: {"email":"ann@example.com"}` */
+/** Formats a response for the trace: `1 document: {"email":"ann@example.com"}`. */
 export function formatResponse(response: Document): string {
   const { ok, writeErrors, writeConcernError, cursor, n, nModified, value } = response;
   const error = (
@@ -63,14 +63,17 @@ export function formatResponse(response: Document): string {
   return typeof changed === 'number' ? `ok for ${changed} document${changed === 1 ? '' : 's'}` : 'ok';
 }
 
-/** A message of MongoDB's protocol; null: these are other bytes. */
+/** Formats a MongoDB wire protocol message. Returns null if the bytes belong to another protocol. */
 export function formatMongoMessage(bytes: Buffer): string | null {
   const message = parseMessage(bytes);
   if (message === null) return null;
   return message.isResponse ? formatResponse(message.body) : formatCommand(message.body);
 }
 
-/** What a command has read and changed, for the trace; null if it concerns no data. `transaction`: the number of its own, if any. */
+/**
+ * Returns the trace action for a command, with the collections that it read and changed, or null if it
+ * accessed no data. `transaction` is the number of its transaction, if any.
+ */
 export function commandAction(
   command: Document,
   response: Document,

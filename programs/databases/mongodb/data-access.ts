@@ -6,7 +6,10 @@ import type { Document } from './protocol.ts';
 /** How long a command may wait for a lock, in microseconds. */
 const TIMEOUT_MICROS = 200_000;
 
-/** Direct access to a server's data. `enqueue` runs work with the server. */
+/**
+ * Returns direct access to a server's data, bypassing the simulated network. `enqueue` schedules work on the
+ * server.
+ */
 export function dataAccess(
   server: ServerProcess,
   enqueue: (work: () => Promise<void>) => void,

@@ -22,8 +22,11 @@ const QUERY_TIMEOUT = 50_000;
 const MAX_STATE_DOCUMENTS = 100_000;
 
 /** Writes the commands of a server's clients to the trace, and checks its invariants. */
-export class Member implements Protocol {
-  /** The server has hundreds of timers a second. */
+export class MongoMemberProtocol implements Protocol {
+  /**
+   * The granularity of the server's timers. It is as coarse as possible, because the server has hundreds of
+   * timers a second.
+   */
   readonly tick = MAX_TICK;
   state: unknown;
   private readonly program: RunningProgram;
@@ -32,7 +35,7 @@ export class Member implements Protocol {
   private readonly results = new InvariantResults();
   /** The number of each transaction, by its session and `txnNumber`. */
   private readonly transactions = new Map<string, number>();
-  /** Those that have been seen to exist. */
+  /** The names of the collections that are known to exist. */
   private readonly collections = new Set<string>();
   private isStale = true;
 
@@ -68,13 +71,13 @@ export class Member implements Protocol {
     const { state, invariants } = this.watched;
     const documents = state === undefined ? undefined : await this.select(state, MAX_STATE_DOCUMENTS);
     if (Array.isArray(documents)) this.state = documents;
-    for (const [sentence, query] of Object.entries(invariants)) {
+    for (const [description, query] of Object.entries(invariants)) {
       const found = await this.select(query, MAX_SHOWN_ROWS);
       const isMissing = Array.isArray(found) && found.length === 0 && !(await this.exists(query.collection));
       const result = isMissing
         ? { cause: 'missing' as const, message: `there is no collection ${query.collection}` }
         : found;
-      for (const note of result === null ? [] : this.results.update(sentence, result))
+      for (const note of result === null ? [] : this.results.update(description, result))
         this.program.kernel.note(note);
     }
   }
@@ -96,7 +99,7 @@ export class Member implements Protocol {
     return this.transactions.get(key);
   }
 
-  /** Null: this member is not the primary. */
+  /** Runs a query and returns up to `limit` documents. Returns null if this member is not the primary. */
   private async select(query: MongodbQuery, limit: number): Promise<Row[] | Unavailable | null> {
     const { collection, filter = {}, pipeline = [] } = query;
     const stages = [{ $match: filter }, ...pipeline, { $limit: limit }];

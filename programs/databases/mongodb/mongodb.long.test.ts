@@ -48,7 +48,7 @@ it("does not read the real machine's mounts, memory and processors", () =>
     });
   }));
 
-it('keeps acknowledged writes through a crash, and nothing of a wiped disk', () =>
+it('keeps acknowledged writes through a crash, and loses them when the disk is wiped', () =>
   simulate(1, async (world) => {
     await world.start('docs', docs);
     await world.start('client', client);

@@ -10,10 +10,10 @@ import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';
 import { AdminClient } from './admin-client.ts';
 import { dataAccess } from './data-access.ts';
-import { Member } from './member.ts';
+import { MongoMemberProtocol } from './member.ts';
 import { PORT } from './protocol.ts';
 import type { MongodbQuery } from './query.ts';
-import { makeTemplate, mongoLauncher } from './template.ts';
+import { buildTemplate, mongoLauncher } from './template.ts';
 
 /** Options of {@link mongodb}. */
 export interface MongodbOptions {
@@ -25,7 +25,10 @@ export interface MongodbOptions {
   readonly replicaSet?: string;
   /** Passwords by user name, for clients that log in. They are users of `admin` and of `database`, with all privileges. */
   readonly users?: Readonly<Record<string, string>>;
-  /** A port of `localhost` on which all programs also reach it, for an address in their code: `27017`. Default: none. */
+  /**
+   * A port of `localhost` on which all programs can also reach the database, for hard-coded addresses:
+   * `27017`. Default: none.
+   */
   readonly localhost?: number;
   /** A query whose documents properties read with `world.state(name)`, as JSON. Default: the state is `{}`. */
   readonly state?: MongodbQuery;
@@ -35,7 +38,10 @@ export interface MongodbOptions {
 
 /** How far a starting server's clock is set back, in microseconds, because its start-up takes virtual time. */
 const START_MICROS = 3_000_000;
-/** How often the first member stands for election at the start of a run. Otherwise that would take ten seconds. */
+/**
+ * The attempts of the first member to start an election at the start of a run, and their interval. Without
+ * them, the first election would take ten seconds.
+ */
 const STEP_UP = { attempts: 10, micros: 300_000 };
 
 /**
@@ -92,7 +98,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
     const loaded = new ServerNodes({
       async create(program) {
         const set = { name: replicaSet, members: membersFor(program), database, users };
-        const template = templates.get(set.members.join()) ?? makeTemplate(launcher, set);
+        const template = templates.get(set.members.join()) ?? buildTemplate(launcher, set);
         templates.set(set.members.join(), template);
         return launcher.createServer({ host: program.name, nodes: program.kernel.nodes }, {}, await template);
       },
@@ -107,7 +113,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
         }
         if (others.length === 0) program.admin = dataAccess(server, enqueue);
-        return new Member(program, admin, { database, state, invariants });
+        return new MongoMemberProtocol(program, admin, { database, state, invariants });
       },
     });
     nodes = loaded;

@@ -15,7 +15,7 @@ const DOCUMENT_SEQUENCE = 1;
 
 let library: typeof Bson | undefined;
 
-/** Loaded on first use, since few systems have MongoDB. */
+/** Returns the `bson` library. It is loaded on first use, because few systems use MongoDB. */
 export function bson(): typeof Bson {
   library ??= createRequire(import.meta.url)('bson') as typeof Bson;
   return library;
@@ -24,11 +24,11 @@ export function bson(): typeof Bson {
 /** A command or its response. */
 export interface Message {
   readonly isResponse: boolean;
-  /** With its document sequences as arrays. */
+  /** The message's document, with its document sequences merged in as arrays. */
   readonly body: Document;
 }
 
-/** A command as an `OP_MSG`. */
+/** Encodes a command as an `OP_MSG` message. */
 export function encodeCommand(command: Document): Buffer {
   const body = bson().serialize(command);
   const head = Buffer.alloc(HEADER_BYTES + 5);
@@ -38,12 +38,14 @@ export function encodeCommand(command: Document): Buffer {
   return Buffer.concat([head, body]);
 }
 
-/** Whether the server responds to this request. It does not to an unacknowledged write. */
+/** Returns whether the server responds to a request. It does not respond to an unacknowledged write. */
 export function expectsResponse(bytes: Buffer): boolean {
   return bytes.readInt32LE(12) !== OP_MSG || (bytes.readInt32LE(HEADER_BYTES) & MORE_TO_COME) === 0;
 }
 
-/** The message that consists of exactly these bytes; null if they are something else, or compressed. */
+/**
+ * Parses bytes that hold exactly one message. Returns null for anything else, including a compressed message.
+ */
 export function parseMessage(bytes: Buffer, options?: Bson.DeserializeOptions): Message | null {
   if (bytes.length < HEADER_BYTES + 10 || bytes.readInt32LE() !== bytes.length) return null;
   try {
@@ -88,7 +90,7 @@ export class MessageReader {
     return this.frames(data).flatMap((bytes) => parseMessage(bytes, options) ?? []);
   }
 
-  /** The bytes of each message that is complete with this data. */
+  /** Appends data to the buffer, and returns the bytes of each message that is now complete. */
   frames(data: Buffer): readonly Buffer[] {
     this.unread = Buffer.concat([this.unread, data]);
     const frames: Buffer[] = [];

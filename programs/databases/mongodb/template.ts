@@ -3,7 +3,10 @@ import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { AdminClient } from './admin-client.ts';
 import { PORT } from './protocol.ts';
 
-/** Small files, which each run copies, and no background work that reads the real machine. */
+/**
+ * Server arguments that keep the files small, since each run copies them, and disable background work that
+ * reads the real machine.
+ */
 const ARGUMENTS = [
   ...['--dbpath', '.', '--bind_ip_all', '--nounixsocket', '--quiet', '--oplogSize', '16'],
   ...[
@@ -15,20 +18,27 @@ const ARGUMENTS = [
   ...['--networkMessageCompressors', 'disabled', '--setParameter', 'diagnosticDataCollectionEnabled=false'],
 ];
 
-/** An hour before the runs. No run draws these random numbers, so collections get other UUIDs there. */
-const MOMENT = { now: (START_OF_RUN - 3_600_000) * 1000, random: 2 ** 50 };
+/**
+ * The clock and random seed with which the template is built: an hour before the runs, and a seed that no run
+ * uses, so that collections created in a run get different UUIDs.
+ */
+const TEMPLATE_INPUT = { now: (START_OF_RUN - 3_600_000) * 1000, random: 2 ** 50 };
 
-/** What a replica set is made from. */
+/** The configuration of a replica set. */
 export interface ReplicaSet {
   readonly name: string;
-  /** Host names. */
+  /** The host names of the members. */
   readonly members: readonly string[];
   readonly database: string | undefined;
   /** Passwords by user name. */
   readonly users: Readonly<Record<string, string>>;
 }
 
-/** @throws {ProgramError} if there is no server on this machine, or its runs could not be repeated */
+/**
+ * Creates the launcher for MongoDB servers.
+ *
+ * @throws {ProgramError} if no server is installed, or its runs would not be reproducible on this machine
+ */
 export function mongoLauncher(replicaSet: string): Launcher {
   const howToInstall =
     "Install MongoDB 8 from its makers, or from conda-forge: micromamba create -p /opt/mongodb -c conda-forge 'mongodb=8.0', and add /opt/mongodb/bin to PATH.";
@@ -42,7 +52,7 @@ export function mongoLauncher(replicaSet: string): Launcher {
 }
 
 /** Initiates a replica set on its first member alone. Returns the folder with the data, from which every member starts. */
-export async function makeTemplate(
+export async function buildTemplate(
   launcher: Launcher,
   { name, members, database, users }: ReplicaSet,
 ): Promise<string> {
@@ -54,7 +64,7 @@ export async function makeTemplate(
     members: hosts.map((each, _id) => ({ _id, host: `${each}:${PORT}` })),
   });
   try {
-    await server.start(MOMENT);
+    await server.start(TEMPLATE_INPUT);
     await admin.waitUntil(() => true);
     await admin.runCommand({ replSetInitiate: configuration([host]) });
     await admin.waitUntil((hello) => hello['isWritablePrimary'] === true);

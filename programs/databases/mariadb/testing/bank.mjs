@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import mysql from 'mysql2/promise';
 
-/** What clients of a database do, for tests. */
+/** A test program whose exports perform client operations on a bank database. */
 
 const uri = 'mysql://bank:secret@db/bank';
 
@@ -11,7 +11,7 @@ async function session(options = {}) {
   return connection;
 }
 
-/** The rows of a statement, or the code of its error; and the whole seconds that it has taken. */
+/** Executes a statement. Returns its rows or error code, and its duration in whole seconds. */
 async function timed(connection, statement) {
   const start = Date.now();
   const outcome = await connection.query(statement).then(
@@ -25,7 +25,7 @@ const take = (id) => `update accounts set balance = balance - 1 where id = ${id}
 
 let kept = null;
 
-/** In a session that stays open. */
+/** Executes a statement in a session that stays open between calls. */
 export async function ask(statement) {
   kept ??= await session();
   const [outcome] = await timed(kept, statement);
@@ -33,7 +33,7 @@ export async function ask(statement) {
   return outcome;
 }
 
-/** The outcome of each statement, in a new session of this user. */
+/** Executes statements in a new session of the given user, and returns their outcomes. */
 export async function as(user, ...statements) {
   const connection = await session({ uri: uri.replace('//bank', `//${user}`) });
   const outcomes = [];
@@ -95,7 +95,9 @@ export async function encrypted() {
 
 const pool = mysql.createPool({ uri, connectionLimit: 4 });
 
-/** Moves money between accounts that chance chooses. Without `locks`, it reads a balance that may be old when it writes. */
+/**
+ * Transfers money between two random accounts. Without `locks`, it may write a balance based on a stale read.
+ */
 export async function transfer(locks) {
   const connection = await pool.getConnection();
   try {

@@ -4,11 +4,11 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import type { Subject } from '../../shared/testing/differential.ts';
 import { realProcess } from '../../shared/testing/real-process.ts';
-import { installedServer } from '../installation.ts';
+import { findInstallation } from '../installation.ts';
 import { mariadb } from '../mariadb.ts';
 import { clientFolder } from '../../shared/testing/install-clients.ts';
 
-/** Its client must be installed with `installClients`. */
+/** MariaDB as the subject of differential tests. Its client must be installed with `installClients`. */
 export const MARIADB: Subject = {
   client: join(clientFolder('mysql2'), 'sessions.mjs'),
   statements: [
@@ -36,7 +36,7 @@ export const MARIADB: Subject = {
   url: (host) => `mysql://shop@${host}/shop`,
   node: () => mariadb({ database: 'shop' }),
   start(port) {
-    const { server, systemTables } = installedServer();
+    const { server, systemTables } = findInstallation();
     const datadir = mkdtempSync(join(tmpdir(), 'lockstep-differential-'));
     const common = ['--no-defaults', `--datadir=${datadir}`, `--user=${userInfo().username}`];
     const sizes = ['--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
