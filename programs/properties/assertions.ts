@@ -2,10 +2,10 @@ import { propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { assertionNote } from '../node/assert/assertion-notes.ts';
 
-/** Id of the property that every system with programs has. */
+/** The id of the built-in property that checks programs' assertions. Every system with programs has it. */
 export const ASSERTIONS_HOLD = 'assertions-hold';
 
-/** The assertions that programs make with `always` of `lockstep/assert`. */
+/** The property that every assertion made with `always` from `lockstep/assert` holds. */
 export const assertionsHold: PropertyFamily<ProcessTypes> = {
   name: ASSERTIONS_HOLD,
   properties: [

@@ -5,14 +5,17 @@ import { runningPrograms } from './running-nodes.ts';
 /** A backlog counts as shrinking if old work was completed within this time. */
 export const PROGRESS_WINDOW: Micros = 10 * SECOND;
 
-/** The nodes that still complete HTTP requests whose clients have given up. */
+/** Returns the nodes that are still completing HTTP requests whose clients have given up. */
 export function nodesWithBacklog(view: WorldView<ProcessTypes>): readonly string[] {
   return runningPrograms(view)
     .filter(({ kernel, lateResponseAt }) => view.localClock(kernel.self) - lateResponseAt < PROGRESS_WINDOW)
     .map(({ name }) => name);
 }
 
-/** Reports a backlog at the end of a run, which violates nothing, but keeps the last requests from showing anything. */
+/**
+ * Reports a request backlog at the end of a run. It violates no property, but it makes the final requests
+ * inconclusive.
+ */
 export function backlogs(): RunObserver<ProcessTypes> {
   let nodes: readonly string[] = [];
   return {

@@ -8,18 +8,21 @@ import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
 import { runningPrograms } from './running-nodes.ts';
-import { Silences } from './silences.ts';
+import { SilenceDetector } from './silences.ts';
 import { waitsIn } from './waits.ts';
-import { NeverListened } from './never-listened.ts';
+import { NeverListenedMonitor } from './never-listened.ts';
 
-/** An error repeats if it has occurred so often, and within this time before the violation. */
+/**
+ * An error counts as repeating if it has occurred at least this many times, most recently within
+ * `RECENT_WINDOW` of the violation.
+ */
 const MIN_REPEATS = 3;
 const RECENT_WINDOW = 30 * SECOND;
 
-/** Distinct errors that are counted; the oldest is forgotten first. */
+/** The maximum number of distinct errors that are counted. The least recent one is evicted first. */
 const MAX_ERRORS = 100;
 
-/** What is compared of a logged error. */
+/** The number of leading characters by which logged errors are compared. */
 const COMPARED_PREFIX_LENGTH = 200;
 
 interface RepeatedError {
@@ -30,13 +33,13 @@ interface RepeatedError {
 }
 
 /**
- * Adds to a violation what programs wait for, the database that they no longer use, the error that keeps repeating, and the
- * last log lines of a program that has exited or never listened.
+ * Adds diagnostic clues to a violation: the resources that programs wait for, a database that they no longer
+ * use, a repeating error, and the last log lines of a program that exited or never listened.
  */
 export const programClues: Watch<ProcessTypes> = (view) => {
   const tail = new LogTail();
-  const neverListened = new NeverListened();
-  const silences = new Silences(view);
+  const neverListened = new NeverListenedMonitor();
+  const silences = new SilenceDetector(view);
   const logged = new Map<string, RepeatedError>();
   let lastExit: { readonly node: NodeIndex; readonly at: Micros } | null = null;
   return {
@@ -99,7 +102,7 @@ function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly RepeatedEr
   );
 }
 
-/** Libraries often swallow the errors of their database. */
+/** Returns each database's most frequent recent error. Client libraries often swallow these errors. */
 function rejections(view: WorldView<ProcessTypes>): readonly string[] {
   return runningPrograms(view).flatMap((program) =>
     mostFrequent([...(sessionsOf(program)?.errors.values() ?? [])], view.localClock(program.kernel.self)).map(

@@ -37,7 +37,7 @@ describe('a system without properties', () => {
     expect(run.violation).toBeNull();
   });
 
-  it('is the only one that gets the defaults', () => {
+  it('gets the default properties, unlike a system that declares its own', () => {
     const ids = (properties: object): string[] =>
       defineSystem({ ...serving(failing), ...properties }).properties.map(({ id }) => id);
     expect(ids({})).toEqual(expect.arrayContaining(['no-server-errors', 'answers-in-the-end']));
@@ -63,7 +63,7 @@ describe('answersInTheEnd', () => {
     expect(findings?.map(({ kind }) => kind)).toContain('backlog');
   });
 
-  it('names the error that keeps repeating where there is no progress', async () => {
+  it('names the repeating error when there is no progress', async () => {
     const handler = 'if (n < 3) response.end(); else console.error(new Error(`queue ${n} is stuck`));';
     const late = [20, 21, 22].map((more) => ({ at: (12 + more) * SECOND, node: 'ann', body: ASK }));
     const { violation } = await observedRun(defineSystem(serving(handler)), {
@@ -79,18 +79,21 @@ describe('answersInTheEnd', () => {
   it.each([
     ['90s', '6min'],
     ['5min', '20min'],
-  ] as const)('fails a call that turns false, and proposes more time than %s', async (quiet, longer) => {
-    const system = defineSystem({
-      nodes: { app: programWith('let calls = 0; export const ask = () => (calls += 1) === 1;') },
-      faults: [],
-      properties: [answersInTheEnd({ ask: 'ask', quiet })],
-    });
-    const { violation } = await observedRun(system);
-    expect(violation?.message).toBe('A request that succeeded before no longer succeeds.');
-    expect(violation?.remedy).toContain(`quiet: '${longer}'`);
-  });
+  ] as const)(
+    'fails a call that starts to return false, and suggests more time than %s',
+    async (quiet, longer) => {
+      const system = defineSystem({
+        nodes: { app: programWith('let calls = 0; export const ask = () => (calls += 1) === 1;') },
+        faults: [],
+        properties: [answersInTheEnd({ ask: 'ask', quiet })],
+      });
+      const { violation } = await observedRun(system);
+      expect(violation?.message).toBe('A request that succeeded before no longer succeeds.');
+      expect(violation?.remedy).toContain(`quiet: '${longer}'`);
+    },
+  );
 
-  it('does not take the backoff of TCP after a long partition for a hang', async () => {
+  it('does not mistake TCP backoff after a long partition for a hang', async () => {
     const system = defineSystem({
       nodes: {
         echo: programWith(

@@ -4,7 +4,7 @@ import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
 import { noLeaks } from './ready-made/no-leaks.ts';
 import { noServerErrors } from './ready-made/no-server-errors.ts';
 
-/** The properties of a system of programs that states none, as far as they apply to it. */
+/** Returns the applicable default properties for a system of programs that declares none. */
 export function defaultProperties(system: {
   readonly requests: readonly unknown[];
   readonly hasDatabase: boolean;
@@ -12,7 +12,7 @@ export function defaultProperties(system: {
   const { requests, hasDatabase } = system;
   return [
     ...(requests.some(isFetch) ? [noServerErrors()] : []),
-    // A leak comes first, because it is the cause where requests fail as well.
+    // Leaks are checked first, because a leak is the cause when requests fail as well.
     ...(hasDatabase ? [noLeaks()] : []),
     ...(requests.length > 0 ? [answersInTheEnd()] : []),
   ];

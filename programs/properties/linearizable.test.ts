@@ -9,7 +9,7 @@ interface Teller extends ProcessTypes {
   readonly Note: object;
 }
 
-/** What a client does second by second: it writes 1, 2, 3 and 4, and then reads 3. */
+/** The client performs one operation per second: it writes 1, 2, 3 and 4, and then reads 3. */
 const told = [
   ...[1, 2, 3, 4].flatMap((value) => [
     { kind: 'operation', id: value, input: { kind: 'write', value } },
@@ -33,9 +33,9 @@ const teller: Process<Teller> = {
   },
 };
 
-it('a violation names the events of the last operations that no order explains', async () => {
+it('a violation names the events of the last operations that cannot be linearized', async () => {
   const system = defineSystem({ nodes: { ann: teller }, properties: [linearizable(register)] });
   const { result } = await runProgram(system, 1);
-  // After the start of the node: the last write, and the read.
+  // The events after the node's start are the last write and the read.
   expect(result.violation).toMatchObject({ event: 11, evidence: [8, 9, 10, 11] });
 });

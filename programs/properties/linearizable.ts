@@ -4,7 +4,10 @@ import { assertionNote } from '../node/assert/assertion-notes.ts';
 
 const LINEARIZABLE = 'linearizable';
 
-/** Most operations that a report shows of those that no order explains: the ones that were answered last. */
+/**
+ * The maximum number of non-linearizable operations that a report shows. The last ones to complete are
+ * chosen.
+ */
 const MAX_REPORTED_OPERATIONS = 3;
 
 /**
@@ -31,11 +34,11 @@ export function linearizable<State, Input, Output>(
     ],
     monitor(view, report) {
       const watch = new LinearizabilityWatch(model);
-      /** By node and by the number that the program has given them. */
+      /** The checker's ids of the pending operations, keyed by node and by the program's own operation id. */
       const open = new Map<string, number>();
-      /** The event of each begin and each answer, by its position in the history. */
+      /** The event number of each invocation and response, indexed by its position in the history. */
       const events: number[] = [];
-      /** The events of the last operations that no order explains. */
+      /** Returns the events of the last operations that cannot be linearized. */
       const evidence = (): readonly number[] =>
         (watch.window?.operations ?? [])
           .flatMap(({ invokedAt, answeredAt }) =>
@@ -75,7 +78,7 @@ export function linearizable<State, Input, Output>(
             });
           }
         },
-        // Whether they have happened is never known.
+        // The outcome of a stopped node's pending operations stays unknown.
         onStop(node) {
           for (const key of [...open.keys()]) if (key.startsWith(`${node}/`)) open.delete(key);
         },

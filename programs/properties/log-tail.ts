@@ -6,7 +6,7 @@ import type { EndNote, StartNote } from '../runtime/termination.ts';
 
 const MAX_LINES = 4;
 
-/** Keeps what each program has logged last, and what it logged before it exited with an error. */
+/** Keeps each program's latest log lines, and the lines that it logged before it exited with an error. */
 export class LogTail {
   private readonly recent = new Map<NodeIndex, string[]>();
   private readonly atExit = new Map<NodeIndex, readonly string[]>();
@@ -26,12 +26,12 @@ export class LogTail {
     this.recent.set(node, texts);
   }
 
-  /** The last lines before the node's last failed exit, without stack frames. */
+  /** Returns the last log lines before the node's latest failed exit, without stack frames. */
   beforeExit(node: NodeIndex): readonly string[] {
     return lastLines(this.atExit.get(node));
   }
 
-  /** The last lines since the node's program started, without stack frames and repetitions. */
+  /** Returns the last log lines since the node's program started, without stack frames and duplicates. */
   latest(node: NodeIndex): readonly string[] {
     return [...new Set(lastLines(this.recent.get(node)))];
   }
@@ -46,7 +46,7 @@ function lastLines(texts: readonly string[] = []): readonly string[] {
   return texts.flatMap((text) => linesOf(text).slice(0, 2)).slice(-MAX_LINES);
 }
 
-/** The lines of a log entry that say something, without stack frames. */
+/** Splits a log entry into shortened lines, omitting stack frames and lines without words. */
 export function linesOf(text: string): readonly string[] {
   return readableLine(text)
     .split('\n')

@@ -5,7 +5,7 @@ import { httpClient, program } from '../runtime/program.ts';
 import { runToEnd } from '../runtime/settle.ts';
 import { programObserver } from './program-observer.ts';
 
-/** Sends a request to each URL, and violates a property at that time. */
+/** Sends a request to each URL, and violates a property at the given time. */
 async function runOf(urls: readonly string[], failsAt = Infinity) {
   const system = defineSystem({
     nodes: {
@@ -35,11 +35,11 @@ it('the last output of a program that refuses every connection is quoted', async
   ]);
 });
 
-it('a program is not reported if it has accepted a connection, or nobody has tried one', async () => {
+it('a program is not reported if it has accepted a connection, or no client has tried to connect', async () => {
   expect((await runOf(['http://server:81/', 'http://server/200'])).texts).toEqual([]);
 });
 
-it('a violation has that output as a clue', async () => {
+it('a violation includes the last output of a program that never listened as a clue', async () => {
   const { violation } = await runOf(['http://stuck/'], 2 * SECOND);
   expect(violation?.clues).toContainEqual({
     label: 'last log',

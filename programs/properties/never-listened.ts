@@ -3,10 +3,10 @@ import { isSegment } from '../os/tcp/segment.ts';
 import { LogTail } from './log-tail.ts';
 
 /**
- * Finds the programs that have refused connections, never accepted one, and not exited either. Such a program has often caught
- * the error of its start, or listens on another port, and only its output says so.
+ * Finds programs that have refused connections, never accepted one, and not exited. Such a program has often
+ * caught a startup error or listens on another port, which only its output reveals.
  */
-export class NeverListened {
+export class NeverListenedMonitor {
   private readonly tail = new LogTail();
   readonly parts = [this.tail];
   private readonly refused = new Set<NodeIndex>();
@@ -18,7 +18,10 @@ export class NeverListened {
     else if (payload.kind === 'rst' && payload.to === 'client') this.refused.add(from);
   }
 
-  /** Each such program with the last lines of its output. One that has exited with an error is reported for that. */
+  /**
+   * Returns the programs that never listened, with their last output. Programs that exited with an error are
+   * reported elsewhere.
+   */
   programs(): readonly { readonly node: NodeIndex; readonly log: readonly string[] }[] {
     return [...this.refused]
       .filter((node) => !this.accepted.has(node) && !this.tail.hasFailed(node))
@@ -26,9 +29,9 @@ export class NeverListened {
   }
 }
 
-/** Warns of each program that never listened where others tried to connect, and quotes its last output. */
+/** Warns about each program that refused every connection, and quotes its last output. */
 export function neverListened(): RunObserver<ProcessTypes> {
-  const monitor = new NeverListened();
+  const monitor = new NeverListenedMonitor();
   let nameOf: (node: NodeIndex) => string = String;
   return {
     watches: [

@@ -7,21 +7,21 @@ import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
 import { responseKind } from './responses.ts';
 
-/** From here on, a status says that the server has not done what it was asked for. */
+/** The lowest HTTP status that counts as a failed request. */
 const MIN_ERROR_STATUS = 400;
 
 /**
- * Counts which requests of the plan succeed, and whether programs reach each other at all: many programs go on after an error, and
- * then every property holds of a system in which nothing happens.
+ * Counts the workload requests and the connections between programs that succeed. Many programs continue
+ * after an error, and every property holds vacuously in a system that does nothing.
  */
 export function programAttempts(): RunObserver<ProcessTypes> {
   const requests = new AttemptCounter('requests');
   const connections = new AttemptCounter('connections');
-  /** What was asked for and is not answered yet. */
+  /** The bodies of the pending requests, keyed by node and request id. */
   const open = new Map<string, unknown>();
-  /** The credentials with which requests have succeeded, and those that have got 401. */
+  /** The credentials with which requests have succeeded, and the credentials that got a 401. */
   const [accepted, refused] = [new Set<string>(), new Set<string>()];
-  /** By the function that was called: how often it was rejected, and what it said first. */
+  /** For each called function, the number of rejections and the first error message. */
   const rejected = new Map<string, { readonly first: string; times: number }>();
   return {
     watches: [
@@ -61,13 +61,13 @@ export function programAttempts(): RunObserver<ProcessTypes> {
         },
         onNote(_node, observed) {
           const note = observed as UnreachedNote | null;
-          // One that is alone has nobody to reach: what it looks for is outside.
+          // A single node has no peers, so any address that it fails to reach is outside the system.
           if (note?.kind === 'unreached' && nodeCount > 1) connections.fail(note.reason, note.message);
         },
       }),
     ],
     findings() {
-      // A system may check that a stranger is refused, beside a user who is not.
+      // A workload may send invalid credentials on purpose, in addition to valid ones.
       requests.hasAuthenticated = [...accepted].some((each) => each !== '' && !refused.has(each));
       const attempts = [requests.attempts, connections.attempts].filter((each) => each !== null);
       const findings = [...rejected].map(([call, { first, times }]) => {
@@ -83,7 +83,9 @@ export function programAttempts(): RunObserver<ProcessTypes> {
   };
 }
 
-/** The client and the credentials that a request states; empty if it states none. */
+/**
+ * Returns a key for a request's client and credential headers, or an empty string if it has no credentials.
+ */
 function credentialsOf(node: number, request: unknown): string {
   const headers = Object.entries((isFetch(request) && request.headers) || {});
   const stated = headers.filter(([name]) => /authorization|cookie|token|api-?key/i.test(name));

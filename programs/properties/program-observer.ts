@@ -9,7 +9,7 @@ import { backlogs } from './backlog.ts';
 import { programClues } from './clues.ts';
 import { neverListened } from './never-listened.ts';
 
-/** Finds out what a report says of programs beside the verdict. */
+/** Combines the observers that collect warnings and statistics about programs for the report. */
 export function programObserver(): RunObserver<ProcessTypes> {
   const observers = [
     programRecords(),

@@ -7,12 +7,17 @@ import { LogTail } from './log-tail.ts';
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type LastError = NonNullable<ProgramRecord['lastError']>;
 
-/** Keeps account of how often each program starts and ends, and why: one that never gets anywhere violates nothing. */
+/**
+ * Records how often each program starts and exits, and why. A program that keeps exiting may violate no
+ * property, so the report must show it.
+ */
 export function programRecords(): RunObserver<ProcessTypes> {
   const records = new Map<NodeIndex, Mutable<ProgramRecord>>();
-  /** The last error that a program has logged since its start: many end themselves after it. */
+  /**
+   * The last error that each program has logged since it started. Many programs exit right after logging one.
+   */
   const logged = new Map<NodeIndex, string>();
-  /** By name, how often a program has exited with an uncaught error, and the last of them. */
+  /** For each node name, the number of exits with an uncaught error, and the last such error. */
   const uncaught = new Map<string, { readonly times: number; readonly error: LastError }>();
   const tail = new LogTail();
   return {
@@ -51,7 +56,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
       const programs = Array.from(records, ([node, record]) =>
         record.node === neverStarted ? { ...record, neverStarted: { log: tail.beforeExit(node) } } : record,
       );
-      // The report of a crash says this itself.
+      // The report of a crash already includes the error.
       const silent = violation?.property === 'no-crash' ? [] : programs;
       const findings = silent.flatMap(({ node, ends, lastError }) => {
         if (lastError === null) return [];
@@ -62,7 +67,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
             kind: 'program-ended',
             subjects: [node],
             text: `${node} ${formatExits(ends, times)}: ${message}${place === null ? '' : ` (${place})`}`,
-            // A campaign then names a run with an uncaught error, if there is one.
+            // The count makes a campaign pick a run with an uncaught error as its example.
             ...(times > 0 && { times }),
           },
         ];
@@ -75,7 +80,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
   };
 }
 
-/** Uncaught errors matter more than exits that the program has chosen. */
+/** Describes a program's exits. Uncaught errors take precedence over deliberate exits. */
 function formatExits(ends: number, uncaught: number): string {
   if (uncaught === 0) return ends === 1 ? 'exited with' : `exited ${ends} times, last with`;
   return uncaught === 1
@@ -83,7 +88,7 @@ function formatExits(ends: number, uncaught: number): string {
     : `exited ${uncaught} times with an uncaught error, last`;
 }
 
-/** The first line of what was logged, and the first place in a source file that it names. */
+/** Extracts the first line and the first source location from a logged error. */
 function parseLoggedError(text: string): LastError {
   const [message = ''] = text.split('\n', 1);
   const [, place = null] = /\n\s+at (?:.*\()?([^()\s]+:\d+:\d+)\)?/.exec(text) ?? [];

@@ -19,7 +19,7 @@ function service(text: string, options?: ProgramOptions) {
   });
 }
 
-/** A service that refuses to start while its lock file is younger than this. */
+/** A service that refuses to start while its lock file is younger than the given age. */
 const locking = (staleMs: number, code = 1): string => `
   import { existsSync, readFileSync, writeFileSync } from 'node:fs';
   if (existsSync('lock') && Date.now() - readFileSync('lock', 'utf8') < ${staleMs}) {

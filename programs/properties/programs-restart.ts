@@ -16,33 +16,44 @@ import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import { isServed } from './responses.ts';
 
-/** Id of the property that every system with a `program()` has. */
+/** The id of the built-in property that programs can restart. Every system with a `program()` has it. */
 export const PROGRAMS_RESTART = 'programs-restart';
 
-/** A program that exits sooner, and was asked for nothing, has not started. */
+/**
+ * The minimum uptime of a successful start. A program that exits sooner without having received a request has
+ * failed to start.
+ */
 const MIN_UPTIME = SECOND;
 
-/** Consecutive failed starts after which a program is suspected; and one that depends on nothing is given up. */
+/**
+ * The number of consecutive failed starts that can count as a violation. After `GIVE_UP_AFTER_FAILURES`, the
+ * run gives up on a program without dependencies.
+ */
 const SUSPECT_AFTER_FAILURES = 3;
 const GIVE_UP_AFTER_FAILURES = 5;
 
-/** How long a first start may keep failing, as while another node migrates the database. */
+/**
+ * How long a program's first start may keep failing, for example while another node migrates the database.
+ */
 const MAX_FIRST_START = 30 * SECOND;
 
-/** How long restarts may keep failing after the last fault, as until a stale lock expires. The run is prolonged for that. */
+/**
+ * How long restarts may keep failing after the last fault, for example until a stale lock expires. The run is
+ * extended by up to this time.
+ */
 const MAX_RESTART = 60 * SECOND;
 
-/** The starts of one node's program. */
+/** The history of the starts of one node's program. */
 interface StartHistory {
-  /** The latest one; null if it has ended. */
+  /** The running instance of the program, or null if it has exited. */
   current: RunningProgram | null;
-  /** Milestones that any start has reached. */
+  /** Whether any start has listened on a port. The next two flags are milestones of the same kind. */
   hasListened: boolean;
   hasLoaded: boolean;
   hasRun: boolean;
-  /** Whether it has exited cleanly: then it is a job, and no service. */
+  /** Whether the program has exited with code 0, which marks it as a job rather than a service. */
   isJob: boolean;
-  /** The failed starts since the last one that has run; null if there is none. */
+  /** The failed starts since the last successful one, or null if there are none. */
   failing: FailedStarts | null;
 }
 
@@ -50,15 +61,18 @@ interface FailedStarts {
   readonly since: Micros;
   readonly followsFault: boolean;
   readonly restarts: boolean;
-  /** Whether any of them has used a connection or a shared disk. */
+  /** Whether any of the failed starts has used a connection or a shared disk. */
   dependsOnOthers: boolean;
   count: number;
   last: EndNote;
-  /** The event of the first exit. */
+  /** The event number of the first failed exit. */
   readonly event: number;
 }
 
-/** A program that has run can start again. One that never starts ends the run, which has tested nothing. */
+/**
+ * The property that a program that has run can start again. A program that never starts ends the run early,
+ * because such a run tests nothing.
+ */
 export const programsRestart: PropertyFamily<ProcessTypes> = {
   name: PROGRAMS_RESTART,
   properties: [
@@ -77,7 +91,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   private readonly report: Reporter;
   private readonly nodes = new Map<NodeIndex, StartHistory>();
   private hasFault = false;
-  /** Whether a disk was destroyed: then a program is right to refuse to start. */
+  /** Whether a disk was wiped or corrupted, in which case a program may rightly refuse to start. */
   private needsOperator = false;
   private hasRequests = false;
   private hasServed = false;
@@ -156,7 +170,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     this.report.exercise(PROGRAMS_RESTART);
   }
 
-  /** `exit`: null if a signal or a power loss has ended it. */
+  /** Records that a node's program has ended. `exit` is null if a signal or a power loss ended it. */
   private recordEnd(node: NodeIndex, exit: EndNote | null): void {
     const starts = this.nodes.get(node);
     const program = starts?.current ?? null;
@@ -183,20 +197,23 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       this.giveUp(({ count, dependsOnOthers }) => count >= GIVE_UP_AFTER_FAILURES && !dependsOnOthers);
   }
 
-  /** Whether the latest start has come as far as earlier ones, and has lasted or got work. `now`: by the node's clock. */
+  /**
+   * Whether the latest start has reached the milestones of earlier starts, and has either stayed up or
+   * received work. `now` is the node's local time.
+   */
   private hasStartedUp(starts: StartHistory, now: Micros): boolean {
     const { current } = starts;
     if (current === null) return false;
     const { hasListened, hasAccepted } = current.kernel.ports.activity;
     if (!hasListened) {
       if (starts.hasListened || (starts.hasLoaded && !current.hasLoaded)) return false;
-      // It may be the server that the requests wait for.
+      // The program may be the server that the requests are waiting for.
       if (this.hasRequests && !this.hasServed && !current.wasCalled) return false;
     }
     return hasAccepted || current.wasCalled || now - current.kernel.startedAt >= MIN_UPTIME;
   }
 
-  /** The nodes whose starts have failed, and whose latest start does not run yet. */
+  /** Returns the nodes that have had failed starts, and whose latest start has not succeeded yet. */
   private failingNodes(): readonly (readonly [NodeIndex, FailedStarts, StartHistory])[] {
     return [...this.nodes].flatMap(([node, starts]) =>
       starts.failing === null || starts.isJob || this.hasStartedUp(starts, this.view.localClock(node))
@@ -205,7 +222,10 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     );
   }
 
-  /** Those of them that have run, or would have without a fault. */
+  /**
+   * Returns the failing nodes that should be able to restart: they have run before, or only began to fail
+   * after a fault.
+   */
   private stuckNodes(): readonly (readonly [NodeIndex, FailedStarts, StartHistory])[] {
     if (this.needsOperator) return [];
     return this.failingNodes().filter(
@@ -217,7 +237,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     return Math.max(this.view.recoveryFrom, since) + MAX_RESTART;
   }
 
-  /** Ends the run if nothing was served, and a program has never started. */
+  /** Ends the run if no request has been served and a program has never started. */
   private giveUp(isHopeless: (failing: FailedStarts) => boolean): void {
     if (this.hasServed) return;
     for (const [node, failing, { hasRun }] of this.failingNodes()) {

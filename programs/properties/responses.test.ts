@@ -4,7 +4,7 @@ import { httpClient, program } from '../runtime/program.ts';
 import { runSystem } from '../runtime/run-system.ts';
 import { programWith } from '../testing/observed-run.ts';
 
-it('answers to requests are counted by their status, or by the code of their error', async () => {
+it('responses are counted by their status or error code', async () => {
   const host = (name: string): object => ({ url: `http://${name}` });
   const { measures } = await runSystem(
     defineSystem({
@@ -28,7 +28,7 @@ it('answers to requests are counted by their status, or by the code of their err
   expect(measures['answers with 404']?.n).toBeGreaterThan(1);
 });
 
-it('a client that has ended is told apart from errors of the service', async () => {
+it('a terminated client is distinguished from errors of the service', async () => {
   const system = defineSystem({
     nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
@@ -41,7 +41,7 @@ it('a client that has ended is told apart from errors of the service', async () 
 it.each([
   ['async () => false', ['answers with false']],
   ['() => (calls += 1) % 2 === 0 && 0', ['answers with a result', 'answers with false']],
-])('results of %s are counted apart if they are false', async (source, kinds) => {
+])('results of %s are counted separately if they are false', async (source, kinds) => {
   const system = defineSystem({
     nodes: { app: programWith(`let calls = 0; export const ask = ${source};`) },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],

@@ -8,19 +8,22 @@ import type { HttpRequest } from '../runtime/requests/request-types.ts';
 
 const REQUESTS_ANSWERED = 'requests-answered';
 
-/** What is checked of a plan with these requests. */
+/** Returns the coverage properties that apply to a plan with the given requests. */
 export function responseProperties(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
   const fields = new Set(requests.filter(isFetch).flatMap(fieldsNeededBy));
-  return [requestsAnswered, ...[...fields].map(fieldAnswered)];
+  return [requestsAnswered, ...[...fields].map(responseHasField)];
 }
 
-/** Requests that need a field which no answer has, as with a mistyped name, are never made. */
-function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
+/**
+ * Returns the coverage property that some response has the field. Requests that need a missing field, such as
+ * a misspelled one, are never sent.
+ */
+function responseHasField(field: string): PropertyFamily<ProcessTypes> {
   const id = propertyIdOf(`an answer has ${field}`);
-  const sentence = `A response has the field '${field}', which other requests need.`;
+  const description = `A response has the field '${field}', which other requests need.`;
   return {
     name: id,
-    properties: [{ id, sentence, requirements: [], kind: 'sometimes' }],
+    properties: [{ id, sentence: description, requirements: [], kind: 'sometimes' }],
     monitor(view, report) {
       const requestBodies = new Map<string, unknown>();
       return {
@@ -41,12 +44,15 @@ function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
   };
 }
 
-/** What later requests can take from an answer. */
+/** Returns the fields that later requests can take from a response body. */
 function fieldsFromResponse({ as: name }: Pick<HttpRequest, 'as'>, body: unknown): unknown {
   return name === undefined ? body : { ...(typeof body === 'object' && body), [name]: body };
 }
 
-/** Where every request fails, as with the wrong name of a host, whatever holds has shown nothing. */
+/**
+ * The coverage property that some request gets a response. If every request fails, as with a wrong host name,
+ * all other properties hold vacuously.
+ */
 const requestsAnswered: PropertyFamily<ProcessTypes> = {
   name: REQUESTS_ANSWERED,
   properties: [
@@ -67,10 +73,13 @@ const requestsAnswered: PropertyFamily<ProcessTypes> = {
   }),
 };
 
-/** From here on, a status says that the server has failed. */
+/** The lowest HTTP status that counts as a server error. */
 const MIN_SERVER_ERROR_STATUS = 500;
 
-/** Whether the answer is one, though it may be that something cannot be had. Null: the request was never made. */
+/**
+ * Whether the request was served: it got neither an error nor a status of 500 or more. Returns null if the
+ * request was never sent.
+ */
 export function isServed(response: unknown): boolean | null {
   if (responseKind(response) === NOT_MADE) return null;
   if (typeof response !== 'object' || response === null) return true;
@@ -79,7 +88,7 @@ export function isServed(response: unknown): boolean | null {
   );
 }
 
-/** What the summary of a run calls it: the status of a response over HTTP, or the code of an error. */
+/** Classifies a response for the run summary, for example by its HTTP status or error code. */
 export function responseKind(response: unknown): string {
   if (typeof response !== 'object' || response === null) return 'a value';
   if ('error' in response) {

@@ -11,20 +11,20 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 export interface OpenSession {
   readonly session: ClientSession;
   readonly database: NodeIndex;
-  /** Time since its last statement arrived or was answered. */
+  /** The time since the session's last statement arrived or completed. */
   readonly age: Micros;
   /** Whether the client no longer has the connection, and the server has not noticed. */
   readonly isOrphaned: boolean;
 }
 
-/** The programs that run at present. */
+/** Returns the programs that are currently running. */
 export function runningPrograms(view: WorldView<ProcessTypes>): readonly RunningProgram[] {
   return Array.from({ length: view.nodeCount }, (_, node) => programOf(view.state(node)) ?? [])
     .flat()
     .filter(({ hasTerminated }) => !hasTerminated);
 }
 
-/** The sessions of all databases. */
+/** Returns the open sessions of all databases. */
 export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSession[] {
   return runningPrograms(view).flatMap((server) => {
     const database = server.kernel.self;
@@ -36,7 +36,7 @@ export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSessio
   });
 }
 
-/** `idle for 31 s after update items set …` */
+/** Describes an idle session: `idle for 31 s after update items set …`. */
 export function formatIdle({ session, age }: OpenSession): string {
   const failure = session.error === null ? '' : `, which failed: ${shorten(session.error)}`;
   return `idle for ${durationOfMicros(age)} after ${shortStatements([session.statement])}${failure}`;

@@ -5,7 +5,7 @@ import { httpClient, program } from '../runtime/program.ts';
 import { runToEnd } from '../runtime/settle.ts';
 import { serverErrors } from './server-errors.ts';
 
-it('responses with a status from 500 on are reported under what needs attention', async () => {
+it('responses with a status of 500 or more are reported as needing attention', async () => {
   const server = program('../testing/failing-server.ts');
   const system = defineSystem({
     nodes: { server, ann: httpClient() },

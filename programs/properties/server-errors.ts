@@ -5,14 +5,17 @@ import { hintFor } from '../runtime/hints.ts';
 import type { HttpResponse } from '../runtime/requests/request-types.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 
-/** Status codes from here on say that a server has failed, and not the one who asked. */
+/** The lowest HTTP status that counts as a server error. */
 const MIN_SERVER_ERROR_STATUS = 500;
 
-/** Finds out which requests of the plan a server has failed to answer: no property forbids it, and an operator would look at it. */
+/**
+ * Reports workload requests that got a server error. No property may forbid these, but an operator would
+ * investigate them.
+ */
 export function serverErrors(): RunObserver<ProcessTypes> {
   let first: string | null = null;
   let times = 0;
-  /** By node, the last error that its program has logged: it mostly says why. */
+  /** The last error that each node's program has logged, which usually explains a server error. */
   const logged = new Map<string, string>();
   let reason: string | undefined;
   return {
@@ -46,12 +49,12 @@ export function serverErrors(): RunObserver<ProcessTypes> {
   };
 }
 
-/** The first line of what was logged, and the error that caused it, without the places. */
+/** Returns the first line of a logged error and its cause, without stack frames. */
 function summarizeLoggedError(text: string): string {
   const lines = readableLine(text)
     .split('\n')
     .filter((line) => !/^\s+at /.test(line));
-  // Fields of an error follow in braces.
+  // Node prints an error's fields in braces after its first line.
   const [first = '', ...others] = lines.map((line) => line.replace(/ \{$/, ''));
   const cause = others
     .map((line) => /^\s*\[cause\]: (.*)$/.exec(line)?.[1])

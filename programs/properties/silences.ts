@@ -10,24 +10,33 @@ import type { StartNote } from '../runtime/termination.ts';
 import { poolsOf } from '../node/net/database-pools.ts';
 import { runningPrograms } from './running-nodes.ts';
 
-/** A program is silent towards a database after this time, if it has received a request within it. */
+/**
+ * A program counts as silent if it has sent nothing to a database for this long, although it has received a
+ * request in that time.
+ */
 const SILENCE = 30 * SECOND;
 
 interface Traffic {
-  /** When data has last arrived for one of its servers. */
+  /** The time at which data last arrived for one of the program's servers. */
   requestedAt: Micros;
-  /** By server, when data or a connection request has last arrived there. Counted from its first request on. */
+  /**
+   * The time at which the program's data or connection request last reached each server. Recorded from the
+   * program's first incoming request on.
+   */
   readonly contactedAt: Map<NodeIndex, Micros>;
 }
 
 /**
- * Finds programs that receive requests, and no longer use a database that they have used for earlier ones. The requests then
- * wait inside the program, as for a pool that {@link poolsOf} does not know.
+ * Finds programs that still receive requests but no longer contact a database that they used before. The
+ * requests are then waiting inside the program, for example in a pool that {@link poolsOf} does not support.
  */
-export class Silences {
+export class SilenceDetector {
   private readonly view: WorldView<ProcessTypes>;
   private readonly traffic = new Map<NodeIndex, Traffic>();
-  /** By node, the failed attempts to connect since its program has started, and the code of the last. */
+  /**
+   * For each node, the number of failed connection attempts since its program started, and the last error
+   * code.
+   */
   private readonly failures = new Map<NodeIndex, { readonly times: number; readonly reason: string }>();
 
   constructor(view: WorldView<ProcessTypes>) {
@@ -57,7 +66,10 @@ export class Silences {
     else traffic.requestedAt = now;
   }
 
-  /** Leaves out programs whose callers wait for a known pool: that says more. */
+  /**
+   * Describes each silent program. Omits programs whose callers wait for a known pool, because the pool is
+   * the better explanation.
+   */
   lines(): readonly string[] {
     const { view } = this;
     return runningPrograms(view).flatMap((program) => {

@@ -6,7 +6,7 @@ import { httpClient, program } from '../runtime/program.ts';
 import { runToEnd } from '../runtime/settle.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 
-it('requests without an answer are reported, unless a fault can have hindered them', async () => {
+it('requests without a response are reported, unless a fault may have affected them', async () => {
   const system = defineSystem({
     nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
@@ -27,7 +27,7 @@ it('requests without an answer are reported, unless a fault can have hindered th
   const cut = { at: 0, fault: { kind: 'isolate', node: 'server', clients: true, for: 20 * SECOND } } as const;
   expect(await remarkOf([], '/200', '/200')).toBeUndefined();
   expect(await remarkOf([cut], '/never', '/200', '/{id}')).toBeUndefined();
-  // The third is asked when the faults are over.
+  // The third request is sent after the faults have ended.
   expect(await remarkOf([cut], '/200', '/200', '/never')).toBe(
     '1 of 1 request got no response while no fault was active, most often GET http://server/never',
   );

@@ -6,14 +6,15 @@ import { isServiceFault } from '../services/service-faults.ts';
 import { waitsIn } from './waits.ts';
 
 /**
- * Counts the requests of the plan that no fault can have hindered and that had no answer all the same: those before the first fault, and
- * those after the last. A service that a fault has broken for good violates nothing, and is tested no more.
+ * Counts the workload requests that got no response although they were sent before the first fault or after
+ * the last. A service that a fault has broken permanently may violate no property, but is no longer being
+ * tested.
  */
 export function unansweredRequests(): RunObserver<ProcessTypes> {
   let requestCount = 0;
-  /** By what was asked for, how often there was no answer. */
+  /** The number of requests without a response, by request target. */
   const unanswered = new Map<string, number>();
-  /** What the programs waited for, when one of these requests first showed a cause. */
+  /** The first wait that was found in a program when one of these requests failed. */
   let cause: string | undefined;
   return {
     watches: [
@@ -40,19 +41,19 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             requestCount += 1;
             if (typeof response === 'object' && response !== null && 'status' in response) return;
             cause ??= waitsIn(view)[0];
-            const what = formatTarget(request.body) ?? '';
-            unanswered.set(what, (unanswered.get(what) ?? 0) + 1);
+            const target = formatTarget(request.body) ?? '';
+            unanswered.set(target, (unanswered.get(target) ?? 0) + 1);
           },
         };
       },
     ],
     findings() {
-      const [most] = [...unanswered].sort(([, a], [, b]) => b - a);
-      if (most === undefined) return {};
+      const [mostFrequent] = [...unanswered].sort(([, a], [, b]) => b - a);
+      if (mostFrequent === undefined) return {};
       const times = [...unanswered.values()].reduce((sum, each) => sum + each, 0);
       const of = `${times} of ${requestCount} request${requestCount === 1 ? '' : 's'}`;
       const waiting = cause === undefined ? '' : `; waiting for ${cause}`;
-      const text = `${of} got no response while no fault was active, most often ${most[0]}${waiting}`;
+      const text = `${of} got no response while no fault was active, most often ${mostFrequent[0]}${waiting}`;
       return { findings: [{ kind: 'unanswered', subjects: [], text, times }] };
     },
   };

@@ -2,7 +2,10 @@ import type { Finding, ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { isInvariantNote } from '../databases/shared/invariants.ts';
 import type { Unavailable } from '../databases/shared/invariants.ts';
 
-/** Names the database invariants whose query could not run when the run ended, as with a misspelt table. */
+/**
+ * Reports the database invariants whose query could not run at the end of the run, for example because of a
+ * misspelled table.
+ */
 export function uncheckedInvariants(): RunObserver<ProcessTypes> {
   const unchecked = new Map<string, Unavailable & { readonly node: string }>();
   return {

@@ -8,12 +8,15 @@ import type { OpenSession } from './running-nodes.ts';
 
 type View = WorldView<ProcessTypes>;
 
-/** What the programs of a run wait for at present, causes before their effects. */
+/**
+ * Describes the locks, half-open sockets and pools that programs are currently waiting for, with causes
+ * before effects.
+ */
 export function waitsIn(view: View): readonly string[] {
   return [...lockWaits(view), ...halfOpenSockets(view), ...emptyPools(view)];
 }
 
-/** The longest wait for a lock, and the session that has kept locks for longest without waiting itself. */
+/** Describes the longest lock wait, and the session that has held locks longest without waiting itself. */
 function lockWaits(view: View): readonly string[] {
   const sessions = openSessions(view).toSorted((a, b) => b.age - a.age);
   const waiter = sessions.find(({ session }) => session.activity === 'waits for a lock');
@@ -44,7 +47,7 @@ function formatHolder(view: View, holder: OpenSession, isCertain: boolean): read
   ];
 }
 
-/** Connections that clients still have, and servers do not. */
+/** Describes the connections that clients still hold but servers no longer have. */
 function halfOpenSockets(view: View): readonly string[] {
   return runningPrograms(view).flatMap(({ name, kernel }) => {
     const dead = kernel.ports.established.filter(({ side, id, peer }) => {

@@ -150,14 +150,14 @@ class ReadinessProbe {
         if (programOf(state)?.hasLoaded === true && !this.refused.has(name)) mark(this.ready, name);
       },
       ...trackOperations(view, (operation) => () => {
-        const { node, request, answer, askedAt } = operation;
+        const { node, request, response, requestedAt } = operation;
         const target = targetOf(view.name(node), request);
-        if (isServed(answer) === true) {
+        if (isServed(response) === true) {
           mark(this.ready, target);
-          this.served.push({ target, askedAt, at: view.now });
-        } else if ('status' in Object(answer)) mark(this.failing, target);
+          this.served.push({ target, askedAt: requestedAt, at: view.now });
+        } else if ('status' in Object(response)) mark(this.failing, target);
         else if (
-          responseKind(answer) === 'ECONNREFUSED' &&
+          responseKind(response) === 'ECONNREFUSED' &&
           !this.served.some((each) => each.target === target)
         ) {
           this.refused.add(target);

@@ -1,13 +1,13 @@
 import type { ServiceAnswer } from './routes.ts';
 
-/** An answer as it is sent. */
+/** A mock service's response, ready to be sent. */
 export interface SerializedResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly bytes: Uint8Array;
 }
 
-/** Later changes of the state no longer change it. */
+/** Serializes a route's response, so that later changes to the service's state cannot affect it. */
 export function serializeResponse({ status = 200, headers = {}, body }: ServiceAnswer): SerializedResponse {
   const own = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
   const sent = (type: string, bytes: Buffer): SerializedResponse => ({
@@ -21,7 +21,10 @@ export function serializeResponse({ status = 200, headers = {}, body }: ServiceA
   return sent('application/json', Buffer.from(JSON.stringify(body)));
 }
 
-/** What a request says: JSON, a form, or else a text. What is no JSON although its type says so is a text, too. */
+/**
+ * Parses a request body as JSON or a form, according to its content type. Anything else, including invalid
+ * JSON, is returned as text.
+ */
 export function parseBody(bytes: Uint8Array, type = ''): unknown {
   const text = Buffer.from(bytes).toString();
   if (type.startsWith('application/x-www-form-urlencoded')) return parseForm(text);
@@ -33,7 +36,10 @@ export function parseBody(bytes: Uint8Array, type = ''): unknown {
   }
 }
 
-/** `metadata[order]=7` is a field within a field, and `items[0]=a` or `items[]=a` an item of a list. */
+/**
+ * Parses a URL-encoded form. `metadata[order]=7` is a nested field, and `items[0]=a` or `items[]=a` is an
+ * array item.
+ */
 export function parseForm(text: string): object {
   const form = {};
   for (const [name, value] of new URLSearchParams(text)) {

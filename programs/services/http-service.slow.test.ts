@@ -50,7 +50,7 @@ describe('a service', () => {
     });
   });
 
-  it('shows its state, keeps it through an outage, and begins each run anew', async () => {
+  it('exposes its state, keeps it through an outage, and resets it for each run', async () => {
     const service = mail();
     for (const seed of [1, 2]) {
       await withService(
@@ -68,7 +68,7 @@ describe('a service', () => {
     }
   });
 
-  it('refuses what is beyond its quota until the time that it names', async () => {
+  it('rejects requests beyond its quota until the Retry-After time', async () => {
     await withService(mail({ quota: { requests: 2, per: '10s' } }), async (ask, world) => {
       await ask(URL, post(1));
       await world.sleep('3s');
@@ -80,7 +80,7 @@ describe('a service', () => {
     });
   });
 
-  it('carries out a request with an idempotency key once, if it knows such keys', async () => {
+  it('executes a request with an idempotency key only once, if such keys are enabled', async () => {
     const key = { 'Idempotency-Key': 'k' };
     await withService(mail({ idempotencyKey: 'Idempotency-Key' }), async (ask, world) => {
       await world.call('api', 'mishap', 'lostAnswer');
@@ -98,7 +98,7 @@ describe('a service', () => {
     });
   });
 
-  it('loses answers after the effect, and fails or refuses before it', async () => {
+  it('loses responses after the effect, and fails or rejects requests before it', async () => {
     await withService(mail(), async (ask, world) => {
       const after = async (fault: ServiceFault) => {
         await world.call('api', 'mishap', fault);
@@ -126,7 +126,7 @@ describe('a service', () => {
     expect(() => mail(options as object)).toThrow(`httpService: ${message}`);
   });
 
-  it('ends the run at a parameter that it does not implement, even if the caller would go on', async () => {
+  it('ends the run at an unimplemented parameter, even if the caller would ignore the error', async () => {
     const url = 'https://api.stripe.com/v1/charges?transfer_group=g';
     const list = (service: ProgramProcess) =>
       withService(service, async (ask) => expect((await ask(url)).status).toBe(200));
@@ -136,7 +136,7 @@ describe('a service', () => {
     await list(paymentService({ faults: [], ignoreParameters: ['transfer_group'] }));
   });
 
-  it('names a route that returns a body in the place of an answer', async () => {
+  it('names a route that returns a body instead of a response', async () => {
     const service = mail({ routes: { 'GET /': () => ({ id: 1 }) as object } });
     await expect(withService(service, async (ask) => void (await ask('http://api/')))).rejects.toThrow(
       'the route for GET / must return { status, headers, body }',
@@ -160,7 +160,7 @@ describe('webhooks', () => {
     });
   });
 
-  it('are sent until they are confirmed, also after an outage', async () => {
+  it('are retried until they are acknowledged, also after an outage', async () => {
     await withService(mail(), async (ask, world) => {
       await world.call('shop', 'fail', 3);
       await ask(URL, post(1));
@@ -174,7 +174,7 @@ describe('webhooks', () => {
 });
 
 describe('seeds', () => {
-  /** The mishaps of some runs, and whether any came after the time of faults. */
+  /** Returns the service faults of several runs, and whether any occurred after the fault phase. */
   async function drawn(
     mishaps: readonly ServiceFault[],
   ): Promise<{ kinds: Set<ServiceFault>; isLate: boolean }> {
@@ -205,11 +205,11 @@ describe('seeds', () => {
     return found;
   }
 
-  it('draw each mishap, and none in the recovery', async () => {
+  it('inject every kind of service fault, and none during recovery', async () => {
     expect(await drawn(SERVICE_FAULTS)).toEqual({ kinds: new Set(SERVICE_FAULTS), isLate: false });
   });
 
-  it('draw only those that are named', async () => {
+  it('inject only the service faults that are listed', async () => {
     expect((await drawn(['error', 'lateWebhook'])).kinds).toEqual(new Set(['error', 'lateWebhook']));
   });
 });

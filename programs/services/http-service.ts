@@ -49,7 +49,7 @@ export interface HttpServiceOptions<State extends object = object> extends Commo
    * `openapi` names, if any.
    */
   readonly idempotencyKey?: string | false;
-  /** URL that receives its webhooks: `'http://shop:8080/hooks'`. Default: none. */
+  /** The URL that receives the service's webhooks: `'http://shop:8080/hooks'`. Default: none. */
   readonly webhooks?: string;
   /** Computes the headers of a webhook, such as its signature. */
   readonly webhookHeaders?: WebhookHeaders;
@@ -57,7 +57,7 @@ export interface HttpServiceOptions<State extends object = object> extends Commo
   readonly refusal?: (refusal: Refusal) => ServiceAnswer;
 }
 
-/** The names of {@link CommonServiceOptions}. */
+/** The keys of {@link CommonServiceOptions}, for validating options. */
 export const COMMON_OPTIONS = ['host', 'faults', 'mishaps', 'quota'];
 
 const OPTIONS = ['state', 'routes', 'openapi', 'idempotencyKey', 'webhooks', 'webhookHeaders', 'refusal'];
@@ -81,7 +81,10 @@ export function httpService<State extends object = OpenApiState>(
   return serviceNode('httpService', options, new Error('called here'));
 }
 
-/** `caller`: the function that the user has called. `calledHere`: made in it; the path of `openapi` is taken from its caller. */
+/**
+ * Creates the node of a mock service. `caller` names the public function in error messages. `calledHere` is
+ * an error created in that function, whose stack locates the module that `openapi` is relative to.
+ */
 export function serviceNode<State extends object>(
   caller: string,
   options: HttpServiceOptions<State>,
@@ -96,7 +99,7 @@ export function serviceNode<State extends object>(
   } catch (error) {
     throw error instanceof TypeError ? new TypeError(`${caller}: ${error.message}`) : error;
   }
-  /** By the list of a world's nodes, and by name. */
+  /** The service instances, keyed by a world's node list and then by node name. */
   const worlds = new WeakMap<readonly string[], Map<string, Service<State>>>();
   const serviceOf = ({ kernel, name }: RunningProgram): Service<State> => {
     const services = worlds.get(kernel.nodes) ?? new Map<string, Service<State>>();
@@ -125,8 +128,8 @@ export function serviceNode<State extends object>(
     };
     return { fault, mishap: fault };
   };
-  /** Adds what the file says. Returns its digest. */
-  const describe = (file: string): string => {
+  /** Loads an OpenAPI file, adds its operations to the service, and returns its digest. */
+  const applyOpenApi = (file: string): string => {
     const described = loadOpenApi(file);
     if (host === undefined) hosts = new Hosts(described.hosts);
     definition = {
@@ -141,7 +144,7 @@ export function serviceNode<State extends object>(
   const load = (folderOf: FolderOf = folderInStack): Promise<Code> =>
     Promise.resolve().then(() => {
       return {
-        digest: openapi === undefined ? '' : describe(pathOf(openapi, folderOf(calledHere))),
+        digest: openapi === undefined ? '' : applyOpenApi(pathOf(openapi, folderOf(calledHere))),
         hasAssertions: false,
         start,
       };
@@ -158,7 +161,11 @@ export function serviceNode<State extends object>(
   };
 }
 
-/** @throws {TypeError} if an option makes no sense */
+/**
+ * Validates the options and converts them to a service definition.
+ *
+ * @throws {TypeError} if an option is invalid
+ */
 function definitionOf<State extends object>(options: HttpServiceOptions<State>): ServiceDefinition<State> {
   const {
     state = {} as State,

@@ -1,9 +1,10 @@
 /**
- * A request has a parameter that would change the real API's result, and that the mock does not implement. This ends the run:
- * a program could swallow an error response, and the run would pass without testing anything.
+ * The error for a request parameter that would change the real API's result, but that the mock does not
+ * implement. It ends the run, because a program could swallow an error response, and the run would pass
+ * without testing anything.
  */
 export class NotSimulated extends Error {
-  /** The name by which `ignoreParameters` accepts it. */
+  /** The parameter's name, as it must be listed in `ignoreParameters`. */
   readonly parameter: string;
 
   constructor(parameter: string, value?: string) {
@@ -21,7 +22,11 @@ export interface IgnoreOptions {
 /** Throws {@link NotSimulated}, unless the user has asked to ignore the parameter. */
 export type RefuseParameter = (parameter: string, value?: string) => void;
 
-/** @throws {TypeError} if the option is no list of names */
+/**
+ * Returns the function that rejects unimplemented parameters, except for the `ignored` ones.
+ *
+ * @throws {TypeError} if `ignored` is not a list of names
+ */
 export function parameterRefusal(caller: string, ignored: unknown = []): RefuseParameter {
   if (!Array.isArray(ignored) || ignored.some((name) => typeof name !== 'string'))
     throw new TypeError(`${caller}: ignoreParameters must be a list of names`);

@@ -16,22 +16,25 @@ import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { REQUEST_WINDOW, DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';
+import { REQUEST_WINDOW, DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { runningPrograms } from '../running-nodes.ts';
 
 /** Options of {@link answersInTheEnd}. */
 export interface AnswersOptions extends QuietOptions {
-  /** A request in addition to those of the system and of other properties. Default: none. */
+  /** A request to send in addition to the requests of the system and of other properties. Default: none. */
   readonly ask?: Ask;
 }
 
 const ID = 'answers-in-the-end';
 
-/** Each kind of request is made so often in the end: one may well fail, as on a connection that has broken while it was idle. */
+/**
+ * How often each kind of request is sent after recovery. A single attempt may fail legitimately, for example
+ * on an idle connection that has broken.
+ */
 const TRIES = 3;
 
-/** Requests that differ only in what they give along are of one kind. */
+/** Returns the kind of a request. Requests that differ only in their arguments or body have the same kind. */
 function kindOf(request: unknown): string {
   return formatTarget(request) ?? JSON.stringify(request);
 }
@@ -64,9 +67,13 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       );
       const kinds = new Map(before.map(({ node, body }) => [`${node} ${kindOf(body)}`, { node, body }]));
       const last = Array.from({ length: TRIES }, () => [...kinds.values()]).flat();
-      // A repeated write would hide a lost one from the last reads of other properties, or come between two that are compared.
+      // Wait for the final reads of other properties: a repeated write could hide a lost one, or fall between
+      // two reads that are compared.
       const wait = run.planned.some(({ at: time }) => time >= run.chaos) ? REQUEST_WINDOW : 0;
-      return [...added, ...quiet.after(run, last).map((request) => ({ ...request, at: request.at + wait }))];
+      return [
+        ...added,
+        ...quiet.scheduleAfter(run, last).map((request) => ({ ...request, at: request.at + wait })),
+      ];
     },
   };
   return {
@@ -82,18 +89,21 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
     workload,
     recovery: quiet.recovery + REQUEST_WINDOW,
     monitor(view, report) {
-      const time = new QuietTime(view, report, quiet);
-      /** Those whose program still runs. */
+      const time = new QuietTimer(view, report, quiet);
+      /** The pending operations whose program is still running. */
       const open = new Set<Operation>();
-      /** By kind, the last one that was served. */
+      /** The last successful operation of each kind. */
       const served = new Map<string, Operation>();
-      /** By node and kind, those since the quiet time. */
+      /** The operations sent after the quiet period, keyed by node and kind. */
       const last = new Map<string, Operation[]>();
       const ended = new Set<number>();
       let checkAt = Infinity;
-      /** Whether a server was still working off old requests, or TCP had yet to retransmit them, when the quiet time ended. */
+      /**
+       * Whether a server was still processing old requests, or TCP had yet to retransmit them, when the quiet
+       * period ended.
+       */
       let hadBacklog: boolean | undefined;
-      /** When a call from before the quiet time has last succeeded. */
+      /** The time at which a request sent before the end of the quiet period last succeeded. */
       let progressAt = -Infinity;
       const forget = (node: number): void => {
         for (const operation of open) if (operation.node === node) open.delete(operation);
@@ -110,7 +120,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           expected,
           seen: formatOperation(failed),
           evidence: eventsOf(...others, failed),
-          remedy: quiet.remedy,
+          remedy: quiet.hint,
         });
       const scheduleCheck = (): void => {
         hadBacklog ??=
@@ -130,7 +140,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
               operation,
             ]);
             scheduleCheck();
-          } else time.disturb();
+          } else time.restart();
           const isOld = !time.isOver;
           return () => {
             open.delete(operation);
@@ -151,12 +161,12 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
         onWake() {
           if (time.isOver && checkAt === Infinity) scheduleCheck();
           if (view.now < checkAt) return;
-          // A backlog that is still shrinking shows nothing either way.
+          // The check is inconclusive while a backlog is still shrinking.
           if (hadBacklog === true || view.now - progressAt < PROGRESS_WINDOW) return;
           const [hanging] = open;
           if (hanging !== undefined) {
             report.exercise(ID);
-            const waited = Math.floor((view.now - hanging.askedAt) / SECOND);
+            const waited = Math.floor((view.now - hanging.requestedAt) / SECOND);
             violate('A request never gets a response.', `a response within ${waited} s`, hanging);
           }
           for (const tries of last.values()) {
@@ -164,8 +174,8 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
             const earlier = failed && served.get(kindOf(failed.request));
             if (failed === undefined || earlier === undefined) continue;
             report.exercise(ID);
-            if (tries.some((each) => hasSucceeded(each) || isServed(each.answer) === null)) continue;
-            const expected = `${formatOperationRequest(failed)} is served as before, after ${quiet.words} without faults and requests`;
+            if (tries.some((each) => hasSucceeded(each) || isServed(each.response) === null)) continue;
+            const expected = `${formatOperationRequest(failed)} is served as before, after ${quiet.label} without faults and requests`;
             violate('A request that succeeded before no longer succeeds.', expected, failed, earlier);
           }
         },

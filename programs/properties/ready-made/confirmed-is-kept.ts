@@ -7,15 +7,15 @@ import {
   contentOf,
   eventsOf,
   formatOperation,
-  isAnswered,
-  isConfirmed,
+  hasResponse,
+  isAcknowledged,
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
-import { DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link confirmedIsKept}. */
@@ -30,7 +30,7 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
 
 const ID = 'confirmed-is-kept';
 
-/** A write in a run. */
+/** A write operation and the value that it stores. */
 interface Write {
   readonly operation: Operation;
   readonly value: string;
@@ -53,10 +53,10 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
   );
   const read = new RequestTemplate('confirmedIsKept: read', options.read, ['key']);
   const quiet = new QuietPeriod('confirmedIsKept', options.quiet);
-  /** Whether the first has certainly taken effect before the second, if it has at all. */
+  /** Whether `first`, if it took effect at all, certainly did so before `second`. */
   const precedes = (first: Operation, second: Operation): boolean =>
-    (first.answeredIn < second.askedIn && isConfirmed(first)) ||
-    (options.inOrder === true && first.node === second.node && first.askedIn < second.askedIn);
+    (first.responseEvent < second.requestEvent && isAcknowledged(first)) ||
+    (options.inOrder === true && first.node === second.node && first.requestEvent < second.requestEvent);
   return {
     name: ID,
     properties: [
@@ -70,27 +70,30 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
     workload: storeWorkload({ write, read, at: options.at, quiet }),
     recovery: quiet.recovery,
     monitor(view, report) {
-      const time = new QuietTime(view, report, quiet);
+      const time = new QuietTimer(view, report, quiet);
       const interruptions = new Interruptions(view);
-      /** By key, in the order in which they were made. */
+      /** The writes of each key, in the order in which they were requested. */
       const writes = new Map<string, Write[]>();
       const unanswered = new Map<Operation, string | undefined>();
       let syncs = false;
-      /** The last event in which a loss of power took changes of files while no program had ever synced one. */
+      /**
+       * The last event at which a power loss discarded file changes before any program had synced a file.
+       * Earlier writes are exempt.
+       */
       let excusedUpTo = -1;
       let hasLostPower = false;
 
       const checkKey = (reading: Operation, all: readonly Write[]): void => {
         const acknowledgedWrites = all.filter(
           ({ operation }) =>
-            isConfirmed(operation) &&
-            operation.askedIn > excusedUpTo &&
-            operation.answeredIn < reading.askedIn,
+            isAcknowledged(operation) &&
+            operation.requestEvent > excusedUpTo &&
+            operation.responseEvent < reading.requestEvent,
         );
         const last = acknowledgedWrites.at(-1);
         if (last === undefined) return;
         report.exercise(ID);
-        const isRead = isAnswered(reading) && isServed(reading.answer) === true;
+        const isRead = hasResponse(reading) && isServed(reading.response) === true;
         const tokens = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
         const found = all.filter(({ value }) => tokens.has(value));
         const replacing = ({ operation }: Write): Write | undefined =>
@@ -113,7 +116,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           }),
         });
       };
-      /** A read without a key is one of all keys. */
+      /** Checks a final read. A read without a key is checked against all keys. */
       const checkRead = (reading: Operation, key: string | undefined): void => {
         unanswered.delete(reading);
         for (const all of key === undefined || !write.has('key') ? writes.values() : [writes.get(key) ?? []])
@@ -127,7 +130,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           if (written !== null) {
             const { key = '', value = '' } = written;
             writes.set(key, [...(writes.get(key) ?? []), { operation, value }]);
-            time.disturb();
+            time.restart();
             return null;
           }
           const readFields = time.isOver ? read.fieldsOf(operation.request) : null;
@@ -145,7 +148,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         },
         onWake() {
           for (const [reading, key] of unanswered)
-            if (view.now >= reading.askedAt + DEFAULT_TIMEOUT) checkRead(reading, key);
+            if (view.now >= reading.requestedAt + DEFAULT_TIMEOUT) checkRead(reading, key);
         },
       };
     },

@@ -4,13 +4,13 @@ import type { Monitor, ProcessTypes, PropertyWithWorkload, Reporter, WorldView }
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
-import { contentOf, eventsOf, formatOperation, isConfirmed, trackOperations } from './operations.ts';
+import { contentOf, eventsOf, formatOperation, isAcknowledged, trackOperations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
-import type { StoreUse } from './store-workload.ts';
-import { QuietPeriod, QuietTime } from './timing.ts';
+import type { StoreWorkloadOptions } from './store-workload.ts';
+import { QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link converges}. */
@@ -53,13 +53,13 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
       ? null
       : new RequestTemplate('converges: read', options.read, write === null ? [] : ['key']);
   const quiet = new QuietPeriod('converges', options.quiet);
-  const sentence =
+  const description =
     read === null
       ? "All nodes have the same state in the end, as exposed by the 'state' option of programs."
       : 'All nodes return the same response in the end.';
   return {
     name: ID,
-    properties: [{ id: ID, sentence, requirements: [], kind: 'eventually' }],
+    properties: [{ id: ID, sentence: description, requirements: [], kind: 'eventually' }],
     ...(read !== null && { workload: storeWorkload({ write, read, at, quiet }) }),
     recovery: quiet.recovery,
     monitor: (view, report) =>
@@ -74,20 +74,20 @@ function divergenceDetails(quiet: QuietPeriod): {
   readonly expected: string;
   readonly remedy: string;
 } {
-  const expected = `the same at all nodes after ${quiet.words} without faults and writes`;
-  return { message: 'Two nodes differ in the end.', expected, remedy: quiet.remedy };
+  const expected = `the same at all nodes after ${quiet.label} without faults and writes`;
+  return { message: 'Two nodes differ in the end.', expected, remedy: quiet.hint };
 }
 
 function sameResponsesMonitor(
   view: WorldView<ProcessTypes>,
   report: Reporter,
   quiet: QuietPeriod,
-  { write, read }: Pick<StoreUse, 'write' | 'read'>,
+  { write, read }: Pick<StoreWorkloadOptions, 'write' | 'read'>,
 ): Monitor<ProcessTypes> {
-  /** Nodes that know of no write agree without having done anything. */
+  /** Whether a write has been acknowledged. Without one, the nodes agree vacuously. */
   let isWritten = write === null;
-  const time = new QuietTime(view, report, quiet);
-  /** By key, the first read since the quiet time. */
+  const time = new QuietTimer(view, report, quiet);
+  /** The first read of each key after the quiet period. */
   const firsts = new Map<string | undefined, Operation>();
   const valueOf = (operation: Operation): unknown => {
     const content = contentOf(operation);
@@ -95,18 +95,18 @@ function sameResponsesMonitor(
   };
   return trackOperations(view, (operation) => {
     const readFields = read.fieldsOf(operation.request);
-    if (readFields === null && !time.isOver) time.disturb();
+    if (readFields === null && !time.isOver) time.restart();
     if (readFields === null)
-      return () => (isWritten ||= write?.fieldsOf(operation.request) !== null && isConfirmed(operation));
+      return () => (isWritten ||= write?.fieldsOf(operation.request) !== null && isAcknowledged(operation));
     if (!time.isOver) return null;
     return () => {
-      // A node that does not answer is for other properties to find.
-      if (isServed(operation.answer) !== true) return;
+      // Other properties report a node that does not respond.
+      if (isServed(operation.response) !== true) return;
       const first = firsts.get(readFields.key) ?? operation;
       firsts.set(readFields.key, first);
       if (first.node === operation.node) return;
-      // Two refusals are the same, too, as of a wrong URL.
-      if (isWritten && (isConfirmed(first) || isConfirmed(operation))) report.exercise(ID);
+      // Two identical rejections, as for a wrong URL, do not exercise the property.
+      if (isWritten && (isAcknowledged(first) || isAcknowledged(operation))) report.exercise(ID);
       if (isDeepStrictEqual(valueOf(first), valueOf(operation))) return;
       report.violate(ID, {
         ...divergenceDetails(quiet),
@@ -127,13 +127,13 @@ function sameStatesMonitor(
   quiet: QuietPeriod,
   at: readonly string[] | undefined,
 ): Monitor<ProcessTypes> {
-  const time = new QuietTime(view, report, quiet);
+  const time = new QuietTimer(view, report, quiet);
   const all = Array.from({ length: view.nodeCount }, (_, node) => node);
   const unknown = at?.find((name) => !all.some((node) => view.name(node) === name));
   if (unknown !== undefined) throw new TypeError(`converges: at names '${unknown}', which is not a node`);
   return {
     onRequest(_node, _id, _body, origin) {
-      if (origin < 0 && !time.isOver) time.disturb();
+      if (origin < 0 && !time.isOver) time.restart();
     },
     onWake() {
       if (!time.isOver) return;

@@ -5,13 +5,13 @@ import {
   Interruptions,
   formatOperationRequest,
   eventsOf,
-  isConfirmed,
+  isAcknowledged,
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { QuietPeriod, QuietTime, bursts } from './timing.ts';
+import { QuietPeriod, QuietTimer, bursts } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link doneAtLeastOnce} and {@link doneAtMostOnce}. */
@@ -31,7 +31,7 @@ function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined)
         .map((time, before) => ({
           at: time,
           node: random.pick(nodes),
-          // Those of other workloads have other names.
+          // The offset keeps job names distinct from those of other workloads.
           body: submit.with({ job: `job${run.planned.length + before + 1}` }),
         }));
     },
@@ -61,7 +61,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
     workload: jobWorkload(submit, options.at),
     recovery: quiet.recovery,
     monitor(view, report) {
-      const time = new QuietTime(view, report, quiet);
+      const time = new QuietTimer(view, report, quiet);
       const interruptions = new Interruptions(view);
       const requested = new Set<string>();
       const submitted = new Map<string, Operation>();
@@ -70,11 +70,11 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
         parts: [interruptions],
         ...trackOperations(view, (operation) => {
           const job = submit.fieldsOf(operation.request)?.job;
-          // Another property may repeat a request in the end: that is no new job to wait for.
+          // Another property may repeat a request at the end, which does not create a new job.
           if (job === undefined || requested.has(job)) return null;
           requested.add(job);
-          time.disturb();
-          return () => void (isConfirmed(operation) && submitted.set(job, operation));
+          time.restart();
+          return () => void (isAcknowledged(operation) && submitted.set(job, operation));
         }),
         onNote(_node, observed) {
           const note = assertionNote(observed);
@@ -93,9 +93,9 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
             node: operation.node,
             message: 'A job that was accepted is not done.',
             expected: `${job} is done, since ${formatOperationRequest(operation)} was acknowledged`,
-            seen: `not done after ${quiet.words} without faults and new jobs`,
+            seen: `not done after ${quiet.label} without faults and new jobs`,
             evidence: [...eventsOf(operation), ...interruptions.since(operation)],
-            remedy: `${unreported}${quiet.remedy}`,
+            remedy: `${unreported}${quiet.hint}`,
           });
         },
       };
@@ -131,7 +131,7 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
       },
     ],
     ...(submit !== undefined && { workload: jobWorkload(submit, options.at) }),
-    // A job comes again when its first try seems to have timed out.
+    // Allow time for a redelivery after the first attempt appears to have timed out.
     recovery: new QuietPeriod('doneAtMostOnce', options.quiet).length,
     monitor(view, report) {
       const done = new Map<string, { readonly node: number; readonly event: number }>();

@@ -4,15 +4,16 @@ import { expectKnown } from '../../runtime/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
-import { DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 const TRANSACTION = 'no-leaked-transaction';
 const CONNECTION = 'no-leaked-connection';
 
 /**
- * After the faults and a quiet time, no running client is idle in a database transaction, and every connection is back in
- * its pool. Knows the pools of pg, mysql2, knex and Sequelize, and so those of the ORMs that use them.
+ * Declares that, after the faults and a quiet period, no running client is idle in a database transaction,
+ * and every connection is back in its pool. Supports the pools of pg, mysql2, knex and Sequelize, and of the
+ * ORMs that use them.
  *
  * ```ts
  * properties: [noLeaks()],
@@ -41,9 +42,9 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
     ],
     recovery: quiet.recovery,
     monitor(view, report) {
-      const time = new QuietTime(view, report, quiet);
+      const time = new QuietTimer(view, report, quiet);
       let checkAt = Infinity;
-      /** The connections that were checked out and closed when the quiet time ended. */
+      /** The connections that were closed but still checked out when the quiet period ended. */
       let closedBefore: ReadonlySet<object> = new Set();
       const isClosed = (connection: object): boolean => socketOf(connection)?.destroyed === true;
 
@@ -55,7 +56,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
           node: open.session.client,
           others: [open.database],
           message: 'A transaction is neither committed nor rolled back.',
-          expected: `no open transaction after ${quiet.words} without faults and requests`,
+          expected: `no open transaction after ${quiet.label} without faults and requests`,
           seen: `a session of ${view.name(open.session.client)} is ${formatIdle(open)}`,
           evidence: [open.session.respondedIn],
         });
@@ -83,7 +84,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
             report.violate(CONNECTION, {
               node,
               message: 'A connection is never released to its pool.',
-              expected: `all released after ${quiet.words} without faults and requests`,
+              expected: `all released after ${quiet.label} without faults and requests`,
               seen: `the ${name} pool of ${view.name(node)} has ${what}`,
               ...(isLeak && { evidence: [first.session.respondedIn] }),
               remedy: 'Release the connection on every path, also if BEGIN or ROLLBACK fails.',
@@ -94,7 +95,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
 
       return {
         onRequest(_node, _id, _body, origin) {
-          if (origin < 0 && !time.isOver) time.disturb();
+          if (origin < 0 && !time.isOver) time.restart();
         },
         onWake() {
           if (time.isOver && checkAt === Infinity) {
@@ -119,7 +120,10 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
         },
       };
 
-      /** TCP retransmits for minutes after a long partition, so a statement may still be on its way. */
+      /**
+       * Whether a client connection is still awaiting a response. TCP retransmits for minutes after a long
+       * partition, so a statement may still be in flight.
+       */
       function awaitsResponse(client: number, port: number): boolean {
         const ends =
           runningPrograms(view).find(({ kernel }) => kernel.self === client)?.kernel.ports.established ?? [];

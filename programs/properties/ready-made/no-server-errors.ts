@@ -6,7 +6,8 @@ import { eventsOf, formatOperation, trackOperations } from './operations.ts';
 const ID = 'no-server-errors';
 
 /**
- * No request gets a status of 500 or more before the first fault. A server may respond with 503 until it is ready.
+ * Declares that no request gets a status of 500 or more before the first fault. A server may respond with 503
+ * until it is ready.
  *
  * ```ts
  * properties: [noServerErrors()],
@@ -34,7 +35,7 @@ export function noServerErrors(): PropertyWithWorkload {
           hasFault ||= isServiceFault(note);
         },
         ...trackOperations(view, (operation) => () => {
-          const { status } = Object(operation.answer) as HttpResponse;
+          const { status } = Object(operation.response) as HttpResponse;
           if (status === undefined) return;
           report.exercise(ID);
           isReady ||= status < 500;

@@ -9,7 +9,7 @@ import type { QuietOptions } from './timing.ts';
 export interface OneOwnerOptions extends Pick<QuietOptions, 'at'> {
   /** The request that acquires the lock, holds it for a while and releases it. Default: the system's own workload. */
   readonly ask?: Ask;
-  /** Max simultaneous owners, as for a semaphore or a pool. Default: 1. */
+  /** The maximum number of simultaneous owners, as for a semaphore or a pool. Default: 1. */
   readonly atMost?: number;
 }
 
@@ -49,7 +49,7 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
     ],
     ...(ask !== undefined && { workload: repeatedRequest('oneOwner: ask', ask, at) }),
     monitor(view, report) {
-      /** By node, and by the id that the program has given its claim. */
+      /** The current owners, keyed by node and by the program's claim id. */
       const owners = new Map<string, Owner>();
       return {
         onNote(node, observed) {

@@ -6,18 +6,24 @@ import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
 
-/** A request of the plan in a run. Events are counted, so their numbers say what came first. */
+/**
+ * A workload request and its response. Event numbers increase, so they give the order of requests and
+ * responses.
+ */
 export interface Operation {
   readonly node: NodeIndex;
   readonly request: unknown;
-  readonly askedAt: Micros;
-  readonly askedIn: number;
-  /** The event of its answer; Infinity while it has none. */
-  answeredIn: number;
-  answer?: unknown;
+  readonly requestedAt: Micros;
+  readonly requestEvent: number;
+  /** The event number of the response, or Infinity while the request is pending. */
+  responseEvent: number;
+  response?: unknown;
 }
 
-/** Tells of each request of the plan when it is made. What `onOperation` returns is called when it is answered. */
+/**
+ * Returns monitor hooks that call `onOperation` for each workload request. The callback that it returns is
+ * called when the response arrives.
+ */
 export function trackOperations(
   view: WorldView<ProcessTypes>,
   onOperation: (operation: Operation) => (() => void) | null,
@@ -33,31 +39,36 @@ export function trackOperations(
       const found = origin < 0 ? open.get(`${node} ${id}`) : undefined;
       if (found === undefined) return;
       open.delete(`${node} ${id}`);
-      Object.assign(found.operation, { answer: response, answeredIn: view.events });
+      Object.assign(found.operation, { response, answeredIn: view.events });
       found.answered?.();
     },
   };
 }
 
-/** Whether it has its answer. */
-export function isAnswered({ answeredIn }: Operation): boolean {
-  return answeredIn < Infinity;
+/** Whether the operation has received a response. */
+export function hasResponse({ responseEvent }: Operation): boolean {
+  return responseEvent < Infinity;
 }
 
-/** Whether it was answered with success: by a status below 300, or by a function that has returned anything but `false`. */
-export function isConfirmed(operation: Operation): boolean {
+/**
+ * Whether the operation was acknowledged: by an HTTP status below 300, or by a function result other than
+ * `false`.
+ */
+export function isAcknowledged(operation: Operation): boolean {
   const { status = 200, error, result } = outcomeOf(operation);
-  return isAnswered(operation) && error === undefined && status < 300 && result !== false;
+  return hasResponse(operation) && error === undefined && status < 300 && result !== false;
 }
 
-/** Whether it was answered without a failure: an error, a status from 500 on, or a function that has returned `false`. */
+/**
+ * Whether the operation completed without an error, a status of 500 or more, or the function result `false`.
+ */
 export function hasSucceeded(operation: Operation): boolean {
   return (
-    isAnswered(operation) && isServed(operation.answer) === true && outcomeOf(operation).result !== false
+    hasResponse(operation) && isServed(operation.response) === true && outcomeOf(operation).result !== false
   );
 }
 
-/** The events at which programs were ended, or have found that a loss of power took something. */
+/** Records the events at which programs were terminated or found data missing after a power loss. */
 export class Interruptions implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly ends: number[] = [];
@@ -76,37 +87,42 @@ export class Interruptions implements Monitor<ProcessTypes> {
     this.ends.push(this.view.events);
   }
 
-  /** The first of each kind since a request. No chain of messages leads from these to what is missing in the end. */
-  since({ askedIn }: Operation): readonly number[] {
-    return [this.ends, this.losses].flatMap((events) => events.find((event) => event >= askedIn) ?? []);
+  /**
+   * Returns the first termination and the first data loss since the request. The report needs them as
+   * evidence, because no chain of messages links them to the missing data.
+   */
+  since({ requestEvent }: Operation): readonly number[] {
+    return [this.ends, this.losses].flatMap((events) => events.find((event) => event >= requestEvent) ?? []);
   }
 }
 
-/** What the answer holds, as JSON: a result, or a body. */
+/** Returns the response's body or function result as JSON text, or `nothing` if it has neither. */
 export function contentOf(operation: Operation): string {
   const { body, result } = outcomeOf(operation);
   return JSON.stringify(body ?? result) ?? 'nothing';
 }
 
-/** `get("key1") returns "value2"`, or how else it has ended. */
+/** Formats an operation with its outcome: `get("key1") returns "value2"`. */
 export function formatOperation(operation: Operation): string {
   const { status, error } = outcomeOf(operation);
   const requestText = formatOperationRequest(operation);
-  if (!isAnswered(operation)) return `${requestText} gets no response`;
+  if (!hasResponse(operation)) return `${requestText} gets no response`;
   if (error !== undefined) return `${requestText} fails: ${shorten(error.split('\n', 1)[0] ?? '')}`;
   return `${requestText} ${status === undefined ? 'returns' : `gets ${status}`} ${shorten(contentOf(operation))}`;
 }
 
-/** `get("key1")`. */
+/** Formats an operation's request: `get("key1")`. */
 export function formatOperationRequest({ request }: Operation): string {
   return shorten(formatRequest(request) ?? JSON.stringify(request));
 }
 
-/** The events that a report shows of them. */
+/** Returns the request and response events of the operations, as evidence for a report. */
 export function eventsOf(...reported: readonly Operation[]): readonly number[] {
-  return reported.flatMap((each) => (isAnswered(each) ? [each.askedIn, each.answeredIn] : [each.askedIn]));
+  return reported.flatMap((each) =>
+    hasResponse(each) ? [each.requestEvent, each.responseEvent] : [each.requestEvent],
+  );
 }
 
-function outcomeOf({ answer: response }: Operation): HttpResponse & { readonly result?: unknown } {
+function outcomeOf({ response }: Operation): HttpResponse & { readonly result?: unknown } {
   return typeof response === 'object' && response !== null ? response : { result: response };
 }

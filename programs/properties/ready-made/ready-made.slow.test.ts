@@ -21,7 +21,10 @@ import { RequestTemplate } from './request-template.ts';
 
 const SEEDS = 12;
 
-/** What the first run says that violates the system's first property; `passes` if none does, and one has exercised it. */
+/**
+ * Returns the message of the first violation of the system's first property, or `passes` if no run violates
+ * it and one exercises it.
+ */
 async function verdictOf(parts: SystemParts): Promise<string> {
   const system = defineSystem({ chaos: 10 * SECOND, ...parts });
   let exercised = 0;
@@ -50,7 +53,7 @@ describe('confirmedIsKept', () => {
     expect(await verdictOf({ nodes: { app: store(way) }, faults: [fault], properties })).toBe(verdict);
   });
 
-  it('does not hold a loss of power against a program that never syncs', async () => {
+  it('exempts a program that never syncs from losing writes in a power loss', async () => {
     const properties = [confirmedIsKept(calls)];
     expect(await verdictOf({ nodes: { app: store('unsynced') }, faults: ['crash'], properties })).toBe(
       'passes',
@@ -60,7 +63,7 @@ describe('confirmedIsKept', () => {
   it.each([
     ['synced', 'passes'],
     ['reorders', 'An acknowledged write is lost.'],
-  ])('holds a store that is %s to the order of its calls, if it is told to', async (way, verdict) => {
+  ])('with inOrder, checks that a store that is %s applies writes in call order', async (way, verdict) => {
     const properties = [confirmedIsKept({ ...calls, inOrder: true })];
     expect(await verdictOf({ nodes: { app: store(way) }, faults: [], properties })).toBe(verdict);
   });
@@ -68,7 +71,7 @@ describe('confirmedIsKept', () => {
   it.each([
     ['synced', 'passes'],
     ['answers-first', 'An acknowledged write is lost.'],
-  ])('has clients ask a store that is %s over HTTP', async (way, verdict) => {
+  ])('sends HTTP requests from clients to a store that is %s', async (way, verdict) => {
     const url = 'http://app/{key}';
     const properties = [confirmedIsKept({ write: { url, method: 'PUT', body: '{value}' }, read: { url } })];
     const nodes = { app: store(way), ann: httpClient() };
@@ -82,7 +85,7 @@ describe('jobs', () => {
     ['after', doneAtLeastOnce, 'passes'],
     ['before', doneAtMostOnce, 'passes'],
     ['after', doneAtMostOnce, 'A job is done twice.'],
-  ])('that are removed %s they are done, %#', async (removes, property, verdict) => {
+  ])('are checked in a queue that removes them %s they are done, %#', async (removes, property, verdict) => {
     const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
     expect(await verdictOf({ nodes, faults: ['kill'], properties: [property({ submit: 'enqueue' })] })).toBe(
       verdict,
@@ -92,13 +95,16 @@ describe('jobs', () => {
   it.each([
     ['before', doneAtLeastOnce, 'A job that was accepted is not done.'],
     ['before', doneAtMostOnce, 'passes'],
-  ])('are judged alike where another property repeats a request, %#', async (removes, property, verdict) => {
-    const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
-    const properties = [property({ submit: 'enqueue' }), answersInTheEnd()];
-    expect(await verdictOf({ nodes, faults: ['kill'], properties })).toBe(verdict);
-  });
+  ])(
+    'get the same verdict when another property repeats a request, %#',
+    async (removes, property, verdict) => {
+      const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
+      const properties = [property({ submit: 'enqueue' }), answersInTheEnd()];
+      expect(await verdictOf({ nodes, faults: ['kill'], properties })).toBe(verdict);
+    },
+  );
 
-  it('are handed in once for both properties', async () => {
+  it('are submitted only once for both properties', async () => {
     const nodes = { app: program('./testing/queue.ts', { args: ['after'] }) };
     const properties = [doneAtMostOnce({ submit: 'enqueue' }), doneAtLeastOnce({ submit: 'enqueue' })];
     expect(await verdictOf({ nodes, faults: [], properties })).toBe('passes');
@@ -113,7 +119,7 @@ describe('a lock', () => {
     ['late-claim', 1, 'Something has more than one owner.'],
     ['late-claim', 20, 'passes'],
   ])(
-    'with the bug %s has at most %i owners, whose processes and machines end: %s',
+    'with the bug %s is checked for at most %i owners under kills and crashes: %s',
     async (bug, atMost, verdict) => {
       const properties = [oneOwner({ ask: 'work', atMost })];
       expect(await verdictOf({ nodes: lock(bug), faults: ['crash'], properties })).toBe(verdict);
@@ -125,12 +131,12 @@ describe('a lock', () => {
     ['lost-wakeup', 'pause', 'A request never gets a response.'],
     ['stale', 'kill', 'A request that succeeded before no longer succeeds.'],
     ['stale-and-polite', 'kill', 'A request that succeeded before no longer succeeds.'],
-  ] as const)('with the bug %s answers in the end after a %s: %s', async (bug, fault, verdict) => {
+  ] as const)('with the bug %s is checked for liveness after a %s: %s', async (bug, fault, verdict) => {
     const properties = [answersInTheEnd({ ask: 'work' })];
     expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
   });
 
-  it('is killed at once, since it sends nothing, and its calls that a kill ends are no outage', async () => {
+  it('is killed at once because it sends nothing, and calls ended by the kill do not count as an outage', async () => {
     const objectives = { outage: '5s' } as const;
     const parts = {
       nodes: lock('none'),
@@ -148,7 +154,7 @@ describe('a lock', () => {
     expect(faults.filter((fault) => 'when' in fault)).toEqual([]);
   });
 
-  it("is asked again for the system's own requests, and for nothing during the quiet time", () => {
+  it("receives the system's own requests again at the end, and none during the quiet period", () => {
     const requests = { app: [{ call: 'work' }] };
     const system = defineSystem({
       nodes: lock('none'),
@@ -165,7 +171,7 @@ describe('a lock', () => {
 describe.each([
   ['again', 'passes'],
   ['once', 'Two nodes differ in the end.'],
-])('replicas that tell each other of a change %s', (tells, verdict) => {
+])('replicas that send each other a change %s', (tells, verdict) => {
   const replica = (other: string) =>
     program('./testing/replica.ts', {
       args: [other, tells],
@@ -173,7 +179,7 @@ describe.each([
     });
   const parts = { nodes: { a: replica('b'), b: replica('a') }, faults: ['partition'] as const };
 
-  it('are compared by their answers', async () => {
+  it('are compared by their responses', async () => {
     expect(
       await verdictOf({ ...parts, properties: [converges({ write: 'set', read: 'get', quiet: '15s' })] }),
     ).toBe(verdict);
@@ -186,7 +192,7 @@ describe.each([
   });
 });
 
-it('replicas have shown nothing where all reads are refused', async () => {
+it('convergence is not exercised if all reads are rejected', async () => {
   const nodes = { a: program('./testing/store.ts'), b: program('./testing/store.ts') };
   const properties = [converges({ write: 'set', read: { url: '/wrong/{key}' } })];
   expect(await verdictOf({ nodes, faults: [], properties })).toBe('never exercised');
@@ -208,11 +214,11 @@ describe('options', () => {
       () => defineSystem({ nodes: { app }, properties: [oneOwner({ ask: 'work', at: ['ann'] })] }),
       "'ann', which is not a node",
     ],
-  ])('are refused where they make no sense, %#', (make, message) => {
+  ])('are rejected if they are invalid, %#', (make, message) => {
     expect(make).toThrow(message);
   });
 
-  it('have those programs called that export the function, and name what they export where none does', async () => {
+  it('target the programs that export the function, and list the exports if none does', async () => {
     const nodes = { app, store: program('./testing/store.ts', { restart: '1s' }) };
     const partsWith = (read: string) => ({
       nodes,
@@ -225,7 +231,7 @@ describe('options', () => {
     );
   });
 
-  it('are refused where a machine has the name of a node that is not on it', () => {
+  it('are rejected if a machine has the name of a node that is not on it', () => {
     const nodes = { ann: app, bob: program('./testing/lock.ts', { machine: 'ann' }) };
     expect(() => defineSystem({ nodes, properties: [oneOwner()] })).toThrow('give both the same machine');
   });
@@ -238,7 +244,7 @@ describe('options', () => {
   });
 });
 
-it('a template recognises the requests that it makes, whatever stands around its fields', () => {
+it('a template recognizes its own requests, whatever text surrounds its fields', () => {
   const around = fc
     .string()
     .map((text) => `/${text}/`)
@@ -258,7 +264,7 @@ it('a template recognises the requests that it makes, whatever stands around its
   );
 });
 
-describe('the last requests', () => {
+describe('the final requests', () => {
   it('repeat no write before the last reads of other properties', () => {
     const write = { at: SECOND, node: 'app', body: { call: 'set' } };
     const read = { at: 44 * SECOND, node: 'app', body: { call: 'get' } };

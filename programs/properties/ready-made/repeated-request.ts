@@ -3,9 +3,12 @@ import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { bursts } from './timing.ts';
 
-/** One request, in bursts at all of the nodes. `option`: what it was given as, for messages. */
-export function repeatedRequest(option: string, ask: Ask, at: readonly string[] | undefined): Workload {
-  const template = new RequestTemplate(option, ask, []);
+/**
+ * Returns a workload that sends one request in bursts to random target nodes. `option` names the option in
+ * error messages.
+ */
+export function repeatedRequest(option: string, request: Ask, at: readonly string[] | undefined): Workload {
+  const template = new RequestTemplate(option, request, []);
   return {
     key: JSON.stringify([template.text, at]),
     requests(random, run) {

@@ -11,7 +11,7 @@ import type { ProgramRequest } from '../../runtime/requests/request-types.ts';
  */
 export type Ask = string | ProgramRequest;
 
-/** What a property makes up for its requests: `key3`, `value17`, `job5`. */
+/** The name of a placeholder for which a property generates values, such as `key3`, `value17` or `job5`. */
 export type Field = 'key' | 'value' | 'job';
 
 /** The values of the fields in one request. */
@@ -19,21 +19,24 @@ export type Fields = Readonly<Partial<Record<Field, string>>>;
 
 const PLACEHOLDER = /\{(key|value|job)\}/g;
 
-/** A request with places for fields. It makes the requests of a plan, and recognises them in a run. */
+/** A request with placeholders. It generates a plan's requests, and recognizes them during a run. */
 export class RequestTemplate {
-  /** The same for templates that make the same requests. */
+  /** The template as JSON, which identifies templates that generate the same requests. */
   readonly text: string;
   private readonly request: ProgramRequest;
   private readonly option: string;
 
   /**
-   * `option`: what it was given as, for messages. `fields`: the arguments of a function that is only named.
+   * Creates a template. `option` names the option in error messages. `fields` are the arguments to pass if
+   * the request is only a function name.
    *
-   * @throws {TypeError} if it is no request
+   * @throws {TypeError} if the value is not a request
    */
-  constructor(option: string, ask: Ask, fields: readonly Field[]) {
+  constructor(option: string, requestOption: Ask, fields: readonly Field[]) {
     const request: unknown =
-      typeof ask === 'string' ? { call: ask, with: fields.map((field) => `{${field}}`) } : ask;
+      typeof requestOption === 'string'
+        ? { call: requestOption, with: fields.map((field) => `{${field}}`) }
+        : requestOption;
     if (!isRecord(request) || typeof (request['call'] ?? request['url']) !== 'string')
       throw new TypeError(`${option} must be the name of an exported function, { call, with } or { url, … }`);
     this.request = request as object as ProgramRequest;
@@ -41,18 +44,22 @@ export class RequestTemplate {
     this.option = option;
   }
 
-  /** Whether the field has a place in it. */
+  /** Whether the template has a placeholder for the field. */
   has(field: Field): boolean {
     return this.text.includes(`{${field}}`);
   }
 
-  /** @throws {TypeError} unless the field has a place in it */
+  /**
+   * Checks that the template has a placeholder for the field.
+   *
+   * @throws {TypeError} if it has none
+   */
   expect(field: Field): this {
     if (!this.has(field)) throw new TypeError(`${this.option} must have a placeholder '{${field}}'`);
     return this;
   }
 
-  /** The request with these values. */
+  /** Returns the request with its placeholders replaced by the given values. */
   with(fields: Fields): unknown {
     const filled = this.text.replace(
       PLACEHOLDER,
@@ -61,7 +68,7 @@ export class RequestTemplate {
     return { ...(JSON.parse(filled) as object), ...('call' in this.request && { whenLoaded: true }) };
   }
 
-  /** The values with which it makes this request; null if it makes no such request. */
+  /** Extracts the field values from a request, or returns null if the request does not match the template. */
   fieldsOf(request: unknown): Fields | null {
     const fields: Partial<Record<Field, string>> = {};
     const method = (each: unknown): unknown =>
@@ -70,10 +77,10 @@ export class RequestTemplate {
   }
 
   /**
-   * The nodes that are asked: those of `at`, or else all clients where a URL names its host, and all programs otherwise. A call
-   * goes to those of them that export its function.
+   * Returns the nodes that get the request: those in `at`, or else all clients if the URL has a host, and all
+   * programs otherwise. A call goes only to nodes that export its function.
    *
-   * @throws {TypeError} if there are none, or one of `at` is no node
+   * @throws {TypeError} if no node qualifies, or `at` names an unknown node
    */
   targetNodes({ nodes, habits }: WorkloadRun, at: readonly string[] | undefined): readonly string[] {
     const names = nodes.map(({ name }) => name);
@@ -101,7 +108,9 @@ export class RequestTemplate {
   }
 }
 
-/** Whether the value has all that the template has. The values of its fields are added to `fields`. */
+/**
+ * Whether the value matches every property of the template. Adds the values of the placeholders to `fields`.
+ */
 function matches(template: unknown, value: unknown, fields: Partial<Record<Field, string>>): boolean {
   if (isRecord(template))
     return (
@@ -124,7 +133,10 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null;
 }
 
-/** The text with `{key}` in the place of `key3`, and so on: reports count such requests as one kind. */
+/**
+ * Replaces generated values with their placeholders, such as `key3` with `{key}`, so that reports group such
+ * requests.
+ */
 export function withoutFields(text: string): string {
   return text.replace(/\b(key|value|job)\d+\b/g, '{$1}');
 }

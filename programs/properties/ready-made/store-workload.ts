@@ -3,9 +3,9 @@ import type { RequestTemplate } from './request-template.ts';
 import { bursts } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
 
-/** How a store is used. */
-export interface StoreUse {
-  /** Null: it is only read. */
+/** The requests, target nodes and quiet period of a key-value store workload. */
+export interface StoreWorkloadOptions {
+  /** The write request, or null for a read-only workload. */
   readonly write: RequestTemplate | null;
   readonly read: RequestTemplate;
   readonly at: readonly string[] | undefined;
@@ -13,10 +13,11 @@ export interface StoreUse {
 }
 
 /**
- * Writes of values that are all different, with some reads between them; after the quiet time, a read of each key at each node. Most keys
- * are soon left alone, since a later write would hide what has become of an earlier one.
+ * Returns a workload of writes with unique values, mixed with some reads. After the quiet period, it reads
+ * each key at each node. Most keys are written only briefly, because a later write would hide the loss of an
+ * earlier one.
  */
-export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
+export function storeWorkload({ write, read, at, quiet }: StoreWorkloadOptions): Workload {
   return {
     key: JSON.stringify([write?.text, read.text, at, quiet.length]),
     requests(random, run) {
@@ -26,7 +27,8 @@ export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
       if (write !== null) {
         const writers = write.targetNodes(run, at);
         const sameKeyChance = random.pick([0.2, 0.5, 0.9]);
-        // Writes that overlap damage a file only if their lengths differ, and some bugs need more than a block of the disk.
+        // Overlapping writes corrupt a file only if their lengths differ, and some bugs need more than one
+        // disk block.
         const maxPadding = random.pick([0, 30, 30, 6000]);
         const padding = (): string => '-'.repeat(random.int(0, maxPadding));
         for (const burst of bursts(random, run)) {
@@ -34,7 +36,7 @@ export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
           for (const [position, time] of burst.entries()) {
             const isRead = position > 0 && random.chance(0.2);
             if (position > 0 && !isRead && !random.chance(sameKeyChance)) key = keys += 1;
-            // Those of other workloads have other values.
+            // The offset keeps values distinct from those of other workloads.
             const fields = {
               key: `key${key}`,
               value: `value${run.planned.length + requests.length + 1}${padding()}`,
@@ -47,7 +49,7 @@ export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
       const last = Array.from({ length: read.has('key') ? Math.max(1, keys) : 1 }, (_, before) =>
         readers.map((node) => ({ node, body: read.with({ key: `key${before + 1}` }) })),
       );
-      return [...requests, ...quiet.after(run, last.flat())];
+      return [...requests, ...quiet.scheduleAfter(run, last.flat())];
     },
   };
 }

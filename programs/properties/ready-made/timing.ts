@@ -6,25 +6,33 @@ import type { Duration } from '../../runtime/duration.ts';
 /** Options of the ready-made properties that check a system after it has settled. */
 export interface QuietOptions {
   /**
-   * The nodes that are given the requests. Default: all programs, or all `httpClient()` nodes if the URL has a host.
+   * The nodes that get the requests. Default: all programs, or all `httpClient()` nodes if the URL has a
+   * host.
    */
   readonly at?: readonly string[];
   /** Time without faults and new requests before the check. Default: `'30s'`. */
   readonly quiet?: Duration;
 }
 
-/** The last requests of a run are spread over this time, */
+/** The time over which the final requests of a run are spread, in microseconds. */
 export const REQUEST_WINDOW = 5 * SECOND;
-/** and each has so long to be answered. */
+/** The time allowed for the response to each final request, in microseconds. */
 export const DEFAULT_TIMEOUT = 20 * SECOND;
 
-/** The quiet time of a property, and the last requests, which follow it. */
+/**
+ * A property's configured quiet period: the time without faults and requests that precedes its final
+ * requests.
+ */
 export class QuietPeriod {
   readonly length: Micros;
-  /** As it was given. */
-  readonly words: string;
+  /** The duration as the user wrote it, such as `30s`. */
+  readonly label: string;
 
-  /** @throws {TypeError} if `quiet` is no length of time */
+  /**
+   * Parses the `quiet` option of the named property.
+   *
+   * @throws {TypeError} if it is not a duration
+   */
   constructor(property: string, quiet: Duration = '30s') {
     const length = parseDurationMicros(quiet);
     if (length === null)
@@ -32,16 +40,18 @@ export class QuietPeriod {
         `${property}: quiet must be a time such as '30s' or '2min', and is ${JSON.stringify(quiet)}`,
       );
     this.length = length;
-    this.words = quiet;
+    this.label = quiet;
   }
 
-  /** What a run needs after its faults for the quiet time, the last requests and their answers. */
+  /**
+   * The time that a run needs after its faults for the quiet period, the final requests and their responses.
+   */
   get recovery(): Micros {
     return this.length + REQUEST_WINDOW + DEFAULT_TIMEOUT + SECOND;
   }
 
-  /** The last requests with their times, one after the other. */
-  after<A extends object>(
+  /** Schedules the final requests at equal intervals after the quiet period. */
+  scheduleAfter<A extends object>(
     { chaos }: WorkloadRun,
     requests: readonly A[],
   ): readonly (A & { readonly at: Micros })[] {
@@ -49,24 +59,24 @@ export class QuietPeriod {
     return requests.map((each, position) => ({ at: chaos + this.length + position * interval, ...each }));
   }
 
-  /** What to say where a system may only have been slow. */
-  get remedy(): string {
+  /** The hint for a violation whose cause may be only a slow recovery. */
+  get hint(): string {
     const minutes = Math.max(2, Math.ceil((4 * this.length) / MINUTE));
-    return `If the system may take longer than ${this.words} to recover, give the property more time, as with quiet: '${minutes}min'.`;
+    return `If the system may take longer than ${this.label} to recover, give the property more time, as with quiet: '${minutes}min'.`;
   }
 }
 
 /**
- * When the quiet time of one run is over. It follows from what happens, and not from the plan, so that it holds for shrunk plans and
- * for those of scenario files.
+ * Tracks when the quiet period of one run ends. It uses observed events rather than the plan, so it also
+ * works for shrunk plans and scenario files.
  */
-export class QuietTime {
+export class QuietTimer {
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
   private readonly length: Micros;
   private end: Micros;
 
-  /** The monitor is woken when it is over. */
+  /** Starts the timer. The monitor is woken when the quiet period ends. */
   constructor(view: WorldView<ProcessTypes>, report: Reporter, { length }: QuietPeriod) {
     this.view = view;
     this.report = report;
@@ -79,8 +89,8 @@ export class QuietTime {
     return this.view.now >= this.end;
   }
 
-  /** A request has given the system something to do. */
-  disturb(): void {
+  /** Restarts the quiet period, because a request has given the system new work. */
+  restart(): void {
     if (this.view.now + this.length <= this.end) return;
     this.end = this.view.now + this.length;
     this.report.wakeAt(this.end);
@@ -88,8 +98,8 @@ export class QuietTime {
 }
 
 /**
- * The times of requests while faults happen, in bursts of one to four. Most races need a request that comes while another one is under
- * way: within the same system call, the same write to a disk, or just when a timer that the other one has set is due.
+ * Draws request times for the fault phase, in bursts of one to four. Most races need a request that overlaps
+ * another: during the same system call, the same disk write, or just when the other's timer fires.
  */
 export function bursts(
   random: Stream,
@@ -100,7 +110,7 @@ export function bursts(
     const short = random.int(0, random.pick([0, 300, 3000, 30_000, 300_000]));
     return delays.length > 0 && random.chance(0.25) ? random.pick(delays) + Math.floor(short / 10) : short;
   };
-  // In some runs there are very few: what comes later can repair what has gone wrong.
+  // Some runs get very few bursts, because later requests can repair the damage of earlier ones.
   const count = Math.ceil(chaos / (random.pick([1, 3, 10, 30]) * SECOND));
   return Array.from({ length: count }, () => random.int(0, Math.ceil(chaos / MILLISECOND) - 1) * MILLISECOND)
     .toSorted((a, b) => a - b)

@@ -1,4 +1,4 @@
-// A server that catches the error of its start, and keeps trying.
-const complain = (): void => console.log('the database cannot be reached');
-complain();
-setInterval(complain, 3000);
+// A server that catches its startup error and keeps retrying.
+const logError = (): void => console.log('the database cannot be reached');
+logError();
+setInterval(logError, 3000);

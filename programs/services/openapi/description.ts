@@ -13,25 +13,29 @@ interface Source {
   anchors?: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The files of an OpenAPI description: the first one, and those that it refers to. */
-export class Description {
+/** Loads and caches the files of an OpenAPI description: the root file and the files that it references. */
+export class OpenApiDescription {
   private readonly sources = new Map<string, Source>();
 
-  /** Changes with what has been read. */
+  /** A digest of the contents of all files loaded so far. */
   get digest(): string {
     const values = [...this.sources.values()].map(({ value }) => value);
     return createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 16);
   }
 
-  /** All that a file holds. `from`: what refers to it. @throws {ProgramError} if it cannot be read */
-  open(file: string, from?: Part): Part {
+  /**
+   * Returns the root value of a file. `from` is the reference that points to the file.
+   *
+   * @throws {ProgramError} if the file cannot be read
+   */
+  open(file: string, from?: DescriptionNode): DescriptionNode {
     const source = this.sources.get(file) ?? readSource(file, from);
     this.sources.set(file, source);
-    return new Part(this, source, [], source.value);
+    return new DescriptionNode(this, source, [], source.value);
   }
 }
 
-function readSource(file: string, from?: Part): Source {
+function readSource(file: string, from?: DescriptionNode): Source {
   let bytes: Buffer;
   try {
     bytes = readFileSync(file);
@@ -43,7 +47,7 @@ function readSource(file: string, from?: Part): Source {
   const text = decodeText(bytes);
   const data = readPlainData(text);
   if ('value' in data) return { file, text, value: data.value };
-  // What cannot be seen is often the mistake.
+  // The excerpt is escaped, because the mistake is often an invisible character.
   const line = (text.split('\n')[data.line - 1] ?? '').slice(Math.max(0, data.column - 20), data.column + 40);
   const excerpt = JSON.stringify(line).replaceAll('\u00a0', '\\u00a0');
   throw new ProgramError(`invalid YAML or JSON, at ${excerpt}: ${data.mistake}`, {
@@ -70,14 +74,14 @@ function anchorsIn(root: unknown): ReadonlyMap<string, readonly string[]> {
   return anchors;
 }
 
-/** A value of a description, which knows its place. */
-export class Part {
+/** A value in an OpenAPI description, with its file and path for error messages. */
+export class DescriptionNode {
   readonly value: unknown;
-  private readonly description: Description;
+  private readonly description: OpenApiDescription;
   private readonly source: Source;
   private readonly path: readonly string[];
 
-  constructor(description: Description, source: Source, path: readonly string[], value: unknown) {
+  constructor(description: OpenApiDescription, source: Source, path: readonly string[], value: unknown) {
     this.description = description;
     this.source = source;
     this.path = path;
@@ -88,11 +92,11 @@ export class Part {
     return this.value === undefined;
   }
 
-  /** A field or an item of it, which may be absent. */
-  at(key: string): Part {
+  /** Returns the field or array item with the given key. The result may be absent. */
+  at(key: string): DescriptionNode {
     const { value } = this;
     const has = typeof value === 'object' && value !== null && Object.hasOwn(value, key);
-    return new Part(
+    return new DescriptionNode(
       this.description,
       this.source,
       [...this.path, key],
@@ -100,15 +104,15 @@ export class Part {
     );
   }
 
-  /** Its fields; none if it is absent or empty. */
-  fields(): readonly (readonly [string, Part])[] {
+  /** Returns the fields of an object, or none if the value is absent or null. */
+  fields(): readonly (readonly [string, DescriptionNode])[] {
     const value = this.value ?? {};
     if (typeof value !== 'object' || Array.isArray(value)) throw this.expectedError('an object');
     return Object.keys(value).map((key) => [key, this.at(key)]);
   }
 
-  /** Its items; none if it is absent or empty. */
-  items(): readonly Part[] {
+  /** Returns the items of an array, or none if the value is absent or null. */
+  items(): readonly DescriptionNode[] {
     const value = this.value ?? [];
     if (!Array.isArray(value)) throw this.expectedError('a list');
     return value.map((_, at) => this.at(String(at)));
@@ -119,8 +123,8 @@ export class Part {
     return this.value;
   }
 
-  /** What its `$ref` leads to; itself if it has none. */
-  dereference(passed: readonly unknown[] = []): Part {
+  /** Follows `$ref` references to their target. A value without `$ref` is returned as it is. */
+  dereference(passed: readonly unknown[] = []): DescriptionNode {
     const reference = this.at('$ref');
     if (reference.isAbsent) return this;
     const text = reference.text();
@@ -141,7 +145,7 @@ export class Part {
     return target.dereference([...passed, this.value]);
   }
 
-  /** The path of each JSON Schema `$anchor` in its file. */
+  /** Returns the path of each JSON Schema `$anchor` in this value's file. */
   private anchors(): ReadonlyMap<string, readonly string[]> {
     return (this.source.anchors ??= anchorsIn(this.source.value));
   }

@@ -1,4 +1,4 @@
-import type { Part } from './description.ts';
+import type { DescriptionNode } from './description.ts';
 
 const TYPES = ['object', 'array', 'string', 'integer', 'number', 'boolean', 'null'];
 
@@ -17,13 +17,19 @@ const FORMATS: Readonly<Record<string, string>> = {
   byte: 'dGV4dA==',
 };
 
-/** From this depth on, objects have only the fields that they must have, and lists only such items. */
+/**
+ * The nesting depth from which generated objects have only their required fields, and arrays only their
+ * minimum number of items.
+ */
 const FULL_DEPTH = 4;
-/** No list or text is made longer. */
+/** The maximum length of a generated array or string. */
 const MAX_LENGTH = 1000;
 
-/** The example of a media type or a header, or else a value that its schema allows; undefined if it has neither. */
-export function exampleOf(reference: Part): unknown {
+/**
+ * Returns the example of a media type or header, or else a value generated from its schema. Returns undefined
+ * if it has neither.
+ */
+export function exampleOf(reference: DescriptionNode): unknown {
   const content = reference.dereference();
   content.fields();
   if (!content.at('example').isAbsent) return content.at('example').value;
@@ -35,8 +41,11 @@ export function exampleOf(reference: Part): unknown {
   return content.at('schema').isAbsent ? undefined : valueOf(content.at('schema'), [], 0);
 }
 
-/** `within`: the schemas on the way here. Undefined: it is one of them, and would have no end. */
-function valueOf(given: Part, within: readonly unknown[], depth: number): unknown {
+/**
+ * Generates a value for a schema. `within` lists the enclosing schemas; if the schema is one of them, the
+ * result is undefined, which ends the recursion.
+ */
+function valueOf(given: DescriptionNode, within: readonly unknown[], depth: number): unknown {
   if (!given.at('example').isAbsent) return given.at('example').value;
   const schema = given.dereference();
   if (typeof schema.value === 'boolean') return null;
@@ -64,7 +73,7 @@ function valueOf(given: Part, within: readonly unknown[], depth: number): unknow
   return chosen !== null && parts.length + choices.length > 0 ? undefined : null;
 }
 
-function ownValue(schema: Part, within: readonly unknown[], depth: number): unknown {
+function ownValue(schema: DescriptionNode, within: readonly unknown[], depth: number): unknown {
   const number = (name: string): number | undefined => {
     const part = schema.at(name);
     if (part.isAbsent || typeof part.value === 'boolean') return undefined;
@@ -103,7 +112,7 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
     }
     case 'integer':
     case 'number': {
-      // OpenAPI 3.0 says by a flag that a bound is left out, and 3.1 by the bound.
+      // An exclusive bound is a boolean flag in OpenAPI 3.0, and a number in 3.1.
       const bound = (name: string, open: string, inwards: number): number => {
         const value = number(open) ?? number(name) ?? -inwards * Infinity;
         return (schema.at(open).value ?? false) === false ? value : value + inwards * grain;
@@ -123,17 +132,17 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
   }
 }
 
-function typeOf(schema: Part): string {
+function typeOf(schema: DescriptionNode): string {
   const type = schema.at('type');
   if (type.isAbsent)
     return !schema.at('properties').isAbsent ? 'object' : schema.at('items').isAbsent ? 'null' : 'array';
-  // YAML reads null without quotes as no text.
+  // YAML parses an unquoted null as a value, not as a string.
   const types = [type.value].flat().map(String);
   if (!types.every((each) => TYPES.includes(each))) throw type.expectedError(`one of ${TYPES.join(', ')}`);
   return types.find((each) => each !== 'null') ?? 'null';
 }
 
-/** Whether a value of JSON has fields. */
+/** Whether a JSON value is an object other than an array. */
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

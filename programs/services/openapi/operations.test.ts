@@ -20,7 +20,7 @@ function written(content: string | Buffer, name = 'api.yaml'): string {
   return join(folder, name);
 }
 
-it('answers with examples, fitted to the request, and shows what it has carried out', async () => {
+it('responds with examples adapted to the request, and records the calls that it has executed', async () => {
   await withService(httpService({ openapi: '../testing/parcels.yaml', mishaps: [] }), async (ask, world) => {
     const first = post({ to: 'ann' }, { 'X-Idempotency-Key': 'k' });
     for (let times = 0; times < 2; times += 1)
@@ -42,7 +42,7 @@ it('answers with examples, fitted to the request, and shows what it has carried 
   });
 });
 
-it('answers by the schema where there is no example, and by a route where there is one', async () => {
+it('responds from the schema if there is no example, and from a route if there is one', async () => {
   const json = JSON.stringify((readPlainData(TEXT) as { value: unknown }).value);
   const routes = { 'POST /v2/parcels': () => ({ status: 402 }) };
   await withService(httpService({ openapi: written(json, 'api.json'), routes, mishaps: [] }), async (ask) => {
@@ -90,7 +90,7 @@ it.each([
   expect(found?.position).toMatchObject({ file, line });
 });
 
-it('follows a reference into another file, and names a mistake there', () => {
+it('follows a reference into another file, and locates an error there', () => {
   const other = written('Thing:\n  type: thing\n', 'things.yaml');
   const file = written(TEXT.replace('#/components/schemas/Thing', 'things.yaml#/Thing'));
   expect(() => loadOpenApi(file)).toThrow(
@@ -98,7 +98,7 @@ it('follows a reference into another file, and names a mistake there', () => {
   );
 });
 
-/** Calls a mock of a document that has these fields. */
+/** Calls the mock of a document that has the given fields. */
 function respond(line: string, document: object) {
   const { routes } = loadOpenApi(written(JSON.stringify({ openapi: '3.2.0', ...document }), 'small.json'));
   return routeCaller(routes, { calls: [] }).call(line);
@@ -166,7 +166,7 @@ it.each([
     { id: 1, next: 'week' },
     { id: 1, next: 'week' },
   ],
-])('ends the list %j', (example, body) => {
+])('ends the pagination of the list %j', (example, body) => {
   const link = { example: '</a?page=2>; rel="next", </a?page=1>; rel="first"' };
   const response = respond('GET /a', { paths: { '/a': { get: returning({ example }, { Link: link }) } } });
   expect(response.body).toEqual(body);

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { Router } from '../routes.ts';
 import type { Route, Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
-import { Description } from './description.ts';
-import type { Part } from './description.ts';
+import { OpenApiDescription } from './description.ts';
+import type { DescriptionNode } from './description.ts';
 import { exampleOf, isRecord } from './example.ts';
 import { asLastPage, withoutNextLink } from './pagination.ts';
 
@@ -40,7 +40,7 @@ const PATH_ITEM_FIELDS = [
 
 /** Reads a file of OpenAPI 3. @throws {ProgramError} with the place of what is wrong in it */
 export function loadOpenApi(file: string): OpenApiDefinition {
-  const description = new Description();
+  const description = new OpenApiDescription();
   const root = description.open(file);
   expectVersion(root);
   const hosts = new Set<string>();
@@ -100,7 +100,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
   };
 }
 
-function expectVersion(root: Part): void {
+function expectVersion(root: DescriptionNode): void {
   if (!root.at('swagger').isAbsent)
     throw root.at('swagger').programError('this is Swagger 2: convert it to OpenAPI 3');
   const version = root.at('openapi');
@@ -109,7 +109,9 @@ function expectVersion(root: Part): void {
     throw version.expectedError('a version from 3.0 on, and before 4');
 }
 
-function* operationsIn(root: Part): Iterable<{ method: string; path: string; item: Part; operation: Part }> {
+function* operationsIn(
+  root: DescriptionNode,
+): Iterable<{ method: string; path: string; item: DescriptionNode; operation: DescriptionNode }> {
   for (const [path, given] of root.at('paths').fields()) {
     if (path.startsWith('x-')) continue;
     if (!path.startsWith('/')) throw given.programError(`a path starts with a slash, and '${path}' does not`);
@@ -128,7 +130,7 @@ function* operationsIn(root: Part): Iterable<{ method: string; path: string; ite
 }
 
 /** `host`: null if the address is relative. A variable in it stands for any name. */
-function serverOf(server: Part): { host: string | null; base: string } {
+function serverOf(server: DescriptionNode): { host: string | null; base: string } {
   const url = server.at('url');
   const substituteVariables = (text: string): string =>
     text.replace(/\{(.*?)\}/g, (_, name: string) => {
@@ -152,7 +154,7 @@ function serverOf(server: Part): { host: string | null; base: string } {
 }
 
 /** JSON is preferred to other types. */
-function exampleResponse(response: Part): ServiceAnswer {
+function exampleResponse(response: DescriptionNode): ServiceAnswer {
   response.fields();
   const headers: Record<string, string> = {};
   for (const [name, header] of response.at('headers').fields()) {

@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, rmdirSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { owning } from 'lockstep/assert';
 
-/** Work under a lock. Its argument names the lock's bug, if it has one. */
+/** A test program that works under a lock. Its argument names the lock's bug, if any. */
 const [, , bug] = process.argv;
 const waiting: (() => void)[] = [];
 let isHeld = false;
 
 async function acquire(): Promise<void> {
-  // Nobody removes that of a process that was killed.
+  // The lock folder of a killed process is never removed.
   if (bug?.startsWith('stale')) mkdirSync('lock');
   else if (isHeld) await new Promise<void>((resolve) => waiting.push(resolve));
   if (bug === 'late-claim') await setTimeout(1);

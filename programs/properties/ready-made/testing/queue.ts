@@ -2,7 +2,10 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { done } from 'lockstep/assert';
 
-/** A queue in a folder. Its argument says whether a job is removed before it is done, or after. */
+/**
+ * A test program with a job queue in a folder. Its argument selects whether a job is removed `before` or
+ * `after` it is done.
+ */
 const [, , removes] = process.argv;
 mkdirSync('jobs', { recursive: true });
 

@@ -4,10 +4,10 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 
-/** A store in one file. Its argument names its way to save, or its bug. */
-const [, , way] = process.argv;
+/** A test program with a key-value store in one file. Its argument selects how it saves, or its bug. */
+const [, , mode] = process.argv;
 
-// Calls that came before this is over would find no values.
+// A call that arrived before this delay ends would find no values.
 await setTimeout(200);
 const values = load();
 let saving = Promise.resolve();
@@ -16,25 +16,25 @@ function load(): Record<string, string> {
   try {
     return (existsSync('store') ? JSON.parse(readFileSync('store', 'utf8')) : {}) as Record<string, string>;
   } catch (error) {
-    if (way === 'unsynced') return {};
+    if (mode === 'unsynced') return {};
     throw error;
   }
 }
 
 async function save(): Promise<void> {
-  await writeFile('next', JSON.stringify(values), { flush: way !== 'unsynced' && way !== 'fragile' });
+  await writeFile('next', JSON.stringify(values), { flush: mode !== 'unsynced' && mode !== 'fragile' });
   await rename('next', 'store');
-  if (way === 'fragile' || way === 'unsynced' || way === 'unsynced-name') return;
+  if (mode === 'fragile' || mode === 'unsynced' || mode === 'unsynced-name') return;
   const folder = await open('.');
   await folder.sync();
   await folder.close();
 }
 
 export async function set(key: string, value: string): Promise<void> {
-  if (way === 'reorders') await setTimeout(Math.random() * 10);
+  if (mode === 'reorders') await setTimeout(Math.random() * 10);
   values[key] = value;
-  saving = saving.then(way === 'answers-first' ? () => setTimeout(1000).then(save) : save);
-  if (way !== 'answers-first') await saving;
+  saving = saving.then(mode === 'answers-first' ? () => setTimeout(1000).then(save) : save);
+  if (mode !== 'answers-first') await saving;
 }
 
 export function get(key: string): string | undefined {
