@@ -45,7 +45,7 @@ describe('the stored differences between persistent states', () => {
         if (known !== undefined && before === undefined) seen.wiped += 1;
         const last = known === undefined || before === undefined ? null : asController(before);
         const change = fromExactJson(toExactJson(durableChanges.between(last, after)));
-        const image = durableChanges.apply(last === null ? null : (known ?? null), change);
+        const image = durableChanges.applyChange(last === null ? null : (known ?? null), change);
         read.set(node, image);
         expect(image).toEqual(withoutRest(after));
         seen.images += 1;

@@ -19,7 +19,7 @@ export const durableChanges: ImageChanges<ControllerDurable> = {
       ...(after.settled === before?.settled ? {} : { settled: after.settled }),
     };
   },
-  apply(before, change) {
+  applyChange(before, change) {
     const { membership, settled, ...raft } = change as DurableChange;
     const image = {
       raft: applyRaftChange(before?.raft, raft),

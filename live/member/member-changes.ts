@@ -22,7 +22,7 @@ export function memberChanges<M extends MachineTypes>(): ImageChanges<MemberDura
         ...(bootstrap === before?.founding ? {} : { founding: bootstrap }),
       };
     },
-    apply(before, change) {
+    applyChange(before, change) {
       const { founding: bootstrap = before?.founding, ...raft } = change as MemberChange;
       if (bootstrap === undefined) throw new TypeError('an image lacks some of its parts');
       return { raft: applyRaftChange(before?.raft, raft), founding: bootstrap };

@@ -50,7 +50,7 @@ export class RecordingReplay {
   private start({ settings, code, self, disk: found, incarnation }: RecordedStart, now: number): void {
     this.code = code;
     this.process = controller(settings as ControllerSettings);
-    const image = found === null ? null : durableChanges.apply(null, found.image);
+    const image = found === null ? null : durableChanges.applyChange(null, found.image);
     const disk: Disk<ControllerTypes> =
       image === null ? { kind: 'blank' } : { kind: 'durable', durable: image };
     this.effects = new EffectRecorder<ControllerTypes>(durableChanges, image);

@@ -10,7 +10,7 @@ type Words = readonly string[];
 /** The difference encoding for test states, which are lists that only grow. */
 const changes: ImageChanges<Words> = {
   between: (before, after) => after.slice(before?.length ?? 0),
-  apply: (before, change) => [...(before ?? []), ...(change as Words)],
+  applyChange: (before, change) => [...(before ?? []), ...(change as Words)],
 };
 
 let folder: string;

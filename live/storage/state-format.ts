@@ -28,7 +28,7 @@ export interface ImageChanges<Image> {
    *
    * @throws {TypeError} if the difference does not fit that state
    */
-  apply(before: Image | null, change: unknown): Image;
+  applyChange(before: Image | null, change: unknown): Image;
   /** Returns the format version that this state and all later ones need. Default: 1. */
   versionOf?(image: Image): number;
 }
@@ -90,7 +90,7 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
   validateHeader(path, owner, found);
   let image: Image | null = null;
   try {
-    for (const text of images) image = changes.apply(image, fromExactJson(text));
+    for (const text of images) image = changes.applyChange(image, fromExactJson(text));
   } catch (error) {
     throw damagedFile(path, size, error);
   }
