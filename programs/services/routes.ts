@@ -14,7 +14,7 @@ export interface ServiceRequest<State = unknown> {
   readonly search?: string;
   /** Request headers, with lower-case names. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Parsed JSON, the fields of a form, or else the text. */
+  /** The request body: parsed JSON, the fields of a form, or else the text. */
   readonly body: Parsed;
   /** The raw body. */
   readonly bytes: Uint8Array;
@@ -33,7 +33,7 @@ export interface ServiceAnswer {
   /** HTTP status. Default: 200. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** A string or bytes are sent as they are, anything else as JSON. */
+  /** The response body. A string or bytes are sent unchanged, and anything else as JSON. */
   readonly body?: unknown;
 }
 
@@ -49,16 +49,22 @@ interface Entry<State> {
   readonly method: string;
   readonly pattern: RegExp;
   readonly names: readonly string[];
-  /** How much of its path is spelt out. */
+  /** The number of literal characters in the route's path. A higher number takes precedence. */
   readonly literal: number;
   readonly route: Route<State>;
 }
 
-/** Finds the route of a request: the one that spells out most of its path, and of those the first. */
+/**
+ * Finds the route for a request. The route with the most literal characters wins, and among equals the first.
+ */
 export class Router<State> {
   private readonly entries: readonly Entry<State>[];
 
-  /** @throws {TypeError} if a route makes no sense */
+  /**
+   * Compiles the route tables.
+   *
+   * @throws {TypeError} if a route is invalid
+   */
   constructor(...all: readonly Routes<State>[]) {
     const entries = all.flatMap((routes) =>
       Object.entries(routes).map(([name, route]) => entryOf(name, route)),
@@ -84,7 +90,7 @@ function entryOf<State>(name: string, route: Route<State>): Entry<State> {
   if (method === undefined || path === undefined)
     throw new TypeError(`a route is named as 'POST /orders/{id}', and not '${name}'`);
   if (typeof route !== 'function') throw new TypeError(`the route '${name}' must be a function`);
-  // Texts, names and pluses take turns.
+  // The pieces repeat in threes: literal text, parameter name, optional plus sign.
   const pieces = path.split(PART);
   const source = pieces.map((piece, at) => {
     if (at % 3 === 0) return piece.replace(/[^\w/]/g, '\\$&');

@@ -4,12 +4,12 @@ import { Server } from '../node/http/http.ts';
 import { Server as Listener } from '../node/net/net.ts';
 import type { Socket } from '../node/net/socket.ts';
 import { acceptPlainOrTls } from '../node/tls/provided-server.ts';
-import type { ReceivedRequest, Outcome } from './service.ts';
+import type { ReceivedRequest, ServiceOutcome } from './service.ts';
 
-/** Speaks HTTP on these ports of the program's machine, with TLS for the clients that begin with it. */
-export function serve(ports: Iterable<number>, handle: (request: ReceivedRequest) => Outcome): void {
+/** Serves HTTP on the given ports of the program's machine, with TLS for clients that start a handshake. */
+export function serve(ports: Iterable<number>, handle: (request: ReceivedRequest) => ServiceOutcome): void {
   const { kernel } = program();
-  /** The connections below those that are encrypted. */
+  /** Maps each socket that the HTTP server sees, which may be a TLS socket, to its underlying TCP socket. */
   const connections = new WeakMap<object, Socket>();
   const server = new Server((request: IncomingMessage, response: ServerResponse) => {
     const chunks: Buffer[] = [];
@@ -17,7 +17,7 @@ export function serve(ports: Iterable<number>, handle: (request: ReceivedRequest
     request.on('end', () => {
       const { method = '', url: target = '' } = request;
       const headers = request.headers as Readonly<Record<string, string>>;
-      const { answer, after } = handle({ method, target, headers, bytes: Buffer.concat(chunks) });
+      const { response: answer, after } = handle({ method, target, headers, bytes: Buffer.concat(chunks) });
       const send = (): void => {
         const connection = connections.get(request.socket);
         if (connection?.destroyed !== false) return;

@@ -1,9 +1,9 @@
 import type { Stream } from '../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 
-/** Faults of a request. */
+/** The faults that a mock service can inject into a request. */
 export const REQUEST_FAULTS = ['rateLimit', 'error', 'lostAnswer', 'slowAnswer'] as const;
-/** Faults of a webhook delivery. */
+/** The faults that a mock service can inject into a webhook delivery. */
 export const WEBHOOK_FAULTS = ['lateWebhook', 'repeatedWebhook', 'reorderedWebhook'] as const;
 
 /**
@@ -18,12 +18,15 @@ export type Mishap = ServiceFault;
 /** Every fault of a mock service. */
 export const SERVICE_FAULTS: readonly ServiceFault[] = [...REQUEST_FAULTS, ...WEBHOOK_FAULTS];
 
-/** A trace note of a mock service. `mishap`: an injected fault. `service`: regular behaviour. */
+/**
+ * A trace note of a mock service. The kind `mishap` records an injected fault, and `service` records normal
+ * behaviour.
+ */
 export type ServiceNote =
   | { readonly kind: 'mishap'; readonly mishap: ServiceFault; readonly text: string }
   | { readonly kind: 'service'; readonly text: string };
 
-/** The injected fault that a trace note records; undefined for any other note. */
+/** Returns the injected fault that a trace note records, or undefined for any other note. */
 export function serviceFaultIn(note: unknown): ServiceFault | undefined {
   const serviceNote = note as ServiceNote | null | undefined;
   return serviceNote?.kind === 'mishap' ? serviceNote.mishap : undefined;
@@ -46,7 +49,11 @@ export function isRecovering(): boolean {
   return program().kernel.out.isRecovering?.() === true;
 }
 
-/** @throws {TypeError} if no fault has this name */
+/**
+ * Asserts that a value is the name of a service fault.
+ *
+ * @throws {TypeError} if it is not
+ */
 export function expectServiceFault(name: unknown): asserts name is ServiceFault {
   if (!SERVICE_FAULTS.includes(name as ServiceFault))
     throw new TypeError(`there is no fault '${String(name)}'; available: ${SERVICE_FAULTS.join(', ')}`);
@@ -77,7 +84,7 @@ export class ServiceFaults {
     this.forced.push(fault);
   }
 
-  /** The fault to inject now, or null. Seeds draw none during recovery. */
+  /** Returns the fault to inject now, or null. Only forced faults are injected during recovery. */
   next<F extends ServiceFault>(among: readonly F[]): F | null {
     const at = this.forced.findIndex((fault) => among.includes(fault as F));
     if (at >= 0) return this.forced.splice(at, 1)[0] as F;

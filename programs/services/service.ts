@@ -20,49 +20,49 @@ export interface Refusal {
   readonly message: string;
 }
 
-/** All that is settled of a service before a run. */
+/** The configuration of a mock service, which is fixed before any run. */
 export interface ServiceDefinition<State> {
   readonly state: State;
   readonly router: Router<State>;
   readonly faults: readonly ServiceFault[];
   readonly quota: { readonly requests: number; readonly per: Micros } | null;
-  /** The header, in lower case, by which a request can be repeated without a second effect; null: there is none. */
+  /** Returns the lower-case name of a route's idempotency key header, or null if it has none. */
   readonly keyHeader: (method: string, path: string) => string | null;
   readonly webhooks: string | null;
   readonly webhookHeaders: WebhookHeaders;
   readonly refusal: (refusal: Refusal) => ServiceAnswer;
 }
 
-/** A request that has arrived as a whole. */
+/** An HTTP request whose body has been received completely. */
 export interface ReceivedRequest {
   readonly method: string;
-  /** The path with the query. */
+  /** The request target: the path and the query string. */
   readonly target: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly bytes: Uint8Array;
 }
 
-/** What the client gets, and when. */
-export interface Outcome {
-  /** Null: its connection is reset. */
-  readonly answer: SerializedResponse | null;
+/** The response that a mock service sends, and its delay in microseconds. */
+export interface ServiceOutcome {
+  /** The response, or null to reset the connection instead. */
+  readonly response: SerializedResponse | null;
   readonly after: Micros;
 }
 
-/** What is kept of a request with an idempotency key. */
+/** The stored result of a request with an idempotency key. */
 interface IdempotencyRecord {
   readonly digest: string;
-  readonly answer: SerializedResponse;
-  /** Until then it counts as being under way. */
+  readonly response: SerializedResponse;
+  /** The time until which the request counts as in progress. */
   readonly doneAt: Micros;
 }
 
-/** So long a service that has lost its answer keeps the connection open, at most. */
+/** How long a connection hangs after a lost response before it is reset, in microseconds. */
 const MAX_HANG_MICROS = 30 * SECOND;
 
 const FIRST_ID_AFTER_RESTORE = 1_000_000;
 
-/** One service throughout a run: a crash of its node is an outage, and it forgets nothing. */
+/** One mock service for the duration of a run. A crash of its node causes an outage, but loses no state. */
 export class Service<State> {
   state: State;
   readonly faults: ServiceFaults;
@@ -71,7 +71,7 @@ export class Service<State> {
   private readonly idempotencyRecords = new Map<string, IdempotencyRecord>();
   private readonly ids = new Map<string, number>();
   private firstId = 1;
-  /** When the requests came that count against the quota. */
+  /** The arrival times of the requests that count against the quota. */
   private admitted: Micros[] = [];
   private limitedUntil = -Infinity;
 
@@ -82,7 +82,10 @@ export class Service<State> {
     this.webhooks = new Webhooks(this.faults, definition.webhookHeaders);
   }
 
-  /** Replaces the state, which may come from another run: later ids are above those in it. */
+  /**
+   * Replaces the state, which may come from another run. New ids start at 1,000,000 so that they do not
+   * collide with the ids in it.
+   */
   restore(state: State): void {
     this.state = state;
     this.idempotencyRecords.clear();
@@ -91,7 +94,7 @@ export class Service<State> {
     this.firstId = FIRST_ID_AFTER_RESTORE;
   }
 
-  handle(request: ReceivedRequest): Outcome {
+  handle(request: ReceivedRequest): ServiceOutcome {
     const { random } = this.faults;
     const { now } = program().kernel;
     const name = `${request.method} ${shorten(request.target)}`;
@@ -102,7 +105,7 @@ export class Service<State> {
     const fault = this.faults.next(REQUEST_FAULTS);
     switch (fault) {
       case null:
-        return { answer: this.executeOnce(request, name, now), after: 0 };
+        return { response: this.executeOnce(request, name, now), after: 0 };
       case 'rateLimit':
         this.limitedUntil = now + random.int(1, 2) * SECOND;
         return this.rejectRateLimited(name, this.limitedUntil - now, fault);
@@ -110,22 +113,22 @@ export class Service<State> {
         const status = random.pick([500, 503]);
         trace(`fails ${name} with ${status}, without any effect`, fault);
         const message = 'The service has failed. Try again.';
-        return { answer: this.refusalResponse({ reason: 'error', status, message }), after: 0 };
+        return { response: this.refusalResponse({ reason: 'error', status, message }), after: 0 };
       }
       case 'slowAnswer': {
         const after = random.pick([100, 500]) * random.int(2, 20) * MILLISECOND;
         const response = this.executeOnce(request, name, now + after);
         trace(`handles ${name}, and delays its response by ${durationOfMicros(after)}`, fault);
-        return { answer: response, after };
+        return { response, after };
       }
       case 'lostAnswer': {
         this.executeOnce(request, name, now);
-        const [how, outcome] = random.pick<readonly [string, Outcome]>([
-          ['the connection is reset', { answer: null, after: 0 }],
-          ['the connection hangs', { answer: null, after: MAX_HANG_MICROS }],
+        const [how, outcome] = random.pick<readonly [string, ServiceOutcome]>([
+          ['the connection is reset', { response: null, after: 0 }],
+          ['the connection hangs', { response: null, after: MAX_HANG_MICROS }],
           [
             'its gateway returns 504',
-            { answer: serializeResponse({ status: 504, body: 'Gateway Timeout' }), after: 0 },
+            { response: serializeResponse({ status: 504, body: 'Gateway Timeout' }), after: 0 },
           ],
         ]);
         trace(`handles ${name}, and drops its response: ${how}`, fault);
@@ -134,7 +137,7 @@ export class Service<State> {
     }
   }
 
-  /** How long it takes until the quota has room for a request; 0: it has, and this one counts. */
+  /** Counts a request against the quota and returns 0, or returns the time until the quota has room. */
   private takeQuota(now: Micros): Micros {
     const { quota } = this.definition;
     if (quota === null) return 0;
@@ -145,7 +148,7 @@ export class Service<State> {
     return 0;
   }
 
-  private rejectRateLimited(name: string, wait: Micros, fault?: ServiceFault): Outcome {
+  private rejectRateLimited(name: string, wait: Micros, fault?: ServiceFault): ServiceOutcome {
     const seconds = Math.ceil(wait / SECOND);
     const why = fault === undefined ? 'the quota is used up' : 'other clients have used up the quota';
     trace(`rejects ${name} for ${seconds} s: ${why}`, fault);
@@ -155,7 +158,7 @@ export class Service<State> {
       message: 'Too many requests.',
     });
     return {
-      answer: { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } },
+      response: { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } },
       after: 0,
     };
   }
@@ -164,7 +167,7 @@ export class Service<State> {
     return serializeResponse({ status: refusal.status, ...this.definition.refusal(refusal) });
   }
 
-  /** Carries out a request, unless it has been with the same idempotency key. */
+  /** Executes a request, or replays the stored response if its idempotency key was already used. */
   private executeOnce(request: ReceivedRequest, name: string, doneAt: Micros): SerializedResponse {
     const { method, target, headers, bytes } = request;
     const header = this.definition.keyHeader(method, target.replace(/\?.*/s, ''));
@@ -174,7 +177,7 @@ export class Service<State> {
     const known = this.idempotencyRecords.get(key);
     if (known === undefined) {
       const response = this.execute(request, name);
-      this.idempotencyRecords.set(key, { digest, answer: response, doneAt });
+      this.idempotencyRecords.set(key, { digest, response, doneAt });
       return response;
     }
     if (known.digest !== digest) {
@@ -188,7 +191,7 @@ export class Service<State> {
       return this.refusalResponse({ reason: 'keyInUse', status: 409, message });
     }
     trace(`knows the idempotency key ${shorten(key)}, and replays its response to ${name}`);
-    return { ...known.answer, headers: { ...known.answer.headers, 'idempotent-replayed': 'true' } };
+    return { ...known.response, headers: { ...known.response.headers, 'idempotent-replayed': 'true' } };
   }
 
   private execute({ method, target, headers, bytes }: ReceivedRequest, name: string): SerializedResponse {
@@ -229,7 +232,7 @@ export class Service<State> {
   }
 }
 
-/** An unimplemented parameter ends the run. */
+/** Calls a route handler, and ends the run if the request has an unimplemented parameter. */
 function callRoute<State>(route: Route<State>, name: string, request: ServiceRequest<State>): unknown {
   try {
     return route(request);

@@ -28,7 +28,7 @@ export class PostgresProtocol implements Protocol {
     if (this.phase === 'session') return this.units(data);
     const found = parseStartupPacket(this.unsent);
     if (found === null) return [];
-    if (found.opening.kind !== 'start') {
+    if (found.packet.kind !== 'start') {
       this.phase = 'opaque';
       return [opaque(this.take(this.unsent.length))];
     }

@@ -20,7 +20,9 @@ export interface PgbouncerOptions {
 const PORT = 6432;
 const MODES = ['session', 'transaction', 'statement'];
 
-/** Any user may log in, and reaches the database under the same name. */
+/**
+ * Settings that users cannot override. They let any user log in and reach the database under the same name.
+ */
 const FIXED_SETTINGS = {
   listen_addr: '0.0.0.0',
   listen_port: PORT,

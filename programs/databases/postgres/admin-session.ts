@@ -8,9 +8,9 @@ export class AdminSession {
   private database = '';
 
   /**
-   * The first value that the statements return.
+   * Executes statements and returns the first value of their result.
    *
-   * @throws {Error} with the server's message
+   * @throws {Error} with the server's error message
    */
   async query(server: Server, statements: string): Promise<string | null> {
     if (this.backend === null || this.backend.isClosed || this.database !== server.database) {

@@ -2,16 +2,22 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Message } from './messages.ts';
 import type { DatabaseData } from './database-data.ts';
 
-/** Sessions set it to have their commits confirmed early. */
+/** The name of the setting with which sessions enable asynchronous commit. */
 export const SETTING = 'synchronous_commit';
-/** The server writes such commits after so many microseconds: at most three times its `wal_writer_delay`. */
+/**
+ * The range of the delay until asynchronous commits are flushed, in microseconds. The maximum is three times
+ * `wal_writer_delay`.
+ */
 const FLUSH_DELAY_MICROS = [1, 600_000] as const;
 
-/** Commits that are confirmed before they are written, as `synchronous_commit = off` has it: a crash of the machine loses them. */
+/**
+ * Simulates `synchronous_commit = off`: commits are acknowledged before they are flushed, so a machine crash
+ * can lose them.
+ */
 export class AsyncCommits {
   private readonly data: DatabaseData;
   private readonly program: RunningProgram;
-  /** Whether the server writes only what it is told to write. */
+  /** Whether the server's background flushing is suspended, so that it flushes only on request. */
   private isHeld = false;
   private isWriting = false;
 
@@ -20,7 +26,10 @@ export class AsyncCommits {
     this.program = program;
   }
 
-  /** A client is about to say this. */
+  /**
+   * Suspends background flushing if the client's next messages, or earlier ones, may enable asynchronous
+   * commit.
+   */
   async holdIfAsync(messages: readonly Message[] | string): Promise<void> {
     const { server } = this.data;
     if (server === null || this.isHeld) return;
@@ -33,7 +42,7 @@ export class AsyncCommits {
     await server.holdCommits();
   }
 
-  /** Has what is committed written when its time has come. `task`: carries out work with the server. */
+  /** Schedules a flush of the unflushed commits after a random delay. `task` enqueues work on the server. */
   async scheduleFlush(task: (work: () => Promise<void>) => void): Promise<void> {
     if (this.isWriting || !(await this.hasUnflushedCommits())) return;
     this.isWriting = true;
@@ -46,7 +55,7 @@ export class AsyncCommits {
     });
   }
 
-  /** Whether the machine would lose something with its power. */
+  /** Whether a power loss would lose acknowledged commits. */
   async hasUnflushedCommits(): Promise<boolean> {
     const { server } = this.data;
     return server?.confirmsEarly === true && (await server.hasUnflushedWal());

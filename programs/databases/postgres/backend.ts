@@ -4,14 +4,14 @@ import { MessageReader, encodeMessage, encodeStartupMessage } from './messages.t
 import type { Message } from './messages.ts';
 import { errorField } from './statements.ts';
 
-/** A session of the real server, which has a process of its own. */
+/** A connection to one backend process of the real PostgreSQL server. */
 export class Backend {
-  /** The number of its process. */
+  /** The process id of the backend. */
   pid = 0;
   isClosed = false;
-  /** Whether it waits for the next statement. */
+  /** Whether the backend is ready for the next statement. */
   isReady = false;
-  /** What it has said since {@link take}. */
+  /** The messages received since the last call of {@link take}. */
   private received: Message[] = [];
   private readonly socket: Socket;
   private readonly reader = new MessageReader();
@@ -31,7 +31,11 @@ export class Backend {
     });
   }
 
-  /** @throws if nobody listens there */
+  /**
+   * Connects to the server's Unix socket and sends the startup message.
+   *
+   * @throws if no server is listening
+   */
   static open(path: string, settings: Readonly<Record<string, string>>): Promise<Backend> {
     return new Promise((resolve, reject) => {
       const socket = connect(path);
@@ -58,7 +62,7 @@ export class Backend {
     this.socket.write(Buffer.concat(messages.map(encodeMessage)));
   }
 
-  /** Resolves when it has said something, or after so many real milliseconds. */
+  /** Resolves when data arrives or the connection closes, or after `ms` milliseconds of real time. */
   waitForData(ms: number): Promise<void> {
     return new Promise((resolve) => {
       const done = (): void => {
@@ -71,12 +75,14 @@ export class Backend {
     });
   }
 
-  /** Resolves when it is ready for the next statement, or closed. */
+  /** Resolves when the backend is ready for the next statement, or has closed. */
   async waitUntilReady(): Promise<void> {
     while (!(await this.isReadyWithin(1000)));
   }
 
-  /** Whether it is, after so many real milliseconds at most. */
+  /**
+   * Waits up to `ms` milliseconds of real time for data, and returns whether the backend is ready or closed.
+   */
   async isReadyWithin(ms: number): Promise<boolean> {
     const isReady = (): boolean => this.isClosed || this.received.some(({ kind }) => kind === 'Z');
     if (!isReady()) await this.waitForData(ms);
@@ -84,9 +90,9 @@ export class Backend {
   }
 
   /**
-   * The first value that a statement returns, as a text.
+   * Executes a statement and returns the first value of its result as text.
    *
-   * @throws {Error} with what the server says of it
+   * @throws {Error} with the server's error message
    */
   async query(statement: string): Promise<string | null> {
     this.send([{ kind: 'Q', body: Buffer.from(`${statement}\0`) }]);
@@ -101,14 +107,17 @@ export class Backend {
     return length < 0 ? null : row.toString('utf8', 6, 6 + length);
   }
 
-  /** Shows the server that the client has gone. Its responses can still be read. */
+  /**
+   * Half-closes the connection, so that the server sees the client disconnect. Its responses can still be
+   * read.
+   */
   closeInput(): Promise<void> {
     return new Promise((resolve) => {
       this.socket.once('close', () => resolve()).end(resolve);
     });
   }
 
-  /** Resolves when its process has ended. */
+  /** Resolves when the backend has closed the connection. */
   async waitUntilClosed(): Promise<void> {
     while (!this.isClosed) await this.waitForData(50);
   }

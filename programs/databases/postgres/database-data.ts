@@ -1,14 +1,14 @@
 import type { Server } from './server.ts';
 
-/** Starts the server of a node, whose first client gives these names. */
+/** Starts a node's server for the user and database names of its first client. */
 export interface ServerSource {
   start(user: string, database: string): Promise<Server>;
 }
 
-/** The data of a node in one run, and the server on them, which starts when the first client names the database. */
+/** The data of a PostgreSQL node in one run, and its server, which starts when the first client connects. */
 export class DatabaseData {
   server: Server | null = null;
-  /** Whether a role, a database or the server may have settings for dead connections. */
+  /** Whether a role, a database or the server may have stored TCP keep-alive settings. */
   mayStoreKeepAlive = false;
   private readonly template: ServerSource;
 

@@ -18,7 +18,7 @@ function migrations(name: string, ...texts: readonly string[]): string {
   return join(folder, name);
 }
 
-/** `login`: `'user/database'` */
+/** `login` has the form `'user/database'`. */
 type Call = (name: string, login: string, ...sql: string[]) => Promise<unknown>;
 
 function withDatabase(db: ProgramProcess, script: (call: Call, world: ScriptWorld) => Promise<void>) {
@@ -51,7 +51,7 @@ describe('a database from migrations', () => {
     },
   });
 
-  it('gives the roles of its schema their declared rights, and other users all', () =>
+  it('gives the roles of its schema their declared privileges, and other users all privileges', () =>
     withDatabase(db, async (call) => {
       const tenants = 'select tenant from items order by 1';
       expect(await call('query', 'app/shop', tenants)).toEqual([{ tenant: 'a' }]);
@@ -66,14 +66,16 @@ describe('a database from migrations', () => {
       expect(await call('query', 'app/shop', sql)).toEqual([{ folded: 'é', sorted: true }]);
     }));
 
-  it.each(['postgres', 'shop'])('is beside postgres if the first client connects to %s', (first) =>
-    withDatabase(db, async (call, world) => {
-      await call('hold', `ann/${first}`, 'select 1');
-      expect(await call('query', 'ann/shop', 'table items')).toHaveLength(2);
-      expect(await call('query', 'ann/postgres', 'table items')).toBe('42P01');
-      expect(await call('query', 'ann/other', 'table items')).toBe('3D000');
-      expect(world.state('db')).toEqual([{ name: 'shop' }]);
-    }),
+  it.each(['postgres', 'shop'])(
+    'exists next to the postgres database if the first client connects to %s',
+    (first) =>
+      withDatabase(db, async (call, world) => {
+        await call('hold', `ann/${first}`, 'select 1');
+        expect(await call('query', 'ann/shop', 'table items')).toHaveLength(2);
+        expect(await call('query', 'ann/postgres', 'table items')).toBe('42P01');
+        expect(await call('query', 'ann/other', 'table items')).toBe('3D000');
+        expect(world.state('db')).toEqual([{ name: 'shop' }]);
+      }),
   );
 
   it('checks an invariant while the tables of others are locked or missing', async () => {
@@ -92,7 +94,7 @@ describe('a database from migrations', () => {
   });
 });
 
-it('loads a dump that creates its database, and keeps a second database apart in each run', async () => {
+it('loads a dump that creates its database, and isolates a second database between runs', async () => {
   const dump = `\\restrict key
 SET transaction_timeout = 0;
 CREATE DATABASE prod WITH TEMPLATE = template0

@@ -2,16 +2,16 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { installedServer } from './installation.ts';
+import { findServerFolder } from './installation.ts';
 
-it('says how to get a server where there is none', () => {
+it('explains how to install a server if there is none', () => {
   const linux = { platform: 'linux', arch: 'x64' };
-  expect(() => installedServer(linux, ['/nowhere'])).toThrow('apt-get install -y postgresql');
+  expect(() => findServerFolder(linux, ['/nowhere'])).toThrow('apt-get install -y postgresql');
 });
 
-it('says what to do on other machines', () => {
+it('explains what to do on unsupported platforms', () => {
   const machine = { platform: 'darwin', arch: 'arm64' };
-  expect(() => installedServer(machine)).toThrow(
+  expect(() => findServerFolder(machine)).toThrow(
     /needs Linux on x64 or arm64.* darwin on arm64\. .*docker run/,
   );
 });
@@ -21,7 +21,7 @@ it('prefers the server that is in PATH', () => {
   for (const name of ['initdb', 'postgres']) writeFileSync(join(folder, name), '');
   vi.stubEnv('PATH', `/nowhere:${folder}`);
   try {
-    expect(installedServer({ platform: 'linux', arch: 'x64' })).toBe(folder);
+    expect(findServerFolder({ platform: 'linux', arch: 'x64' })).toBe(folder);
   } finally {
     vi.unstubAllEnvs();
     rmSync(folder, { recursive: true });

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { ProgramError } from '../../runtime/program-error.ts';
 
-/** Where packages put the server, by version. */
+/** The folders in which distribution packages install each version of the server. */
 const FOLDERS = [
   { folder: '/usr/lib/postgresql', rest: 'bin' }, // Debian, Ubuntu
   { folder: '/usr', rest: 'bin', prefix: 'pgsql-' }, // PostgreSQL's own packages for Fedora and Red Hat
@@ -12,11 +12,12 @@ const FOLDERS = [
 const REQUIRED_PROGRAMS = ['initdb', 'postgres'];
 
 /**
- * The folder with the programs of the PostgreSQL server that is in `PATH`, or else of the newest one on this machine.
+ * Returns the folder with the executables of the PostgreSQL server in `PATH`, or else of the newest installed
+ * version.
  *
- * @throws {ProgramError} that says how to get one
+ * @throws {ProgramError} with installation instructions if there is none
  */
-export function installedServer(
+export function findServerFolder(
   machine: { readonly platform: string; readonly arch: string } = process,
   folders: readonly string[] = foldersOfServers(),
 ): string {
@@ -28,7 +29,7 @@ export function installedServer(
     );
   }
   const found = folders.find((folder) => REQUIRED_PROGRAMS.every((name) => existsSync(join(folder, name))));
-  // Links to its programs may stand alone, without `psql`.
+  // Resolve symbolic links, because the folder with the links may lack `psql`.
   if (found !== undefined) return dirname(realpathSync(join(found, 'postgres')));
   throw new ProgramError(
     'postgres() needs a PostgreSQL server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y postgresql. Fedora: dnf install postgresql-server. Without root: install postgresql from conda-forge, and put its programs in PATH. Lockstep starts the server itself: it need not be running',
@@ -46,7 +47,10 @@ function foldersOfServers(): readonly string[] {
   return [...(process.env['PATH'] ?? '').split(delimiter), ...newest];
 }
 
-/** The user as whom the server runs: it refuses to be root. Null: the one that there is. */
+/**
+ * Returns the user to run the server as, because it refuses to run as root. Returns null if the current user
+ * is not root.
+ */
 export function serverUser(): { readonly uid: number; readonly gid: number } | null {
   if (process.getuid?.() !== 0) return null;
   const users = readFileSync('/etc/passwd', 'utf8').split('\n');

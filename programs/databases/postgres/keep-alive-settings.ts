@@ -3,10 +3,10 @@ import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import type { Server } from './server.ts';
 
-/** Whether SQL may change a setting for dead connections. */
+/** Matches SQL that may change a TCP keep-alive or user timeout setting. */
 export const MENTIONS_KEEP_ALIVE = /tcp_(?:keepalives_|user_timeout)/i;
 
-/** An assignment in `SET`, `set_config`, startup options or a catalog. */
+/** Matches an assignment to such a TCP setting in `SET`, `set_config`, startup options or a catalog. */
 const ASSIGNMENT =
   /tcp[_-](keepalives[_-](?:idle|interval|count)|user[_-]timeout)["']?\s*(?:=|to\b|,)\s*'?(?:(\d+)\s*(ms|s|min|h|d)?\b|default)/gi;
 
@@ -21,8 +21,8 @@ const OPTIONS = {
 } as const;
 
 /**
- * The settings after the assignments in a text. The real server is reached by a Unix socket, where it ignores these settings and
- * shows them as 0.
+ * Applies the keep-alive assignments in a text to the settings. Lockstep must track them itself, because the
+ * real server ignores them on a Unix socket and shows them as 0.
  */
 export function withAssignments(before: KeepAliveSettings, text: string): KeepAliveSettings {
   let settings = before;
@@ -36,7 +36,10 @@ export function withAssignments(before: KeepAliveSettings, text: string): KeepAl
   return settings;
 }
 
-/** The assignments of `ALTER SYSTEM`, `ALTER DATABASE` and `ALTER ROLE` for a new session, the strongest last. */
+/**
+ * Returns the `ALTER SYSTEM`, `ALTER DATABASE` and `ALTER ROLE` assignments that apply to a new session, in
+ * order of increasing precedence.
+ */
 export async function storedAssignments(server: Server, user: string, database: string): Promise<string> {
   const literal = (name: string): string =>
     `convert_from(decode('${Buffer.from(name).toString('hex')}', 'hex'), 'utf8')`;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadSchema } from './load-schema.ts';
 import { Template } from './template.ts';
 
-it('carries out a file without psql, and names the line of a mistake', async () => {
+it('executes a file without psql, and reports the line of an error', async () => {
   const template = await Template.of(
     { schema: [], migrate: null, watched: { state: null, invariants: {} } },
     '',

@@ -9,10 +9,10 @@ import { errorField } from './statements.ts';
 
 const execute = promisify(execFile);
 
-/** The server rejects a statement of the schema. */
+/** The error for a schema statement that the server rejects. */
 export class SchemaError extends Error {
   readonly file: string;
-  /** Undefined if the server reports no position. */
+  /** The line of the statement, or undefined if the server reports no position. */
   readonly line: number | undefined;
 
   constructor(message: string, file: string, line: number | undefined) {
@@ -25,19 +25,22 @@ export class SchemaError extends Error {
 /** The database into which a schema is loaded. */
 export interface EmptyDatabase {
   readonly name: string;
-  /** The folder with the programs of its server. */
+  /** The folder with the server's executables. */
   readonly programs: string;
-  /** The arguments with which `psql` connects to it. */
+  /** The arguments with which `psql` connects to the database. */
   readonly psqlArguments: readonly string[];
   session(): Promise<Backend>;
 }
 
-/** Lines of newer versions of `pg_dump` that older servers and clients reject, and that change nothing here. */
+/**
+ * Matches lines from newer versions of `pg_dump` that older servers and clients reject, and that can safely
+ * be dropped.
+ */
 const NEWER_DUMP = /^(\\(un)?restrict \w+|SET transaction_timeout = 0;)$/gm;
 const DATABASE_STATEMENT =
   /^(?:create|drop) database (?:if (?:not )?exists )?(?:"([^"]+)"|([\w$]+))[^;]*;/gim;
 
-/** What the server's message does not say. */
+/** Hints that are appended to matching server errors. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /schema "(auth|storage|extensions|realtime|vault)" does not exist|publication "supabase/,
@@ -54,9 +57,9 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Executes a file in a database.
+ * Executes a schema file in a database.
  *
- * @throws {SchemaError}
+ * @throws {SchemaError} if the server rejects a statement
  */
 export async function loadSchema(schema: SchemaFile, database: EmptyDatabase): Promise<void> {
   const psql = join(database.programs, 'psql');
@@ -64,7 +67,10 @@ export async function loadSchema(schema: SchemaFile, database: EmptyDatabase): P
   await (existsSync(psql) ? loadWithPsql(psql, script, database) : loadWithSession(script, database));
 }
 
-/** The database exists already, so a dump need not create it or connect to it. Line numbers stay. */
+/**
+ * Removes a dump's commands to create, drop or connect to the database, which already exists. Line numbers
+ * are preserved.
+ */
 function stripDatabaseCommands(sql: string, name: string): string {
   const blank = (whole: string, quoted?: string, plain?: string): string =>
     (quoted ?? plain) === name ? whole.replace(/[^\n]/g, '') : whole;
@@ -81,12 +87,12 @@ async function loadWithPsql(psql: string, schema: SchemaFile, database: EmptyDat
   const transaction = isTransactional && allowsTransaction(up) ? ['--single-transaction'] : [];
   const options = ['-X', '-q', '-v', 'ON_ERROR_STOP=1', ...transaction, '-f', '-'];
   const running = execute(psql, [...database.psqlArguments, ...options], {
-    // For the files that it includes.
+    // Included files are resolved relative to this folder.
     cwd: dirname(file),
     env: { ...process.env, PGCLIENTENCODING: encoding ?? 'UTF8', LC_ALL: 'C' },
     maxBuffer: Infinity,
   });
-  // It stops reading at the first error.
+  // psql stops reading its input at the first error.
   running.child.stdin?.on('error', () => {}).end(up, encoding === undefined ? 'utf8' : 'latin1');
   try {
     await running;
@@ -100,7 +106,7 @@ async function loadWithPsql(psql: string, schema: SchemaFile, database: EmptyDat
   }
 }
 
-/** Some packages have the server without `psql`. Its backslash commands are errors then. */
+/** Executes a schema file without `psql`, which some packages lack. Backslash commands then cause errors. */
 async function loadWithSession({ file, up }: SchemaFile, database: EmptyDatabase): Promise<void> {
   const session = await database.session();
   session.send([

@@ -10,7 +10,7 @@ import { AsyncCommits } from './async-commits.ts';
 import type { DatabaseData } from './database-data.ts';
 import type { StartupPacket } from './messages.ts';
 import { signal } from '../shared/real-process.ts';
-import type { Role } from './replication/role.ts';
+import type { ReplicationRole } from './replication/role.ts';
 import { Responder } from './responder.ts';
 import { findWokenSession, processesOf } from './session-processes.ts';
 import type { SessionProcess } from './session-processes.ts';
@@ -23,7 +23,10 @@ import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
 
-/** After so many real milliseconds without an answer, it is asked whether the session waits. */
+/**
+ * The initial and maximum real time to wait for a response before checking whether the session is blocked, in
+ * milliseconds.
+ */
 const TIMEOUT_MS = { first: 1, max: 50 };
 
 /** SQLSTATE codes of a refused connection. */
@@ -31,11 +34,11 @@ const UNKNOWN_ROLE = '28000';
 const UNKNOWN_DATABASE = '3D000';
 
 /**
- * Carries what clients say to the real server, and back. One session works at a time, and one that waits for another is stopped:
- * otherwise the operating system would decide which comes first.
+ * Relays messages between simulated clients and the real PostgreSQL server. Only one session runs at a time,
+ * and a blocked one is stopped with SIGSTOP; otherwise the operating system would decide their order.
  */
 export class DatabaseMachine {
-  role: Role | null = null;
+  role: ReplicationRole | null = null;
   private readonly data: DatabaseData;
   private readonly program: RunningProgram;
   private readonly watched: WatchedState;
@@ -96,7 +99,7 @@ export class DatabaseMachine {
     });
   }
 
-  /** The power is gone: sessions end, and what they have not committed is rolled back. */
+  /** Simulates a power loss: sessions end, and their uncommitted work is rolled back. */
   async crash(): Promise<void> {
     if (await this.asyncCommits.hasUnflushedCommits()) {
       await this.data.server?.restart();
@@ -112,7 +115,7 @@ export class DatabaseMachine {
     await server.restart();
   }
 
-  /** Virtual time stands still until the server has done all that follows from this. */
+  /** Enqueues work on the server. Virtual time stops until the server has processed all its consequences. */
   enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
       this.syncMachineFile();
@@ -147,7 +150,7 @@ export class DatabaseMachine {
     server?.machine.set(this.now, kernel.random.int(0, 2 ** 48), files.disk.isFull && !server.isStandby);
   }
 
-  /** Carries out what the client has asked for, as far as it can be done now. */
+  /** Executes the client's pending requests until none is left or the session blocks. */
   private async serve(session: Session): Promise<void> {
     if (session.backend === null) await this.open(session);
     const { backend } = session;
@@ -172,19 +175,19 @@ export class DatabaseMachine {
   }
 
   private async open(session: Session): Promise<void> {
-    for (let opening = session.nextStartupPacket(); opening !== null; opening = session.nextStartupPacket()) {
-      if (opening.kind === 'tls') {
+    for (let packet = session.nextStartupPacket(); packet !== null; packet = session.nextStartupPacket()) {
+      if (packet.kind === 'tls') {
         session.socket.write('S');
         session.socket.removeAllListeners('data');
         this.attach(session);
       }
-      if (opening.kind === 'gssapi') session.socket.write('N');
-      if (opening.kind === 'unknown') session.socket.end();
-      if (opening.kind === 'cancel') {
-        await this.cancel(opening.session);
+      if (packet.kind === 'gssapi') session.socket.write('N');
+      if (packet.kind === 'unknown') session.socket.end();
+      if (packet.kind === 'cancel') {
+        await this.cancel(packet.session);
         session.socket.end();
       }
-      if (opening.kind === 'start') await this.start(session, opening);
+      if (packet.kind === 'start') await this.start(session, packet);
     }
   }
 
@@ -217,14 +220,17 @@ export class DatabaseMachine {
     if (hasResponse) this.forwardResponse(session);
   }
 
-  /** Applies the assignments in a text to the client's socket. */
+  /** Applies the keep-alive assignments in a text to the client's socket. */
   private setKeepAlive(session: Session, text: string): void {
     if (!MENTIONS_KEEP_ALIVE.test(text.replaceAll('-', '_'))) return;
     session.keepAlive = withAssignments(session.keepAlive ?? SYSTEM_KEEP_ALIVE, text);
     session.client.socket._keepAlive(session.keepAlive);
   }
 
-  /** As `pg_terminate_backend`: the client gets the server's FATAL error, and the end of the connection. */
+  /**
+   * Terminates a session as `pg_terminate_backend` does: the client gets a FATAL error, and the connection
+   * closes.
+   */
   private async terminate(session: Session): Promise<void> {
     const { backend } = session;
     if (backend === null) session.socket.end();
@@ -240,7 +246,10 @@ export class DatabaseMachine {
     if (session.isAbandoned) await session.backend?.waitUntilClosed();
   }
 
-  /** Waits until the server has answered, or until it cannot before others go on. */
+  /**
+   * Waits for the server's response and returns true, or stops the backend and returns false if it is
+   * blocked.
+   */
   private async waitForResponse(session: Session): Promise<boolean> {
     const { backend } = session;
     const { server } = this.data;
@@ -264,7 +273,7 @@ export class DatabaseMachine {
     return true;
   }
 
-  /** The answer goes to the client. */
+  /** Traces the backend's response and forwards it to the client. */
   private forwardResponse(session: Session): void {
     this.trace.record(session);
     this.hasUncheckedCommit ||=
@@ -297,7 +306,10 @@ export class DatabaseMachine {
     return true;
   }
 
-  /** What a session is told while its client says nothing: a notification, or that it is to end. */
+  /**
+   * Forwards the messages that idle sessions receive, such as notifications and termination errors, and
+   * removes closed sessions.
+   */
   private async deliverAsyncMessages(): Promise<void> {
     for (const { session, backend, state } of processesOf(this.data.server, this.sessions)) {
       if (backend.isReady && state.wasCalled) await this.forwardAsyncMessages(session, backend);
@@ -311,7 +323,7 @@ export class DatabaseMachine {
   private async forwardAsyncMessages(session: Session, backend: Backend): Promise<void> {
     this.data.server?.machine.clear(backend.pid, 'called');
     await this.waitUntilIdle(backend);
-    // What it has said comes before the answer to this.
+    // The backend's pending messages arrive before its response to this Sync.
     if (!backend.isClosed) backend.send([{ kind: 'S', body: Buffer.alloc(0) }]);
     await backend.waitUntilReady();
     if (backend.isClosed) return;
@@ -319,13 +331,13 @@ export class DatabaseMachine {
     if (asyncMessages.length > 0) this.responder.send(session, asyncMessages);
   }
 
-  /** Resolves when the session's process waits, or has ended. */
+  /** Resolves when the session's process is idle or has exited. */
   private async waitUntilIdle(backend: Backend): Promise<void> {
     const machine = this.data.server?.machine;
     while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.waitForData(1);
   }
 
-  /** Timeouts of the server, and its sleep, follow the clock of the machine. */
+  /** Schedules a wake-up for the server's next timeout or end of sleep, which follow the virtual clock. */
   private setAlarm(): void {
     const due = processesOf(this.data.server, this.sessions).flatMap(({ state }) => state.due ?? []);
     const { kernel } = this.program;
@@ -343,10 +355,10 @@ export class DatabaseMachine {
     });
   }
 
-  /** A session finds out what time it is. */
+  /** Wakes a session whose timer is due, by sending it SIGALRM. */
   private async wake({ session, backend }: SessionProcess): Promise<void> {
     const machine = this.data.server?.machine;
-    // If it were still on its way from a response to its wait, it would count the signal as handled.
+    // If the process had not yet reached its wait after a response, it would count the signal as handled.
     if (session.waitsSince === null) await this.waitUntilIdle(backend);
     machine?.clear(backend.pid, 'alarm');
     machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');
@@ -354,7 +366,7 @@ export class DatabaseMachine {
     if (session.waitsSince !== null || backend.isClosed) await this.awaitAndForwardResponse(session);
   }
 
-  /** Ends the statement of a session, if it has not ended yet. */
+  /** Cancels a session's statement if it is still blocked. */
   private async cancel(pid: number): Promise<void> {
     const session = this.sessions.find((other) => other.backend?.pid === pid && other.waitsSince !== null);
     if (session === undefined) return;
@@ -363,7 +375,10 @@ export class DatabaseMachine {
     await this.awaitAndForwardResponse(session);
   }
 
-  /** The server does not notice that a client is gone while its statement is blocked: the statement completes, and may commit. */
+  /**
+   * Handles a client's disconnect. The server does not notice it while a statement is blocked, so the
+   * statement completes and may commit.
+   */
   private async disconnect(session: Session): Promise<void> {
     if (session.waitsSince === null || session.backend?.isClosed !== false) return this.end(session);
     session.isAbandoned = true;
@@ -374,10 +389,10 @@ export class DatabaseMachine {
     this.sessions = this.sessions.filter((other) => other !== session);
     const { backend } = session;
     const machine = this.data.server?.machine;
-    // The number of a process that has ended by itself may be another's by now.
+    // The pid of a process that has already exited may have been reused.
     if (machine === undefined || backend === null || backend.isClosed) return;
     machine.signal(backend.pid, 'SIGTERM', 'SIGCONT');
-    // Its locks are free when its process is gone.
+    // The session's locks are released only when its process has exited.
     while (machine.process(backend.pid).real > 0) await backend.waitForData(1);
     backend.close();
   }

@@ -7,7 +7,7 @@ const message = fc.record({
   body: fc.uint8Array({ maxLength: 40 }).map((bytes) => Buffer.from(bytes)),
 });
 
-it('finds messages in pieces of any size', () => {
+it('parses messages from chunks of any size', () => {
   fc.assert(
     fc.property(fc.array(message), fc.integer({ min: 1, max: 50 }), (messages, size) => {
       const reader = new MessageReader();
@@ -23,7 +23,7 @@ it('finds messages in pieces of any size', () => {
   );
 });
 
-it('comes to an end with any bytes', () => {
+it('terminates on arbitrary bytes', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const data = Buffer.from(bytes);
@@ -35,8 +35,8 @@ it('comes to an end with any bytes', () => {
   );
 });
 
-it('knows when a client speaks something else', () => {
-  expect(parseStartupPacket(Buffer.from('GET / HTTP/1.1'))?.opening).toEqual({ kind: 'unknown' });
+it('detects a client that uses another protocol', () => {
+  expect(parseStartupPacket(Buffer.from('GET / HTTP/1.1'))?.packet).toEqual({ kind: 'unknown' });
 });
 
 it('reads the settings of a client', () => {

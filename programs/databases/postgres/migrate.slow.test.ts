@@ -45,8 +45,8 @@ it('runs a command against the temporary database, whatever address it names', a
   expect(decoyConnections).toBe(0);
 });
 
-it('has the same result each time, and a digest that follows the statements', async () => {
-  // Another command, so that it is run again.
+it('gives the same result each time, and a digest that depends on the statements', async () => {
+  // A different command line makes the migration run again.
   const again = migrated(' second');
   expect(await rowsOf(again, 'select * from log')).toEqual(await rowsOf(db, 'select * from log'));
   expect(await again.load()).toBe(await db.load());

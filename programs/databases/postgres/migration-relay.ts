@@ -3,24 +3,24 @@ import { MessageReader, encodeMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 import { statementsIn } from './statements.ts';
 
-/** Messages of the extended protocol that a Sync or a Flush follows. */
+/** The types of the extended query messages that must be followed by a Sync or a Flush. */
 const EXTENDED_QUERY_MESSAGES = new Set(['P', 'B', 'D', 'E', 'C']);
-/** Query, Sync and FunctionCall: the server responds with ReadyForQuery. */
+/** The message types Query, Sync and FunctionCall, to which the server responds with ReadyForQuery. */
 const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
-/** ReadyForQuery and CopyInResponse: the server waits for the client. */
+/** The message types ReadyForQuery and CopyInResponse, after which the server waits for the client. */
 const AWAITING_CLIENT_MESSAGES = new Set(['Z', 'G']);
 
-interface Observer {
-  /** A message has arrived from the client. */
+interface RelayObserver {
+  /** Called when a message arrives from the client. */
   onRequest(bytes: Buffer): void;
-  /** The process `pid` is idle, and executes these statements next. */
+  /** Called just before the idle process `pid` executes the statements. */
   onStatements(pid: number, statements: readonly string[]): void;
-  /** The server waits for the client, or the session has ended. */
+  /** Called when the server starts to wait for the client, or the session ends. */
   onIdle(): void;
 }
 
 /** Connects a client to a session that has received its startup message. Pipelined requests are passed on one at a time. */
-export function relay(client: Socket, backend: Socket, observer: Observer): void {
+export function relay(client: Socket, backend: Socket, observer: RelayObserver): void {
   const [requests, responses] = [new MessageReader(), new MessageReader()];
   const prepared = new Map<string, string>();
   const queue: Message[] = [];

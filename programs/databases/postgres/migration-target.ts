@@ -9,13 +9,16 @@ import { onStartup } from './startup.ts';
 import { ADMIN_DATABASE } from './server.ts';
 import type { Server } from './server.ts';
 
-/** Object ids from here on are not those of `initdb`. */
+/** The first object id that `initdb` does not use. */
 const FIRST_USER_OID = 16_384;
 const HAS_OBJECTS = ['pg_class', 'pg_extension', 'pg_namespace', 'pg_proc', 'pg_type']
   .map((catalog) => `select 1 from ${catalog} where oid >= ${FIRST_USER_OID}`)
   .join(' union all ');
 
-/** The template's server as a migration reaches it: every user exists, and every database name leads to the first database. */
+/**
+ * Exposes the template's server to a migration. Users are created on demand, and unknown database names are
+ * redirected to the first database.
+ */
 export class PostgresTarget implements MigrationTarget {
   readonly folder: string;
   readonly statements = new RunningStatements();
@@ -24,9 +27,9 @@ export class PostgresTarget implements MigrationTarget {
   private readonly database: string;
   private readonly used = new Set<string>();
   private readonly sessions = new Set<Promise<unknown>>();
-  /** How often statements were sent, by their digest. */
+  /** The number of times that each list of statements was sent, keyed by its digest. */
   private readonly executions = new Map<string, number>();
-  /** The server's control session takes one statement at a time. */
+  /** Serializes logins, because the server's control session executes one statement at a time. */
   private logins: Promise<unknown> = Promise.resolve();
 
   constructor(server: Server, folder: string) {
@@ -101,7 +104,10 @@ export class PostgresTarget implements MigrationTarget {
     client.on('close', () => backend.destroy()).resume();
   }
 
-  /** Random values follow from the statement, not from its session: real time decides which connection a pool uses. */
+  /**
+   * Seeds a backend's random values from its statements rather than its session, because real time decides
+   * which connection a pool uses.
+   */
   private seed(pid: number, statements: readonly string[]): void {
     const digest = createHash('sha256').update(JSON.stringify(statements)).digest('base64');
     const count = (this.executions.get(digest) ?? 0) + 1;

@@ -22,7 +22,7 @@ const shop = defineSystem({
   },
 });
 
-it('charges twice when the answer to a commit is lost, and the client tries again', async () => {
+it('charges twice when the response to a commit is lost and the client retries', async () => {
   const found: unknown[] = [];
   // Runs before this one take longer.
   for (let seed = 5; seed <= 20 && found.length === 0; seed += 1) {

@@ -10,7 +10,7 @@ const SCHEMA = fileURLToPath(new URL('testing/accounts.sql', import.meta.url));
 
 const db = postgres({ schema: SCHEMA, state: 'select * from accounts order by id' });
 
-/** What a function of the client returns, in a run of its own. */
+/** Calls a function of the client in a separate run, and returns its result. */
 async function result(work: string): Promise<unknown> {
   let found: unknown;
   await simulate(7, async (world) => {
@@ -27,14 +27,14 @@ it('has times, random numbers and ids that are the same in each run', async () =
   expect(await result('readNumbers')).toEqual(first);
 });
 
-it('ends one of two transactions that wait for each other, after a second', async () => {
+it('aborts one of two deadlocked transactions after a second', async () => {
   const { outcomes, ms } = (await result('deadlock')) as { outcomes: readonly string[]; ms: number };
   expect(outcomes).toEqual(['done', expect.stringContaining('40P01 deadlock detected Process 6 waits')]);
   expect(ms).toBeGreaterThan(1000);
   expect(ms).toBeLessThan(2000);
 });
 
-it('keeps its timeouts by the virtual clock', async () => {
+it('runs its timeouts on the virtual clock', async () => {
   expect(await result('timeouts')).toEqual([
     ['done', 10_000],
     ['57014 canceling statement due to statement timeout', 3000],
@@ -43,14 +43,14 @@ it('keeps its timeouts by the virtual clock', async () => {
   ]);
 });
 
-it('tells the transactions of the level serializable that they are not', async () => {
+it('reports serialization failures to serializable transactions', async () => {
   expect(await result('serializable')).toEqual([
     'done',
     expect.stringContaining('40001 could not serialize access'),
   ]);
 });
 
-it('lets the same clients be first, and fail, at the same time in each run', async () => {
+it('orders and fails concurrent clients identically in each run', async () => {
   const first = await result('compete');
   const everyone = Array.from({ length: 11 }, (_client, at) => at);
   const [[{ before, served }]] = first as [[{ before: number; served: number[] }]];
@@ -64,7 +64,7 @@ it('refuses a client that names another database', async () => {
   expect(await result('askForAnother')).toEqual(['3D000 database "other" does not exist', 'done']);
 });
 
-it('encrypts connections to clients that want it', async () => {
+it('accepts TLS connections', async () => {
   await simulate(7, async (world) => {
     await world.start('db', db);
     await world.start('client', program(ENCRYPTED_CLIENT));
@@ -79,7 +79,7 @@ it('encrypts connections to clients that want it', async () => {
   });
 });
 
-it('rolls back what was not committed before a crash, and shows what was', async () => {
+it('rolls back uncommitted work in a crash, and exposes committed data', async () => {
   const states: unknown[] = [];
   await simulate(7, async (world) => {
     await world.start('db', db);
@@ -99,7 +99,7 @@ it('rolls back what was not committed before a crash, and shows what was', async
   expect(states).toEqual([undefined, committed, [100, 50]]);
 });
 
-it('lets a session end what another one does', async () => {
+it('lets one session cancel or terminate another', async () => {
   const first = await result('endOther');
   const { pid } = first as { pid: number };
   expect(first).toMatchObject({
@@ -110,7 +110,7 @@ it('lets a session end what another one does', async () => {
   expect(await result('endOther')).toEqual(first);
 });
 
-it('tells those who listen what others notify them of, when that is committed', async () => {
+it('delivers notifications to listeners when they are committed', async () => {
   const news = { channel: 'news', processId: expect.any(Number) as number };
   expect(await result('listen')).toMatchObject({
     before: [],
@@ -129,7 +129,7 @@ it('copies rows from clients and to them', async () => {
   ]);
 });
 
-it('has its data after it was killed, and no state meanwhile', async () => {
+it('keeps its data after a kill, and has no state while it is down', async () => {
   await simulate(7, async (world) => {
     await world.start('db', db);
     await world.start('client', program(CLIENT));
@@ -146,7 +146,7 @@ it('has its data after it was killed, and no state meanwhile', async () => {
 it.each([
   [0, [0, 100]],
   [1000, [0, 0]],
-])('loses what it has confirmed late, if it crashes after %i ms', async (wait, balances) => {
+])('loses unflushed asynchronous commits if it crashes after %i ms', async (wait, balances) => {
   await simulate(7, async (world) => {
     await world.start('db', db);
     await world.start('client', program(CLIENT));
@@ -158,7 +158,7 @@ it.each([
   });
 });
 
-it('cannot let tables grow on a full disk, and confirms late what it writes to a slow one', async () => {
+it('cannot extend tables on a full disk, and acknowledges commits late on a slow one', async () => {
   const seen: unknown[] = [];
   await simulate(7, async (world) => {
     await world.start('db', db);
@@ -175,7 +175,7 @@ it('cannot let tables grow on a full disk, and confirms late what it writes to a
   ]);
 });
 
-it('begins with what a program makes', async () => {
+it('starts with the data that a migration script creates', async () => {
   const migrated = postgres({ migrate: fileURLToPath(new URL('testing/migrate.ts', import.meta.url)) });
   await simulate(7, async (world) => {
     await world.start('db', migrated);
@@ -186,7 +186,7 @@ it('begins with what a program makes', async () => {
   await expect(postgres({ migrate: file }).load()).rejects.toThrow('no table for postgres');
 });
 
-it('names the line of a schema that the server rejects, and a file that is not there', async () => {
+it('reports the line of a schema that the server rejects, and a missing file', async () => {
   const broken = fileURLToPath(new URL('testing/broken.sql', import.meta.url));
   await expect(postgres({ schema: broken }).load()).rejects.toMatchObject({
     message: 'syntax error at or near "tabel"',
@@ -195,7 +195,7 @@ it('names the line of a schema that the server rejects, and a file that is not t
   await expect(postgres({ schema: '/none.sql' }).load()).rejects.toThrow('there is no such file');
 });
 
-it('names a column of the state that is not there', async () => {
+it('reports a missing column in the state query', async () => {
   const unknown = postgres({ schema: SCHEMA, state: 'select owner from accounts' });
   await expect(unknown.load()).rejects.toThrow(/'select owner from accounts': column "owner" does not exist/);
   await postgres({ schema: SCHEMA, state: 'select * from made_later' }).load();

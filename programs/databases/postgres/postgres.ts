@@ -54,21 +54,27 @@ export interface PostgresOptions extends PostgresReplicaOptions {
    * is below zero': 'select * from items where stock < 0' }`. Each becomes a property.
    */
   readonly invariants?: Readonly<Record<string, string>>;
-  /** A port of `localhost` on which all programs also reach it, for an address in their code: `5432`. Default: none. */
+  /**
+   * A port of `localhost` on which all programs can also reach the database, for hard-coded addresses:
+   * `5432`. Default: none.
+   */
   readonly localhost?: number;
 }
 
 const PORT = 5432;
-/** How long it takes after a crash until it takes clients again, in microseconds of the run. */
+/**
+ * The range of the time after a crash until the server accepts clients again, in microseconds of virtual
+ * time.
+ */
 const RECOVERY_MICROS = [100_000, 900_000] as const;
 
-/** A database that takes part in a run. */
-interface Running {
+/** The state of one PostgreSQL node during a run. */
+interface RunningDatabase {
   readonly data: DatabaseData;
   readonly watched: WatchedState;
-  /** Null: it has no primary and no standbys. */
+  /** The node's place in a replication cluster, or null if it has no primary and no standbys. */
   readonly membership: Membership | null;
-  /** The simulated disk that stands for its data. */
+  /** The simulated disk that represents the database's data. */
   disk: Disk;
   machine: DatabaseMachine;
 }
@@ -104,10 +110,13 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   if (database !== undefined && (typeof database !== 'string' || database === ''))
     throw new TypeError("postgres: database must be a name, such as 'shop'");
   const calledHere = new Error('called here');
-  /** What goes on in this run, by the names of nodes. */
-  const running = new Map<string, Running>();
+  /** The databases of the current run, by node name. */
+  const running = new Map<string, RunningDatabase>();
 
-  /** Whether a server has been there, and its data still are. A program that was killed finds the same disk, new or not. */
+  /**
+   * Whether the node has had a server whose data still exists. A killed program keeps its disk, even a new
+   * one.
+   */
   const hasData = ({ name, files }: RunningProgram): boolean => {
     const before = running.get(name);
     return before !== undefined && (!files.disk.isNew || before.disk === files.disk);
@@ -215,7 +224,10 @@ async function loadTemplate(templateOptions: TemplateOptions, digest: string): P
   }
 }
 
-/** Changes with what makes the tables. */
+/**
+ * Returns a digest of the schema files and the migration script, or an empty string if there is neither
+ * schema nor migration.
+ */
 function digestOf({ schema, migrate }: Omit<TemplateOptions, 'watched'>): string {
   if (schema.length === 0 && migrate === null) return '';
   const hash = createHash('sha256');

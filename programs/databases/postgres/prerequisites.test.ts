@@ -37,11 +37,11 @@ it.each([
   ['create index concurrently on a (x)', false],
   ["alter type mood add value 'ok'", false],
   ['begin; select 1; commit;', false],
-])('knows whether %j can run in a transaction', (sql, expected) => {
+])('detects whether %j can run in a transaction', (sql, expected) => {
   expect(allowsTransaction(sql)).toBe(expected);
 });
 
-it('finds the same roles after any comment or string, and takes any text', () => {
+it('finds the same roles after any comment or string, and accepts arbitrary text', () => {
   const piece = fc.constantFrom(
     "'",
     '"',

@@ -2,13 +2,15 @@ import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import { statementTokens } from './sql-tokens.ts';
 import type { Token } from './sql-tokens.ts';
 
-/** What a schema assumes of its server, as a dump assumes the roles and the database that it was taken from. */
+/**
+ * The roles and the database that a schema expects to exist, as a dump expects those of its source server.
+ */
 export interface Prerequisites {
-  /** Roles that it names without creating them. */
+  /** The roles that the schema uses without creating them. */
   readonly roles: readonly string[];
-  /** Those of them that own objects. */
+  /** The subset of `roles` that own objects. */
   readonly owners: readonly string[];
-  /** The database that it connects to or configures; null if it names none. */
+  /** The database that the schema connects to or configures, or null if it names none. */
   readonly database: string | null;
 }
 
@@ -20,7 +22,7 @@ export const CONNECT = /^\\c(?:onnect)?[ \t]+(?:"([^"\n]+)"|([\w$]+))[ \t]*;?[ \
 /** Finds the prerequisites in the SQL of a schema. */
 export function prerequisitesOf(files: readonly SchemaFile[]): Prerequisites {
   const statements = files.flatMap(({ up }) => statementTokens(up));
-  // Also in strings, which a `DO` block may execute.
+  // This also searches inside strings, which a `DO` block may execute.
   const createdNames = (kind: string): ReadonlySet<string> => {
     const pattern = new RegExp(`^(?![ \\t]*--).*?\\bcreate\\s+(?:${kind})\\s+(?:"([^"]+)"|([\\w$]+))`, 'gim');
     const lines = files.map(({ up }) => up.replaceAll(';', ';\n')).join('\n');
@@ -47,7 +49,10 @@ export function prerequisitesOf(files: readonly SchemaFile[]): Prerequisites {
   };
 }
 
-/** Whether a file can run in one transaction. Tools detect the exceptions, or are told of them in their own configuration. */
+/**
+ * Whether a file can run in one transaction. Migration tools detect the exceptions too, or have them in their
+ * own configuration.
+ */
 export function allowsTransaction(sql: string): boolean {
   const exceptions = [
     ...[['concurrently'], ['vacuum'], ['add', 'value'], ['alter', 'system'], ['commit'], ['rollback']],
@@ -100,7 +105,7 @@ function rolesIn(tokens: readonly Token[]): readonly string[] {
   ];
 }
 
-/** The position after the first occurrence of these keywords; -1 if there is none. */
+/** Returns the index after the first occurrence of the keywords, or -1 if there is none. */
 function indexAfter(tokens: readonly Token[], keywords: readonly string[]): number {
   const at = tokens.findIndex((_, from) =>
     keywords.every(
@@ -110,7 +115,7 @@ function indexAfter(tokens: readonly Token[], keywords: readonly string[]): numb
   return at < 0 ? -1 : at + keywords.length;
 }
 
-/** The comma-separated names after these keywords. */
+/** Returns the comma-separated names that follow the keywords. */
 function namesAfter(tokens: readonly Token[], ...keywords: readonly string[]): readonly string[] {
   const names: string[] = [];
   for (let at = indexAfter(tokens, keywords); at >= 0; at = tokens[at + 1]?.text === ',' ? at + 2 : -1) {

@@ -62,13 +62,13 @@ export class Session {
   nextStartupPacket(): StartupPacket | null {
     const found = this.opening === null ? null : parseStartupPacket(this.opening);
     if (found === null) return null;
-    const { opening, rest } = found;
+    const { packet, rest } = found;
     this.opening = rest;
-    if (opening.kind === 'start') {
+    if (packet.kind === 'start') {
       this.opening = null;
       this.pendingMessages.push(...this.reader.take(rest));
     }
-    return opening;
+    return packet;
   }
 
   /** What the server is told next: up to where it answers. Null: the client has not said that much. */

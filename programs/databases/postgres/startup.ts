@@ -8,12 +8,12 @@ export function onStartup(client: Socket, start: (settings: Readonly<Record<stri
     unread = Buffer.concat([unread, data]);
     const found = parseStartupPacket(unread);
     if (found === null) return;
-    const { opening, rest } = found;
+    const { packet, rest } = found;
     unread = rest;
-    if (opening.kind === 'tls' || opening.kind === 'gssapi') client.write('N');
-    else if (opening.kind === 'start') {
+    if (packet.kind === 'tls' || packet.kind === 'gssapi') client.write('N');
+    else if (packet.kind === 'start') {
       client.off('data', read).pause().unshift(rest);
-      start(opening.settings);
+      start(packet.settings);
     } else client.destroy();
   };
   client.on('data', read);

@@ -14,7 +14,7 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { ProgramError } from '../../runtime/program-error.ts';
 import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_PROCESSES } from '../shared/clock/server-processes.generated.ts';
-import { installedServer, serverUser } from './installation.ts';
+import { findServerFolder, serverUser } from './installation.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { SpareServers } from '../shared/spare-servers.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
@@ -82,7 +82,7 @@ const MARK_STANDBY = `case $name in ${STANDBY}*) : >"$name/standby.signal" ;; es
 function installedKind(): ServerKind {
   return {
     name: 'postgres',
-    programs: installedServer(),
+    programs: findServerFolder(),
     user: serverUser(),
     libraries: [SERVER_PROCESSES, MACHINE_CLOCK],
     prepare: `if [ ! -d "$name" ]; then cp -rlP "$source" "$name"; ${MARK_STANDBY}; else ${REMOVE_RELCACHE_INIT_FILES}; fi`,

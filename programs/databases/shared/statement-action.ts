@@ -134,8 +134,8 @@ function formatTruncated(bytes: Buffer): string | null {
 function formatStartupPacket(bytes: Buffer): string | null {
   const found = parseStartupPacket(bytes);
   if (found === null || found.rest.length > 0) return null;
-  if (found.opening.kind === 'tls') return 'a TLS request';
-  if (found.opening.kind !== 'start') return null;
-  const { user, database = user } = found.opening.settings;
+  if (found.packet.kind === 'tls') return 'a TLS request';
+  if (found.packet.kind !== 'start') return null;
+  const { user, database = user } = found.packet.settings;
   return user === undefined ? null : `a login request of ${user} for ${database}`;
 }

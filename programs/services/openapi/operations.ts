@@ -8,7 +8,10 @@ import { asLastPage, withoutNextLink } from './pagination.ts';
 
 /** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {
-  /** The requests that it has executed, except reads. `operation` is the `operationId`, or else the route. */
+  /**
+   * The requests that the mock has executed, except reads. `operation` is the `operationId`, or else the
+   * route.
+   */
   readonly calls: {
     readonly operation: string;
     readonly path: string;
@@ -16,14 +19,14 @@ export interface OpenApiState {
   }[];
 }
 
-/** What a file says of a service. */
+/** The hosts, routes and error responses of a service, as read from an OpenAPI file. */
 export interface OpenApiDefinition {
   readonly digest: string;
   readonly hosts: readonly string[];
   readonly routes: Routes<OpenApiState>;
-  /** The header of an operation's idempotency key, in lower case; null: it has none. */
+  /** Returns the lower-case name of an operation's idempotency key header, or null if it has none. */
   readonly keyHeader: (method: string, path: string) => string | null;
-  /** The first answer of the file with this status; null: it has none. */
+  /** Returns the file's first example response for an error status, or null if there is none. */
   readonly refusal: (status: number) => ServiceAnswer | null;
 }
 
@@ -38,7 +41,11 @@ const PATH_ITEM_FIELDS = [
   'additionalOperations',
 ];
 
-/** Reads a file of OpenAPI 3. @throws {ProgramError} with the place of what is wrong in it */
+/**
+ * Reads an OpenAPI 3 file.
+ *
+ * @throws {ProgramError} with the location of the problem if the file is invalid
+ */
 export function loadOpenApi(file: string): OpenApiDefinition {
   const description = new OpenApiDescription();
   const root = description.open(file);
@@ -46,7 +53,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
   const hosts = new Set<string>();
   const routes: Record<string, Route<OpenApiState>> = {};
   const keyHeaders = new Map<unknown, string>();
-  const refusals = new Map<string, ServiceAnswer>();
+  const errorResponses = new Map<string, ServiceAnswer>();
   for (const { method, path, item, operation } of operationsIn(root)) {
     const responses = operation
       .at('responses')
@@ -56,11 +63,11 @@ export function loadOpenApi(file: string): OpenApiDefinition {
     if (wrong !== undefined)
       throw wrong[1].programError(`a response is named by its status, and not '${wrong[0]}'`);
     for (const [status, response] of responses)
-      if (/^(429|5..|default)$/.test(status) && !refusals.has(status.toUpperCase()))
-        refusals.set(status.toUpperCase(), exampleResponse(response.dereference()));
+      if (/^(429|5..|default)$/.test(status) && !errorResponses.has(status.toUpperCase()))
+        errorResponses.set(status.toUpperCase(), exampleResponse(response.dereference()));
     const [status, response] =
       [/^2/, /^3/, /^default/, /./].flatMap((kind) => responses.filter(([name]) => kind.test(name)))[0] ?? [];
-    const answer = {
+    const exampleResult = {
       ...(response !== undefined && exampleResponse(response.dereference())),
       status: Number(status?.replace(/XX/i, '00')) || 200,
     };
@@ -69,7 +76,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
     const route: Route<OpenApiState> = (request) => {
       if (!SAFE_METHODS.includes(method))
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
-      return { ...answer, body: fitExampleToRequest(answer.body, request, path) };
+      return { ...exampleResult, body: fitExampleToRequest(exampleResult.body, request, path) };
     };
     const key = [...item.at('parameters').items(), ...operation.at('parameters').items()]
       .map((parameter) => parameter.dereference())
@@ -94,8 +101,8 @@ export function loadOpenApi(file: string): OpenApiDefinition {
     routes,
     keyHeader: (method, path) => keyHeaders.get(router.find(method, path)?.route) ?? null,
     refusal: (status) =>
-      refusals.get(String(status)) ??
-      (status >= 500 ? (refusals.get('5XX') ?? refusals.get('DEFAULT')) : null) ??
+      errorResponses.get(String(status)) ??
+      (status >= 500 ? (errorResponses.get('5XX') ?? errorResponses.get('DEFAULT')) : null) ??
       null,
   };
 }
@@ -129,7 +136,10 @@ function* operationsIn(
   }
 }
 
-/** `host`: null if the address is relative. A variable in it stands for any name. */
+/**
+ * Parses a server URL into its host and base path. `host` is null if the URL is relative. A variable in a
+ * subdomain becomes a wildcard.
+ */
 function serverOf(server: DescriptionNode): { host: string | null; base: string } {
   const url = server.at('url');
   const substituteVariables = (text: string): string =>
@@ -145,7 +155,7 @@ function serverOf(server: DescriptionNode): { host: string | null; base: string 
   // A host that differs for each customer is left out, or its variable has a placeholder such as `<your-host>`.
   const isUnknown = named === '' || (url.text().includes('{') && /[{<]/.test(named ?? ''));
   const host = isUnknown ? undefined : named;
-  // `api.example.com/v1` is a relative URL, but nobody means it as one.
+  // `api.example.com/v1` is formally a relative URL, but is almost certainly a mistake.
   const lacksScheme = named === undefined && /^[\w-]+([.:][\w-]+)*([.][a-z]{2,}|:\d+)(\/|$)/i.test(base);
   if (lacksScheme || (host !== undefined && !/^[\w*-]+(\.[\w*-]+)*(:[1-9]\d{0,4})?$/.test(host)))
     throw url.expectedError("an address such as 'https://api.example.com/v1' or '/v1'");
@@ -153,13 +163,13 @@ function serverOf(server: DescriptionNode): { host: string | null; base: string 
   return { host: host ?? null, base: posix.resolve('/', base).replace(/\/$/, '') };
 }
 
-/** JSON is preferred to other types. */
+/** Builds the example response for a response object, preferring JSON to other media types. */
 function exampleResponse(response: DescriptionNode): ServiceAnswer {
   response.fields();
   const headers: Record<string, string> = {};
   for (const [name, header] of response.at('headers').fields()) {
     const value = exampleOf(header.dereference());
-    // These say how a message travels.
+    // The mock's HTTP server sets these transport headers itself.
     if (/^(content-(length|encoding|type)|transfer-encoding|connection)$/i.test(name)) continue;
     if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean') continue;
     const text = /^link$/i.test(name) ? withoutNextLink(String(value)) : String(value);
@@ -174,18 +184,24 @@ function exampleResponse(response: DescriptionNode): ServiceAnswer {
   return { headers: { ...headers, 'content-type': type.includes('*') ? 'application/json' : type }, body };
 }
 
-/** Many files have their examples of JSON as texts. */
+/**
+ * Parses a JSON example that is written as a string, as in many OpenAPI files. Any other string is encoded as
+ * a JSON string.
+ */
 function asJson(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
     if (typeof value === 'object') return value;
   } catch {
-    // Then the text itself is the example.
+    // The text is not JSON, so it is the example itself.
   }
   return JSON.stringify(text);
 }
 
-/** The example, with the values that the request has for its fields, and with an id of its own for what is made. */
+/**
+ * Adapts an example to a request: fields that the request also has take its values, and a created resource
+ * gets a unique id.
+ */
 function fitExampleToRequest(
   example: unknown,
   { method, params, body, id }: ServiceRequest,
@@ -206,7 +222,7 @@ function fitExampleToRequest(
   return Object.fromEntries(fields);
 }
 
-/** An id of the same form, which ends in this number. */
+/** Returns an id in the same format as the example, ending in the given number. */
 function numberId(example: unknown, number: string): unknown {
   if (typeof example === 'number') return Number(number);
   if (typeof example !== 'string') return example;

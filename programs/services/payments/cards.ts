@@ -1,10 +1,10 @@
-/** Why a card is declined, in the fields of the API's `card_error`. */
+/** The reason why a card is declined, as the fields of the API's `card_error`. */
 export interface Decline {
   readonly code: string;
   readonly decline_code: string;
 }
 
-/** By a part of the name of a test card or token. The first match counts. */
+/** The decline codes for patterns in the name of a test card or token. The first match wins. */
 const DECLINES: readonly (readonly [RegExp, code: string, declineCode: string])[] = [
   [/declinedInsufficientFunds/i, 'card_declined', 'insufficient_funds'],
   [/declinedLostCard/i, 'card_declined', 'lost_card'],
@@ -16,13 +16,13 @@ const DECLINES: readonly (readonly [RegExp, code: string, declineCode: string])[
   [/declined|chargeCustomerFail/i, 'card_declined', 'generic_decline'],
 ];
 
-/** The decline of a card that needs 3-D Secure where the customer cannot be asked. */
+/** The decline for a card that requires 3-D Secure when the customer cannot be prompted. */
 export const AUTHENTICATION_REQUIRED: Decline = {
   code: 'authentication_required',
   decline_code: 'authentication_required',
 };
 
-/** Why a test card is declined; null if it is accepted. */
+/** Returns the reason why a test card is declined, or null if it is accepted. */
 export function declineOf(card: string): Decline | null {
   const found = DECLINES.find(([name]) => name.test(card));
   return found === undefined ? null : { code: found[1], decline_code: found[2] };

@@ -11,12 +11,17 @@ export class ApiError extends Error {
   }
 }
 
-/** An `invalid_request_error`. `param`: the parameter at fault. */
+/** Creates an `invalid_request_error`. `param` names the invalid parameter. */
 export function invalidRequestError(code: string, message: string, param?: string, status = 400): ApiError {
   return new ApiError(status, message, { type: 'invalid_request_error', code, param });
 }
 
-/** The object with an id. A missing one is 404 if the path names it, and 400 if the parameter `param` does. */
+/**
+ * Returns the object with the given id.
+ *
+ * @throws {ApiError} if there is none: 404 if the id came from the path, and 400 if it came from the
+ *   parameter `param`
+ */
 export function find<T extends { readonly id: string }>(
   all: readonly T[],
   id: string | null | undefined,

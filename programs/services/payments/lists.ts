@@ -1,13 +1,13 @@
 import { find, invalidRequestError } from './errors.ts';
 import { optional } from './parameters.ts';
-import type { Request } from './parameters.ts';
+import type { PaymentRequest } from './parameters.ts';
 
-interface Listed {
+interface ListItem {
   readonly id: string;
   readonly created: number;
 }
 
-/** The parameters of every list. */
+/** The parameters that every list endpoint accepts. */
 export const LIST_PARAMETERS = ['limit', 'starting_after', 'ending_before', 'created'];
 
 const DEFAULT_LIMIT = 10;
@@ -20,8 +20,15 @@ const COMPARISONS = new Map<string, (created: number, bound: number) => boolean>
   ['lte', (created, bound) => created <= bound],
 ]);
 
-/** One page of a list, newest first. `filters`: the parameters that select by the field of the same name. */
-export function pageOf(all: readonly Listed[], filters: readonly string[], request: Request): object {
+/**
+ * Returns one page of a list, newest first. `filters` names the parameters that select by the field of the
+ * same name.
+ */
+export function pageOf(
+  all: readonly ListItem[],
+  filters: readonly string[],
+  request: PaymentRequest,
+): object {
   const limit = Number(optional(request, 'limit') ?? DEFAULT_LIMIT);
   if (!Number.isInteger(limit))
     throw invalidRequestError(
@@ -47,7 +54,7 @@ export function pageOf(all: readonly Listed[], filters: readonly string[], reque
   return { object: 'list', url: request.path, data, has_more: matching.length > size };
 }
 
-function periodOf(period: unknown): (object: Listed) => boolean {
+function periodOf(period: unknown): (object: ListItem) => boolean {
   if (period === undefined) return () => true;
   const bounds =
     typeof period === 'object'
@@ -64,7 +71,7 @@ function periodOf(period: unknown): (object: Listed) => boolean {
         'created is a timestamp, or has gt, gte, lt or lte.',
         'created',
       );
-    return ({ created }: Listed) => holds(created, Number(bound));
+    return ({ created }: ListItem) => holds(created, Number(bound));
   });
   return (object) => checks.every((check) => check(object));
 }

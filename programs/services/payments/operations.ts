@@ -2,16 +2,16 @@ import { AUTHENTICATION_REQUIRED, declineOf, needsAuthentication } from './cards
 import type { Decline } from './cards.ts';
 import { ApiError, find, invalidRequestError } from './errors.ts';
 import { amountOf, metadataOf, oneOf, optional, priceOf, required } from './parameters.ts';
-import type { Request } from './parameters.ts';
+import type { PaymentRequest } from './parameters.ts';
 import type { Charge, Customer, Metadata, PaymentIntent, Refund } from './payment-objects.ts';
 import { emit, render } from './responses.ts';
 
-type Terms = Pick<Charge, 'amount' | 'currency' | 'customer' | 'description' | 'metadata'>;
+type PaymentTerms = Pick<Charge, 'amount' | 'currency' | 'customer' | 'description' | 'metadata'>;
 
 const CAPTURE_METHODS = ['automatic', 'automatic_async', 'manual'] as const;
 
-/** `POST /v1/customers` */
-export function createCustomer(request: Request): Customer {
+/** Handles `POST /v1/customers`. */
+export function createCustomer(request: PaymentRequest): Customer {
   const metadata = metadataOf(request);
   const customer: Customer = {
     ...newObjectFields(request, 'cus_', metadata),
@@ -25,8 +25,11 @@ export function createCustomer(request: Request): Customer {
   return customer;
 }
 
-/** `POST /v1/charges`. It cannot ask the customer to authenticate. */
-export function createCharge(request: Request): Charge {
+/**
+ * Handles `POST /v1/charges`. This endpoint cannot prompt the customer, so it declines cards that require 3-D
+ * Secure.
+ */
+export function createCharge(request: PaymentRequest): Charge {
   const terms = termsOf(request);
   const captures = oneOf(request, 'capture', ['true', 'false']) === 'true';
   const card =
@@ -41,8 +44,8 @@ export function createCharge(request: Request): Charge {
   return result;
 }
 
-/** `POST /v1/charges/{id}/capture` */
-export function captureCharge(request: Request): Charge {
+/** Handles `POST /v1/charges/{id}/capture`. */
+export function captureCharge(request: PaymentRequest): Charge {
   const held = find(request.state.charges, request.params['id']);
   if (held.payment_intent !== null)
     throw invalidRequestError(
@@ -56,8 +59,8 @@ export function captureCharge(request: Request): Charge {
   return held;
 }
 
-/** `POST /v1/payment_intents` */
-export function createIntent(request: Request): PaymentIntent {
+/** Handles `POST /v1/payment_intents`. */
+export function createIntent(request: PaymentRequest): PaymentIntent {
   const terms = termsOf(request);
   const captureMethod = oneOf(request, 'capture_method', CAPTURE_METHODS);
   const confirms = oneOf(request, 'confirm', ['false', 'true']) === 'true';
@@ -90,8 +93,8 @@ export function createIntent(request: Request): PaymentIntent {
   return confirms ? confirmIntent(request, intent) : intent;
 }
 
-/** `POST /v1/payment_intents/{id}/confirm` */
-export function confirmIntent(request: Request, intent = intentOf(request)): PaymentIntent {
+/** Handles `POST /v1/payment_intents/{id}/confirm`. */
+export function confirmIntent(request: PaymentRequest, intent = intentOf(request)): PaymentIntent {
   expectStatus(intent, 'requires_payment_method', 'requires_confirmation');
   const card =
     optional(request, 'payment_method') ?? intent.payment_method ?? required(request, 'payment_method');
@@ -121,8 +124,8 @@ export function confirmIntent(request: Request, intent = intentOf(request)): Pay
   return intent;
 }
 
-/** `POST /v1/payment_intents/{id}/capture` */
-export function captureIntent(request: Request): PaymentIntent {
+/** Handles `POST /v1/payment_intents/{id}/capture`. */
+export function captureIntent(request: PaymentRequest): PaymentIntent {
   const intent = intentOf(request);
   expectStatus(intent, 'requires_capture');
   const amount = amountOf(request, 'amount_to_capture', intent.amount);
@@ -134,8 +137,8 @@ export function captureIntent(request: Request): PaymentIntent {
   return intent;
 }
 
-/** `POST /v1/payment_intents/{id}/cancel` */
-export function cancelIntent(request: Request): PaymentIntent {
+/** Handles `POST /v1/payment_intents/{id}/cancel`. */
+export function cancelIntent(request: PaymentRequest): PaymentIntent {
   const intent = intentOf(request);
   expectStatus(intent, 'requires_payment_method', 'requires_confirmation', 'requires_capture');
   intent.status = 'canceled';
@@ -144,8 +147,8 @@ export function cancelIntent(request: Request): PaymentIntent {
   return intent;
 }
 
-/** `POST /v1/refunds`. Refunding an uncaptured charge releases the hold. */
-export function createRefund(request: Request): Refund {
+/** Handles `POST /v1/refunds`. Refunding an uncaptured charge releases the hold. */
+export function createRefund(request: PaymentRequest): Refund {
   const { charges, paymentIntents, refunds } = request.state;
   const id =
     optional(request, 'charge') ??
@@ -180,27 +183,31 @@ export function createRefund(request: Request): Refund {
 }
 
 function newObjectFields(
-  { id, now }: Request,
+  { id, now }: PaymentRequest,
   prefix: string,
   metadata: Metadata,
 ): Pick<Charge, 'id' | 'created' | 'metadata'> {
   return { id: id(prefix), created: Math.floor(now / 1000), metadata };
 }
 
-function termsOf(request: Request): Terms {
+function termsOf(request: PaymentRequest): PaymentTerms {
   const price = priceOf(request);
   const customer = optional(request, 'customer');
   if (customer !== null) find(request.state.customers, customer, 'customer');
   return { ...price, customer, description: optional(request, 'description'), metadata: metadataOf(request) };
 }
 
-interface Attempt {
+interface ChargeAttempt {
   readonly decline: Decline | null;
   readonly captures: boolean;
   readonly intent: string | null;
 }
 
-function charge(request: Request, terms: Terms, { decline, captures, intent }: Attempt): Charge {
+function charge(
+  request: PaymentRequest,
+  terms: PaymentTerms,
+  { decline, captures, intent }: ChargeAttempt,
+): Charge {
   const { amount, currency, customer, description, metadata } = terms;
   const paid = decline === null;
   const result: Charge = {
@@ -223,13 +230,13 @@ function charge(request: Request, terms: Terms, { decline, captures, intent }: A
   return result;
 }
 
-function capture(request: Request, held: Charge, amount: number): void {
+function capture(request: PaymentRequest, held: Charge, amount: number): void {
   held.amount_captured = amount;
   held.captured = true;
   emit(request, 'charge.captured', held);
 }
 
-function requireAction(request: Request, intent: PaymentIntent, card: string): PaymentIntent {
+function requireAction(request: PaymentRequest, intent: PaymentIntent, card: string): PaymentIntent {
   intent.payment_method = card;
   intent.status = 'requires_confirmation';
   intent.next_action = {
@@ -243,7 +250,7 @@ function cardDeclinedError(decline: Decline, details: object): ApiError {
   return new ApiError(402, 'The card was declined.', { type: 'card_error', ...decline, ...details });
 }
 
-function intentOf({ state, params }: Request): PaymentIntent {
+function intentOf({ state, params }: PaymentRequest): PaymentIntent {
   return find(state.paymentIntents, params['id']);
 }
 

@@ -2,12 +2,12 @@ import type { ServiceRequest } from '../routes.ts';
 import { invalidRequestError } from './errors.ts';
 import type { Metadata, PaymentState } from './payment-objects.ts';
 
-/** A request to the payment API. `parameters` are those of its query and its body. */
-export interface Request extends ServiceRequest<PaymentState> {
+/** A request to the payment API. `parameters` merges its query string and its body. */
+export interface PaymentRequest extends ServiceRequest<PaymentState> {
   readonly parameters: Readonly<Record<string, unknown>>;
 }
 
-/** The smallest charge in each settlement currency, in its smallest unit. */
+/** The minimum charge for each settlement currency, in the currency's smallest unit. */
 const MIN_AMOUNTS = new Map(
   Object.entries({
     ...{ aed: 200, aud: 50, brl: 50, cad: 50, chf: 50, czk: 1500, dkk: 250, eur: 50, gbp: 30, hkd: 400 },
@@ -15,27 +15,31 @@ const MIN_AMOUNTS = new Map(
     ...{ sek: 300, sgd: 50, thb: 1000, usd: 50 },
   }),
 );
-/** Eight digits. Currencies without a known min may have more. */
+/** The maximum amount of a charge. It is enforced only for the currencies in `MIN_AMOUNTS`. */
 const MAX_AMOUNT = 99_999_999;
 const MAX_METADATA = { keys: 50, keyLength: 40, valueLength: 500 };
 
-/** A scalar parameter; null if it is absent or empty. */
-export function optional({ parameters }: Request, name: string): string | null {
+/** Returns a scalar parameter as a string, or null if it is absent or empty. */
+export function optional({ parameters }: PaymentRequest, name: string): string | null {
   const value = parameters[name];
   const isScalar = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
   return isScalar && value !== '' ? String(value) : null;
 }
 
-/** @throws {ApiError} if the parameter is absent */
-export function required(request: Request, name: string): string {
+/**
+ * Returns a required scalar parameter.
+ *
+ * @throws {ApiError} if the parameter is absent
+ */
+export function required(request: PaymentRequest, name: string): string {
   const value = optional(request, name);
   if (value === null)
     throw invalidRequestError('parameter_missing', `The parameter ${name} is missing.`, name);
   return value;
 }
 
-/** An enumerated parameter. Its default is the first of `values`. */
-export function oneOf(request: Request, name: string, values: readonly [string, ...string[]]): string {
+/** Returns a parameter that must be one of `values`. The first value is the default. */
+export function oneOf(request: PaymentRequest, name: string, values: readonly [string, ...string[]]): string {
   const value = optional(request, name) ?? values[0];
   if (values.includes(value)) return value;
   throw invalidRequestError(
@@ -45,8 +49,11 @@ export function oneOf(request: Request, name: string, values: readonly [string, 
   );
 }
 
-/** A positive integer. `available`: its max, and its default; without that, the parameter is required. */
-export function amountOf(request: Request, name: string, available?: number): number {
+/**
+ * Returns a parameter that must be a positive integer. `available` is both its maximum and its default;
+ * without it, the parameter is required.
+ */
+export function amountOf(request: PaymentRequest, name: string, available?: number): number {
   const amount = Number(
     available === undefined ? required(request, name) : (optional(request, name) ?? available),
   );
@@ -61,8 +68,8 @@ export function amountOf(request: Request, name: string, available?: number): nu
   return amount;
 }
 
-/** The amount and currency of a new payment. */
-export function priceOf(request: Request): { readonly amount: number; readonly currency: string } {
+/** Validates and returns the amount and currency of a new payment. */
+export function priceOf(request: PaymentRequest): { readonly amount: number; readonly currency: string } {
   const amount = amountOf(request, 'amount');
   const currency = required(request, 'currency').toLowerCase();
   if (!/^[a-z]{3}$/.test(currency))
@@ -79,16 +86,20 @@ export function priceOf(request: Request): { readonly amount: number; readonly c
   return { amount, currency };
 }
 
-/** The request's metadata. An empty value sets no key. */
-export function metadataOf({ parameters }: Request): Metadata {
+/** Validates and returns the request's metadata, omitting keys with empty values. */
+export function metadataOf({ parameters }: PaymentRequest): Metadata {
   const entries = Object.entries(Object(parameters['metadata'] ?? {}) as Record<string, unknown>);
-  const refuse = (message: string): Error => invalidRequestError('parameter_invalid', message, 'metadata');
-  if (entries.length > MAX_METADATA.keys) throw refuse(`Metadata has at most ${MAX_METADATA.keys} keys.`);
+  const metadataError = (message: string): Error =>
+    invalidRequestError('parameter_invalid', message, 'metadata');
+  if (entries.length > MAX_METADATA.keys)
+    throw metadataError(`Metadata has at most ${MAX_METADATA.keys} keys.`);
   for (const [key, value] of entries) {
     if (key.length > MAX_METADATA.keyLength)
-      throw refuse(`A metadata key has at most ${MAX_METADATA.keyLength} characters.`);
+      throw metadataError(`A metadata key has at most ${MAX_METADATA.keyLength} characters.`);
     if (typeof value === 'object' || (typeof value === 'string' && value.length > MAX_METADATA.valueLength))
-      throw refuse(`The metadata ${key} must be a string of at most ${MAX_METADATA.valueLength} characters.`);
+      throw metadataError(
+        `The metadata ${key} must be a string of at most ${MAX_METADATA.valueLength} characters.`,
+      );
   }
   return Object.fromEntries(entries.flatMap(([key, value]) => (value === '' ? [] : [[key, String(value)]])));
 }

@@ -1,15 +1,15 @@
-/** What programs attach to an object, such as the number of an order. */
+/** Key-value pairs that programs attach to a Stripe object, such as an order number. */
 export type Metadata = Readonly<Record<string, string>>;
 
 interface BaseObject {
   readonly id: string;
-  /** Seconds since the Unix epoch. */
+  /** The creation time, in seconds since the Unix epoch. */
   readonly created: number;
   metadata: Metadata;
 }
 
 interface MonetaryObject extends BaseObject {
-  /** In the smallest unit of the currency. */
+  /** The amount in the smallest unit of the currency, such as cents. */
   readonly amount: number;
   readonly currency: string;
 }
@@ -19,7 +19,7 @@ export interface Customer extends BaseObject {
   readonly object: 'customer';
   readonly email: string | null;
   readonly name: string | null;
-  /** The card token that it was created with. */
+  /** The card token with which the customer was created. */
   readonly default_source: string | null;
 }
 
@@ -48,9 +48,12 @@ export interface PaymentIntent extends MonetaryObject {
   payment_method: string | null;
   amount_received: number;
   latest_charge: string | null;
-  /** Why the last confirmation was declined. */
+  /** The reason why the last confirmation was declined, or null. */
   last_payment_error: { readonly type: string; readonly code: string; readonly decline_code: string } | null;
-  /** Set while it waits for 3-D Secure. `status` is then `requires_confirmation` here, and `requires_action` in the API. */
+  /**
+   * The pending 3-D Secure action, or null. While it is set, `status` is `requires_confirmation` here, and
+   * `requires_action` in API responses.
+   */
   next_action: { readonly type: string } | null;
 }
 
@@ -66,7 +69,7 @@ export interface Refund extends MonetaryObject {
 export interface PaymentState {
   readonly customers: Customer[];
   readonly paymentIntents: PaymentIntent[];
-  /** Includes declined charges, whose `paid` is false. */
+  /** All charges, including declined ones, whose `paid` is false. */
   readonly charges: Charge[];
   readonly refunds: Refund[];
 }

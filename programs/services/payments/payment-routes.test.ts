@@ -29,7 +29,7 @@ it.each([
   ['charges', `${CHARGE}&metadata[cart]=${'x'.repeat(501)}`, 'parameter_invalid', 'metadata'],
   ['customers', 'metadata[cart][item]=1', 'parameter_invalid', 'metadata'],
   ['refunds', 'charge=ch_9', 'resource_missing', 'charge'],
-])('refuses %s with %.60s, without an effect', (path, form, code, param) => {
+])('rejects %s with %.60s, without any effect', (path, form, code, param) => {
   const { post, state, webhooks } = payments();
   expect(post(path, form)).toMatchObject({ status: 400, body: { error: { code, param } } });
   expect([state.customers, state.paymentIntents, state.charges, state.refunds, webhooks].flat()).toEqual([]);
@@ -39,7 +39,7 @@ describe('an unimplemented parameter', () => {
   it.each([
     ['transfer_data[destination]=acct_1', 'transfer_data'],
     ['expand[0]=balance_transaction', 'expand'],
-  ])('%s is named before the request has an effect, unless it is ignored', (extra, parameter) => {
+  ])('%s is reported before the request has an effect, unless it is ignored', (extra, parameter) => {
     const { post, state } = payments();
     expect(() => post('charges', `${CHARGE}&${extra}`)).toThrow(expect.objectContaining({ parameter }));
     expect(state.charges).toEqual([]);
@@ -53,7 +53,7 @@ describe('an unimplemented parameter', () => {
 });
 
 describe('a card', () => {
-  it('that needs authentication takes no money until another one is confirmed', () => {
+  it('that needs authentication is not charged, and the payment waits for another card', () => {
     const { post, state, webhooks } = payments();
     const waiting = { status: 'requires_action', next_action: { type: 'use_stripe_sdk' } };
     expect(post('payment_intents', `${PAY}pm_card_authenticationRequired`).body).toMatchObject(waiting);
@@ -116,7 +116,7 @@ it.each([
   expect(mock.get(`charges?${query}`).body).toMatchObject({ data, has_more });
 });
 
-it('expands nested references in objects and lists, and leaves the state alone', () => {
+it('expands nested references in objects and lists without changing the state', () => {
   const { post, get, state } = payments();
   post('customers', 'name=Ann');
   const form = `${PAY}pm_card_visa&customer=cus_1&expand[0]=latest_charge.customer`;

@@ -4,16 +4,23 @@ import type { Route, Routes } from '../routes.ts';
 import { ApiError, find } from './errors.ts';
 import { LIST_PARAMETERS, pageOf } from './lists.ts';
 import * as operations from './operations.ts';
-import type { Request } from './parameters.ts';
+import type { PaymentRequest } from './parameters.ts';
 import type { PaymentState } from './payment-objects.ts';
 import { expansionsOf, render } from './responses.ts';
 
 interface Endpoint {
-  /** Returns the object of the response. @throws {ApiError} */
-  readonly execute: (request: Request) => object;
-  /** Parameters that it implements, besides `expand`. */
+  /**
+   * Executes the request and returns the response object.
+   *
+   * @throws {ApiError} if the request is rejected
+   */
+  readonly execute: (request: PaymentRequest) => object;
+  /** The parameters that the endpoint implements, in addition to `expand`. */
   readonly implemented: readonly string[];
-  /** Parameters that change no amount, status or event of a card payment. */
+  /**
+   * The parameters that are accepted and ignored, because they change no amount, status or event of a card
+   * payment.
+   */
   readonly inert?: readonly string[];
 }
 
@@ -125,7 +132,7 @@ function routeOf(
   };
 }
 
-/** The part of Stripe's API that takes and returns money. */
+/** Returns the routes for the part of Stripe's API that handles payments and refunds. */
 export function paymentRoutes(refuse: RefuseParameter): Routes<PaymentState> {
   return Object.fromEntries(Object.entries(ENDPOINTS).map(([name, each]) => [name, routeOf(each, refuse)]));
 }

@@ -12,7 +12,7 @@ import { paymentRoutes } from './payment-routes.ts';
 
 /** Options of {@link paymentService}. */
 export interface PaymentServiceOptions extends CommonServiceOptions, IgnoreOptions {
-  /** URL that receives its events: `'http://shop:8080/hooks'`. Default: none. */
+  /** The URL that receives the service's webhook events: `'http://shop:8080/hooks'`. Default: none. */
   readonly webhooks?: string;
   /** Secret that signs the webhooks. Default: `whsec_test`. */
   readonly webhookSecret?: string;

@@ -1,9 +1,9 @@
 import type { RefuseParameter } from '../not-simulated.ts';
 import { invalidRequestError } from './errors.ts';
-import type { Request } from './parameters.ts';
+import type { PaymentRequest } from './parameters.ts';
 import type { PaymentState } from './payment-objects.ts';
 
-/** The expandable fields, and where the objects are whose ids they hold. */
+/** Maps each expandable field to the state collection that holds the objects it refers to. */
 const REFERENCES = new Map<string, keyof PaymentState>([
   ['customer', 'customers'],
   ['payment_intent', 'paymentIntents'],
@@ -14,9 +14,9 @@ const MAX_EXPANSION_DEPTH = 4;
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** The paths of the parameter `expand`. They are checked before the request has an effect. */
+/** Validates the `expand` parameter and returns its paths. Called before the request has any effect. */
 export function expansionsOf(
-  { parameters }: Request,
+  { parameters }: PaymentRequest,
   refuse: RefuseParameter,
 ): readonly (readonly string[])[] {
   const { expand = [] } = parameters;
@@ -36,7 +36,10 @@ export function expansionsOf(
   });
 }
 
-/** An object or list of the state as the API shows it, with the referenced objects of `expansions` in place of their ids. */
+/**
+ * Converts an object or list from the state to its API representation, replacing the ids in `expansions` with
+ * the objects that they refer to.
+ */
 export function render(
   object: object,
   state: PaymentState,
@@ -57,7 +60,7 @@ export function render(
 }
 
 /** Sends the webhook of an event. */
-export function emit({ webhook, id, now, state }: Request, type: string, object: object): void {
+export function emit({ webhook, id, now, state }: PaymentRequest, type: string, object: object): void {
   const created = Math.floor(now / 1000);
   webhook({ id: id('evt_'), type, object: 'event', created, data: { object: render(object, state) } });
 }

@@ -11,32 +11,32 @@ export interface MailMessage {
   readonly text: string;
   /** The HTML body; empty if there is none. */
   readonly html: string;
-  /** By lower-case name. Of a repeated header, the last. */
+  /** The message headers by lower-case name. A repeated header has its last value. */
   readonly headers: Readonly<Record<string, string>>;
-  /** `size` is in bytes. */
+  /** The attachments, each with its `size` in bytes. */
   readonly attachments: readonly {
     readonly filename: string;
     readonly contentType: string;
     readonly size: number;
   }[];
-  /** Milliseconds since 1970, on the virtual clock. */
+  /** The arrival time on the virtual clock, in milliseconds since the Unix epoch. */
   readonly receivedAt: number;
 }
 
-/** What properties see of {@link smtpService}. */
+/** The state of {@link smtpService} that properties can read. */
 export interface SmtpState {
-  /** In the order of their arrival. */
+  /** The accepted messages, in order of arrival. */
   readonly messages: readonly MailMessage[];
 }
 
-/** A message as it was transferred. */
+/** The sender, recipients and undecoded data of an SMTP transaction. */
 export interface Envelope {
   readonly from: string;
   readonly to: readonly string[];
   readonly data: Uint8Array;
 }
 
-/** Loaded on demand, since few systems send mail. */
+/** Loads the MIME parser on demand, because few systems send mail. */
 export async function loadMimeParser(): Promise<typeof PostalMime> {
   return (await import('postal-mime')).default;
 }

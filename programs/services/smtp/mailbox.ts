@@ -7,7 +7,7 @@ import type { MailMessage } from './mail-message.ts';
 
 /** The reply to a message, and its delay. */
 export interface Receipt {
-  /** Null: the connection is reset. */
+  /** The SMTP reply, or null to reset the connection instead. */
   readonly reply: string | null;
   readonly after: Micros;
 }

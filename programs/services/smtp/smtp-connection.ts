@@ -7,13 +7,13 @@ import type { Envelope } from './mail-message.ts';
 import type { Mailbox } from './mailbox.ts';
 import { SmtpSession } from './smtp-session.ts';
 
-/** Serves one client. `implicitTls`: the client begins with a TLS handshake, as on port 465. */
+/** Serves one SMTP connection. With `implicitTls`, the client begins with a TLS handshake, as on port 465. */
 export function serveSmtp(socket: Socket, mailbox: Mailbox, implicitTls: boolean): void {
   const { kernel, name, termination } = program();
   const session = new SmtpSession(name, implicitTls);
   /** The socket, or the TLS socket above it. */
   let stream = socket.on('error', () => {});
-  /** Pipelined commands wait for the reply to the message before them. */
+  /** Whether a message is being delivered. Pipelined commands wait for its reply. */
   let isDelivering = false;
 
   const send = (text: string): void => {

@@ -80,7 +80,7 @@ it.each([
   }),
 );
 
-it('shows mail to properties, in runs that repeat', async () => {
+it('exposes mail to properties, in reproducible runs', async () => {
   const system = defineSystem({
     nodes: { mail: smtpService(), shop: sender },
     requests: { shop: [{ call: 'send', with: ['smtp://mail:587', RECEIPT] }] },

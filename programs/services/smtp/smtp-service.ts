@@ -12,7 +12,7 @@ import type { Hosted } from '../../os/tcp/service-hosts.ts';
 import { serve } from '../serve.ts';
 import { REQUEST_FAULTS, ServiceFaults, expectServiceFault } from '../service-faults.ts';
 import type { ServiceFault } from '../service-faults.ts';
-import type { ReceivedRequest, Outcome } from '../service.ts';
+import type { ReceivedRequest, ServiceOutcome } from '../service.ts';
 import { loadMimeParser } from './mail-message.ts';
 import type { SmtpState } from './mail-message.ts';
 import { Mailbox } from './mailbox.ts';
@@ -20,7 +20,10 @@ import { serveSmtp } from './smtp-connection.ts';
 
 /** Options of {@link smtpService}. */
 export interface SmtpServiceOptions {
-  /** Host names besides that of its node, each with an optional further port: `'smtp.example.com'`, `'mailer:2500'`. */
+  /**
+   * Host names in addition to the node name, each with an optional extra port: `'smtp.example.com'`,
+   * `'mailer:2500'`.
+   */
   readonly host?: string | readonly string[];
   /** The faults that seeds may inject. Default: `error`, `rateLimit`, `lostAnswer` and `slowAnswer`. */
   readonly faults?: readonly ServiceFault[];
@@ -45,7 +48,7 @@ export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
     throw new TypeError(`smtpService: faults must be a list of some of ${REQUEST_FAULTS.join(', ')}`);
   faults.forEach(expectServiceFault);
   const hosts = new Hosts([host].flat(), PORTS);
-  /** By the list of a world's nodes, and by name. */
+  /** The mailboxes, keyed by a world's node list and then by node name. */
   const worlds = new WeakMap<readonly string[], Map<string, Mailbox>>();
   const mailboxOf = ({ kernel, name }: RunningProgram): Mailbox => {
     const mailboxes = worlds.get(kernel.nodes) ?? new Map<string, Mailbox>();
@@ -89,14 +92,14 @@ export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
   return node;
 }
 
-function listMessages({ messages }: Mailbox, { method, target }: ReceivedRequest): Outcome {
+function listMessages({ messages }: Mailbox, { method, target }: ReceivedRequest): ServiceOutcome {
   const [path, query] = target.split('?');
   if (method !== 'GET' || path !== '/messages')
     return {
-      answer: serializeResponse({ status: 404, body: 'The only route is GET /messages?to=ADDRESS.' }),
+      response: serializeResponse({ status: 404, body: 'The only route is GET /messages?to=ADDRESS.' }),
       after: 0,
     };
   const recipient = new URLSearchParams(query).get('to');
   const body = messages.filter(({ to }) => recipient === null || to.includes(recipient));
-  return { answer: serializeResponse({ body }), after: 0 };
+  return { response: serializeResponse({ body }), after: 0 };
 }

@@ -14,7 +14,7 @@ const AUTHENTICATED = '235 2.7.0 Authentication successful';
 export class SmtpSession {
   private readonly host: string;
   private isSecure: boolean;
-  /** Latin-1, so that a character is a byte. */
+  /** The unprocessed input, decoded as Latin-1 so that each character is one byte. */
   private unread = '';
   private from: string | null = null;
   private to: string[] = [];
@@ -32,7 +32,7 @@ export class SmtpSession {
     this.unread += bytes.toString('latin1');
   }
 
-  /** The action for the next complete command or message; null: more input is needed. */
+  /** Returns the action for the next complete command or message, or null if more input is needed. */
   next(): SmtpAction | null {
     for (let end = this.unread.indexOf('\r\n'); end >= 0; end = this.unread.indexOf('\r\n')) {
       const line = this.unread.slice(0, end);

@@ -5,10 +5,10 @@ import { checksumError } from './request.ts';
 import type { Request } from './request.ts';
 import { textsOf, xmlError, xmlResponse } from './xml.ts';
 
-/** Keys in one page of a listing, and in one DeleteObjects. */
+/** The maximum number of keys in one page of a listing, and in one DeleteObjects request. */
 const MAX_KEYS = 1000;
 
-/** ListObjectsV2 */
+/** Handles S3's ListObjectsV2 operation. */
 export function listObjects({ objects, bucket, query }: Request): ServiceAnswer {
   const { prefix = '', delimiter = '', 'continuation-token': token, 'start-after': after = '' } = query;
   const maxKeys = Number(query['max-keys'] ?? MAX_KEYS);
@@ -16,7 +16,7 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
     return xmlError(400, 'InvalidArgument', 'max-keys must be an integer from 0.');
   const encodeKey = (key: string): string =>
     query['encoding-type'] === 'url' ? encodeURIComponent(key).replaceAll('%2F', '/') : key;
-  /** By key; null for a common prefix. */
+  /** The listed objects by key. The value is null for a common prefix. */
   const entries = new Map<string, Stored | null>();
   for (const [name, stored] of objects.startingWith(`${bucket}/${prefix}`)) {
     const key = name.slice(bucket.length + 1);
@@ -50,7 +50,7 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
   });
 }
 
-/** DeleteObjects */
+/** Handles S3's DeleteObjects operation. */
 export function deleteObjects(request: Request, refuse: RefuseParameter): ServiceAnswer {
   const xml = request.payload.toString();
   for (const element of ['VersionId', 'ETag', 'LastModifiedTime', 'Size'])

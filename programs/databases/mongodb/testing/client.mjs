@@ -30,7 +30,7 @@ export function hostInfo() {
 
 let acknowledged = 0;
 
-/** Inserts a document, and checks that the primary has all that were acknowledged before. */
+/** Inserts a document, and checks that the primary has all previously acknowledged documents. */
 export async function append() {
   await items.insertOne({});
   const expected = (acknowledged += 1);
@@ -38,7 +38,7 @@ export async function append() {
   return { isKept, primary: (await database.command({ hello: 1 })).me };
 }
 
-/** Transactions, change streams, the server's clock and its random numbers. */
+/** Exercises transactions, change streams, the server's clock and its random numbers. */
 export async function features() {
   await insert('lamp');
   const stream = items.watch();

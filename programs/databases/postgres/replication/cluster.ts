@@ -9,17 +9,21 @@ import type { StandbySettings } from './options.ts';
 import { WalArchive } from './wal-archive.ts';
 
 /*
- * There is no walsender and no walreceiver, whose timing the real machine would decide. Only positions in the write-ahead log cross
- * the simulated network, as lines of text; the bytes up to a position are copied aside, since their padding differs between runs.
+ * Replication runs without walsender and walreceiver, whose timing the real machine would decide. Only
+ * positions in the write-ahead log cross the simulated network, as lines of text. The log's bytes are copied
+ * outside the simulation, because their padding differs between runs.
  */
 
-/** The port on which a primary talks to its standbys. */
+/** The port on which a primary accepts its standbys. */
 export const REPLICATION_PORT = 5433;
 
-/** What a `postgres` node shows to the others of its cluster. */
+/** The interface that a `postgres` node exposes to the other nodes of its cluster. */
 export interface ClusterMember {
   readonly standby: StandbySettings | null;
-  /** Undefined for a standby, and until it is loaded. */
+  /**
+   * Returns the primary's template and watched queries. Returns undefined for a standby, and before the node
+   * is loaded.
+   */
   origin(): { readonly template: Template; readonly watched: Watched } | undefined;
 }
 
@@ -27,7 +31,7 @@ function memberAt({ kernel }: RunningProgram, node: number): Partial<ClusterMemb
   return kernel.out.peer?.(node).process as ProgramProcess & Partial<ClusterMember>;
 }
 
-/** The standbys of a node, by name. */
+/** Returns the settings of a primary's standbys, by node name. */
 export function standbysOf(program: RunningProgram, primary: string): ReadonlyMap<string, StandbySettings> {
   return new Map(
     program.kernel.nodes.flatMap((name, at) => {
@@ -37,20 +41,23 @@ export function standbysOf(program: RunningProgram, primary: string): ReadonlyMa
   );
 }
 
-/** By the node list of a run, and the name of the primary. */
+/** The clusters, keyed by a run's node list and then by the primary's name. */
 const clusters = new WeakMap<readonly string[], Map<string, Cluster>>();
 
 /** A primary and its standbys, throughout a run. */
 export class Cluster {
   readonly wal = new WalArchive();
-  /** The queries of the primary, which a promoted standby takes over. */
+  /** The primary's `state` and `invariants` queries, which a promoted standby takes over. */
   readonly watched: Watched;
-  /** The standby that has taken the primary's place. */
+  /** The name of the standby that has replaced the primary, or null. */
   promoted: string | null = null;
   /** Whether the primary's disk was wiped, so that its log no longer continues that of the standbys. */
   hasDiverged = false;
   private readonly template: Template;
-  /** What all servers start from. The first client of any of them names its user and database. */
+  /**
+   * The base data from which all servers start. The first client of any server determines its user and
+   * database.
+   */
   private base: Data | null = null;
   private hasPrimary = false;
 
@@ -59,7 +66,11 @@ export class Cluster {
     this.watched = watched;
   }
 
-  /** @throws {ConfigurationError} unless `primary` is a primary PostgreSQL node */
+  /**
+   * Returns the cluster of the named primary in the current run, creating it on first use.
+   *
+   * @throws {ConfigurationError} unless `primary` is a primary PostgreSQL node
+   */
   static of(program: RunningProgram, primary: string): Cluster {
     const { nodes } = program.kernel;
     if (primary !== program.name) addressOfNode(program, 'replicaOf', primary);
@@ -80,7 +91,7 @@ export class Cluster {
 
   async startPrimary(user: string, database: string): Promise<Server> {
     const server = await this.start('primary', user, database);
-    // Its background processes then write to the log only when they are told to.
+    // With this flag, background processes write to the log only on request.
     server.confirmsEarly = true;
     this.hasDiverged = this.hasPrimary;
     if (!this.hasPrimary)
@@ -101,7 +112,7 @@ export class Cluster {
   }
 }
 
-/** Calls back with the number at the end of each line that a socket receives, and with the line. */
+/** Calls `receive` for each line that a socket receives, with the WAL position at the end of the line. */
 export function onPositions(
   socket: { on(event: 'data', listener: (data: Buffer) => void): unknown },
   receive: (position: number, line: string) => void,

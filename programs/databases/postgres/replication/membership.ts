@@ -9,11 +9,11 @@ import { Primary } from './primary.ts';
 import { Standby } from './standby.ts';
 import type { Progress } from './standby.ts';
 
-/** The place of a node in a cluster, for as long as its disk lasts. */
+/** A node's membership in a replication cluster. It lasts until the node's disk is wiped. */
 export class Membership implements ServerSource {
   private readonly cluster: Cluster;
   private readonly name: string;
-  /** Null for the primary. */
+  /** The standby's settings, or null for the primary. */
   private readonly settings: StandbySettings | null;
   private readonly progress: Progress = { received: 0, replayed: 0 };
   private isPromoted: boolean;
@@ -28,7 +28,7 @@ export class Membership implements ServerSource {
     this.inherited = new WatchedState({ ...cluster.watched, state: null });
   }
 
-  /** Null for a server that is alone. */
+  /** Creates a node's membership, or returns null for a standalone server. */
   static of(
     program: RunningProgram,
     settings: StandbySettings | null,
@@ -46,7 +46,7 @@ export class Membership implements ServerSource {
       : cluster.startStandby(user, database);
   }
 
-  /** The node has started, or has recovered from a crash. */
+  /** Takes up the node's role in the cluster, after it has started or recovered from a crash. */
   join(program: RunningProgram, machine: DatabaseMachine, data: DatabaseData): void {
     const { cluster, settings, progress } = this;
     const onPromotion = (): void => {

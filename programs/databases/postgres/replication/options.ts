@@ -3,17 +3,23 @@ import type { Duration } from '../../../runtime/duration.ts';
 
 /** The options of {@link postgres} for replication. */
 export interface PostgresReplicaOptions {
-  /** The name of the PostgreSQL node of which this one is a read-only standby. It takes the schema from there. */
+  /**
+   * The name of the PostgreSQL node of which this node is a read-only standby. The schema is copied from that
+   * node.
+   */
   readonly replicaOf?: string;
-  /** The most that a standby lags behind a commit, besides the network. The seed draws each lag. Default: `'100ms'`. */
+  /**
+   * The maximum time by which the standby lags behind a commit, in addition to network delay. The seed draws
+   * each lag. Default: `'100ms'`.
+   */
   readonly lag?: Duration;
-  /** Whether the primary responds only when this standby has received what it has committed. Default: `false`. */
+  /** Whether the primary acknowledges a commit only after this standby has received it. Default: `false`. */
   readonly synchronous?: boolean;
   /**
    * How long the primary must be unreachable until this standby is promoted and takes over its host name. Default: never.
    */
   readonly failover?: Duration;
-  /** Whether standbys may connect. Only a script needs to say so, since it starts them later. */
+  /** Whether standbys may connect to this node. Only needed in a script, which starts its standbys later. */
   readonly replicas?: boolean;
 }
 
@@ -22,11 +28,17 @@ export interface StandbySettings {
   readonly replicaOf: string;
   readonly maxLag: number;
   readonly isSynchronous: boolean;
-  /** Null: it is never promoted. */
+  /**
+   * How long the primary must be unreachable before a promotion, or null if the standby is never promoted.
+   */
   readonly failoverAfter: number | null;
 }
 
-/** Null for a primary. @throws {TypeError} if the options contradict each other */
+/**
+ * Validates the replication options and returns the standby's settings, or null for a primary.
+ *
+ * @throws {TypeError} if the options contradict each other
+ */
 export function standbySettings(options: PostgresReplicaOptions): StandbySettings | null {
   const { replicaOf, lag = '100ms', synchronous = false, failover } = options;
   const firstGiven = (names: readonly string[]): string | undefined =>

@@ -1,30 +1,32 @@
 import { Server as Listener } from '../../../node/net/net.ts';
 import type { Socket } from '../../../node/net/socket.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
-import type { Role } from './role.ts';
+import type { ReplicationRole } from './role.ts';
 import type { Server } from '../server.ts';
 import { REPLICATION_PORT, onPositions, standbysOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import type { StandbySettings } from './options.ts';
 
 const MIN_LAG_MICROS = 1000;
-/** How soon it notices that a standby has taken its place. */
+/** The interval at which a primary checks whether a standby has replaced it, in microseconds. */
 const FENCE_CHECK_MICROS = 500_000;
 
-interface Stream {
+interface StandbyStream {
   readonly socket: Socket;
   readonly settings: StandbySettings;
-  /** The position that it has sent, and the one that it is about to send. */
+  /**
+   * The WAL position that has been sent to the standby. `scheduled` is the position that is about to be sent.
+   */
   sent: number;
   scheduled: number;
   sendsAt: number;
 }
 
 /** Ships the log of a primary to its standbys, for one start of its node. */
-export class Primary implements Role {
+export class Primary implements ReplicationRole {
   private readonly cluster: Cluster;
   private readonly program: RunningProgram;
-  private readonly streams = new Set<Stream>();
+  private readonly streams = new Set<StandbyStream>();
   private readonly clients = new Set<Socket>();
   /** The position that each standby has acknowledged. */
   private readonly acknowledged = new Map<string, number>();
@@ -69,7 +71,7 @@ export class Primary implements Role {
   }
 
   private acceptStandby(socket: Socket): void {
-    let stream: Stream | null = null;
+    let stream: StandbyStream | null = null;
     socket.setNoDelay(true);
     socket.on('error', () => {}).on('close', () => stream !== null && this.streams.delete(stream));
     onPositions(socket, (position, line) => {
@@ -86,8 +88,11 @@ export class Primary implements Role {
     });
   }
 
-  /** A synchronous standby gets the log at once, and lags in replaying it. */
-  private schedule(stream: Stream): void {
+  /**
+   * Schedules the shipping of new WAL after a random lag. A synchronous standby gets it at once, and lags in
+   * replaying it instead.
+   */
+  private schedule(stream: StandbyStream): void {
     const { end } = this.cluster.wal;
     const { kernel } = this.program;
     const { socket, settings } = stream;
@@ -103,7 +108,7 @@ export class Primary implements Role {
     });
   }
 
-  /** After a failover, it responds to nobody, and drops its clients. */
+  /** Fences the old primary: after a failover, its clients are disconnected. */
   private checkFence(): void {
     const { cluster, program } = this;
     if (cluster.promoted === null) program.kernel.after(FENCE_CHECK_MICROS, () => this.checkFence());

@@ -30,7 +30,7 @@ function withStandby(
 
 const orders = (...ids: number[]) => ids.map((id) => ({ id }));
 
-it('lags, refuses writes, cancels conflicting queries, and follows through crashes', () =>
+it('lags, rejects writes, cancels conflicting queries, and keeps replicating through crashes', () =>
   withStandby({ lag: '5s' }, async (query, world) => {
     expect(await query('bob@replica', 'insert into orders values (2)')).toBe('25006');
     await query('ann@db', 'insert into orders values (2)');

@@ -1,10 +1,13 @@
 import type { Socket } from '../../../node/net/socket.ts';
 import type { Server } from '../server.ts';
 
-/** What a server does for its cluster. */
-export interface Role {
+/** The hooks with which a server acts as the primary or a standby of its cluster. */
+export interface ReplicationRole {
   accept?(client: Socket): void;
   afterRound(server: Server): Promise<void>;
-  /** Decides when a response leaves, in the order of the calls. Absent: at once. */
+  /**
+   * Decides when a response is sent, preserving the order of the calls. Without this hook, responses are sent
+   * at once.
+   */
   respond?(send: () => void): void;
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { RealServer, Subject } from '../../shared/testing/differential.ts';
-import { installedServer, serverUser } from '../installation.ts';
+import { findServerFolder, serverUser } from '../installation.ts';
 import { postgres } from '../postgres.ts';
 
 const STATEMENTS = [
@@ -25,7 +25,7 @@ async function start(port: number): Promise<RealServer> {
   const data = mkdtempSync(join(tmpdir(), 'lockstep-differential-'));
   if (user !== null) chownSync(data, user.uid, user.gid);
   const run = (name: string, ...args: string[]) =>
-    promisify(execFile)(join(installedServer(), name), ['-D', data, ...args], { ...user, cwd: '/' });
+    promisify(execFile)(join(findServerFolder(), name), ['-D', data, ...args], { ...user, cwd: '/' });
   await run('initdb', '-U', 'postgres', '-A', 'trust', '-N');
   const settings = {
     listen_addresses: '127.0.0.1',
