@@ -92,13 +92,13 @@ function updateProgress(
   peer: Progress,
   message: AppendResponse,
   {
-    mode = peer.mode,
-    match = peer.match,
-    next = peer.next,
-    inflight = peer.inflight,
-    sentAt = peer.sentAt,
-    since = peer.since,
-  }: Partial<Pick<Progress, 'mode' | 'match' | 'next' | 'inflight' | 'sentAt' | 'since'>>,
+    mode,
+    match,
+    next,
+    inflight,
+    sentAt,
+    since,
+  }: Pick<Progress, 'mode' | 'match' | 'next' | 'inflight' | 'sentAt' | 'since'>,
 ): Progress {
   if (
     message.round <= peer.ackedRound &&
@@ -152,7 +152,14 @@ function onAppendAccepted<M extends MachineTypes>(
   // Responses can be reordered, so the match index only ever increases (paper, figure 2).
   const match = message.index > peer.match ? message.index : peer.match;
   if (mode === 'replicate' && match === peer.match && inflight.length === 0) {
-    return updateProgress(peer, message, { match });
+    return updateProgress(peer, message, {
+      mode: peer.mode,
+      match,
+      next: peer.next,
+      inflight: peer.inflight,
+      sentAt: peer.sentAt,
+      since: peer.since,
+    });
   }
   const log = state.durable.log;
   assert(match <= lastIndex(log), 'no peer acknowledges more than the leader has');
@@ -169,6 +176,7 @@ function onAppendAccepted<M extends MachineTypes>(
         ? growWindow(peer, inflight.length - remaining.length, state.fixed.options)
         : peer;
       const after = updateProgress(resized, message, {
+        mode: peer.mode,
         match,
         next,
         inflight: remaining,
@@ -180,7 +188,15 @@ function onAppendAccepted<M extends MachineTypes>(
         : sendAppends(sendContextOf(state, role.round, now), from, after, out);
     }
     case 'probe': {
-      if (match < peer.next - 1) return updateProgress(peer, message, { match });
+      if (match < peer.next - 1)
+        return updateProgress(peer, message, {
+          mode: peer.mode,
+          match,
+          next: peer.next,
+          inflight: peer.inflight,
+          sentAt: peer.sentAt,
+          since: peer.since,
+        });
       const after = updateProgress(peer, message, {
         mode: 'replicate',
         match,
@@ -203,7 +219,14 @@ function onAppendAccepted<M extends MachineTypes>(
         });
         return sendAppends(sendContextOf(state, role.round, now), from, after, out);
       }
-      const after = updateProgress(peer, message, { match });
+      const after = updateProgress(peer, message, {
+        mode: peer.mode,
+        match,
+        next: peer.next,
+        inflight: peer.inflight,
+        sentAt: peer.sentAt,
+        since: peer.since,
+      });
       // The snapshot was lost, or the peer has it but the log has since been compacted beyond it.
       return match >= peer.next - 1 || indicatesLoss(message, peer, state)
         ? sendSnapshot(sendContextOf(state, role.round, now), from, after, out)
@@ -245,12 +268,13 @@ function onAppendRejected<M extends MachineTypes>(
     ((peer.mode === 'replicate' && message.sentAt >= peer.since) ||
       (peer.mode === 'probe' && message.index === peer.next - 1));
   if (!isCurrent) {
-    return updateProgress(peer, message, {});
+    return updateProgress(peer, message, peer);
   }
   const next = Math.max(peer.match + 1, Math.min(message.index, nextFromHint(state.durable.log, message)));
   const resized = peer.mode === 'replicate' ? shrinkWindow(peer, state.fixed.options) : peer;
   const after = updateProgress(resized, message, {
     mode: 'probe',
+    match: peer.match,
     next,
     inflight: NO_INFLIGHT,
     sentAt: now,
