@@ -31,7 +31,7 @@ it('shares a server session between the clients of PgBouncer, and reconnects aft
     expect(await other(tenant)).toEqual([{ current_user: 'ann', tenant: null }]);
   }));
 
-it('lets HAProxy balance requests, and take a server out while its checks fail', () =>
+it('lets HAProxy balance requests, and remove a server while its health checks fail', () =>
   simulate(1, async (world) => {
     const web = program('./testing/web.mjs');
     for (const name of ['a', 'b', 'client']) await world.start(name, web);
@@ -50,9 +50,12 @@ it.each([
   [pgbouncer({ to: 'bd' }), "to is 'bd', which is no other node"],
   [pgbouncer({ to: 'db', settings: { no_such: 1 } }), /does not start: .*no_such/],
   [postgres({ replicaOf: 'bd' }), "replicaOf is 'bd'"],
-])('takes mistake %# for one of the system, not for a crash', async (server, message) => {
-  const system = defineSystem({ nodes: { db: program('./testing/web.mjs'), server }, faults: [] });
-  const run = runSystem(system, 1);
-  await expect(run).rejects.toThrow(message);
-  await expect(run).rejects.toHaveProperty('cause', expect.any(ConfigurationError));
-});
+])(
+  'reports configuration mistake %# as an error in the system definition, not as a crash',
+  async (server, message) => {
+    const system = defineSystem({ nodes: { db: program('./testing/web.mjs'), server }, faults: [] });
+    const run = runSystem(system, 1);
+    await expect(run).rejects.toThrow(message);
+    await expect(run).rejects.toHaveProperty('cause', expect.any(ConfigurationError));
+  },
+);

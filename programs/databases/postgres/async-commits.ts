@@ -33,11 +33,11 @@ export class AsyncCommits {
   async holdIfAsync(messages: readonly Message[] | string): Promise<void> {
     const { server } = this.data;
     if (server === null || this.isHeld) return;
-    server.confirmsEarly ||=
+    server.usesAsyncCommit ||=
       typeof messages === 'string'
         ? messages.includes(SETTING)
         : messages.some(({ kind, body }) => (kind === 'Q' || kind === 'P') && body.includes(SETTING));
-    if (!server.confirmsEarly) return;
+    if (!server.usesAsyncCommit) return;
     this.isHeld = true;
     await server.holdCommits();
   }
@@ -58,6 +58,6 @@ export class AsyncCommits {
   /** Whether a power loss would lose acknowledged commits. */
   async hasUnflushedCommits(): Promise<boolean> {
     const { server } = this.data;
-    return server?.confirmsEarly === true && (await server.hasUnflushedWal());
+    return server?.usesAsyncCommit === true && (await server.hasUnflushedWal());
   }
 }

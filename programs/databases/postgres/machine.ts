@@ -206,11 +206,11 @@ export class DatabaseMachine {
       return this.waitForResponse(session);
     };
     let hasResponse = await openBackend();
-    if (hasResponse && session.refusal === UNKNOWN_ROLE && (await server.ensureRole(user)))
+    if (hasResponse && session.rejectionCode === UNKNOWN_ROLE && (await server.ensureRole(user)))
       hasResponse = await openBackend();
-    if (hasResponse && session.refusal === UNKNOWN_DATABASE && (await server.provideDatabase(database)))
+    if (hasResponse && session.rejectionCode === UNKNOWN_DATABASE && (await server.provideDatabase(database)))
       hasResponse = await openBackend();
-    if (hasResponse && session.refusal === null) await server.onClientConnected(database);
+    if (hasResponse && session.rejectionCode === null) await server.onClientConnected(database);
     const stored = this.data.mayStoreKeepAlive ? await storedAssignments(server, user, database) : '';
     this.setKeepAlive(
       session,
@@ -287,7 +287,7 @@ export class DatabaseMachine {
       if (/\balter\s/i.test(client.statement)) this.data.mayStoreKeepAlive = true;
       else this.setKeepAlive(session, client.statement);
     }
-    if (last?.kind === 'Z') this.clients.onResponse(client, String(last.body) !== 'I', session.answersAt);
+    if (last?.kind === 'Z') this.clients.onResponse(client, String(last.body) !== 'I', session.respondsAt);
   }
 
   /** Resumes the woken sessions one by one, in the order in which they blocked. */

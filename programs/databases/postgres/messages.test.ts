@@ -45,7 +45,7 @@ it('reads the settings of a client', () => {
   expect(parseStartupPacket(start.subarray(0, 20))).toBeNull();
   const rest = Buffer.from('Q');
   expect(parseStartupPacket(Buffer.concat([start, rest]))).toEqual({
-    opening: { kind: 'start', settings },
+    packet: { kind: 'start', settings },
     rest,
   });
 });

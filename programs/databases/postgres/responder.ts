@@ -4,7 +4,7 @@ import { encodeMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 import type { Session } from './session.ts';
 
-/** How long the server takes for an exchange, in microseconds of the run. */
+/** The range of the server's response delay, in microseconds of virtual time. */
 const SERVICE_MICROS = [50, 2000] as const;
 
 /** Sends the server's messages to its clients, after a seeded service time. */
@@ -13,7 +13,7 @@ export class Responder {
   private readonly program: RunningProgram;
   private readonly release: (send: () => void) => void;
 
-  /** `release` can delay a response further. */
+  /** Creates a responder. `release` is called when a response is due, and can delay it further. */
   constructor(data: DatabaseData, program: RunningProgram, release: Responder['release']) {
     this.data = data;
     this.program = program;
@@ -27,16 +27,18 @@ export class Responder {
     const isOver = backend?.isClosed === true;
     const service = kernel.random.int(...SERVICE_MICROS) + this.syncMicros(session);
     // Responses on a connection stay in order.
-    session.answersAt = Math.max(kernel.now + service, session.answersAt + 1);
+    session.respondsAt = Math.max(kernel.now + service, session.respondsAt + 1);
     const send = (): void => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
       if (isOver) socket.end();
     };
-    kernel.after(session.answersAt - kernel.now, () => this.release(send));
+    kernel.after(session.respondsAt - kernel.now, () => this.release(send));
   }
 
-  /** A commit is on the disk before it is confirmed. */
+  /**
+   * Returns the time to sync the session's commit to disk before it is acknowledged, or 0 if it wrote no WAL.
+   */
   private syncMicros({ backend }: Session): number {
     const machine = this.data.server?.machine;
     if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;

@@ -3,7 +3,7 @@ import { signal } from '../shared/real-process.ts';
 import { notificationsIn } from './statements.ts';
 import { Template } from './template.ts';
 
-it('marks a listener as called once, however late the real scheduler runs it', async () => {
+it('marks a listening session as signalled only once, however late the real scheduler runs it', async () => {
   const template = await Template.of(
     { schema: [], migrate: null, watched: { state: null, invariants: {} } },
     '',

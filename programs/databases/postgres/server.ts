@@ -7,67 +7,78 @@ import type { EmptyDatabase } from './load-schema.ts';
 import { MachineFile } from '../shared/machine-file.ts';
 import { signal } from '../shared/real-process.ts';
 
-/** The port in the name of its socket. */
+/** The port number in the name of the server's Unix socket. */
 const PORT = 5432;
 
-/** The database in which the simulator's own session is. */
+/** The database that the simulator's own session connects to. */
 export const ADMIN_DATABASE = 'lockstep';
-/** The one that the schema makes, until a client gives it another name. */
+/** The name of the database into which the schema is loaded, until a client renames it. */
 export const DEFAULT_DATABASE = 'postgres';
 
-/** The names of standbys begin with it. */
+/** The prefix of the server names of standbys. */
 export const STANDBY = 'standby';
 
-/** Selects from `pg_database` the databases in which clients have data. */
+/** An SQL condition on `pg_database` that selects the databases with client data. */
 export const IS_CLIENT_DATABASE = `datallowconn and not datistemplate and datname <> '${ADMIN_DATABASE}'`;
 
 const HAS_VOLATILE_STATE = `select 1 from pg_class where case relkind
   when 'S' then relpersistence <> 't' and pg_sequence_last_value(oid) is not null else relpersistence = 'u' end limit 1`;
 
-/** Data that were written down in good order, of which each run gets a copy. */
-export interface Data {
-  /** Where they are. */
+/** The data directory of a cleanly shut down server, of which each run gets a copy. */
+export interface DataDirectory {
+  /** The path of the data directory. */
   readonly folder: string;
-  /** The database that the clients use. */
+  /** The name of the database that clients use. */
   readonly database: string;
-  /** Whether some sessions confirm commits before they are written. */
-  readonly confirmsEarly: boolean;
-  /** Whether the first client to name another database than `postgres` decides which one `database` is. */
+  /** Whether some sessions use asynchronous commit. */
+  readonly usesAsyncCommit: boolean;
+  /**
+   * Whether the database has no fixed name yet. The first client that names a database other than `postgres`
+   * then determines it.
+   */
   readonly isUnnamed: boolean;
 }
 
-/** How a server begins. */
+/** Options for starting a PostgreSQL server. */
 interface StartOptions {
-  /** Absent: those in its folder. */
-  readonly data?: Data;
+  /** The data directory to copy. Default: the server uses the data already in its folder. */
+  readonly data?: DataDirectory;
 }
 
-/** A server that runs. */
+/** A running PostgreSQL server process. */
 export class Server {
   readonly machine: MachineFile;
   /** The database that has the schema, and that invariants query. */
   database: string;
-  /** Whether some sessions may confirm commits before they are written. */
-  confirmsEarly: boolean;
+  /** Whether some sessions may use asynchronous commit. */
+  usesAsyncCommit: boolean;
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
-  /** The simulator's own session. Most runs need none. */
+  /** The simulator's own session, opened on first use. Most runs need none. */
   private control: Backend | null = null;
   private isUnnamed: boolean;
   private hasWritten = false;
   isStandby: boolean;
-  /** The process that replays the log of a standby, once it is known. */
+  /** The pid of a standby's startup process, which replays the log, or null until it is known. */
   startupPid: number | null = null;
-  /** Users that only the clients of a standby have named. It cannot create roles, so they log in as `postgres`. */
+  /**
+   * Users that only a standby's clients have named. A standby cannot create roles, so they log in as
+   * `postgres`.
+   */
   private readonly guests = new Set<string>();
   private holdsBackgroundWriter = false;
 
-  private constructor(supervisor: ServerSupervisor, name: string, machine: MachineFile, data?: Data) {
+  private constructor(
+    supervisor: ServerSupervisor,
+    name: string,
+    machine: MachineFile,
+    data?: DataDirectory,
+  ) {
     this.supervisor = supervisor;
     this.name = name;
     this.machine = machine;
     this.database = data?.database ?? DEFAULT_DATABASE;
-    this.confirmsEarly = data?.confirmsEarly ?? false;
+    this.usesAsyncCommit = data?.usesAsyncCommit ?? false;
     this.isUnnamed = data?.isUnnamed ?? false;
     this.isStandby = name.startsWith(STANDBY);
   }
@@ -76,7 +87,9 @@ export class Server {
     return Server.launch(supervisor, name, start).waitUntilStarted();
   }
 
-  /** A server that is starting. Until {@link waitUntilStarted} resolves, it can only be ended. */
+  /**
+   * Starts a server without waiting for it. Until {@link waitUntilStarted} resolves, it can only be ended.
+   */
   static launch(supervisor: ServerSupervisor, name: string, { data }: StartOptions): Server {
     const machine = new MachineFile(join(supervisor.folder, `${name}.machine`));
     machine.set(START_OF_RUN * 1000, 1);
@@ -89,23 +102,23 @@ export class Server {
     return this;
   }
 
-  /** Where its data are. */
+  /** The path of the server's data directory. */
   get folder(): string {
     return join(this.supervisor.folder, this.name);
   }
 
-  /** The path of its Unix socket. */
+  /** The path of the server's Unix socket. */
   get socket(): string {
     return join(this.supervisor.folder, this.name, `.s.PGSQL.${PORT}`);
   }
 
-  /** A session for a client. */
+  /** Opens a session for a client with the given startup settings. */
   open(settings: Readonly<Record<string, string>>): Promise<Backend> {
     const isGuest = this.guests.has(settings['user'] ?? '');
     return Backend.open(this.socket, isGuest ? { ...settings, user: 'postgres' } : settings);
   }
 
-  /** One for the simulator itself. */
+  /** Opens a superuser session for the simulator, and waits until it is ready. */
   async openAdminSession(database: string): Promise<Backend> {
     const backend = await this.open({ user: 'postgres', database });
     await backend.waitUntilReady();
@@ -114,9 +127,10 @@ export class Server {
   }
 
   /**
-   * What the simulator itself asks: the first value that a statement returns. The others notice nothing of its session.
+   * Executes a statement in the simulator's own session, which is invisible to clients, and returns the first
+   * value.
    *
-   * @throws {Error} with what the server says of it
+   * @throws {Error} with the server's error message
    */
   async query(statement: string): Promise<string | null> {
     if (this.control === null || this.control.isClosed) {
@@ -125,7 +139,7 @@ export class Server {
     return this.control.query(statement);
   }
 
-  /** Like {@link query}, in a short session of this database. */
+  /** Like {@link query}, but in a temporary session of the given database. */
   async queryIn(database: string, statement: string): Promise<string | null> {
     const session = await this.openAdminSession(database);
     try {
@@ -136,7 +150,7 @@ export class Server {
     }
   }
 
-  /** Makes a user who may do everything. Returns false if there is one of that name. */
+  /** Creates a superuser with the given name. Returns false if the role already exists. */
   async ensureRole(user: string): Promise<boolean> {
     if (await this.existsInCatalog('pg_roles', 'rolname', user)) return false;
     if (this.isStandby) this.guests.add(user);
@@ -151,7 +165,10 @@ export class Server {
     this.database = name;
   }
 
-  /** A client names a database that does not exist. Returns whether it does now. */
+  /**
+   * Tries to provide a missing database that a client has named, by creating or renaming one. Returns whether
+   * it exists now.
+   */
   async provideDatabase(database: string): Promise<boolean> {
     if (this.isStandby) return false;
     if (database === DEFAULT_DATABASE) await this.query(`create database ${DEFAULT_DATABASE}`);
@@ -166,7 +183,10 @@ export class Server {
     return true;
   }
 
-  /** A client has connected. If `postgres` is empty, it has only served to create the database that invariants are about. */
+  /**
+   * Handles a successful login. If `postgres` has no tables, it only served to create the client's database,
+   * which invariants then query instead.
+   */
   async onClientConnected(database: string): Promise<void> {
     if (!this.isUnnamed || database === DEFAULT_DATABASE || database === 'template1') return;
     this.isUnnamed = false;
@@ -174,7 +194,7 @@ export class Server {
       this.database = database;
   }
 
-  /** A client has changed data. */
+  /** Records that a client has changed data. */
   markWritten(): void {
     this.hasWritten = true;
   }
@@ -194,24 +214,28 @@ export class Server {
     return (await this.query(`select 1 from ${table} where ${column} = ${quoteLiteral(name)}`)) !== null;
   }
 
-  /** Whether a session waits for another one, or for time to pass. */
+  /** Whether a session is waiting for another session or for time to pass. */
   async isWaiting(pid: number): Promise<boolean> {
     const { isIdle, waitsFor } = this.machine.process(pid);
     if (!isIdle) return false;
     if (waitsFor !== null) return waitsFor === 'others' || waitsFor === 'time';
-    // Before version 14, only a statement tells.
-    const question = `select 1 from pg_stat_get_activity(${pid}) where wait_event = 'PgSleep' or cardinality(pg_blocking_pids(${pid})) > 0`;
-    return (await this.query(question)) !== null;
+    // Before version 14, the wait state is only available through a query.
+    const query = `select 1 from pg_stat_get_activity(${pid}) where wait_event = 'PgSleep' or cardinality(pg_blocking_pids(${pid})) > 0`;
+    return (await this.query(query)) !== null;
   }
 
   /**
-   * From now on, it writes no commit that it need not write, until {@link flush}: otherwise it would do so by the real clock.
+   * Suspends the WAL writer, so that asynchronous commits stay unflushed until {@link flush}. Otherwise the
+   * real clock would decide when they are flushed.
    */
   async holdCommits(): Promise<void> {
     await this.suspendProcess('walwriter');
   }
 
-  /** With standbys, it would log the running transactions whenever the real machine lets it. */
+  /**
+   * Suspends the background writer. In a cluster, it would log the running transactions at times that the
+   * real machine decides.
+   */
   async holdBackgroundWriter(): Promise<void> {
     if (!this.holdsBackgroundWriter) await this.suspendProcess('background writer');
     this.holdsBackgroundWriter = true;
@@ -224,17 +248,17 @@ export class Server {
     if (pid !== null) signal(this.machine.process(Number(pid)).real, 'SIGSTOP');
   }
 
-  /** Ends the recovery of a standby. `trigger`: makes its startup process find the file `promote`. */
+  /** Promotes a standby to a primary. `trigger` must make its startup process find the `promote` file. */
   async promote(trigger: () => Promise<void>): Promise<void> {
     const { last } = this.machine;
     this.isStandby = false;
     await trigger();
     await this.waitUntilReady(last - 1);
-    // Otherwise the checkpoint that follows a promotion would run beside the clients.
+    // Otherwise the checkpoint that follows a promotion would run concurrently with clients.
     await this.query('checkpoint');
   }
 
-  /** Whether there is anything that it would lose with its machine. */
+  /** Whether the server has WAL that a power loss would lose. */
   async hasUnflushedWal(): Promise<boolean> {
     if (this.isStandby) return false;
     return (
@@ -242,7 +266,7 @@ export class Server {
     );
   }
 
-  /** Writes all that is committed: a commit that has to be written takes those before it along. */
+  /** Flushes all commits with one synchronous commit, which also flushes the WAL before it. */
   async flush(): Promise<void> {
     await this.query('begin');
     await this.query('set local synchronous_commit = on');
@@ -250,7 +274,7 @@ export class Server {
     await this.query('commit');
   }
 
-  /** The power is gone, and comes back: only what was written is there. */
+  /** Kills and restarts the server as after a power loss. Only flushed commits survive. */
   async restart(): Promise<void> {
     const { last } = this.machine;
     rmSync(join(this.supervisor.folder, this.name, 'postmaster.pid'));
@@ -260,17 +284,19 @@ export class Server {
     await this.waitUntilReady(last);
   }
 
-  /** Ends it at once. */
+  /** Kills the server immediately. */
   end(): void {
     this.control?.close();
     this.machine.close();
     this.supervisor.end(this.name);
   }
 
-  /** Resolves when it takes clients. `before`: the number of the process that began last before it. */
+  /**
+   * Resolves when the server accepts clients. `before` is the last pid that was assigned before it started.
+   */
   private async waitUntilReady(before = 0): Promise<void> {
     const { supervisor, name } = this;
-    // Each question whether it is ready would cost it a process.
+    // Poll the pid file, because each readiness check over a connection would use up a pid.
     while (!isReady(this.folder) || !this.areProcessesIdle(before)) {
       if (supervisor.hasEnded(name)) {
         const log = readFileSync(join(supervisor.folder, `${name}.log`), 'utf8').trim();
@@ -280,13 +306,13 @@ export class Server {
     }
   }
 
-  /** Whether the processes that it has started have begun to wait for work. */
+  /** Whether all processes that the server has started are waiting for work. */
   private areProcessesIdle(before: number): boolean {
     const started = Array.from({ length: this.machine.last - before - 1 }, (_, at) => before + 2 + at);
     return this.machine.processes(started).every(({ real, isIdle }) => real === 0 || isIdle);
   }
 
-  /** The database that the schema makes. */
+  /** Returns the database into which the schema is loaded. */
   schemaDatabase(): EmptyDatabase {
     const { database: name } = this;
     const { kind, folder } = this.supervisor;
@@ -305,28 +331,30 @@ export class Server {
     return { name, programs: kind.programs, psqlArguments, session: () => this.openAdminSession(name) };
   }
 
-  /** Ends it in good order, so that its data can be copied. */
+  /** Shuts the server down cleanly, so that its data can be copied. */
   async shutDown(): Promise<void> {
     process.kill(Number(readFileSync(join(this.supervisor.folder, `${this.name}.pid`), 'utf8')), 'SIGINT');
     while (!this.supervisor.hasEnded(this.name)) await new Promise((resolve) => setTimeout(resolve, 5));
     this.machine.close();
-    // The server would write into this one, and so into those of the runs.
+    // The server rewrites this file in place, which would affect the hard-linked copies of all runs.
     rmSync(join(this.supervisor.folder, this.name, 'postmaster.opts'));
   }
 }
 
-/** Whether the server on this data takes clients, as it notes there itself. */
+/**
+ * Whether the server with the given data directory accepts clients, according to its `postmaster.pid` file.
+ */
 export function isReady(data: string): boolean {
   const file = join(data, 'postmaster.pid');
   return existsSync(file) && /^ready/m.test(readFileSync(file, 'latin1'));
 }
 
-/** A text in a statement. */
+/** Quotes a string literal for use in a PostgreSQL statement. */
 export function quoteLiteral(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }
 
-/** A name in a statement. */
+/** Quotes an identifier for use in a PostgreSQL statement. */
 export function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }

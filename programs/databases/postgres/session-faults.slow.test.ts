@@ -120,7 +120,7 @@ describe('a hang', () => {
     (await observedRun(system, { faults: [{ at: second * SECOND, fault }], requests, span })).violation
       ?.clues;
 
-  it('says that a program no longer uses its database, and which attempts to connect have failed', async () => {
+  it('reports that a program no longer uses its database, and which connection attempts have failed', async () => {
     expect(await cluesOf({ kind: 'crash', node: 'db', signal: 'SIGKILL' }, 3.5)).toEqual([
       {
         label: 'silent',

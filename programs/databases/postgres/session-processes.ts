@@ -3,14 +3,14 @@ import type { Backend } from './backend.ts';
 import type { Server } from './server.ts';
 import type { Session } from './session.ts';
 
-/** A session, and the state of its process. */
+/** A client session with its backend and the state of the backend's process. */
 export interface SessionProcess {
   readonly session: Session;
   readonly backend: Backend;
   readonly state: ProcessState;
 }
 
-/** The processes of those sessions that have one. */
+/** Returns the process states of the sessions that have an open backend. */
 export function processesOf(server: Server | null, sessions: readonly Session[]): readonly SessionProcess[] {
   const open = sessions.flatMap((session) => {
     const { backend } = session;
@@ -23,7 +23,10 @@ export function processesOf(server: Server | null, sessions: readonly Session[])
   });
 }
 
-/** The longest blocked session that another has woken, and that is awaited or has at least `signals` pending signals. It may block again. */
+/**
+ * Returns the longest-blocked session that is awaited, or that has been woken and has at least `signals`
+ * pending signals. It may block again.
+ */
 export function findWokenSession(
   server: Server | null,
   sessions: readonly Session[],

@@ -6,44 +6,46 @@ import { errorField } from './statements.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
 
-/** After these, the server says that it is ready. */
+/** The types of the client messages to which the server responds with ReadyForQuery. */
 const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
-/** Each of these has one answer. */
+/** The types of the extended query messages, each of which gets one completion message. */
 const EXTENDED_QUERY_MESSAGES = new Set(['P', 'B', 'D', 'E', 'C']);
-/** The end of what is copied into a table. */
+/** The types of the messages that end a COPY into a table: CopyDone and CopyFail. */
 const COPY_END_MESSAGES = new Set(['c', 'f']);
 const COMPLETION_MESSAGES = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
 
-/** The connection of a client, and the session of the real server behind it. */
+/** A client's connection, and the session of the real server that serves it. */
 export class Session {
-  /** Sessions are numbered in the order in which they begin. */
+  /** The session's number, assigned in order of connection. */
   readonly id: number;
   socket: Socket;
   backend: Backend | null = null;
-  /** Since when it waits for a lock, or sleeps, by the clock of the machine; null: it does not. */
+  /**
+   * The virtual time since which the session has been waiting for a lock or sleeping, or null if it is not.
+   */
   waitsSince: number | null = null;
-  /** The number of the transaction that its client has begun; null: it has begun none. */
+  /** The number of the client's open explicit transaction, or null. */
   transaction: number | null = null;
-  /** When the last answer leaves. */
-  answersAt = 0;
+  /** The virtual time at which the latest response is sent, in microseconds. */
+  respondsAt = 0;
   /** Whether its client has disconnected while a statement was blocked. */
   isAbandoned = false;
-  private opening: Buffer | null = Buffer.alloc(0);
+  private startupBytes: Buffer | null = Buffer.alloc(0);
   private readonly reader = new MessageReader();
-  /** What the server was told last, but for rows to copy. */
+  /** The last messages sent to the server, excluding COPY data. */
   lastSent: readonly Message[] = [];
-  /** The statements that have a name, by it. */
+  /** The text of each prepared statement, by name. */
   readonly prepared = new Map<string, string>();
-  /** What the client has said, and the server has not been told. */
+  /** The client's messages that have not been sent to the server yet. */
   private readonly pendingMessages: Message[] = [];
-  /** So many answers are to come; null: all until the server is ready. */
+  /** The number of completion messages to expect, or null to wait for ReadyForQuery. */
   private expectedResponses: number | null = 0;
-  /** After an error, the server ignores everything up to the end of the exchange. */
+  /** Whether an error has occurred, after which the server ignores all messages up to the next Sync. */
   private hasFailed = false;
 
-  /** What faults and reports know of it. */
+  /** The session's record for fault injection and reports. */
   readonly client: ClientSession;
-  /** Null: it has the system's defaults. */
+  /** The session's TCP keep-alive settings, or null for the system defaults. */
   keepAlive: KeepAliveSettings | null = null;
 
   constructor(id: number, client: ClientSession) {
@@ -52,26 +54,31 @@ export class Session {
     this.socket = client.socket;
   }
 
-  /** The client has sent data. */
+  /** Buffers data received from the client. */
   receive(data: Buffer): void {
-    if (this.opening === null) this.pendingMessages.push(...this.reader.take(data));
-    else this.opening = Buffer.concat([this.opening, data]);
+    if (this.startupBytes === null) this.pendingMessages.push(...this.reader.take(data));
+    else this.startupBytes = Buffer.concat([this.startupBytes, data]);
   }
 
-  /** The next that the client says before it has a session; null: it is not whole, or there is a session. */
+  /**
+   * Returns the client's next startup packet, or null if it is incomplete or the session has already started.
+   */
   nextStartupPacket(): StartupPacket | null {
-    const found = this.opening === null ? null : parseStartupPacket(this.opening);
+    const found = this.startupBytes === null ? null : parseStartupPacket(this.startupBytes);
     if (found === null) return null;
     const { packet, rest } = found;
-    this.opening = rest;
+    this.startupBytes = rest;
     if (packet.kind === 'start') {
-      this.opening = null;
+      this.startupBytes = null;
       this.pendingMessages.push(...this.reader.take(rest));
     }
     return packet;
   }
 
-  /** What the server is told next: up to where it answers. Null: the client has not said that much. */
+  /**
+   * Returns the next messages to send to the server, up to one that makes it respond. Returns null if the
+   * client has not sent such a message yet.
+   */
   nextExchange(): readonly Message[] | null {
     const end = this.pendingMessages.findIndex(
       ({ kind }) => SYNC_MESSAGES.has(kind) || COPY_END_MESSAGES.has(kind) || kind === 'H' || kind === 'X',
@@ -82,32 +89,32 @@ export class Session {
       this.expectedResponses = this.lastSent.some(({ kind }) => kind === 'Q') ? null : 1;
       return exchange;
     }
-    const isWhole = SYNC_MESSAGES.has(exchange.at(-1)?.kind ?? '');
-    if (isWhole) this.hasFailed = false;
-    this.expectedResponses = isWhole
+    const endsWithSync = SYNC_MESSAGES.has(exchange.at(-1)?.kind ?? '');
+    if (endsWithSync) this.hasFailed = false;
+    this.expectedResponses = endsWithSync
       ? null
       : exchange.filter(({ kind }) => EXTENDED_QUERY_MESSAGES.has(kind)).length;
     this.lastSent = exchange;
     return exchange;
   }
 
-  /** The server has been opened, and says when it is ready. */
+  /** Expects a ReadyForQuery message, as after opening the backend. */
   expectReady(): void {
     this.expectedResponses = null;
   }
 
-  /** The SQLSTATE of the error with which the server has refused the connection; null if it has not. */
-  get refusal(): string | null {
+  /** The SQLSTATE with which the server rejected the connection, or null. */
+  get rejectionCode(): string | null {
     const error = this.backend?.messages.find(({ kind }) => kind === 'E');
     return error === undefined ? null : errorField(error.body, 'C');
   }
 
-  /** Whether the server has said all that it says to what it was told last. */
+  /** Whether the server has completely responded to the last messages sent to it. */
   get hasResponse(): boolean {
     const { backend, expectedResponses } = this;
     if (backend === null || backend.isClosed) return true;
     const { messages } = backend;
-    // It wants data.
+    // CopyInResponse: the server is waiting for data from the client.
     if (messages.at(-1)?.kind === 'G') return true;
     if (expectedResponses === null) return messages.at(-1)?.kind === 'Z';
     this.hasFailed ||= messages.some(({ kind }) => kind === 'E');

@@ -20,8 +20,8 @@ const TOKEN = new RegExp(
 );
 
 /**
- * The statements of a script, each as its tokens. The bodies of `DO` blocks and functions count as statements, too, and other
- * dollar-quoted strings do not. Commands of psql and the rows of `COPY` are left out.
+ * Splits a script into statements, each a list of tokens. The bodies of `DO` blocks and functions count as
+ * statements too, but other dollar-quoted strings do not. psql commands and `COPY` rows are omitted.
  */
 export function statementTokens(sql: string): readonly (readonly Token[])[] {
   const statements: (readonly Token[])[] = [];

@@ -1,15 +1,15 @@
 import type { Message } from './messages.ts';
 
-/** A value of a statement, as SQL has it. */
+/** Formats a parameter or column value as an SQL literal. */
 function formatParameter(value: Buffer | null): string {
   if (value === null) return 'null';
   const text = value.toString('utf8');
-  // A number of the client's binary form, say.
+  // The value is binary, such as a number in binary format.
   if (/[\u0000-\u0008\ufffd]/.test(text)) return '…';
   return /^-?\d+$/.test(text) ? text : `'${text.replaceAll("'", "''")}'`;
 }
 
-/** Reads the fields of a message one after the other. After its end there are only zeros. */
+/** Reads the fields of a message in order. Reading past the end yields zeros and empty strings. */
 class FieldReader {
   private readonly body: Buffer;
   private at = 0;
@@ -30,7 +30,7 @@ class FieldReader {
     return this.at > this.body.length ? 0 : this.body.readUInt16BE(this.at - 2);
   }
 
-  /** Values, each with its length before it. */
+  /** Reads a list of length-prefixed values. */
   values(): readonly (Buffer | null)[] {
     const values: (Buffer | null)[] = [];
     for (let left = this.readUInt16(); left > 0 && this.at + 4 <= this.body.length; left -= 1) {
@@ -43,7 +43,10 @@ class FieldReader {
   }
 }
 
-/** The statements that a client has executed with these messages, with their values. `prepared`: those with a name, by it. */
+/**
+ * Returns the statements that the messages execute, with their parameter values filled in. `prepared` maps
+ * statement names to texts, and is updated.
+ */
 export function statementsIn(
   messages: readonly Message[],
   prepared: Map<string, string> = new Map(),
@@ -68,17 +71,19 @@ export function statementsIn(
   return statements;
 }
 
-/** Whether the statements after this one belong to a transaction. */
+/** Whether the statement begins a transaction. */
 export function beginsTransaction(statement: string): boolean {
   return /^(?:begin|start\s+transaction)\b[^;]*;?$/i.test(statement);
 }
 
-/** Whether a transaction is over after this statement: one can also be rolled back only to a savepoint. */
+/** Whether the statement ends a transaction. A rollback to a savepoint does not. */
 export function endsTransaction(statement: string): boolean {
   return /^(?:commit|end|abort|rollback(?!.*\bto\b))\b/i.test(statement);
 }
 
-/** What the server says to a statement: its rows, or what it has done, or why it has not. */
+/**
+ * Describes the result of each statement in the server's messages: its rows, its command tag or its error.
+ */
 export function resultsIn(messages: readonly Message[]): readonly string[] {
   const results: string[] = [];
   let rows: string[] = [];
@@ -95,7 +100,7 @@ export function resultsIn(messages: readonly Message[]): readonly string[] {
   return results;
 }
 
-/** What the server tells a client who listens. */
+/** Describes the notifications in the server's messages. */
 export function notificationsIn(messages: readonly Message[]): readonly string[] {
   return messages.flatMap(({ kind, body }) => {
     if (kind !== 'A') return [];
@@ -104,7 +109,7 @@ export function notificationsIn(messages: readonly Message[]): readonly string[]
   });
 }
 
-/** A field of an error, by its letter. */
+/** Returns the field of an ErrorResponse message with the given type letter. */
 export function errorField(body: Buffer, letter: string): string {
   const fields = body.toString('utf8').split('\0');
   return fields.find((field) => field.startsWith(letter))?.slice(1) ?? '';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Template } from './template.ts';
 
-it('gives each run databases of its own, also those that few runs use', async () => {
+it('gives each run its own copy of every database, including rarely used ones', async () => {
   const template = await Template.of(
     { schema: [], migrate: null, watched: { state: null, invariants: {} } },
     '',

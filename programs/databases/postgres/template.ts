@@ -34,7 +34,7 @@ import {
   Server,
   quoteIdentifier,
 } from './server.ts';
-import type { Data } from './server.ts';
+import type { DataDirectory } from './server.ts';
 import type { TestServer } from '../shared/contents/test-server.ts';
 import { PostgresTestServer } from './test-server.ts';
 import { WatchedState } from './watched-state.ts';
@@ -42,7 +42,7 @@ import type { Watched } from '../shared/invariants.ts';
 
 const execute = promisify(execFile);
 
-/** Nothing that works in the background by a clock of its own, and nothing that is made safe for a real loss of power. */
+/** Server settings that disable timer-driven background work, and durability against a real power loss. */
 const SETTINGS = `
 listen_addresses = ''
 fsync = off
@@ -69,16 +69,26 @@ log_timezone = UTC
 
 const AUTH_OPTIONS = ['--auth-local=trust', '--auth-host=scram-sha-256'];
 
-/** What it remembers of its catalogues, it may not have written down the last changes of: see `clock/server-processes.c`. */
+/**
+ * A shell command that removes the relation cache files, which may be out of date after a restart. See
+ * `clock/server-processes.c`.
+ */
 const REMOVE_RELCACHE_INIT_FILES = 'find "$name" -name pg_internal.init -exec rm {} +';
 
-/** The names of the servers of a cluster end with it. Only they write the larger log. */
+/** The suffix of the server names in a cluster. Only these servers write the more detailed WAL. */
 const REPLICATED = '-replicated';
-/** A standby cancels a conflicting query at once: its grace period would pass in real time. */
+/**
+ * Server options for replication. A standby cancels a conflicting query at once, because its grace period
+ * would pass in real time.
+ */
 const REPLICATION = '-c wal_level=replica -c max_standby_archive_delay=0 -c wal_keep_size=1GB';
 const MARK_STANDBY = `case $name in ${STANDBY}*) : >"$name/standby.signal" ;; esac`;
 
-/** @throws {Error} if there is no server on this machine */
+/**
+ * Describes how to launch the installed PostgreSQL server.
+ *
+ * @throws {Error} if there is no server on this machine
+ */
 function installedKind(): ServerKind {
   return {
     name: 'postgres',
@@ -91,8 +101,9 @@ function installedKind(): ServerKind {
 }
 
 /**
- * The official container image has `en_US.utf8`, which most machines lack. ICU sorts text almost the same, on every machine.
- * Servers before version 15, or built without ICU, take the next entry.
+ * The `initdb` locale options to try, in order. The official container image has `en_US.utf8`, which most
+ * machines lack; ICU sorts text almost the same, on every machine. Servers before version 15, or built
+ * without ICU, use a later entry.
  */
 const LOCALES = [
   ['--locale=C.UTF-8', '--locale-provider=icu', '--icu-locale=en-US'],
@@ -100,7 +111,11 @@ const LOCALES = [
   ['--no-locale'],
 ];
 
-/** @throws {ProgramError} if the server's user may not run its programs */
+/**
+ * Runs `initdb` with the first locale that works.
+ *
+ * @throws {ProgramError} if the server's user may not execute its programs
+ */
 async function runInitdb(data: string, kind: ServerKind, locales = LOCALES): Promise<void> {
   const { programs, user } = kind;
   const [locale = [], ...others] = locales;
@@ -121,36 +136,41 @@ async function runInitdb(data: string, kind: ServerKind, locales = LOCALES): Pro
   }
 }
 
-/** Whether it was said for all sessions, by the schema, say. */
+/**
+ * A query that returns a row if `synchronous_commit` is set for a role, a database or the server, for example
+ * by the schema.
+ */
 const HAS_ASYNC_COMMIT_SETTING = `
   select 1 from pg_db_role_setting where setconfig::text like '%${EARLY}%'
   union all select 1 from pg_file_settings where name = '${EARLY}'`;
 
-/** What makes the tables of a template, as far as there is any. */
+/** The schema, migration and queries from which a template is built. */
 export interface TemplateOptions {
   readonly schema: readonly SchemaFile[];
   readonly migrate: Migration | null;
   readonly watched: Watched;
-  /** The name of the database. Absent: the schema or the first client decides. */
+  /** The name of the database. If it is absent, the schema or the first client determines it. */
   readonly database?: string | undefined;
 }
 
-/** Data that are ready to be copied. */
+/** The data directories of a template, ready to be copied. */
 interface TemplateData {
-  /** What the schema makes. */
-  readonly first: Data;
-  /** Digest of the requests of a migration command; empty without one. */
+  /** The data directory that results from the schema and the migration. */
+  readonly first: DataDirectory;
+  /** A digest of the migration command's requests. Empty if there is no migration. */
   readonly migrated: string;
-  /** What runs begin with, by the names that their first client gives. */
-  readonly named: Map<string, Data>;
+  /**
+   * The data directories that runs start from, keyed by the user and database names of their first client.
+   */
+  readonly byLogin: Map<string, DataDirectory>;
 }
 
-/** A server with a schema, of which each run gets a copy. */
+/** An initialized PostgreSQL data directory with the schema, of which each run gets a copy. */
 export class Template {
   private readonly supervisor: ServerSupervisor;
   private readonly templateData: TemplateData;
   private startedCount = 0;
-  private readonly spares = new SpareServers((data: Data) => {
+  private readonly spares = new SpareServers((data: DataDirectory) => {
     this.startedCount += 1;
     return Server.launch(this.supervisor, `run${this.startedCount}`, { data });
   });
@@ -161,9 +181,10 @@ export class Template {
   }
 
   /**
-   * Threads that begin later take the data of this one: to make them costs as much as several runs. `digest`: of what the files say.
+   * Builds the template, or reuses the one that a parent thread built, since building costs as much as
+   * several runs. `digest` identifies the contents of the files.
    *
-   * @throws {Error} that says what is wrong with one of them, or that there is no server on this machine
+   * @throws {Error} if a file is invalid, or no server is installed
    */
   static async of(templateOptions: TemplateOptions, digest: string): Promise<Template> {
     const kind = installedKind();
@@ -177,17 +198,17 @@ export class Template {
     return new Template(supervisor, templateData);
   }
 
-  /** Digest of what a migration command has done; empty without one. */
+  /** A digest of the migration command's requests. Empty if there is no migration. */
   get migrated(): string {
     return this.templateData.migrated;
   }
 
-  /** An ordinary server with a copy of these data. */
+  /** Starts an ordinary, unsimulated server on a copy of the template. */
   testServer(): Promise<TestServer> {
     return PostgresTestServer.start(this.supervisor.kind, this.templateData.first);
   }
 
-  /** Loads the SQL files, then runs the migration. `watched`: statements that are checked against the result. */
+  /** Loads the SQL files, runs the migration, and validates the `watched` queries against the result. */
   private static async build(
     supervisor: ServerSupervisor,
     { schema, migrate, watched, database: stated }: TemplateOptions,
@@ -195,14 +216,14 @@ export class Template {
     const data = join(supervisor.folder, 'template');
     await runInitdb(data, supervisor.kind);
     const version = Number.parseInt(readFileSync(join(data, 'PG_VERSION'), 'utf8'));
-    // Its processes that read and write for others do so when it suits them.
+    // The I/O workers of version 18 would run at nondeterministic times.
     const ioMethod = version >= 18 ? 'io_method = sync\n' : '';
     appendFileSync(join(data, 'postgresql.conf'), `${SETTINGS}${ioMethod}`);
     const server = await Server.start(supervisor, 'template', {});
     const first = await server.openAdminSession('template1');
     await first.query(`alter database template0 is_template false allow_connections true`);
     await first.query(`alter database template0 rename to ${ADMIN_DATABASE}`);
-    // Clients can ask what each session does. What this one does depends on real time.
+    // Clients can query each session's activity, and that of the simulator's session depends on real time.
     await first.query(`alter database ${ADMIN_DATABASE} set track_activities = off`);
     first.close();
     const prerequisites = prerequisitesOf(schema);
@@ -212,7 +233,8 @@ export class Template {
     const migrated =
       migrate === null ? '' : await runMigration(migrate, new PostgresTarget(server, supervisor.folder));
     await new WatchedState(watched).check(server);
-    // The sample of ANALYZE follows from the session's number, which would depend on how often a migration has connected.
+    // ANALYZE samples rows based on the session's pid, which would depend on how often a migration has
+    // connected.
     const database = await server.machine.withReservedPids(() => server.openAdminSession(server.database));
     for (const statement of ['analyze', 'vacuum freeze']) await database.query(statement);
     database.close();
@@ -223,36 +245,39 @@ export class Template {
       confirmsEarly: false,
       isUnnamed: stated === undefined,
     };
-    return { first: templateData, migrated, named: new Map() };
+    return { first: templateData, migrated, byLogin: new Map() };
   }
 
-  /** A server for one run, whose first client gives these names. */
+  /** Starts a server for one run, for the user and database names of its first client. */
   async start(user: string, database: string): Promise<Server> {
     return this.spares.take(await this.cachedDataFor(user, database, '')).waitUntilStarted();
   }
 
-  /** What a primary and its standbys start from. */
-  replicatedData(user: string, database: string): Promise<Data> {
+  /** Returns the data directory from which a primary and its standbys start. */
+  replicatedData(user: string, database: string): Promise<DataDirectory> {
     return this.cachedDataFor(user, database, REPLICATED);
   }
 
-  /** A server of a cluster, for one run. */
-  startReplicated(role: 'primary' | typeof STANDBY, data: Data): Promise<Server> {
+  /** Starts a primary or standby server for one run. */
+  startReplicated(role: 'primary' | typeof STANDBY, data: DataDirectory): Promise<Server> {
     this.startedCount += 1;
     return Server.start(this.supervisor, `${role}${this.startedCount}${REPLICATED}`, { data });
   }
 
-  private async cachedDataFor(user: string, database: string, suffix: string): Promise<Data> {
+  private async cachedDataFor(user: string, database: string, suffix: string): Promise<DataDirectory> {
     const names = JSON.stringify([user, database, suffix]);
-    const { named } = this.templateData;
-    const data = named.get(names) ?? (await this.createDataFor(user, database, suffix));
-    named.set(names, data);
+    const { byLogin } = this.templateData;
+    const data = byLogin.get(names) ?? (await this.createDataFor(user, database, suffix));
+    byLogin.set(names, data);
     return data;
   }
 
-  /** Has the user, and gives the database its name, where the schema has not. */
-  private async createDataFor(user: string, database: string, suffix: string): Promise<Data> {
-    const name = `template${this.templateData.named.size + 1}${suffix}`;
+  /**
+   * Creates a data directory in which the user exists and the database has the given name, unless its name is
+   * already fixed.
+   */
+  private async createDataFor(user: string, database: string, suffix: string): Promise<DataDirectory> {
+    const name = `template${this.templateData.byLogin.size + 1}${suffix}`;
     const server = await Server.start(this.supervisor, name, { data: this.templateData.first });
     await server.ensureRole(user);
     const isChoice =
@@ -260,7 +285,7 @@ export class Template {
     if (isChoice && (await server.existsInCatalog('pg_database', 'datname', database)))
       server.database = database;
     else if (isChoice) await server.renameDatabase(database);
-    const confirmsEarly = (await server.query(HAS_ASYNC_COMMIT_SETTING)) !== null;
+    const usesAsyncCommit = (await server.query(HAS_ASYNC_COMMIT_SETTING)) !== null;
     // The first session of a database writes a cache of the catalogs, which later sessions read.
     for (const each of [ADMIN_DATABASE, server.database]) (await server.openAdminSession(each)).close();
     const used = await server.query(
@@ -270,11 +295,14 @@ export class Template {
     const folder = join(this.supervisor.folder, name);
     keepOnlyDatabases(folder, String(used).split(' '), this.supervisor.kind.user);
     const isUnnamed = this.templateData.first.isUnnamed && server.database === DEFAULT_DATABASE;
-    return { folder, database: server.database, confirmsEarly, isUnnamed };
+    return { folder, database: server.database, usesAsyncCommit, isUnnamed };
   }
 }
 
-/** A role that the schema only names gets the rights that the schema grants. An owner of objects may also create more. */
+/**
+ * Creates the roles that the schema uses but does not create. They get only what the schema grants, but
+ * owners may also create objects.
+ */
 async function createRoles(server: Server, { roles, owners }: Prerequisites): Promise<void> {
   const statements = [
     ...roles.map((role) => `create role ${quoteIdentifier(role)} login`),
@@ -286,18 +314,21 @@ async function createRoles(server: Server, { roles, owners }: Prerequisites): Pr
   if (statements.length > 0) await server.queryIn(server.database, statements.join('; '));
 }
 
-/** Each file of the data costs each run the time of a link: see `clock/server-processes.c`. */
+/**
+ * Replaces unused databases with symbolic links, because each run must hard-link every file of the data
+ * directory. See `clock/server-processes.c`.
+ */
 function keepOnlyDatabases(data: string, databases: readonly string[], user: ServerKind['user']): void {
   for (const each of readdirSync(join(data, 'base'))) {
     const databaseFolder = join(data, 'base', each);
     if (!databases.includes(each)) {
       renameSync(databaseFolder, `${data}.${each}`);
       symlinkSync(`${data}.${each}`, databaseFolder);
-      // Nobody else may copy it as a link.
+      // Only the owner of a symbolic link may create a hard link to it.
       if (user !== null) lchownSync(databaseFolder, user.uid, user.gid);
       continue;
     }
-    // Where rows are seen by all, and where there is room: the server does without these, and makes them anew.
+    // The visibility and free space maps are optional, and the server recreates them.
     for (const file of readdirSync(databaseFolder))
       if (/_(?:vm|fsm)$/.test(file)) rmSync(join(databaseFolder, file));
   }

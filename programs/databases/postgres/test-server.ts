@@ -10,13 +10,16 @@ import type { ServerKind } from '../shared/server-supervisor.ts';
 import { Backend } from './backend.ts';
 import { encodeStartupMessage } from './messages.ts';
 import { ADMIN_DATABASE, quoteIdentifier, isReady, quoteLiteral } from './server.ts';
-import type { Data } from './server.ts';
+import type { DataDirectory } from './server.ts';
 import { onStartup } from './startup.ts';
 
-/** An untouched copy of the migrated database. Each database that a client names begins as a copy of it. */
+/**
+ * The name of an untouched copy of the migrated database. Each database that a client names begins as a copy
+ * of it.
+ */
 const INITIAL = 'lockstep_initial';
 
-/** `[name, columns, types]` for each table of the user. */
+/** A query that returns `[name, columns, types]` for each user table. */
 const CATALOG = `
   select coalesce(json_agg(json_build_array(name, columns, types) order by name), '[]') from (
     select c.oid::regclass::text as name, string_agg(quote_ident(attname), ',' order by attnum) as columns,
@@ -34,13 +37,13 @@ const SEQUENCES = `
 const READY = Buffer.from('Z\0\0\0\x05', 'latin1');
 const IDLE = 0x49;
 
-/** PostgreSQL for a project's tests, in which every user and every database exists. */
+/** A real PostgreSQL server for a project's own tests. Users and databases are created on demand. */
 export class PostgresTestServer implements TestServer {
   readonly kind = 'postgres';
   private readonly supervisor: ServerSupervisor;
   private readonly folder: string;
   private readonly contents = new Map<string, DatabaseContents>();
-  /** The databases that have answered a client since they were read. */
+  /** The databases that have served a client since their last snapshot. */
   private readonly stale = new Set([INITIAL]);
   private readonly inTransaction = new Set<Socket>();
   /** Schema dumps, by the result of {@link CATALOG}. */
@@ -53,15 +56,15 @@ export class PostgresTestServer implements TestServer {
     this.folder = join(supervisor.folder, TEST_SERVER);
   }
 
-  /** `kind` and `data`: those of the simulated server. */
-  static async start(kind: ServerKind, data: Data): Promise<TestServer> {
+  /** Starts a test server with the installation and the data of the simulated server. */
+  static async start(kind: ServerKind, data: DataDirectory): Promise<TestServer> {
     const prepare = 'cp -rP "$source" "$name"; find "$name" -name pg_internal.init -exec rm {} +';
     const server = new PostgresTestServer(new ServerSupervisor({ ...kind, libraries: [], prepare }));
     await startServer(server.supervisor, data.folder, () => isReady(server.folder));
     await server.inSession(ADMIN_DATABASE, (own) =>
       own.query(`create database ${INITIAL} template ${quoteIdentifier(data.database)}`),
     );
-    // Now, since a database with a session cannot be copied.
+    // Take the first snapshot now, because a database with an open session cannot be copied.
     await server.snapshot();
     return server;
   }
@@ -128,7 +131,10 @@ export class PostgresTestServer implements TestServer {
     client.pipe(backend);
   }
 
-  /** A lasting session would keep the tests from dropping or copying the database. */
+  /**
+   * Runs work in a temporary session. A persistent session would prevent the tests from dropping or copying
+   * the database.
+   */
   private async inSession<T>(database: string, work: (session: Backend) => Promise<T>): Promise<T> {
     const settings = { user: 'postgres', database, lock_timeout: '500ms', search_path: 'public' };
     const session = await Backend.open(this.socket, settings);
@@ -159,7 +165,7 @@ export class PostgresTestServer implements TestServer {
     return { kind: this.kind, database: database === INITIAL ? '' : database, schema, tables, sequences };
   }
 
-  /** Empty if `pg_dump` is not installed. */
+  /** Returns the database's schema as SQL, or an empty string if `pg_dump` is not installed. */
   private dumpSchema(database: string): Promise<string> {
     const env = { PGHOST: this.folder, PGUSER: 'postgres', PGDATABASE: database };
     const options = ['--schema-only', '--no-owner', '--no-privileges', '--lock-wait-timeout=500'];

@@ -5,7 +5,9 @@ import type { Backend } from './backend.ts';
 import type { Server } from './server.ts';
 import { errorField } from './statements.ts';
 
-/** SQLSTATE codes. Programs often create their tables when they start. */
+/**
+ * The SQLSTATE of a missing table, which is expected because programs often create their tables at startup.
+ */
 const UNDEFINED_TABLE = '42P01';
 const QUERY_CANCELED = '57014';
 
@@ -13,10 +15,10 @@ type Result = readonly Row[] | Unavailable;
 
 /** Runs the queries of `state` and `invariants` in a session of its own. */
 export class WatchedState {
-  /** The result of `state`; undefined while there is none. */
+  /** The latest result of the `state` query, or undefined if there is none. */
   rows: unknown = undefined;
   private readonly hasState: boolean;
-  private readonly sentences: readonly string[];
+  private readonly descriptions: readonly string[];
   private readonly queries: readonly string[];
   private readonly results = new InvariantResults();
   private backend: Backend | null = null;
@@ -24,7 +26,7 @@ export class WatchedState {
 
   constructor({ state, invariants }: Watched) {
     this.hasState = state !== null;
-    this.sentences = Object.keys(invariants);
+    this.descriptions = Object.keys(invariants);
     this.queries = [...(state === null ? [] : [state]), ...Object.values(invariants)].map((query) =>
       query.trim().replace(/;$/, ''),
     );
@@ -50,7 +52,9 @@ export class WatchedState {
     const state = this.hasState ? results.shift() : undefined;
     if (state !== undefined && !('cause' in state)) this.rows = state;
     else if (state?.cause === 'missing') this.rows = undefined;
-    return this.sentences.flatMap((sentence, at) => this.results.update(sentence, results[at] ?? []));
+    return this.descriptions.flatMap((description, at) =>
+      this.results.update(description, results[at] ?? []),
+    );
   }
 
   close(): void {

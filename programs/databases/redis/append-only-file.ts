@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
-/** When the server makes durable what it has written: before it answers, or once a second. */
+/** When Redis syncs its append-only file: before each reply, or once a second. */
 export type AppendFsync = 'always' | 'everysec';
 
 const PATH = '/appendonly.aof';
@@ -11,20 +11,23 @@ const SECOND = 1_000_000;
 const READ_BUFFER = Buffer.alloc(1 << 16);
 
 /**
- * The server's append-only file on the simulated disk of its machine. What the real server writes is copied there, so a loss of
- * power takes what was not synced.
+ * The server's append-only file on the simulated disk. The real server's writes are copied to it, so a power
+ * loss discards the unsynced ones.
  */
 export class AppendOnlyFile {
   private readonly program: RunningProgram;
   private readonly fsync: AppendFsync;
   private readonly node: number;
-  /** The real file to which the server appends, and how much of it is known. */
+  /** The descriptor of the real file to which the server appends. `copiedBytes` of it have been copied. */
   private realFd = -1;
   private copiedBytes = 0;
   private syncedAt = -Infinity;
   private isSyncing = false;
 
-  /** `before`: the file as the last server on this machine had it. */
+  /**
+   * Opens the file on the simulated disk. `before` is the file of the previous server on this machine, if
+   * any.
+   */
   constructor(program: RunningProgram, fsync: AppendFsync, before: AppendOnlyFile | null) {
     this.program = program;
     this.fsync = fsync;
@@ -32,19 +35,22 @@ export class AppendOnlyFile {
     const { O_CREAT, O_RDWR } = constants;
     this.node = files.inodeOf('open', files.openFile(PATH, O_RDWR | O_CREAT, 0o644)).id;
     files.disk.syncNow(files.disk.volume.root.id);
-    // A file system does not show a part of a file that it has not written yet: the file ends before it.
+    // A file system does not expose unwritten parts of a file, so the file ends at the first lost byte.
     if (before !== null) this.resize(commonLength(this.content, before.content));
   }
 
-  /** What is in it. */
+  /** The current contents of the simulated file. */
   get content(): Buffer {
     const node = this.program.files.disk.volume.nodes.get(this.node);
     return node?.kind === 'file' ? node.data.subarray(0, node.size) : Buffer.alloc(0);
   }
 
-  /** The server has started in this folder, on the {@link content}. It has dropped the half of a command at its end. */
+  /**
+   * Starts following the real file of a server that has loaded {@link content} in `folder`. The server has
+   * already truncated any incomplete last command.
+   */
   follow(folder: string): void {
-    // Redis 7 has several files: first what there was, then what is appended.
+    // Redis 7 uses several files: a base file, and an incremental file to which it appends.
     const parts = join(folder, 'appendonlydir');
     const old = join(existsSync(parts) ? parts : folder, 'appendonly.aof');
     const size = existsSync(old) ? statSync(old).size : 0;
@@ -54,7 +60,7 @@ export class AppendOnlyFile {
     this.realFd = openSync(appended === null ? old : join(parts, String(appended)), 'r');
   }
 
-  /** What the server has written since the last call is on the simulated disk, too. */
+  /** Copies the server's writes since the last call to the simulated disk. */
   copyAppended(): void {
     const { disk } = this.program.files;
     const before = this.copiedBytes;

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatExchange, commandAction, formatValue } from './command-action.ts';
-import { Commands } from './commands.ts';
+import { CommandTable } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import { encodeCommand } from './protocol.ts';
 
-it('puts what clients and servers say into words', () => {
+it('formats commands and replies for the trace', () => {
   const asked = Buffer.concat([
     encodeCommand(['SET', 'name', 'two words']),
     encodeCommand(['INCR', 'stock']),
@@ -18,7 +18,7 @@ it('puts what clients and servers say into words', () => {
   expect(formatExchange(Buffer.from('-ERR no\r\n'), 'client')).toBe('the error "ERR no"');
 });
 
-it('leaves other data alone', () => {
+it('does not format data of other protocols', () => {
   expect(formatExchange(Buffer.from('GET /orders HTTP/1.1\r\n\r\n'), 'server')).toBeNull();
   fc.assert(
     fc.property(fc.string(), fc.constantFrom('client' as const, 'server' as const), (text, to) => {
@@ -28,7 +28,7 @@ it('leaves other data alone', () => {
   );
 });
 
-/** Parts of what Redis 7 says of its commands. */
+/** Excerpts from the reply of Redis 7 to COMMAND. */
 const range = (
   flags: readonly string[],
   begin: readonly (string | number)[],
@@ -42,7 +42,7 @@ const numbered = [
   ...['flags', ['RW', 'access', 'update'], 'begin_search', ['type', 'index', 'spec', ['index', 2]]],
   ...['find_keys', ['type', 'keynum', 'spec', ['keynumidx', 0, 'firstkey', 1, 'keystep', 1]]],
 ];
-const commands = new Commands([
+const commands = new CommandTable([
   ['get', 2, ['readonly'], 1, 1, 1, [], [], [range(['RO', 'access'], ['index', 1], 0)], []],
   ['del', -2, ['write'], 1, -1, 1, [], [], [range(['RM', 'delete'], ['index', 1], -1)], []],
   ['incr', 2, ['write'], 1, 1, 1, [], [], [range(['RW', 'access', 'update'], ['index', 1], 0)], []],
@@ -58,7 +58,7 @@ const commands = new Commands([
     [],
     [range(['RO'], ['keyword', 'STREAMS', 'startfrom', 1], -1, 2)],
   ],
-  // As Redis 6 does.
+  // This entry has the format of Redis 6.
   ['mset', -3, ['write'], 1, -1, 2, []],
 ] as never);
 
@@ -70,14 +70,14 @@ it.each([
   ['XREAD COUNT 1 STREAMS a b 0 0', ['a', 'b'], []],
   ['MSET a 1 b 2', [], ['a', 'b']],
   ['PING', [], []],
-])('knows what is touched by %s', (command, reads, changes) => {
-  expect(commandAction({ command: command.split(' '), answer: 'OK' }, commands)).toMatchObject({
+])('finds the keys that %s reads and changes', (command, reads, changes) => {
+  expect(commandAction({ command: command.split(' '), reply: 'OK' }, commands)).toMatchObject({
     reads,
     changes,
   });
 });
 
-it('gives each command its answer, also those of a transaction', () => {
+it('matches each command with its reply, including those of a transaction', () => {
   const conversation = new Conversation();
   const ask = (...texts: readonly string[]): void => {
     for (const text of texts) conversation.fromClient(encodeCommand(text.split(' ')));
@@ -85,7 +85,7 @@ it('gives each command its answer, also those of a transaction', () => {
   const answers = (text: string): readonly string[] =>
     conversation
       .fromServer(Buffer.from(text))
-      .map(({ command, answer: response }) => `${command.join(' ')}: ${formatValue(response)}`);
+      .map(({ command, reply: response }) => `${command.join(' ')}: ${formatValue(response)}`);
   ask('SUBSCRIBE one two', 'PING');
   const subscribed = (name: string): string => `*3\r\n$9\r\nsubscribe\r\n$3\r\n${name}\r\n:1\r\n`;
   expect(

@@ -1,14 +1,14 @@
 import type { ToldAction } from '../../../sim/index.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
-import type { Commands } from './commands.ts';
+import type { CommandTable } from './commands.ts';
 import type { CompletedCommand } from './conversation.ts';
 import { CommandReader, ErrorReply, ValueReader, textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
-/** A command as the trace has it, with the keys that it depends on, and those that it changes. */
+/** Returns the trace action for a command, with the keys that it reads and changes. */
 export function commandAction(
-  { command, answer: response }: CompletedCommand,
-  commands: Commands,
+  { command, reply: response }: CompletedCommand,
+  commands: CommandTable,
 ): ToldAction {
   const { reads, changes } = commands.keysIn(command);
   const did = {
@@ -20,7 +20,7 @@ export function commandAction(
   return { did, reads, changes: did.changes };
 }
 
-/** What the server answers, as a person reads it. */
+/** Formats a server reply for people to read. */
 export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
   if (value instanceof ErrorReply) return `the error "${value.message}"`;
@@ -32,25 +32,25 @@ export function formatValue(value: Value): string {
   return textIn(value);
 }
 
-/** What a client says to a Redis server, or the server to it; null: these are other bytes. */
+/** Formats Redis commands or replies for the trace. Returns null if the bytes belong to another protocol. */
 export function formatExchange(bytes: Buffer, to: 'client' | 'server'): string | null {
-  if (bytes.length === 0 || !isWhole(bytes)) return null;
+  if (bytes.length === 0 || !isComplete(bytes)) return null;
   if (to === 'client') {
     const found = new ValueReader().take(bytes);
     return found.length === 0 ? null : found.map(({ value }) => formatValue(value)).join('; ');
   }
   if (!bytes.subarray(0, 1).equals(Buffer.from('*'))) return null;
   const commands = new CommandReader().take(bytes);
-  return commands.length === 0 ? null : commands.map((args) => args.map(formatWord).join(' ')).join('; ');
+  return commands.length === 0 ? null : commands.map((args) => args.map(formatArgument).join(' ')).join('; ');
 }
 
-function isWhole(bytes: Buffer): boolean {
+function isComplete(bytes: Buffer): boolean {
   const reader = new ValueReader();
   reader.take(bytes);
   return reader.isEmpty;
 }
 
-/** As it is typed. */
-function formatWord(word: string): string {
+/** Formats a command argument as it would be typed, with quotes if needed. */
+function formatArgument(word: string): string {
   return word === '' || /[\s"']/.test(word) ? JSON.stringify(word) : word;
 }

@@ -1,42 +1,42 @@
 import { textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
-/** Where the keys of a command stand, and what it does to them. */
+/** The position of some keys in a command, and whether the command reads or changes them. */
 interface KeySpec {
   readonly reads: boolean;
   readonly changes: boolean;
-  /** The keys of a command, given as its words. */
+  /** Returns the keys among a command's arguments. */
   keysOf(args: readonly string[]): readonly string[];
 }
 
-/** What a command does, as the server describes it. */
+/** A command's metadata, from the server's reply to `COMMAND`. */
 interface CommandInfo {
-  /** Whether it changes nothing. */
-  readonly isReading: boolean;
-  readonly places: readonly KeySpec[];
+  /** Whether the command is read-only and does not block. */
+  readonly isReadOnly: boolean;
+  readonly keySpecs: readonly KeySpec[];
 }
 
 /** The keys that a command reads, and those that it changes. */
-export interface Touched {
+export interface TouchedKeys {
   readonly reads: readonly string[];
   readonly changes: readonly string[];
 }
 
-/** All commands of a server, as it describes them itself (`COMMAND`). */
-export class Commands {
+/** The table of a server's commands, built from its reply to `COMMAND`. */
+export class CommandTable {
   private readonly infoByName = new Map<string, CommandInfo>();
 
   constructor(response: Value) {
     for (const entry of listIn(response)) this.add(entry);
   }
 
-  /** Whether a command changes nothing, and waits for nothing. */
+  /** Whether a command is read-only and does not block. */
   isReadOnly(args: readonly string[]): boolean {
-    return this.find(args)?.isReading === true;
+    return this.find(args)?.isReadOnly === true;
   }
 
-  keysIn(args: readonly string[]): Touched {
-    const places = this.find(args)?.places ?? [];
+  keysIn(args: readonly string[]): TouchedKeys {
+    const places = this.find(args)?.keySpecs ?? [];
     const keys = (does: 'reads' | 'changes'): readonly string[] => [
       ...new Set(places.flatMap((each) => (each[does] ? each.keysOf(args) : []))),
     ];
@@ -53,9 +53,9 @@ export class Commands {
     const has = (flag: string): boolean => listIn(flags).includes(flag);
     const inFlags = { reads: !has('write'), changes: has('write') };
     this.infoByName.set(textIn(name), {
-      isReading: has('readonly') && !has('blocking'),
-      // Redis 6 has only the first two words for keys.
-      places: Array.isArray(specs)
+      isReadOnly: has('readonly') && !has('blocking'),
+      // Redis 6 has no key specifications, only the first key, last key and step.
+      keySpecs: Array.isArray(specs)
         ? listIn(specs).map(parseKeySpec)
         : [
             {
@@ -72,7 +72,7 @@ function listIn(value: Value | undefined): readonly Value[] {
   return Array.isArray(value) ? (value as readonly Value[]) : [];
 }
 
-/** Names and values that follow each other. */
+/** Converts a flat list of alternating names and values to a map. */
 function fieldsIn(value: Value | undefined): ReadonlyMap<string, Value> {
   const list = listIn(value);
   const fields = new Map<string, Value>();
@@ -80,7 +80,7 @@ function fieldsIn(value: Value | undefined): ReadonlyMap<string, Value> {
   return fields;
 }
 
-/** A place that the server describes: where to begin, and how to go on from there. */
+/** Parses a key specification: where the search for keys begins, and how it continues. */
 function parseKeySpec(described: Value): KeySpec {
   const fields = fieldsIn(described);
   const flags = listIn(fields.get('flags'));
@@ -107,7 +107,10 @@ function parseKeySpec(described: Value): KeySpec {
   };
 }
 
-/** The words from the first key to the last one, which is counted from the first, or from the end. `limit`: as a part of the rest. */
+/**
+ * Returns a function that selects a range of keys. `last` counts from the first key, or from the end if it is
+ * negative. A `limit` above 1 selects that fraction of the remaining arguments.
+ */
 function rangeOf(
   first: (args: readonly string[]) => number,
   last: number,

@@ -1,22 +1,22 @@
 import { CommandReader, ValueReader } from './protocol.ts';
 import type { ParsedValue, Value } from './protocol.ts';
 
-/** A command that the server has carried out, with its words, and what it has answered. */
+/** An executed command with its arguments, and the server's reply. */
 export interface CompletedCommand {
   readonly command: readonly string[];
-  readonly answer: Value;
+  readonly reply: Value;
 }
 
-/** What a channel says, and what the server says of a subscription. */
+/** The kinds of Pub/Sub messages, which are not replies to a command. */
 const MESSAGES = new Set(['message', 'pmessage', 'smessage']);
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 
-/** What a client and the server say to each other: answers come in the order of the commands. */
+/** Matches a server's replies to one client's commands. Replies arrive in the order of the commands. */
 export class Conversation {
   private readonly commandReader = new CommandReader();
   private readonly replyReader = new ValueReader();
   private readonly waiting: (readonly string[])[] = [];
-  /** The commands of a transaction that is not carried out yet. */
+  /** The commands of a transaction that are queued for `EXEC`. */
   private queued: (readonly string[])[] = [];
 
   /** Whether commands are queued for `EXEC`. */
@@ -24,14 +24,14 @@ export class Conversation {
     return this.queued.length > 0;
   }
 
-  /** The client has sent data. Returns the commands that are whole now. */
+  /** Processes data from the client, and returns the commands that are now complete. */
   fromClient(data: Buffer): readonly (readonly string[])[] {
     const commands = this.commandReader.take(data);
     this.waiting.push(...commands);
     return commands;
   }
 
-  /** The server has answered. Returns what it has carried out. */
+  /** Processes data from the server, and returns the commands that it has completed. */
   fromServer(data: Buffer): readonly CompletedCommand[] {
     return this.replyReader.take(data).flatMap((found) => this.matchReply(found));
   }
@@ -41,7 +41,7 @@ export class Conversation {
     const [next] = this.waiting;
     const name = next?.[0]?.toLowerCase() ?? '';
     if (MESSAGES.has(kind)) return [];
-    // There is one for each channel.
+    // A subscription command gets one reply for each channel.
     if ((isPushed || SUBSCRIPTION.test(kind)) && name !== kind) return [];
     if (next === undefined) return [];
     this.waiting.shift();
@@ -49,12 +49,12 @@ export class Conversation {
       this.queued.push(next);
       return [];
     }
-    if (name !== 'exec' && name !== 'discard') return [{ command: next, answer: value }];
+    if (name !== 'exec' && name !== 'discard') return [{ command: next, reply: value }];
     const { queued } = this;
     this.queued = [];
-    // Null: something that was watched has changed.
+    // EXEC returns null if a watched key has changed.
     return Array.isArray(value)
-      ? queued.map((command, at) => ({ command, answer: (value as readonly Value[])[at] ?? null }))
-      : [{ command: next, answer: value }];
+      ? queued.map((command, at) => ({ command, reply: (value as readonly Value[])[at] ?? null }))
+      : [{ command: next, reply: value }];
   }
 }

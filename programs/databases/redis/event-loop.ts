@@ -1,21 +1,24 @@
 import { connect, createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
 
-/** What a server with one event loop reports whenever it has nothing left to do, as `clock/event-loop.c` writes it. */
-interface Report {
-  /** How often it was let go on. */
+/**
+ * The counters that a single-threaded server reports whenever it becomes idle, as written by
+ * `clock/event-loop.c`.
+ */
+interface IdleReport {
+  /** The number of rounds that the server has been allowed to run. */
   readonly rounds: number;
   readonly read: number;
   readonly written: number;
   readonly open: number;
   readonly unwritten: number;
-  /** Milliseconds until it goes on by itself; -1: it does not. */
+  /** The milliseconds until the server's next timer, or -1 if it has none. */
   readonly wait: number;
 }
 
 const REPORT_BYTES = 48;
 
-function parseReport(bytes: Buffer): Report {
+function parseReport(bytes: Buffer): IdleReport {
   const [rounds = 0, read = 0, written = 0, open = 0, unwritten = 0, wait = 0] = Array.from(
     { length: REPORT_BYTES / 8 },
     (_field, at) => Number(bytes.readBigInt64LE(8 * at)),
@@ -24,22 +27,22 @@ function parseReport(bytes: Buffer): Report {
 }
 
 /**
- * Lets a real server work in rounds, so that nothing depends on how fast it is. A round is over when what both sides have read and
- * written agrees.
+ * Runs a real server in rounds, so that nothing depends on its speed. A round ends when both sides agree on
+ * the number of bytes read and written.
  */
 export class EventLoop {
   hasEnded = false;
   private readonly listener: Server;
   private server: Socket | null = null;
-  private last: Report | null = null;
-  /** What the server listens to, besides the connections from here. */
+  private last: IdleReport | null = null;
+  /** The number of descriptors that the server polls besides the simulator's connections. */
   private others = 0;
   private unread = Buffer.alloc(0);
   private rounds = 0;
   private sent = 0;
   private received = 0;
   private open = 0;
-  /** Whether the server has closed a connection since it rested, perhaps before it had read all. */
+  /** Whether the server has closed a connection since it was last idle, possibly with unread data. */
   private hasClosed = false;
   private resume: (() => void) | null = null;
 
@@ -54,7 +57,7 @@ export class EventLoop {
     });
   }
 
-  /** `path`: where the server will report. */
+  /** Listens on the Unix socket at `path`, to which the server will send its reports. */
   static listen(path: string): Promise<EventLoop> {
     return new Promise((resolve, reject) => {
       const listener = createServer();
@@ -63,7 +66,7 @@ export class EventLoop {
     });
   }
 
-  /** Resolves when the server has started. Returns false if it has not. */
+  /** Resolves to true when the server has started, or to false if it exits first. */
   async waitUntilStarted(): Promise<boolean> {
     while (this.last === null && !this.hasEnded) await this.waitForChange();
     this.others = this.last?.open ?? 0;
@@ -71,10 +74,10 @@ export class EventLoop {
   }
 
   /**
-   * Lets the server do what it is asked for, and what is due by its clock. Resolves when it has nothing left to do, and all that it
-   * has said has arrived.
+   * Lets the server process its pending input and due timers. Resolves when it is idle and all its output has
+   * arrived.
    *
-   * @throws {Error} if it has ended
+   * @throws {Error} if the server has exited
    */
   async run(): Promise<void> {
     do {
@@ -84,18 +87,18 @@ export class EventLoop {
         if (this.hasEnded) throw new Error('the server has ended');
         await this.waitForChange();
       }
-      // There may be more than the connections hold at once.
+      // There may be more data than the socket buffers hold at once.
     } while (!this.isDrained);
     this.sent = this.last?.read ?? 0;
     this.hasClosed = false;
   }
 
-  /** Milliseconds until it goes on by itself, counted from when it came to rest. */
+  /** The milliseconds from when the server became idle until its next timer, or -1 if it has none. */
   get wait(): number {
     return this.last?.wait ?? -1;
   }
 
-  /** The server will not start, or has ended. */
+  /** Records that the server has failed to start, or has exited. */
   end(): void {
     this.hasEnded = true;
     this.resume?.();
@@ -106,9 +109,9 @@ export class EventLoop {
     this.listener.close();
   }
 
-  /** A connection to the server, which listens at this path. */
+  /** Opens a connection to the server's Unix socket at `path`. */
   connect(path: string): Promise<Connection> {
-    const counter: Counter = {
+    const counter: TrafficCounter = {
       sent: (bytes) => {
         this.sent += bytes;
       },
@@ -166,8 +169,8 @@ export class EventLoop {
   }
 }
 
-/** Receives what happens on a connection. */
-interface Counter {
+/** Callbacks that count the traffic and the closing of a connection. */
+interface TrafficCounter {
   sent(bytes: number): void;
   received(bytes: number): void;
   closed(byServer: boolean): void;
@@ -178,9 +181,9 @@ export class Connection {
   isClosed = false;
   private chunks: Buffer[] = [];
   private readonly socket: Socket;
-  private readonly counter: Counter;
+  private readonly counter: TrafficCounter;
 
-  constructor(socket: Socket, counter: Counter) {
+  constructor(socket: Socket, counter: TrafficCounter) {
     this.socket = socket;
     this.counter = counter;
     socket.unref();
@@ -198,7 +201,7 @@ export class Connection {
     this.socket.write(data);
   }
 
-  /** What the server has said since the last call. */
+  /** Returns the bytes received from the server since the last call. */
   take(): Buffer {
     const chunks = Buffer.concat(this.chunks);
     this.chunks = [];

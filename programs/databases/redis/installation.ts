@@ -5,11 +5,11 @@ import { ProgramError } from '../../runtime/program-error.ts';
 const SERVERS = ['redis-server', 'valkey-server'];
 
 /**
- * The path of the Redis server on this machine, or of Valkey's.
+ * Returns the path of the installed Redis or Valkey server.
  *
- * @throws {ProgramError} that says how to get one
+ * @throws {ProgramError} with installation instructions if there is none
  */
-export function installedServer(
+export function findRedisServer(
   machine: { readonly platform: string; readonly arch: string } = process,
   folders: readonly string[] = (process.env['PATH'] ?? '').split(delimiter),
 ): string {

@@ -6,13 +6,13 @@ import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { AppendOnlyFile } from './append-only-file.ts';
 import { commandAction } from './command-action.ts';
-import type { Commands } from './commands.ts';
+import type { CommandTable } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import type { Connection } from './event-loop.ts';
 import { maskReplies } from './masked.ts';
-import type { Observer } from './observer.ts';
+import type { StateObserver } from './observer.ts';
 import { ErrorReply, ValueReader, encodeCommand, textIn } from './protocol.ts';
-import { refuseCommand } from './refused.ts';
+import { assertCommandSupported } from './refused.ts';
 import type { RedisServer } from './server.ts';
 import { writeSnapshot } from './snapshot.ts';
 import { Users } from './users.ts';
@@ -20,56 +20,59 @@ import { SECOND } from '../../../sim/index.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
 
-/** How long the server takes for what arrives at once, in microseconds of the run. */
+/** The range of the server's reply delay, in microseconds of virtual time. */
 const SERVICE_MICROS = [20, 300] as const;
 
-/** Within this time, the server has written what it could not while the disk was full. */
+/** The time within which the server retries a write that failed on a full disk, in microseconds. */
 const RETRY_MICROS = 2_000_000;
 
-/** So much the server reads at once. */
+/** The maximum number of bytes that the server reads at once. */
 const READ_BYTES = 16_384;
 
 /** A client of the simulated machine, and its connection to the real server. */
 interface Client {
-  /** Where it is answered. */
+  /** The simulated socket to which replies are written. */
   socket: Socket;
   readonly connection: Connection;
   readonly conversation: Conversation;
   readonly session: ClientSession;
-  /** When the last answer leaves. */
-  answersAt: number;
+  /** The virtual time at which the latest reply is sent, in microseconds. */
+  respondsAt: number;
 }
 
-/** What a machine consists of. */
+/** The components of a {@link RedisMachine}. */
 interface MachineOptions {
   readonly server: RedisServer;
   readonly program: RunningProgram;
-  readonly commands: Commands;
-  /** Null: the server has no append-only file. */
+  readonly commands: CommandTable;
+  /** The append-only file, or null if the server has none. */
   readonly log: AppendOnlyFile | null;
-  readonly observer: Observer;
-  /** What it has loaded; null: nothing. */
+  readonly observer: StateObserver;
+  /** The RDB snapshot that the server has loaded, or null. */
   readonly snapshot: Buffer | null;
 }
 
-/** Carries what clients say to the real server, and back. Virtual time stands still until the server has nothing left to do. */
+/**
+ * Relays bytes between simulated clients and the real Redis server. Virtual time stops until the server is
+ * idle.
+ */
 export class RedisMachine {
   readonly log: AppendOnlyFile | null;
-  readonly observer: Observer;
-  /** The last one that it has written or loaded. */
+  readonly observer: StateObserver;
+  /** The last RDB snapshot that the server has written or loaded, or null. */
   snapshot: Buffer | null;
   private readonly server: RedisServer;
   private readonly program: RunningProgram;
-  private readonly commands: Commands;
+  private readonly commands: CommandTable;
   private readonly users: Users;
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
   private adminConnection: Connection | null = null;
   private readonly sessions: ClientSessions;
-  /** Its `tcp-keepalive` for new connections, in seconds; 0: off. */
+  /** The `tcp-keepalive` setting for new connections, in seconds. 0 disables it. */
   private keepAliveSeconds = 300;
   private alarm: Timer | null = null;
-  /** When its disk was last seen full. */
+  /** The last time at which the disk was seen to be full. */
   private fullAt = -Infinity;
 
   constructor({ server, program, commands, log, observer, snapshot }: MachineOptions) {
@@ -91,7 +94,7 @@ export class RedisMachine {
     let client: Client | null = null;
     const session = this.sessions.open(socket);
     const idle = this.keepAliveSeconds;
-    // As Redis sets them: a dead client is dropped after twice that time.
+    // These are the values that Redis sets: a dead client is dropped after twice the idle time.
     if (idle > 0)
       socket._keepAlive({
         idle: idle * SECOND,
@@ -101,7 +104,7 @@ export class RedisMachine {
       });
     this.enqueue(async () => {
       const connection = await this.server.connect();
-      client = { socket, session, connection, conversation: new Conversation(), answersAt: 0 };
+      client = { socket, session, connection, conversation: new Conversation(), respondsAt: 0 };
       this.clients.add(client);
     });
     acceptPlainOrTls(socket, (end) => {
@@ -110,7 +113,7 @@ export class RedisMachine {
         this.enqueue(async () => {
           if (client === null || (session.statement === '' && !this.sessions.onLogin(session))) return;
           for (const command of client.conversation.fromClient(data)) {
-            refuseCommand(this.program.name, command);
+            assertCommandSupported(this.program.name, command);
             if (!this.sessions.onStatement(session, statementOf(command))) return;
             await this.users.ensureUser(command);
           }
@@ -127,7 +130,7 @@ export class RedisMachine {
     });
   }
 
-  /** The power is gone, or the server was killed. */
+  /** Stops the real server after a power loss or a kill. */
   end(): void {
     this.server.end();
     this.log?.close();
@@ -145,13 +148,13 @@ export class RedisMachine {
     return textIn(value);
   }
 
-  /** The server keeps its data before it ends. */
+  /** Handles SIGTERM: saves a snapshot unless there is an append-only file, and exits. */
   private shutDown(): void {
     this.tasks.add(async () => {
       const { program, log } = this;
       this.syncMachineFile();
       if (log === null) {
-        // It goes on if it cannot.
+        // Redis keeps running if it cannot save.
         if (program.files.disk.isFull) return;
         this.snapshot = await this.server.snapshot();
         writeSnapshot(program, this.snapshot);
@@ -160,14 +163,14 @@ export class RedisMachine {
     });
   }
 
-  /** Virtual time stands still until the server has done all that follows from this. */
+  /** Enqueues work on the server. Virtual time stops until the server has processed all its consequences. */
   private enqueue(work: () => void | Promise<void>, bytes = 0): void {
     this.tasks.add(async () => {
       const { program, server } = this;
       this.syncMachineFile();
       try {
         await work();
-        // The server would be asked what it has before it has read all.
+        // Otherwise the state queries would run before the server has read all of this input.
         if (bytes >= READ_BYTES) await server.run();
         await this.observer.sendQueries();
         await server.run();
@@ -189,7 +192,7 @@ export class RedisMachine {
     this.server.machine.set(now, kernel.random.int(0, 2 ** 48), files.disk.isFull);
   }
 
-  /** What the server has said leaves the machine, after the time that the seed gives it. */
+  /** Forwards the server's output to a client after a seeded random delay. */
   private reply(client: Client): void {
     const { socket, connection, conversation } = client;
     const { kernel, files } = this.program;
@@ -198,31 +201,33 @@ export class RedisMachine {
     if (bytes.length === 0 && !isOver) return;
     for (const done of conversation.fromServer(bytes)) {
       files.disk.trace(() => commandAction(done, this.commands));
-      if (done.answer instanceof ErrorReply)
-        this.sessions.onError(client.session, done.answer.message, statementOf(done.command));
-      if (done.answer === 'OK') this.keepAliveSeconds = keepAliveSetBy(done.command) ?? this.keepAliveSeconds;
+      if (done.reply instanceof ErrorReply)
+        this.sessions.onError(client.session, done.reply.message, statementOf(done.command));
+      if (done.reply === 'OK') this.keepAliveSeconds = keepAliveSetBy(done.command) ?? this.keepAliveSeconds;
     }
     if (isOver) this.clients.delete(client);
-    // Answers on a connection stay in order.
-    client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
-    this.sessions.onResponse(client.session, conversation.isInTransaction, client.answersAt);
-    kernel.after(client.answersAt - kernel.now, () => {
+    // Replies on a connection stay in order.
+    client.respondsAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.respondsAt + 1);
+    this.sessions.onResponse(client.session, conversation.isInTransaction, client.respondsAt);
+    kernel.after(client.respondsAt - kernel.now, () => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
       if (isOver) socket.end();
     });
   }
 
-  /** Whether the server may have something to write that it could not: it tries again each second. */
+  /** Whether the server may still be retrying, once a second, a write that failed on a full disk. */
   private get isRetryingWrite(): boolean {
     const { kernel, files } = this.program;
     if (this.log !== null && files.disk.isFull) this.fullAt = kernel.now;
     return kernel.now - this.fullAt < RETRY_MICROS;
   }
 
-  /** Keys expire and clients stop waiting as time passes: the server looks for them several times a second. */
+  /**
+   * Schedules a round for the server's next timer, in which it expires keys and times out blocked clients.
+   */
   private setAlarm(): void {
-    if (this.alarm !== null || !(this.observer.goesOn || this.isRetryingWrite)) return;
+    if (this.alarm !== null || !(this.observer.hasTimers || this.isRetryingWrite)) return;
     this.alarm = this.program.kernel.after(this.server.wait * 1000, () => {
       this.alarm = null;
       this.enqueue(() => {});
@@ -230,14 +235,14 @@ export class RedisMachine {
   }
 }
 
-/** The value of `CONFIG SET tcp-keepalive`; null for any other command. */
+/** Returns the value that a `CONFIG SET tcp-keepalive` command sets, or null for any other command. */
 function keepAliveSetBy(command: readonly string[]): number | null {
   if (command[0]?.toLowerCase() !== 'config') return null;
   const at = command.findIndex((word) => word.toLowerCase() === 'tcp-keepalive');
   return at < 0 ? null : Number(command[at + 1]);
 }
 
-/** A command as reports name it: with its first argument, which is mostly the key. */
+/** Returns a command's label for reports: its name and first argument, which is usually the key. */
 function statementOf(command: readonly string[]): string {
   return command.slice(0, 2).join(' ');
 }

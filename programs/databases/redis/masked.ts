@@ -1,4 +1,4 @@
-/** Lines of INFO that tell of the real machine. */
+/** Matches the lines of INFO that describe the real machine. */
 const HOST_INFO_LINES =
   /^((?:os|gcc_version|executable|config_file|total_system_memory\w*|used_memory_rss\w*|rss_overhead\w*|mem_fragmentation\w*|allocator_\w+|used_cpu_\w+|total_net_output_bytes|instantaneous_output_kbps):).*$/gm;
 const INFO = /^(?:txt:)?# [A-Z]\w+\r\n/;
@@ -6,13 +6,13 @@ const INFO = /^(?:txt:)?# [A-Z]\w+\r\n/;
 const BULK = new Set(Buffer.from('$=!'));
 const LINE = '\r\n';
 
-/** What a server without passwords says to a client that has one. One that has them says that it is right. */
+/** The error with which a server without passwords replies to AUTH. It is replaced with OK. */
 const NO_PASSWORD_ERROR = Buffer.from('-ERR AUTH <password> called without any password');
 const OK_REPLY = Buffer.from('+OK\r\n');
 
 /**
- * What the server says, without what differs in each run: where its files are, and what it needs of the real machine. Passwords are
- * right.
+ * Masks the parts of replies that differ between runs: the server's folder, and facts about the real machine.
+ * Also makes every password succeed.
  */
 export function maskReplies(bytes: Buffer, folder: string): Buffer {
   if (!bytes.includes(folder) && !bytes.includes('\n# ') && !bytes.includes(NO_PASSWORD_ERROR)) return bytes;

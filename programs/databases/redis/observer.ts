@@ -1,38 +1,43 @@
 import { ProgramError } from '../../runtime/program-error.ts';
-import type { Commands } from './commands.ts';
+import type { CommandTable } from './commands.ts';
 import type { Connection } from './event-loop.ts';
 import { ErrorReply, ValueReader, textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
 type OwnConnection = Pick<Connection, 'isClosed' | 'send' | 'take'>;
 
-/** A server that handles what was sent to it when it is run. */
+/** A server that processes its pending input when `run` is called. */
 export interface ObservedServer {
   connect(): Promise<OwnConnection>;
   run(): Promise<void>;
 }
 
-/** Asked each time, besides the commands of a state: whether clients wait for a time, and whether keys expire. */
+/**
+ * The commands sent along with the state commands, to learn whether clients have timeouts and whether keys
+ * expire.
+ */
 const INFO_COMMANDS = ['INFO clients', 'INFO keyspace'];
 const HAS_TIMERS = /^clients_in_timeout_table:[1-9]|,expires=[1-9]/m;
 
-/** Asks the server what it has, on a connection of the simulator's own, together with what clients ask for. */
-export class Observer {
-  /** What some commands return, by their names; undefined: nothing is known yet. */
-  seen: unknown = undefined;
-  /** Whether something happens in the server as time passes. */
-  goesOn = false;
+/**
+ * Reads a Redis server's state on the simulator's own connection, in the same round as the clients' commands.
+ */
+export class StateObserver {
+  /** The replies to the state commands by name, or undefined before the first refresh. */
+  observedState: unknown = undefined;
+  /** Whether the server has pending timers: keys that expire, or clients with timeouts. */
+  hasTimers = false;
   private readonly server: ObservedServer;
   private readonly state: readonly (readonly [name: string, command: string])[];
   private readonly request: Buffer;
   private connection: OwnConnection | null = null;
 
   /**
-   * `state`: the commands, by name.
+   * Creates an observer for the `state` commands, which are keyed by name.
    *
-   * @throws {ProgramError} if one could change something
+   * @throws {ProgramError} if a command is not read-only
    */
-  constructor(server: ObservedServer, state: Readonly<Record<string, string>>, known: Commands) {
+  constructor(server: ObservedServer, state: Readonly<Record<string, string>>, known: CommandTable) {
     this.server = server;
     this.state = Object.entries(state);
     for (const [, command] of this.state) {
@@ -42,7 +47,7 @@ export class Observer {
         null,
       );
     }
-    // As a person types them, with quotation marks: the server reads them.
+    // Send inline commands, so that the server itself parses the quotation marks.
     const lines = [
       ...INFO_COMMANDS,
       ...this.state.map(([, command]) => command.replace(/\s*\n\s*/g, ' ').trim()),
@@ -50,33 +55,33 @@ export class Observer {
     this.request = Buffer.from(`${lines.join('\r\n')}\r\n`);
   }
 
-  /** Sees what there is now. */
+  /** Queries the server and updates the observed state. */
   async refresh(): Promise<void> {
     await this.sendQueries();
     await this.server.run();
     this.receive();
   }
 
-  /** The server answers after what it has been asked for before. */
+  /** Sends the state commands. The server executes them after the input that it already has. */
   async sendQueries(): Promise<void> {
     const isNew = this.connection === null || this.connection.isClosed;
     if (isNew) this.connection = await this.server.connect();
-    // The answers of the third version tell lists from maps.
+    // RESP3 replies distinguish lists from maps.
     this.connection?.send(isNew ? Buffer.concat([Buffer.from('HELLO 3\r\n'), this.request]) : this.request);
   }
 
   /**
-   * The server has answered.
+   * Reads the replies to the state commands.
    *
-   * @throws {ProgramError} if it rejects a command
+   * @throws {ProgramError} if the server has rejected a command
    */
   receive(): void {
     const replies = new ValueReader()
       .take(this.connection?.take() ?? Buffer.alloc(0))
       .map(({ value }) => value);
     const state = replies.splice(replies.length - this.state.length);
-    this.goesOn = HAS_TIMERS.test(replies.map(textIn).join('\n'));
-    this.seen = Object.fromEntries(
+    this.hasTimers = HAS_TIMERS.test(replies.map(textIn).join('\n'));
+    this.observedState = Object.fromEntries(
       this.state.map(([name, command], at) => {
         const value = state[at] ?? null;
         if (!(value instanceof ErrorReply)) return [name, jsonOf(value)];

@@ -1,4 +1,4 @@
-/** What a server has answered: texts, numbers and lists of them. A map is a `Map`. */
+/** A decoded RESP value: a scalar, an error, an array or a `Map`. */
 export type Value =
   | string
   | number
@@ -8,7 +8,7 @@ export type Value =
   | readonly Value[]
   | ReadonlyMap<Value, Value>;
 
-/** An error that the server has answered. */
+/** An error reply of the server. */
 export class ErrorReply {
   readonly message: string;
 
@@ -17,22 +17,22 @@ export class ErrorReply {
   }
 }
 
-/** A single value as a text; lists, maps and what is not there have none. */
+/** Converts a scalar to a string. Returns an empty string for arrays, maps, errors, null and undefined. */
 export function textIn(value: Value | undefined): string {
   return typeof value === 'object' || value === undefined ? '' : String(value);
 }
 
-/** A value, and where the next one begins. */
+/** A parsed value, and the offset at which the next one begins. */
 export interface ParsedValue {
   readonly value: Value;
   readonly end: number;
-  /** Whether the server says it of its own accord, as it does with the messages of a channel. */
+  /** Whether the value is a RESP3 push message, such as a Pub/Sub message. */
   readonly isPushed: boolean;
 }
 
 const LINE = '\r\n';
 
-/** The value that begins at a place of the protocol's text, RESP2 or RESP3; null: it is not whole, or none. */
+/** Parses the RESP2 or RESP3 value at an offset. Returns null if it is incomplete or invalid. */
 export function parseValue(bytes: Buffer, at: number): ParsedValue | null {
   const line = bytes.indexOf(LINE, at);
   if (line < 0) return null;
@@ -70,9 +70,9 @@ export function parseValue(bytes: Buffer, at: number): ParsedValue | null {
     case '%':
       return parseArray(bytes, next, 2 * Number(text), (values, end) => found(mapOf(values), end));
     case '|': {
-      // Remarks about the value that follows.
-      const remarks = parseArray(bytes, next, 2 * Number(text), found);
-      return remarks === null ? null : parseValue(bytes, remarks.end);
+      // Skip the attributes of the value that follows.
+      const attributes = parseArray(bytes, next, 2 * Number(text), found);
+      return attributes === null ? null : parseValue(bytes, attributes.end);
     }
     default:
       return null;
@@ -102,16 +102,16 @@ function mapOf(values: readonly Value[]): ReadonlyMap<Value, Value> {
   return map;
 }
 
-/** Reads what arrives piece by piece. */
+/** Parses RESP values from a stream that arrives in chunks. */
 export class ValueReader {
   private rest: Buffer = Buffer.alloc(0);
 
-  /** Whether the last value was whole. */
+  /** Whether no incomplete value is buffered. */
   get isEmpty(): boolean {
     return this.rest.length === 0;
   }
 
-  /** The values that are whole now. */
+  /** Appends data to the buffer, and returns the values that are now complete. */
   take(data: Buffer): readonly ParsedValue[] {
     this.rest = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     const values: ParsedValue[] = [];
@@ -125,11 +125,11 @@ export class ValueReader {
   }
 }
 
-/** Reads what a client asks for. */
+/** Parses a client's commands from a stream that arrives in chunks. */
 export class CommandReader {
   private rest: Buffer = Buffer.alloc(0);
 
-  /** The commands that are whole now, each with its arguments. */
+  /** Appends data to the buffer, and returns the commands that are now complete, each with its arguments. */
   take(data: Buffer): readonly (readonly string[])[] {
     this.rest = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     const commands: (readonly string[])[] = [];
@@ -147,7 +147,7 @@ export class CommandReader {
 
 const ASTERISK = 0x2a;
 
-/** A command as a person types it. */
+/** Parses an inline command: one line of space-separated arguments. */
 function parseInlineCommand(bytes: Buffer, at: number): Pick<ParsedValue, 'value' | 'end'> | null {
   const line = bytes.indexOf('\n', at);
   if (line < 0) return null;
@@ -158,7 +158,7 @@ function parseInlineCommand(bytes: Buffer, at: number): Pick<ParsedValue, 'value
   return { value: args, end: line + 1 };
 }
 
-/** A command as clients send it. */
+/** Encodes a command as a RESP array of bulk strings. */
 export function encodeCommand(args: readonly string[]): Buffer {
   const parts = args.map((word) => `$${Buffer.byteLength(word)}${LINE}${word}${LINE}`);
   return Buffer.from(`*${args.length}${LINE}${parts.join('')}`);

@@ -8,7 +8,7 @@ import { redis } from './redis.ts';
 
 const CLIENT = fileURLToPath(new URL('testing/redis-client.ts', import.meta.url));
 
-/** What a function of the client returns, in a run of its own. */
+/** Calls a function of the client in a separate run, and returns its result. */
 async function result(work: string): Promise<unknown> {
   let found: unknown;
   await simulate(7, async (world) => {
@@ -25,11 +25,11 @@ it('has times and random numbers that are the same in each run', async () => {
   expect(await result('readNumbers')).toEqual(first);
 });
 
-it('lets keys expire by the virtual clock, also while nobody asks for them', async () => {
+it('expires keys on the virtual clock, even if no client accesses them', async () => {
   expect(await result('expiry')).toEqual({ events: [['short', 2]], isLeft: true, keys: ['long'] });
 });
 
-it('lets clients wait by the virtual clock', async () => {
+it('times out blocking commands on the virtual clock', async () => {
   expect(await result('blocking')).toEqual({
     inVain: [null, 3],
     served: ['first', 5],
@@ -37,7 +37,7 @@ it('lets clients wait by the virtual clock', async () => {
   });
 });
 
-it('takes clients that encrypt their connections, and any user and password', async () => {
+it('accepts TLS connections, and any user and password', async () => {
   expect(await result('connections')).toEqual([
     [false, 'default', 'OK'],
     [true, 'default', 'OK'],
@@ -45,17 +45,17 @@ it('takes clients that encrypt their connections, and any user and password', as
   ]);
 });
 
-it('says the same of itself in each run, and nothing of the real machine', async () => {
+it('describes itself identically in each run, and reveals nothing about the real machine', async () => {
   const first = await result('askForItself');
   expect(JSON.stringify(first)).toMatch(/used_cpu_user:0.*"dir","\/data"/);
   expect(await result('askForItself')).toEqual(first);
 });
 
-it('names what it does not simulate', async () => {
+it('names a command that it does not simulate', async () => {
   await expect(result('save')).rejects.toThrow('cache receives BGSAVE, which redis() does not simulate');
 });
 
-it('gives up a transaction when another client has changed what it watches', async () => {
+it('aborts a transaction when another client has changed a watched key', async () => {
   expect(await result('transactions')).toEqual({
     givenUp: null,
     done: [
@@ -101,7 +101,7 @@ it('loses the response to a statement in a reset, or only its end', async () => 
   expect(received).toContainEqual(expect.stringContaining('+PONG\r\n'));
 });
 
-/** The last number of 30 that the server has after a loss of power, or after its process was killed. */
+/** Returns the last of 30 written numbers that the server still has after a power loss or a kill. */
 async function leftAfter(
   how: 'crash' | 'SIGKILL' | 'SIGTERM',
   appendOnly: 'always' | 'everysec' | false,
@@ -127,16 +127,16 @@ it('loses all data in a crash without an append-only file', async () => {
   expect(await leftAfter('crash', false)).toBe(0);
 });
 
-it('has a snapshot if it ended by SIGTERM', async () => {
+it('keeps a snapshot if it was stopped with SIGTERM', async () => {
   expect(await leftAfter('SIGTERM', false)).toBe(30);
   expect(await leftAfter('SIGKILL', false)).toBe(0);
 });
 
-it('keeps all that it has confirmed if it syncs always', async () => {
+it('keeps all acknowledged writes with appendfsync always', async () => {
   expect(await leftAfter('crash', 'always')).toBe(30);
 });
 
-it('loses what is younger than a second if it syncs every second', async () => {
+it('loses the last second of writes with appendfsync everysec', async () => {
   const left = [];
   for (const seed of [1, 2, 3]) left.push(Number(await leftAfter('crash', 'everysec', seed)));
   expect(Math.max(...left)).toBeLessThanOrEqual(30);
@@ -145,7 +145,7 @@ it('loses what is younger than a second if it syncs every second', async () => {
   expect(await leftAfter('SIGKILL', 'everysec')).toBe(30);
 });
 
-/** How two writes end on a full disk, after how many seconds, and on one that takes 2.5 s to sync. */
+/** Returns the outcome and duration of two writes on a full disk, and on a disk that takes 2.5 s to sync. */
 async function writtenTwice(appendOnly: 'everysec' | 'always'): Promise<unknown> {
   const seen: unknown[] = [];
   await simulate(7, async (world) => {
@@ -160,14 +160,14 @@ async function writtenTwice(appendOnly: 'everysec' | 'always'): Promise<unknown>
   return seen;
 }
 
-it('takes no more on a full disk, and does not wait for a slow one', async () => {
+it('rejects writes on a full disk, and does not wait for a slow one', async () => {
   expect(await writtenTwice('everysec')).toEqual([
     [['OK', expect.stringMatching(/^MISCONF .* No space left on device/)], 0],
     [['OK', 'OK'], 1],
   ]);
 });
 
-it('ends on a full disk if it syncs always, and waits for a slow one', async () => {
+it('exits on a full disk with appendfsync always, and waits for a slow one', async () => {
   // The client tries again until there is room.
   expect(await writtenTwice('always')).toEqual([
     [['OK', 'OK'], 4],
@@ -175,7 +175,7 @@ it('ends on a full disk if it syncs always, and waits for a slow one', async () 
   ]);
 });
 
-it('does not end by SIGTERM while it cannot save its data', async () => {
+it('does not exit on SIGTERM while it cannot save its data', async () => {
   await simulate(7, async (world) => {
     await world.start('cache', redis());
     await world.start('client', program(CLIENT));
@@ -186,7 +186,7 @@ it('does not end by SIGTERM while it cannot save its data', async () => {
   });
 });
 
-it('shows properties what its commands return', async () => {
+it('exposes the replies to its state commands to properties', async () => {
   const states: unknown[] = [];
   await simulate(7, async (world) => {
     const state = {
@@ -205,7 +205,7 @@ it('shows properties what its commands return', async () => {
   ]);
 });
 
-it('refuses a state that would change something, or that the server does not understand', async () => {
+it('rejects state commands that write, or that the server does not understand', async () => {
   await expect(redis({ state: { x: 'INCR x' } }).load()).rejects.toThrow("'INCR x': only commands that read");
   await expect(redis({ state: { x: 'GET' } }).load()).rejects.toThrow(/'GET': ERR wrong number of arguments/);
 });

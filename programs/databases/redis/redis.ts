@@ -11,10 +11,10 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { ServerNodes } from '../shared/server/server-nodes.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import { RedisMachine } from './machine.ts';
-import { Observer } from './observer.ts';
+import { StateObserver } from './observer.ts';
 import { PORT, isFollowed, replicatedNodes } from './replication.ts';
 import type { FollowsRedis } from './replication.ts';
-import { Servers } from './server.ts';
+import { RedisServerFactory } from './server.ts';
 import { readSnapshot } from './snapshot.ts';
 import { RedisTestServer } from './test-server.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
@@ -31,11 +31,14 @@ export interface RedisOptions {
    * `world.state(name)`. Default: none.
    */
   readonly state?: Readonly<Record<string, string>>;
-  /** A port of `localhost` on which all programs also reach it, for an address in their code: `6379`. Default: none. */
+  /**
+   * A port of `localhost` on which all programs can also reach the server, for hard-coded addresses: `6379`.
+   * Default: none.
+   */
   readonly localhost?: number;
-  /** The name of the Redis node that this one replicates. Default: it is a primary. */
+  /** The name of the Redis node that this node replicates. Default: none, so this node is a primary. */
   readonly replicaOf?: string;
-  /** Whether replicas may connect. Only a script needs to say so, since it starts them later. */
+  /** Whether replicas may connect to this node. Only needed in a script, which starts its replicas later. */
   readonly replicas?: boolean;
 }
 
@@ -60,16 +63,16 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
       `redis: appendOnly is 'always', 'everysec' or false, and not '${String(appendOnly)}'`,
     );
   }
-  /** What goes on in this run, by the names of nodes. */
+  /** The Redis machines of the current run, by node name. */
   const running = new Map<string, RedisMachine>();
 
-  const powerOn = async (servers: Servers, program: RunningProgram): Promise<RedisMachine> => {
+  const powerOn = async (servers: RedisServerFactory, program: RunningProgram): Promise<RedisMachine> => {
     const before = running.get(program.name);
     before?.end();
     const log = appendOnly === false ? null : new AppendOnlyFile(program, appendOnly, before?.log ?? null);
     const { kernel } = program;
     const now = Math.round(START_OF_RUN * 1000 + kernel.now);
-    // A server does not start on one that is damaged: it counts as removed.
+    // Redis does not start with a corrupt snapshot, so such a snapshot is treated as removed.
     const found = log === null ? readSnapshot(program) : null;
     const snapshot = found !== null && before?.snapshot?.equals(found) === true ? found : null;
     const server = await servers.start({
@@ -80,7 +83,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     });
     log?.follow(server.folder);
     const { commands } = servers;
-    const observer = new Observer(server, state, commands);
+    const observer = new StateObserver(server, state, commands);
     await observer.refresh();
     const machine = new RedisMachine({ server, program, commands, log, observer, snapshot });
     running.set(program.name, machine);
@@ -89,7 +92,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
 
   let replicated: ServerNodes | undefined;
   const load = async (): Promise<Code> => {
-    const servers = await keepEventLoopAlive(() => Servers.open(state));
+    const servers = await keepEventLoopAlive(() => RedisServerFactory.open(state));
     const nodes = replicatedNodes({ replicaOf, appendOnly, state, commands: servers.commands });
     replicated = nodes;
     return {
@@ -114,7 +117,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     };
   };
   const stateOf = (program: RunningProgram): unknown =>
-    running.get(program.name)?.observer.seen ?? replicated?.stateOf(program);
+    running.get(program.name)?.observer.observedState ?? replicated?.stateOf(program);
   const node: ProgramProcess & HasTestServer & Partial<FollowsRedis> = {
     ...createProgramProcess(load, { file: '/redis', args: [], env: {}, files: {} }, stateOf, () => undefined),
     ...onLocalhost('redis', options.localhost, PORT),

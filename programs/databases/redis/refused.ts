@@ -3,8 +3,8 @@ import { ImpureProcessError } from '../../../sim/index.ts';
 const COPY = 'A forked server would write the file at a nondeterministic time.';
 const REPLICA = "Declare the replica as a node: redis({ replicaOf: 'cache' }).";
 
-/** What the server is not asked for, by the first words of a command, and what to do instead. */
-const REFUSED: Readonly<Record<string, string>> = {
+/** Hints for the commands that are not simulated, keyed by the command's first words. */
+const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = {
   BGSAVE: `${COPY} To keep data after a crash, use redis({ appendOnly: 'everysec' }).`,
   SAVE: "To keep data after a crash, use redis({ appendOnly: 'everysec' }).",
   BGREWRITEAOF: COPY,
@@ -28,15 +28,15 @@ const REFUSED: Readonly<Record<string, string>> = {
 };
 
 /**
- * Ends the run where a command asks for what is not the same in each.
+ * Ends the run if a command is not simulated, because its effect would differ between runs.
  *
- * @throws {ImpureProcessError} that names it
+ * @throws {ImpureProcessError} that names the command
  */
-export function refuseCommand(node: string, args: readonly string[]): void {
+export function assertCommandSupported(node: string, args: readonly string[]): void {
   for (let count = 1; count <= 3; count += 1) {
     const name = args.slice(0, count).join(' ').toUpperCase();
-    const hint = REFUSED[name];
-    // This switches off what is off already.
+    const hint = UNSUPPORTED_COMMANDS[name];
+    // An empty `save` setting is allowed, because snapshots are already disabled.
     if (hint === undefined || (name === 'CONFIG SET SAVE' && args[3] === '')) continue;
     const message = `${node} receives ${name}, which redis() does not simulate. ${hint}`;
     throw new ImpureProcessError('call', message, new Error(name));

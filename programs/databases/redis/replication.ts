@@ -6,10 +6,10 @@ import { nextRoundInput } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { AppendFsync } from './append-only-file.ts';
 import { commandAction } from './command-action.ts';
-import type { Commands } from './commands.ts';
+import type { CommandTable } from './commands.ts';
 import { Conversation } from './conversation.ts';
-import { installedServer } from './installation.ts';
-import { Observer } from './observer.ts';
+import { findRedisServer } from './installation.ts';
+import { StateObserver } from './observer.ts';
 import type { ObservedServer } from './observer.ts';
 
 /** The port of a Redis server. */
@@ -27,7 +27,10 @@ export function isFollowed({ name, kernel }: RunningProgram): boolean {
   );
 }
 
-/** The settings of servers and Sentinels. A thread of the allocator would run beside the scheduler. */
+/**
+ * The settings that servers and Sentinels share. They disable the allocator's background thread, which the
+ * simulator could not schedule.
+ */
 export const COMMON_SETTINGS = [
   'bind 0.0.0.0',
   'protected-mode no',
@@ -35,21 +38,21 @@ export const COMMON_SETTINGS = [
   'jemalloc-bg-thread no',
 ];
 
-/** Starts servers on the file `redis.conf`. */
+/** Creates a launcher for Redis servers that read the file `redis.conf`. */
 export function redisLauncher(...args: readonly string[]): Launcher {
   // `INFO` shows when the allocator has returned memory, which depends on addresses.
   const env = { MALLOC_CONF: 'dirty_decay_ms:-1,muzzy_decay_ms:-1' };
-  return new Launcher({ name: 'redis', executable: installedServer(), args: ['./redis.conf', ...args], env });
+  return new Launcher({ name: 'redis', executable: findRedisServer(), args: ['./redis.conf', ...args], env });
 }
 
 interface Replication {
   readonly replicaOf: string | undefined;
   readonly appendOnly: AppendFsync | false;
   readonly state: Readonly<Record<string, string>>;
-  readonly commands: Commands;
+  readonly commands: CommandTable;
 }
 
-/** Primaries and replicas, which talk to each other through the simulated network. */
+/** Creates the nodes for primaries and replicas, which communicate over the simulated network. */
 export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Replication): ServerNodes {
   let launcher: Launcher | undefined;
   return new ServerNodes({
@@ -74,12 +77,12 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
       await server.start(nextRoundInput(program));
       const tap = (): Tap => commandTap(program, commands);
       if (Object.keys(state).length === 0) return { tap, state: {} };
-      const observer = new Observer(asObservedServer(server), state, commands);
+      const observer = new StateObserver(asObservedServer(server), state, commands);
       return {
         tap,
         afterRound: () => observer.refresh(),
         get state() {
-          return observer.seen;
+          return observer.observedState;
         },
       };
     },
@@ -87,7 +90,7 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
 }
 
 /** Writes the commands of a client to the trace. After `PSYNC`, the connection carries a snapshot and the replication stream. */
-function commandTap({ files }: RunningProgram, commands: Commands): Tap {
+function commandTap({ files }: RunningProgram, commands: CommandTable): Tap {
   const conversation = new Conversation();
   let isReplica = false;
   return {

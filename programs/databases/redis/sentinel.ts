@@ -13,9 +13,9 @@ import type { FollowsRedis } from './replication.ts';
 
 /** Options of {@link redisSentinel}. */
 export interface RedisSentinelOptions {
-  /** The node that is the primary at first. */
+  /** The name of the node that is the initial primary. */
   readonly monitor: string;
-  /** The name under which clients ask for the primary. Default: `'mymaster'`. */
+  /** The name by which clients look up the primary. Default: `'mymaster'`. */
   readonly name?: string;
   /** How many Sentinels must agree that the primary is down. Default: a majority of those that monitor it. */
   readonly quorum?: number;
@@ -25,7 +25,7 @@ export interface RedisSentinelOptions {
   readonly failoverTimeout?: Duration;
 }
 
-/** The lines of its log that go into the trace. */
+/** Matches the Sentinel log lines that are copied to the trace. */
 const EVENTS = /[+-](?:sdown|odown|switch-master|failover-abort\S*) .*/g;
 
 function withNames(text: string, { kernel }: RunningProgram): string {
@@ -76,7 +76,7 @@ export function redisSentinel(options: RedisSentinelOptions): ProgramProcess {
         });
         const primary = `${addressOfNode(program, 'monitor', monitor)} ${PORT}`;
         const monitored = `sentinel monitor ${name} ${primary} ${quorum ?? Math.floor(sentinels.length / 2) + 1}`;
-        // Otherwise it would learn of a replica from its second `INFO`, ten seconds into the run.
+        // Otherwise Sentinel would only discover a replica with its second `INFO`, ten seconds into the run.
         const replicas = kernel.nodes
           .filter((_, at) => {
             const peer = kernel.out.peer?.(at).process as Partial<typeof node>;

@@ -4,14 +4,17 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 const NAME = 'dump.rdb';
 const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
 
-/** The file with all data that a server writes before it ends by SIGTERM, on the simulated disk of its machine; null: there is none. */
+/**
+ * Reads the RDB snapshot, which a server writes on SIGTERM, from the simulated disk. Returns null if there is
+ * none.
+ */
 export function readSnapshot({ files }: RunningProgram): Buffer | null {
   const { root, nodes } = files.disk.volume;
   const node = nodes.get(root.entries.get(NAME) ?? 0);
   return node?.kind === 'file' ? Buffer.from(node.data.subarray(0, node.size)) : null;
 }
 
-/** Writes it, and makes it durable. */
+/** Writes an RDB snapshot to the simulated disk and syncs it. */
 export function writeSnapshot({ files }: RunningProgram, data: Buffer): void {
   const descriptor = files.openFile(`/${NAME}`, O_CREAT | O_TRUNC | O_WRONLY, 0o644);
   files.write(descriptor, data, 0);

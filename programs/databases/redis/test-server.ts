@@ -11,10 +11,13 @@ import {
 } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
-import { installedServer } from './installation.ts';
+import { findRedisServer } from './installation.ts';
 import { ErrorReply, encodeCommand, textIn, parseValue } from './protocol.ts';
 
-/** A line `DB KEY DUMP EXPIRY` for each key, with key and dump in hexadecimal. Servers before version 7 only tell the time left. */
+/**
+ * A Lua script that returns a line `DB KEY DUMP EXPIRY` for each key, with key and dump in hexadecimal.
+ * Servers before version 7 only report the remaining time to live.
+ */
 const ALL_KEYS = `
 local function hex(text) return (text:gsub('.', function(c) return string.format('%02x', c:byte()) end)) end
 local lines = {}
@@ -31,16 +34,16 @@ for db = 0, 15 do
 end
 return table.concat(lines, '\\n')`;
 
-/** `AUTH password` and `AUTH user password`, up to the password. */
+/** Matches an encoded `AUTH password` or `AUTH user password` command, up to the password. */
 const AUTH = /\*(?:2\r\n\$4\r\nauth\r\n|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*\r\n)/i;
 
-/** Redis for a project's tests. */
+/** A real Redis server for a project's own tests. */
 export class RedisTestServer implements TestServer {
   readonly kind = 'redis';
   readonly isInTransaction = false;
   private readonly supervisor = new ServerSupervisor({
     name: 'redis',
-    programs: installedServer(),
+    programs: findRedisServer(),
     user: null,
     libraries: [],
     prepare: '',

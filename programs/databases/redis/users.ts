@@ -2,7 +2,7 @@ import { encodeCommand, parseValue } from './protocol.ts';
 import type { Value } from './protocol.ts';
 import type { RedisServer } from './server.ts';
 
-/** The users of a server. One is there as soon as a client names it, with any password. */
+/** Creates a server's ACL users on demand, when a client names one. Any password is accepted. */
 export class Users {
   private readonly server: RedisServer;
   private readonly known = new Set(['default']);
@@ -11,12 +11,12 @@ export class Users {
     this.server = server;
   }
 
-  /** Makes the user that this command names, if it names one, and there is none. */
+  /** Creates the user that a command names, unless it names none or the user exists. */
   async ensureUser(args: readonly string[]): Promise<void> {
     const user = userIn(args);
     if (user === null || this.known.has(user)) return;
     this.known.add(user);
-    // A client may have made one itself, who may not do everything.
+    // A client may have created this user itself, with restricted permissions.
     if ((await this.sendCommand('ACL', 'GETUSER', user)) !== null) return;
     await this.sendCommand('ACL', 'SETUSER', user, 'on', 'nopass', '~*', '&*', '+@all');
   }
@@ -30,7 +30,10 @@ export class Users {
   }
 }
 
-/** Who a client says it is: `AUTH user password`, or `HELLO 3 AUTH user password`. Null: it does not say that. */
+/**
+ * Returns the user name in `AUTH user password` or `HELLO 3 AUTH user password`, or null for any other
+ * command.
+ */
 function userIn(args: readonly string[]): string | null {
   const [name = '', ...rest] = args;
   if (name.toUpperCase() === 'AUTH') return rest.length === 2 ? (rest[0] ?? null) : null;

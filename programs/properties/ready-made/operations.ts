@@ -32,14 +32,20 @@ export function trackOperations(
   return {
     onRequest(node, id, request, origin) {
       if (origin >= 0) return;
-      const operation = { node, request, askedAt: view.now, askedIn: view.events, answeredIn: Infinity };
+      const operation = {
+        node,
+        request,
+        requestedAt: view.now,
+        requestEvent: view.events,
+        responseEvent: Infinity,
+      };
       open.set(`${node} ${id}`, { operation, answered: onOperation(operation) });
     },
     onRespond(node, id, response, origin) {
       const found = origin < 0 ? open.get(`${node} ${id}`) : undefined;
       if (found === undefined) return;
       open.delete(`${node} ${id}`);
-      Object.assign(found.operation, { response, answeredIn: view.events });
+      Object.assign(found.operation, { response, responseEvent: view.events });
       found.answered?.();
     },
   };

@@ -3,7 +3,7 @@ import { ConfigurationError } from '../../../runtime/program-error.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { Watched } from '../../shared/invariants.ts';
 import { addressOfNode } from '../../shared/server/server-nodes.ts';
-import type { Data, Server } from '../server.ts';
+import type { DataDirectory, Server } from '../server.ts';
 import type { Template } from '../template.ts';
 import type { StandbySettings } from './options.ts';
 import { WalArchive } from './wal-archive.ts';
@@ -58,7 +58,7 @@ export class Cluster {
    * The base data from which all servers start. The first client of any server determines its user and
    * database.
    */
-  private base: Data | null = null;
+  private base: DataDirectory | null = null;
   private hasPrimary = false;
 
   private constructor(template: Template, watched: Watched) {
@@ -92,7 +92,7 @@ export class Cluster {
   async startPrimary(user: string, database: string): Promise<Server> {
     const server = await this.start('primary', user, database);
     // With this flag, background processes write to the log only on request.
-    server.confirmsEarly = true;
+    server.usesAsyncCommit = true;
     this.hasDiverged = this.hasPrimary;
     if (!this.hasPrimary)
       this.wal.begin(

@@ -7,7 +7,7 @@ import { Cluster, standbysOf } from './cluster.ts';
 import type { StandbySettings } from './options.ts';
 import { Primary } from './primary.ts';
 import { Standby } from './standby.ts';
-import type { Progress } from './standby.ts';
+import type { StandbyProgress } from './standby.ts';
 
 /** A node's membership in a replication cluster. It lasts until the node's disk is wiped. */
 export class Membership implements ServerSource {
@@ -15,7 +15,7 @@ export class Membership implements ServerSource {
   private readonly name: string;
   /** The standby's settings, or null for the primary. */
   private readonly settings: StandbySettings | null;
-  private readonly progress: Progress = { received: 0, replayed: 0 };
+  private readonly progress: StandbyProgress = { received: 0, replayed: 0 };
   private isPromoted: boolean;
   /** The invariants of the primary, for a standby that has replaced it. */
   private readonly inherited: WatchedState;

@@ -14,14 +14,17 @@ import type { Cluster } from './cluster.ts';
 import type { StandbySettings } from './options.ts';
 
 const HEARTBEAT_MICROS = 500_000;
-/** Missed heartbeats after which the standby reconnects. */
+/** The number of missed heartbeats after which the standby reconnects. */
 const RECONNECT_AFTER = 4;
 
-/** The startup process repeats its signal to the sessions of a dropped database. A released lock signals once. */
+/**
+ * The number of pending signals that indicates a recovery conflict. The startup process repeats its signal to
+ * the sessions of a dropped database, whereas a released lock signals once.
+ */
 const CONFLICT_SIGNALS = 3;
 
-/** How much of the log a standby has. It lasts through crashes. */
-export interface Progress {
+/** The WAL positions that a standby has received and replayed. They survive crashes. */
+export interface StandbyProgress {
   received: number;
   replayed: number;
 }
@@ -32,19 +35,22 @@ interface StandbyOptions {
   readonly program: RunningProgram;
   readonly machine: DatabaseMachine;
   readonly data: DatabaseData;
-  readonly progress: Progress;
+  readonly progress: StandbyProgress;
   readonly onPromotion: () => void;
 }
 
-/** Follows a primary, and takes its place when it stays silent. For one start of its node. */
+/**
+ * Replicates from a primary, and replaces it if it stops responding. An instance lasts for one start of its
+ * node.
+ */
 export class Standby {
-  private readonly parts: StandbyOptions;
+  private readonly options: StandbyOptions;
   private socket: Socket;
   private missedHeartbeats = 0;
   private replaysAt = 0;
 
   constructor(parts: StandbyOptions) {
-    this.parts = parts;
+    this.options = parts;
     this.socket = this.connect();
   }
 
@@ -54,7 +60,7 @@ export class Standby {
   }
 
   private connect(): Socket {
-    const { settings, progress, program, cluster } = this.parts;
+    const { settings, progress, program, cluster } = this.options;
     const socket = connect({ host: settings.replicaOf, port: REPLICATION_PORT, noDelay: true });
     socket.on('error', () => {});
     onPositions(socket, (position) => {
@@ -68,12 +74,12 @@ export class Standby {
   }
 
   private acknowledge(): void {
-    const { program, progress } = this.parts;
+    const { program, progress } = this.options;
     if (this.socket.writable) this.socket.write(`${program.name} has WAL up to ${progress.received}\n`);
   }
 
   private heartbeat(): void {
-    const { cluster, settings, program } = this.parts;
+    const { cluster, settings, program } = this.options;
     const isPrimaryLost = this.missedHeartbeats * HEARTBEAT_MICROS >= (settings.failoverAfter ?? Infinity);
     if (cluster.promoted === null && isPrimaryLost && this.reachesMajority) this.promote();
     if (cluster.promoted !== null) return void this.socket.destroy();
@@ -86,15 +92,18 @@ export class Standby {
     program.kernel.after(HEARTBEAT_MICROS, () => this.heartbeat());
   }
 
-  /** A failover manager does not promote a standby that is cut off itself. */
+  /**
+   * Whether this node reaches a majority of the nodes. A failover manager does not promote a standby that is
+   * itself isolated.
+   */
   private get reachesMajority(): boolean {
-    const { kernel } = this.parts.program;
+    const { kernel } = this.options.program;
     const reached = kernel.nodes.filter((_, at) => at === kernel.self || kernel.out.peer?.(at).isReached);
     return reached.length * 2 > kernel.nodes.length;
   }
 
   private replayLater(lag: number): void {
-    const { program, machine, progress } = this.parts;
+    const { program, machine, progress } = this.options;
     const { kernel } = program;
     const { received } = progress;
     this.replaysAt = Math.max(kernel.now + lag, this.replaysAt + 1);
@@ -102,7 +111,7 @@ export class Standby {
   }
 
   private async replay(position: number): Promise<void> {
-    const { cluster, data, progress } = this.parts;
+    const { cluster, data, progress } = this.options;
     if (position <= progress.replayed) return;
     const server = await data.serverFor('postgres', 'postgres');
     cluster.wal.copyTo(server.folder, progress.replayed, position);
@@ -112,7 +121,7 @@ export class Standby {
 
   /** Wakes the startup process, and waits until it has nothing left to replay. */
   private async recover(server: Server): Promise<void> {
-    const { machine } = this.parts;
+    const { machine } = this.options;
     server.startupPid ??= Number(
       await server.query(`select pid from pg_stat_activity where backend_type = 'startup'`),
     );
@@ -121,14 +130,14 @@ export class Standby {
     for (;;) {
       const { real, isIdle, waitsFor } = server.machine.process(pid);
       if (real === 0 || (isIdle && waitsFor !== 'others')) return;
-      // A session that it has cancelled may be stopped while it sleeps or waits for a lock.
+      // A session that the startup process has cancelled may be stopped while it sleeps or waits for a lock.
       await machine.resumeNext(isIdle ? 1 : CONFLICT_SIGNALS);
       await sleep(1);
     }
   }
 
   private promote(): void {
-    const { cluster, settings, program, machine, data, progress, onPromotion } = this.parts;
+    const { cluster, settings, program, machine, data, progress, onPromotion } = this.options;
     const { kernel } = program;
     cluster.promoted = program.name;
     const lost = cluster.wal.end - progress.received;

@@ -1,7 +1,7 @@
 import { chownSync, existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** As `initdb --wal-segsize=1` makes them. */
+/** The size of a WAL segment, as set by `initdb --wal-segsize=1`. */
 const SEGMENT_BYTES = 1 << 20;
 
 function segmentFile(folder: string, segment: number): string {
@@ -13,7 +13,7 @@ function segmentFile(folder: string, segment: number): string {
   );
 }
 
-/** The segments that hold the bytes from one position to another. */
+/** Returns the numbers of the WAL segments that hold the bytes between two log sequence numbers. */
 function segmentsOf(from: number, to: number): readonly number[] {
   const first = Math.floor(from / SEGMENT_BYTES);
   return to <= from
@@ -23,7 +23,7 @@ function segmentsOf(from: number, to: number): readonly number[] {
 
 /** A copy of what a primary has flushed to its write-ahead log. Positions count bytes since the run's first checkpoint. */
 export class WalArchive {
-  /** The position up to which it has the log. */
+  /** The position up to which the log has been archived. */
   end = 0;
   /** The log sequence number of position 0. */
   private start = 0;
@@ -33,21 +33,21 @@ export class WalArchive {
     this.start = lsn;
   }
 
-  /** Copies the log of the server in this folder up to a log sequence number. */
+  /** Archives the log of the server in `folder` up to the given log sequence number. */
   extend(folder: string, lsn: number): void {
     for (const segment of segmentsOf(this.start + this.end, lsn))
       this.segments.set(segment, readFileSync(segmentFile(folder, segment)));
     this.end = Math.max(this.end, lsn - this.start);
   }
 
-  /** Gives the server in this folder, which has the log up to `from`, the log up to `to` and no further. */
+  /** Extends the log of the server in `folder` from position `from` to exactly position `to`. */
   copyTo(folder: string, from: number, to: number): void {
     const { uid, gid } = statSync(folder);
     for (const segment of segmentsOf(this.start + from, this.start + to)) {
       const content = Buffer.alloc(SEGMENT_BYTES);
       this.segments.get(segment)?.copy(content, 0, 0, this.start + to - segment * SEGMENT_BYTES);
       const file = segmentFile(folder, segment);
-      // The file may be a link to the template's.
+      // The file may be a hard link to the template's file, which must not change.
       const isShared = !existsSync(file) || statSync(file).nlink > 1;
       writeFileSync(isShared ? `${file}.new` : file, content, { flag: isShared ? 'w' : 'r+' });
       if (!isShared) continue;

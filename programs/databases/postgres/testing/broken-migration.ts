@@ -1,2 +1,2 @@
-/** Does not get far. */
+/** A migration script that fails immediately. */
 throw new Error(`no table for ${String(process.env['PGDATABASE'])}`);

@@ -13,7 +13,7 @@ export async function query(url, sql) {
   }
 }
 
-/** Leaves the session open. */
+/** Executes a statement and leaves its session open. */
 export async function hold(url, sql) {
   const client = new pg.Client(url).on('error', () => {});
   await client.connect();

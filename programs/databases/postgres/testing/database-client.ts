@@ -1,6 +1,6 @@
 import { Pool } from 'pg';
 
-/** Asks a database for what depends on its clock, its locks and its numbers. */
+/** A test program that exercises a database's clock, locks and random numbers. */
 
 const SETTINGS = { connectionString: 'postgres://client:secret@db/accounts' };
 const pool = new Pool(SETTINGS);
@@ -11,7 +11,7 @@ interface Failure extends Error {
   readonly detail?: string;
 }
 
-/** How a statement ends. */
+/** Returns `done`, or a description of the error with which the work fails. */
 async function outcome(work: Promise<unknown>): Promise<string> {
   try {
     await work;
@@ -22,7 +22,7 @@ async function outcome(work: Promise<unknown>): Promise<string> {
   }
 }
 
-/** What usually differs each time. */
+/** Reads the values that differ between runs on a real server: times, random numbers and ids. */
 export async function readNumbers(): Promise<unknown> {
   const client = await pool.connect();
   await client.query('create type mood as enum ()');
@@ -32,7 +32,7 @@ export async function readNumbers(): Promise<unknown> {
   return rows[0];
 }
 
-/** Two transactions change the same accounts, in opposite orders. */
+/** Provokes a deadlock: two transactions update the same accounts in opposite orders. */
 export async function deadlock(): Promise<unknown> {
   const [one, other] = [await pool.connect(), await pool.connect()];
   const take = (id: number): string => `update accounts set balance = balance - 1 where id = ${id}`;
@@ -46,7 +46,10 @@ export async function deadlock(): Promise<unknown> {
   return { outcomes, ms: Date.now() - since };
 }
 
-/** How long the server waits, in seconds, as `Date` measures it: to the second, since the network takes time, too. */
+/**
+ * Measures the server's sleeps and timeouts with `Date`, rounded to whole seconds because the network also
+ * takes time.
+ */
 export async function timeouts(): Promise<unknown> {
   const [client, other] = [await pool.connect(), await pool.connect()];
   const timed = async (statement: string): Promise<unknown> => {
@@ -66,7 +69,7 @@ export async function timeouts(): Promise<unknown> {
   return [slept, stopped, waited, await idle()];
 }
 
-/** A client says nothing in the middle of a transaction, also not after the time of a statement is over. */
+/** Stays idle in a transaction, beyond the statement timeout, until the server ends the session. */
 async function idle(): Promise<unknown> {
   const client = await pool.connect();
   await client.query(`set statement_timeout = '3s'`);
@@ -78,7 +81,7 @@ async function idle(): Promise<unknown> {
   return [error.message, Math.round((Date.now() - since) / 1000) * 1000];
 }
 
-/** Each transaction reads what the other changes. */
+/** Provokes a serialization failure: each of two transactions reads what the other changes. */
 export async function serializable(): Promise<unknown> {
   const clients = [await pool.connect(), await pool.connect()];
   for (const client of clients) {
@@ -94,7 +97,7 @@ export async function serializable(): Promise<unknown> {
   ];
 }
 
-/** Eleven clients want a row that another one has. Returns the order in which they get it. */
+/** Makes eleven clients wait for a locked row. Returns the order in which they get it. */
 async function queue(): Promise<unknown> {
   const owner = await pool.connect();
   await owner.query('begin');
@@ -114,14 +117,14 @@ async function queue(): Promise<unknown> {
   return { before, served };
 }
 
-/** All that depends on who comes first, and when it is decided. */
+/** Runs all scenarios whose outcome depends on the order of sessions, and records when each ends. */
 export async function compete(): Promise<unknown> {
   const seen = [];
   for (const work of [queue, serializable, timeouts, deadlock]) seen.push([await work(), Date.now()]);
   return seen;
 }
 
-/** Takes something from one account, and does not say whether the other one gets it. */
+/** Commits one update, then debits an account in a transaction that it leaves open. */
 export async function beginTransfer(): Promise<void> {
   const client = await pool.connect();
   await client.query('update accounts set balance = 50 where id = 2');
@@ -129,7 +132,10 @@ export async function beginTransfer(): Promise<void> {
   await client.query('update accounts set balance = 0 where id = 1');
 }
 
-/** Adds so much that a table has to grow. Returns how that ends, and how many seconds it takes, and then to read. */
+/**
+ * Inserts enough rows to extend a table. Returns the outcome, and the seconds that the insert and a following
+ * read take.
+ */
 export async function fill(): Promise<unknown> {
   const client = await pool.connect();
   const since = Date.now();
@@ -141,7 +147,7 @@ export async function fill(): Promise<unknown> {
   return [how, Math.floor((written - since) / 1000), Math.floor((Date.now() - written) / 1000)];
 }
 
-/** What is there, as another client sees it. */
+/** Reads the committed balances in another session. */
 export async function readBalances(): Promise<unknown> {
   const client = await pool.connect();
   const { rows } = await client.query<{ balance: number }>(
@@ -150,14 +156,14 @@ export async function readBalances(): Promise<unknown> {
   return rows.map(({ balance }) => balance);
 }
 
-/** The server has one database, which has its name from the first client. */
+/** Connects to a second database, which does not exist: the first client has named the server's only one. */
 export async function askForAnother(): Promise<unknown> {
   await pool.connect();
   const other = new Pool({ connectionString: 'postgres://client@db/other' });
   return [await outcome(other.connect()), await outcome(pool.connect())];
 }
 
-/** A session ends the statement of another one, and then the session itself. */
+/** Cancels another session's statement, and then terminates that session. */
 export async function endOther(): Promise<unknown> {
   const [one, other] = [await pool.connect(), await pool.connect()];
   const ended = new Promise((resolve) => {
@@ -176,7 +182,7 @@ export async function endOther(): Promise<unknown> {
   return { pid: rows[0]?.pid, seen: seen.rows, cancelled, ended: await ended };
 }
 
-/** What `pg` has for those who need more than statements. */
+/** The part of `pg`'s low-level connection that COPY needs. */
 interface Connection {
   query(text: string): void;
   sendCopyFromChunk(chunk: Buffer): void;
@@ -194,7 +200,7 @@ function asFull(client: object): FullClient {
   return client;
 }
 
-/** A statement that copies rows, as the package `pg-copy-streams` has it. */
+/** A COPY statement, submitted in the way that the package `pg-copy-streams` does it. */
 class Copy {
   readonly result: Promise<string>;
   private rows = '';
@@ -238,7 +244,7 @@ class Copy {
   }
 }
 
-/** A session is told what another one says. */
+/** Listens in one session for notifications from another. */
 export async function listen(): Promise<unknown> {
   const [one, other] = [await pool.connect(), await pool.connect()];
   const heard: unknown[] = [];
@@ -254,7 +260,7 @@ export async function listen(): Promise<unknown> {
   return { before, heard };
 }
 
-/** Rows go in and out as streams. */
+/** Streams rows into and out of a table with COPY. */
 export async function copy(): Promise<unknown> {
   const client = await pool.connect();
   const copied = async (...[text, ...chunks]: ConstructorParameters<typeof Copy>): Promise<string> => {
@@ -271,7 +277,7 @@ export async function copy(): Promise<unknown> {
   ];
 }
 
-/** Two accounts are emptied. The second commit need not be written before it is confirmed. */
+/** Empties two accounts. The second update uses asynchronous commit. */
 export async function commitLate(wait: number): Promise<void> {
   const client = await pool.connect();
   await client.query('update accounts set balance = 0 where id = 1');

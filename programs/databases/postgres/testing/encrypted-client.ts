@@ -2,7 +2,7 @@ import { Pool } from 'pg';
 
 const URL = 'postgres://client:secret@db/accounts';
 
-/** How services ask for an encrypted connection, and for none. */
+/** The ways in which services configure an encrypted or plain connection. */
 const SETTINGS: Readonly<Record<string, { readonly connectionString: string; readonly ssl?: object }>> = {
   plain: { connectionString: URL },
   require: { connectionString: `${URL}?sslmode=require` },
@@ -12,7 +12,7 @@ const SETTINGS: Readonly<Record<string, { readonly connectionString: string; rea
   'authority of another server': { connectionString: URL, ssl: { ca: 'none' } },
 };
 
-/** Whether each of them encrypts its connection, and a sum that the server has made. */
+/** Returns, for each configuration, whether its connection is encrypted, and the result of a query. */
 export async function connect(): Promise<unknown> {
   const seen: Record<string, unknown> = {};
   for (const [name, settings] of Object.entries(SETTINGS)) {

@@ -1,6 +1,6 @@
 import { Pool } from 'pg';
 
-/** Makes tables as a program. */
+/** A migration script that creates and fills a table. */
 const pool = new Pool({ connectionString: process.env['DATABASE_URL'] });
 const client = await pool.connect();
 await client.query('create table accounts (id integer primary key, balance integer not null)');

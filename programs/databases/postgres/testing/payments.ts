@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { Pool } from 'pg';
 
-/** Charges for an order, and tries again when that fails. */
+/** A test service that charges for an order, and retries if that fails. */
 
 const pool = new Pool({ connectionString: 'postgres://shop@db/shop', connectionTimeoutMillis: 1000 });
 pool.on('connect', (client) => client.on('error', () => {}));
@@ -25,7 +25,7 @@ let orders = 0;
 createServer((_request, response) => {
   orders += 1;
   const order = `${process.pid}-${orders}`;
-  // The answer to the commit may be lost: then the customer pays twice.
+  // If the response to the commit is lost, the customer pays twice.
   charge(order)
     .catch(() => charge(order))
     .then(

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
 
-// As a project does that prefers its own variables to DATABASE_URL.
+// Imitates a project that uses its own variables instead of DATABASE_URL.
 const client = new pg.Client({
   host: 'localhost',
   port: Number(process.env.DB_PORT),

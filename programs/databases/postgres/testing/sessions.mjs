@@ -50,7 +50,7 @@ const sessions = sessionSteps({
 
 export const { step } = sessions;
 
-/** Creates the tables anew. */
+/** Drops and recreates the tables. */
 export async function begin(address) {
   url = address;
   await query(`drop schema public cascade; create schema public; ${SCHEMA}`);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Subject } from '../../shared/testing/differential.ts';
 import { realProcess } from '../../shared/testing/real-process.ts';
-import { installedServer } from '../installation.ts';
+import { findRedisServer } from '../installation.ts';
 import { redis } from '../redis.ts';
 
 export const REDIS: Subject = {
@@ -32,6 +32,6 @@ export const REDIS: Subject = {
     const dir = mkdtempSync(join(tmpdir(), 'lockstep-differential-'));
     const settings = { bind: '127.0.0.1', port, dir, save: '', appendonly: 'yes', appendfsync: 'always' };
     const options = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
-    return realProcess([installedServer(), ...options], dir, /Ready to accept/);
+    return realProcess([findRedisServer(), ...options], dir, /Ready to accept/);
   },
 };

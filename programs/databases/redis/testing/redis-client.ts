@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 
-/** Asks a server for what depends on its clock and its random numbers. */
+/** A test program that exercises a Redis server's clock and random numbers. */
 
 async function open(): Promise<Redis> {
   const client = new Redis({ host: 'cache' });
@@ -9,13 +9,16 @@ async function open(): Promise<Redis> {
   return client;
 }
 
-/** How long something takes, in seconds, as `Date` measures it: to the second, since the network takes time, too. */
+/**
+ * Returns the result of the work and its duration, rounded down to whole seconds because the network also
+ * takes time.
+ */
 async function timed<T>(work: Promise<T>): Promise<readonly [T, number]> {
   const since = Date.now();
   return [await work, Math.floor((Date.now() - since) / 1000)];
 }
 
-/** What usually differs each time. */
+/** Reads the values that differ between runs on a real server: the time, random members and scan order. */
 export async function readNumbers(): Promise<unknown> {
   const client = await open();
   const members = Array.from({ length: 600 }, (_member, at) => `member ${at}`);
@@ -28,7 +31,10 @@ export async function readNumbers(): Promise<unknown> {
   };
 }
 
-/** Whether clients encrypt their connections, who they are, and what the server says to a password alone. */
+/**
+ * Returns, for several URLs, whether the connection is encrypted, its user, and the reply to AUTH with only a
+ * password.
+ */
 export async function connections(): Promise<unknown> {
   const seen = [];
   for (const url of ['redis://cache', 'rediss://:secret@cache', 'rediss://shop:secret@cache']) {
@@ -39,7 +45,7 @@ export async function connections(): Promise<unknown> {
   return seen;
 }
 
-/** Writes twice. Returns how that ends, and how many seconds it takes. */
+/** Writes twice. Returns the outcomes and the seconds taken. */
 export async function writeTwice(): Promise<unknown> {
   const client = await open();
   client.on('error', () => {});
@@ -47,7 +53,7 @@ export async function writeTwice(): Promise<unknown> {
   return timed((async () => [await write(), await write()])());
 }
 
-/** When keys expire, also such as nobody asks for. */
+/** Records when keys expire, including keys that no client accesses. */
 export async function expiry(): Promise<unknown> {
   const [client, listener] = [await open(), await open()];
   await client.config('SET', 'notify-keyspace-events', 'Ex');
@@ -64,7 +70,7 @@ export async function expiry(): Promise<unknown> {
   return { events, isLeft: (await client.ttl('long')) < 51, keys: await client.keys('*') };
 }
 
-/** Commands that wait, in vain and for another client. */
+/** Runs blocking commands that time out, and one that another client unblocks. */
 export async function blocking(): Promise<unknown> {
   const [client, other] = [await open(), await open()];
   const inVain = await timed(client.blpop('jobs', 3));
@@ -76,7 +82,7 @@ export async function blocking(): Promise<unknown> {
   return { inVain, served: await served, read };
 }
 
-/** A transaction that is given up, since another client has changed what it has read. */
+/** Runs a transaction that aborts because a watched key has changed, and one that succeeds. */
 export async function transactions(): Promise<unknown> {
   const [client, other] = [await open(), await open()];
   await client.watch('stock');
@@ -86,7 +92,7 @@ export async function transactions(): Promise<unknown> {
   return { givenUp, done };
 }
 
-/** Writes a number ten times a second, and returns the last one that was confirmed. */
+/** Writes increasing numbers ten times a second, and returns the last acknowledged one. */
 export async function count(to: number): Promise<unknown> {
   const client = await open();
   for (let number = 1; number <= to; number += 1) {
@@ -96,17 +102,17 @@ export async function count(to: number): Promise<unknown> {
   return to;
 }
 
-/** The last number that is there. */
+/** Returns the last stored number. */
 export async function lastNumber(): Promise<unknown> {
   return Number(await (await open()).lindex('numbers', -1));
 }
 
-/** Asks for what no run can repeat. */
+/** Sends BGSAVE, which is not simulated. */
 export async function save(): Promise<void> {
   await (await open()).bgsave();
 }
 
-/** Asks what the server says of itself. */
+/** Returns the server's INFO, data directory and client list. */
 export async function askForItself(): Promise<unknown> {
   const client = await open();
   const transaction = await client.multi().info().config('GET', 'dir').exec();

@@ -53,7 +53,10 @@ async function disconnect(name) {
   return session.isBlocked ? 'abandoned' : 'ended';
 }
 
-/** One step: `command` is null for a disconnect. Returns its outcome, and those of the blocked commands that it has released. */
+/**
+ * Executes one step; `command` is null for a disconnect. Returns its outcome, and those of the blocked
+ * commands that it has released.
+ */
 export async function step(name, command) {
   const outcomes = [await (command === null ? disconnect(name) : execute(name, command))];
   for (const [other, session] of sessions) {
@@ -69,7 +72,7 @@ export async function begin(address) {
   await call('FLUSHALL');
 }
 
-/** Each write is synced before its reply. */
+/** Does nothing, because each write is synced before its reply. */
 export function beforeCrash() {}
 
 /** Forgets all connections. */
