@@ -4,7 +4,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import type { HasTestServer } from '../../programs/databases/shared/contents/test-server.ts';
 import { inheritedEnv, runInSandbox } from '../../programs/databases/shared/migration/run-migration.ts';
-import type { Launch, Outcome, Sandbox } from '../../programs/databases/shared/migration/sandbox.ts';
+import type {
+  SandboxLaunch,
+  SandboxResult,
+  Sandbox,
+} from '../../programs/databases/shared/migration/sandbox.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import type { ProgramCall } from '../../programs/runtime/program.ts';
 import { formatCount, shellQuote } from '../../reports/index.ts';
@@ -25,7 +29,7 @@ const STACK_FRAME = /^\s+at /;
 /** Tests must not wait for input, and tools must not look for updates. */
 const UNATTENDED = { CI: 'true', npm_config_update_notifier: 'false' };
 
-type RunOptions = Pick<Launch, 'env' | 'timeoutMs' | 'onOutput'> & { readonly signal: AbortSignal };
+type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { readonly signal: AbortSignal };
 
 /**
  * Runs a test command with temporary servers for the system's databases, and records the requests that it makes. If the tests expect a
@@ -64,7 +68,7 @@ export async function recordTests(
           onOutput,
           signal: interrupt.signal,
         });
-        const runTests = (): Promise<Outcome> =>
+        const runTests = (): Promise<SandboxResult> =>
           runInSandbox(
             { kind: 'command', command: line, cwd: directory, env: {} },
             sandbox,
@@ -151,8 +155,8 @@ async function withService(
   service: ProgramCall,
   sandbox: Sandbox,
   options: RunOptions,
-  runTests: () => Promise<Outcome>,
-): Promise<Outcome | null> {
+  runTests: () => Promise<SandboxResult>,
+): Promise<SandboxResult | null> {
   const stop = new AbortController();
   const known = sandbox.ports().listening.length;
   const running = runInSandbox(await realStartOf(service), sandbox, { ...options, signal: stop.signal });

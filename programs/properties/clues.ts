@@ -2,7 +2,7 @@ import { count } from '../../sim/format/text/number-format.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
-import { shortStatements } from '../databases/shared/short-statement.ts';
+import { shortenStatements } from '../databases/shared/short-statement.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote } from '../runtime/termination.ts';
@@ -107,7 +107,7 @@ function rejections(view: WorldView<ProcessTypes>): readonly string[] {
   return runningPrograms(view).flatMap((program) =>
     mostFrequent([...(sessionsOf(program)?.errors.values() ?? [])], view.localClock(program.kernel.self)).map(
       ({ message, statement, times }) =>
-        `${count(times)} × ${program.name}: ${shorten(message)}, in ${shortStatements([statement])}`,
+        `${count(times)} × ${program.name}: ${shorten(message)}, in ${shortenStatements([statement])}`,
     ),
   );
 }

@@ -2,7 +2,7 @@ import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Micros, NodeIndex, ProcessTypes, WorldView } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import type { ClientSession } from '../databases/shared/client-sessions.ts';
-import { shortStatements } from '../databases/shared/short-statement.ts';
+import { shortenStatements } from '../databases/shared/short-statement.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
@@ -39,5 +39,5 @@ export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSessio
 /** Describes an idle session: `idle for 31 s after update items set …`. */
 export function formatIdle({ session, age }: OpenSession): string {
   const failure = session.error === null ? '' : `, which failed: ${shorten(session.error)}`;
-  return `idle for ${durationOfMicros(age)} after ${shortStatements([session.statement])}${failure}`;
+  return `idle for ${durationOfMicros(age)} after ${shortenStatements([session.statement])}${failure}`;
 }

@@ -1,13 +1,13 @@
 import type { Finding, ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { isInvariantNote } from '../databases/shared/invariants.ts';
-import type { Unavailable } from '../databases/shared/invariants.ts';
+import type { UnavailableResult } from '../databases/shared/invariants.ts';
 
 /**
  * Reports the database invariants whose query could not run at the end of the run, for example because of a
  * misspelled table.
  */
 export function uncheckedInvariants(): RunObserver<ProcessTypes> {
-  const unchecked = new Map<string, Unavailable & { readonly node: string }>();
+  const unchecked = new Map<string, UnavailableResult & { readonly node: string }>();
   return {
     watches: [
       (view) => ({

@@ -1,6 +1,6 @@
 import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { ProcessTypes, WorldView } from '../../sim/index.ts';
-import { shortStatements } from '../databases/shared/short-statement.ts';
+import { shortenStatements } from '../databases/shared/short-statement.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { poolsOf } from '../node/net/database-pools.ts';
 import { formatIdle, openSessions, runningPrograms } from './running-nodes.ts';
@@ -28,7 +28,7 @@ function lockWaits(view: View): readonly string[] {
       (session.isInTransaction || session.hasSessionState),
   );
   const holder = holders.find(({ session }) => session.isInTransaction) ?? holders[0];
-  const statement = shortStatements([waiter.session.statement]);
+  const statement = shortenStatements([waiter.session.statement]);
   return [
     `a lock in ${view.name(waiter.database)}: ${view.name(waiter.session.client)} is blocked in ${statement}`,
     ...(holder === undefined ? [] : formatHolder(view, holder, holders.length === 1)),

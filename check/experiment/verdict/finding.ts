@@ -1,4 +1,4 @@
-import { shortStatements } from '../../../programs/databases/shared/short-statement.ts';
+import { shortenStatements } from '../../../programs/databases/shared/short-statement.ts';
 import { formatStatus } from '../flow/step.ts';
 import type { ActorName, Call, CallFault, CallName, FaultKind } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
@@ -116,7 +116,7 @@ export function selectReportedCalls(
     1;
   return fewer.map(({ by, text, stack, event, fault, wasBlocked, isError, result }) => ({
     by,
-    text: shortStatements([compact(text)]),
+    text: shortenStatements([compact(text)]),
     source: stack.find((line) => !isWrapper(line)) ?? stack[0] ?? null,
     event,
     remark:

@@ -1,4 +1,4 @@
-import { shortStatements } from '../shared/short-statement.ts';
+import { shortenStatements } from '../shared/short-statement.ts';
 import { COMMAND, parseResponse, parsePackets, rowsOf } from './protocol.ts';
 import type { ServerResponse } from './protocol.ts';
 
@@ -39,7 +39,7 @@ export function formatPackets(bytes: Buffer): string | null {
     return response === null ? null : formatResult(response);
   }
   const text = body.toString('utf8', 1);
-  const statement = /^\s*[a-z(/-]/i.test(text) ? shortStatements([unquoteIdentifiers(text)]) : null;
+  const statement = /^\s*[a-z(/-]/i.test(text) ? shortenStatements([unquoteIdentifiers(text)]) : null;
   if (body[0] === COMMAND.query) return statement;
   if (body[0] === COMMAND.prepare && statement !== null) return `to prepare: ${statement}`;
   if (body[0] === COMMAND.execute && body.length >= 10 && body.readUInt32LE(6) === 1)

@@ -1,6 +1,6 @@
 import { ProgramError } from '../../runtime/program-error.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
-import type { InvariantNote, Row, Unavailable, Watched } from '../shared/invariants.ts';
+import type { InvariantNote, Row, UnavailableResult, WatchedQueries } from '../shared/invariants.ts';
 import type { AdminSession } from './admin-session.ts';
 import { rowsOf } from './protocol.ts';
 
@@ -11,10 +11,10 @@ const ER_LOCK_WAIT_TIMEOUT = 1205;
 export class WatchedRows {
   /** The latest result of the `state` query, or undefined if there is none yet. */
   rows: readonly Row[] | undefined = undefined;
-  private readonly watched: Watched;
+  private readonly watched: WatchedQueries;
   private readonly results = new InvariantResults();
 
-  constructor(watched: Watched) {
+  constructor(watched: WatchedQueries) {
     this.watched = watched;
   }
 
@@ -38,7 +38,7 @@ export class WatchedRows {
   }
 }
 
-async function select(session: AdminSession, query: string): Promise<readonly Row[] | Unavailable> {
+async function select(session: AdminSession, query: string): Promise<readonly Row[] | UnavailableResult> {
   await session.send(query);
   const response = session.takeResponse();
   if (response?.kind === 'rows') return rowsOf(response);

@@ -1,8 +1,8 @@
 import { ConfigurationError } from '../../runtime/program-error.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
-import type { Row, Unavailable } from '../shared/invariants.ts';
-import type { Protocol, Tap } from '../shared/server/network-bridge.ts';
+import type { Row, UnavailableResult } from '../shared/invariants.ts';
+import type { ServerProtocol, ConnectionTap } from '../shared/server/network-bridge.ts';
 import { MAX_TICK, clockOf } from '../shared/server/server-process.ts';
 import type { AdminClient } from './admin-client.ts';
 import { isWrite, commandAction } from './commands.ts';
@@ -22,7 +22,7 @@ const QUERY_TIMEOUT = 50_000;
 const MAX_STATE_DOCUMENTS = 100_000;
 
 /** Writes the commands of a server's clients to the trace, and checks its invariants. */
-export class MongoMemberProtocol implements Protocol {
+export class MongoMemberProtocol implements ServerProtocol {
   /**
    * The granularity of the server's timers. It is as coarse as possible, because the server has hundreds of
    * timers a second.
@@ -46,7 +46,7 @@ export class MongoMemberProtocol implements Protocol {
     this.state = watched.state === undefined ? {} : undefined;
   }
 
-  tap(): Tap {
+  tap(): ConnectionTap {
     const [requests, responses] = [new MessageReader(), new MessageReader()];
     let command: Document = {};
     return {
@@ -100,7 +100,7 @@ export class MongoMemberProtocol implements Protocol {
   }
 
   /** Runs a query and returns up to `limit` documents. Returns null if this member is not the primary. */
-  private async select(query: MongodbQuery, limit: number): Promise<Row[] | Unavailable | null> {
+  private async select(query: MongodbQuery, limit: number): Promise<Row[] | UnavailableResult | null> {
     const { collection, filter = {}, pipeline = [] } = query;
     const stages = [{ $match: filter }, ...pipeline, { $limit: limit }];
     const command = {

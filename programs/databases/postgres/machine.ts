@@ -259,8 +259,8 @@ export class DatabaseMachine {
       await backend.waitForData(timeout);
       timeout = Math.min(TIMEOUT_MS.max, 2 * timeout);
       if (session.hasResponse || !(await server.isWaiting(backend.pid)) || session.hasResponse) continue;
-      const { real, waitsFor } = server.machine.process(backend.pid);
-      signal(real, 'SIGSTOP');
+      const { realPid, waitsFor } = server.machine.process(backend.pid);
+      signal(realPid, 'SIGSTOP');
       server.machine.clear(backend.pid, 'called');
       if (session.waitsSince === null && waitsFor === 'others') {
         this.program.files.disk.trace(() => lockWaitAction(session.transaction));
@@ -300,7 +300,7 @@ export class DatabaseMachine {
     const next = findWokenSession(this.data.server, this.sessions, signals);
     if (next === null) return false;
     if (this.hasUncheckedCommit) await this.checkInvariants();
-    signal(next.state.real, 'SIGCONT');
+    signal(next.state.realPid, 'SIGCONT');
     await this.awaitAndForwardResponse(next.session);
     await this.serve(next.session);
     return true;
@@ -312,7 +312,7 @@ export class DatabaseMachine {
    */
   private async deliverAsyncMessages(): Promise<void> {
     for (const { session, backend, state } of processesOf(this.data.server, this.sessions)) {
-      if (backend.isReady && state.wasCalled) await this.forwardAsyncMessages(session, backend);
+      if (backend.isReady && state.wasWoken) await this.forwardAsyncMessages(session, backend);
     }
     for (const session of this.sessions.filter(({ backend }) => backend?.isClosed === true)) {
       this.responder.send(session, session.backend?.take() ?? []);
@@ -393,7 +393,7 @@ export class DatabaseMachine {
     if (machine === undefined || backend === null || backend.isClosed) return;
     machine.signal(backend.pid, 'SIGTERM', 'SIGCONT');
     // The session's locks are released only when its process has exited.
-    while (machine.process(backend.pid).real > 0) await backend.waitForData(1);
+    while (machine.process(backend.pid).realPid > 0) await backend.waitForData(1);
     backend.close();
   }
 }

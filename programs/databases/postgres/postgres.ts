@@ -13,7 +13,7 @@ import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DatabaseData } from './database-data.ts';
 import { DatabaseMachine } from './machine.ts';
-import { asRefusal } from '../shared/real-tasks.ts';
+import { toRunAbortError } from '../shared/real-tasks.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
@@ -187,7 +187,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
             else listen();
           },
           (error: Error) =>
-            program.termination.failRun(error instanceof ConfigurationError ? asRefusal(error) : error),
+            program.termination.failRun(error instanceof ConfigurationError ? toRunAbortError(error) : error),
         );
         return {};
       },

@@ -14,16 +14,16 @@ it('marks a listening session as signalled only once, however late the real sche
     const [listener, sender] = [await server.openAdminSession('shop'), await server.openAdminSession('shop')];
     await listener.query('listen jobs');
     while (!machine.process(listener.pid).isIdle) await listener.waitForData(1);
-    const { real } = machine.process(listener.pid);
-    signal(real, 'SIGSTOP');
+    const { realPid } = machine.process(listener.pid);
+    signal(realPid, 'SIGSTOP');
     await sender.query("notify jobs, 'new'");
-    expect(machine.process(listener.pid).wasCalled).toBe(true);
+    expect(machine.process(listener.pid).wasWoken).toBe(true);
 
     machine.clear(listener.pid, 'called');
-    signal(real, 'SIGCONT');
+    signal(realPid, 'SIGCONT');
     while (listener.messages.length === 0) await listener.waitForData(50);
     expect(notificationsIn(listener.take())).toEqual(["the notification on jobs: 'new'"]);
-    expect(machine.process(listener.pid).wasCalled).toBe(false);
+    expect(machine.process(listener.pid).wasWoken).toBe(false);
   } finally {
     server.end();
   }

@@ -245,7 +245,7 @@ export class Server {
     const pid = await this.query(
       `select pid from pg_stat_activity where backend_type = ${quoteLiteral(type)}`,
     );
-    if (pid !== null) signal(this.machine.process(Number(pid)).real, 'SIGSTOP');
+    if (pid !== null) signal(this.machine.process(Number(pid)).realPid, 'SIGSTOP');
   }
 
   /** Promotes a standby to a primary. `trigger` must make its startup process find the `promote` file. */
@@ -309,7 +309,7 @@ export class Server {
   /** Whether all processes that the server has started are waiting for work. */
   private areProcessesIdle(before: number): boolean {
     const started = Array.from({ length: this.machine.last - before - 1 }, (_, at) => before + 2 + at);
-    return this.machine.processes(started).every(({ real, isIdle }) => real === 0 || isIdle);
+    return this.machine.processes(started).every(({ realPid, isIdle }) => realPid === 0 || isIdle);
   }
 
   /** Returns the database into which the schema is loaded. */

@@ -36,7 +36,7 @@ export function findWokenSession(
   waiting.sort((one, other) => (one.waitsSince ?? 0) - (other.waitsSince ?? 0) || one.id - other.id);
   return (
     processesOf(server, waiting).find(
-      ({ state }) => state.isAwaited || (state.wasCalled && state.pendingSignals >= signals),
+      ({ state }) => state.isAwaited || (state.wasWoken && state.pendingSignals >= signals),
     ) ?? null
   );
 }

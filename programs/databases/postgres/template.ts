@@ -18,7 +18,7 @@ import { findServerFolder, serverUser } from './installation.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { SpareServers } from '../shared/spare-servers.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
-import { SETTING as EARLY } from './async-commits.ts';
+import { SETTING as SYNCHRONOUS_COMMIT } from './async-commits.ts';
 import { loadSchema } from './load-schema.ts';
 import type { Migration } from '../shared/migration/migration.ts';
 import { runMigration } from '../shared/migration/run-migration.ts';
@@ -38,7 +38,7 @@ import type { DataDirectory } from './server.ts';
 import type { TestServer } from '../shared/contents/test-server.ts';
 import { PostgresTestServer } from './test-server.ts';
 import { WatchedState } from './watched-state.ts';
-import type { Watched } from '../shared/invariants.ts';
+import type { WatchedQueries } from '../shared/invariants.ts';
 
 const execute = promisify(execFile);
 
@@ -141,14 +141,14 @@ async function runInitdb(data: string, kind: ServerKind, locales = LOCALES): Pro
  * by the schema.
  */
 const HAS_ASYNC_COMMIT_SETTING = `
-  select 1 from pg_db_role_setting where setconfig::text like '%${EARLY}%'
-  union all select 1 from pg_file_settings where name = '${EARLY}'`;
+  select 1 from pg_db_role_setting where setconfig::text like '%${SYNCHRONOUS_COMMIT}%'
+  union all select 1 from pg_file_settings where name = '${SYNCHRONOUS_COMMIT}'`;
 
 /** The schema, migration and queries from which a template is built. */
 export interface TemplateOptions {
   readonly schema: readonly SchemaFile[];
   readonly migrate: Migration | null;
-  readonly watched: Watched;
+  readonly watched: WatchedQueries;
   /** The name of the database. If it is absent, the schema or the first client determines it. */
   readonly database?: string | undefined;
 }
@@ -242,7 +242,7 @@ export class Template {
     const templateData = {
       folder: data,
       database: server.database,
-      confirmsEarly: false,
+      usesAsyncCommit: false,
       isUnnamed: stated === undefined,
     };
     return { first: templateData, migrated, byLogin: new Map() };

@@ -1,6 +1,6 @@
 import { ProgramError } from '../../runtime/program-error.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
-import type { InvariantNote, Row, Unavailable, Watched } from '../shared/invariants.ts';
+import type { InvariantNote, Row, UnavailableResult, WatchedQueries } from '../shared/invariants.ts';
 import type { Backend } from './backend.ts';
 import type { Server } from './server.ts';
 import { errorField } from './statements.ts';
@@ -11,7 +11,7 @@ import { errorField } from './statements.ts';
 const UNDEFINED_TABLE = '42P01';
 const QUERY_CANCELED = '57014';
 
-type Result = readonly Row[] | Unavailable;
+type Result = readonly Row[] | UnavailableResult;
 
 /** Runs the queries of `state` and `invariants` in a session of its own. */
 export class WatchedState {
@@ -24,7 +24,7 @@ export class WatchedState {
   private backend: Backend | null = null;
   private database = '';
 
-  constructor({ state, invariants }: Watched) {
+  constructor({ state, invariants }: WatchedQueries) {
     this.hasState = state !== null;
     this.descriptions = Object.keys(invariants);
     this.queries = [...(state === null ? [] : [state]), ...Object.values(invariants)].map((query) =>
@@ -64,7 +64,7 @@ export class WatchedState {
   private async run(
     server: Server,
     queries: readonly number[],
-  ): Promise<(readonly Row[])[] | Unavailable | Error> {
+  ): Promise<(readonly Row[])[] | UnavailableResult | Error> {
     if (this.backend === null || this.backend.isClosed || this.database !== server.database) {
       this.close();
       this.database = server.database;

@@ -1,6 +1,6 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { Launcher } from '../shared/server/launcher.ts';
-import type { Tap } from '../shared/server/network-bridge.ts';
+import type { ConnectionTap } from '../shared/server/network-bridge.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
@@ -75,7 +75,7 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
     },
     async start(server, program) {
       await server.start(nextRoundInput(program));
-      const tap = (): Tap => commandTap(program, commands);
+      const tap = (): ConnectionTap => commandTap(program, commands);
       if (Object.keys(state).length === 0) return { tap, state: {} };
       const observer = new StateObserver(asObservedServer(server), state, commands);
       return {
@@ -90,7 +90,7 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
 }
 
 /** Writes the commands of a client to the trace. After `PSYNC`, the connection carries a snapshot and the replication stream. */
-function commandTap({ files }: RunningProgram, commands: CommandTable): Tap {
+function commandTap({ files }: RunningProgram, commands: CommandTable): ConnectionTap {
   const conversation = new Conversation();
   let isReplica = false;
   return {

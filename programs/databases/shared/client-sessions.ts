@@ -6,37 +6,43 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 const BEGIN = /^\s*(?:begin|start\s+transaction|multi)\b/i;
 const COMMIT = /^\s*(?:commit|end|exec)\b/i;
 
-/** Statements after which a client has a reason to keep its connection: subscriptions, and locks of the session. */
+/**
+ * Matches statements that give a client a reason to keep its connection: subscriptions and session-level
+ * locks.
+ */
 const SESSION_STATE =
   /^\s*(?:listen|[ps]?subscribe)\b|\b(?:pg_(?:try_)?advisory_lock(?:_shared)?|get_lock)\s*\(/i;
 
-/** Distinct errors that are counted. */
+/** The maximum number of distinct errors that are counted. */
 const MAX_ERRORS = 100;
 
-/** The delay of a reset that truncates a response: longer than any server takes for a statement that does not wait. */
+/**
+ * The delay of a reset that truncates a response, in microseconds. It is longer than any server takes for a
+ * statement that does not block.
+ */
 const TRUNCATION_MICROS = 5000;
 
-/** What is known of the session of one client. Times are those of the server's clock. */
+/** The state of one client's database session. Times are on the server's clock. */
 export interface ClientSession {
-  /** The TCP socket, also if the session is encrypted. */
+  /** The underlying TCP socket, even if the session is encrypted. */
   readonly socket: Socket;
   readonly client: NodeIndex;
   readonly clientPort: number;
-  /** Has the server end the session, as an administrator would. */
+  /** Makes the server terminate the session, as an administrator would. */
   readonly terminate: () => void;
-  /** The last statement that has arrived, and when it did or was answered. */
+  /** The last statement received. `since` is the time at which it arrived or completed. */
   statement: string;
   since: Micros;
-  /** The error with which the server has rejected that statement; null for none. */
+  /** The error with which the server rejected the last statement, or null. */
   error: string | null;
-  /** The number of the event in which the server has last responded. */
+  /** The event number of the server's last response. */
   respondedIn: number;
   activity: 'idle' | 'working' | 'waits for a lock';
   isInTransaction: boolean;
   hasSessionState: boolean;
 }
 
-/** An error with which the server has responded. */
+/** A server error, with its statement, its number of occurrences and the time of the last one. */
 export interface RepeatedError {
   readonly message: string;
   readonly statement: string;
@@ -46,12 +52,15 @@ export interface RepeatedError {
 
 const byProgram = new WeakMap<RunningProgram, ClientSessions>();
 
-/** The sessions of a database server; undefined for any other program. */
+/** Returns the sessions of a database server, or undefined for any other program. */
 export function sessionsOf(program: RunningProgram | undefined): ClientSessions | undefined {
   return program && byProgram.get(program);
 }
 
-/** Follows the sessions of one start of any database server: faults are aimed at their phases, and reports name them. */
+/**
+ * Tracks the client sessions of a database server from its start to its exit. Faults target their phases, and
+ * reports describe them.
+ */
 export class ClientSessions {
   readonly all = new Set<ClientSession>();
   /** The phases that any session has reached. */
@@ -77,12 +86,15 @@ export class ClientSessions {
     return session;
   }
 
-  /** A client logs in. Returns false if a fault has terminated the session. */
+  /** Records a client's login. Returns false if a fault has terminated the session. */
   onLogin(session: ClientSession): boolean {
     return this.survivesPhase(session, 'connect');
   }
 
-  /** A statement has arrived. Returns false if a fault has terminated the session: it must not be executed then. */
+  /**
+   * Records the arrival of a statement. Returns false if a fault has terminated the session, in which case
+   * the statement must not be executed.
+   */
   onStatement(session: ClientSession, statement: string): boolean {
     session.statement = statement;
     session.error = null;
@@ -93,7 +105,7 @@ export class ClientSessions {
     return (phase === null || this.survivesPhase(session, phase)) && this.survivesPhase(session, 'statement');
   }
 
-  /** The server has finished a statement; its response leaves at `leavesAt`. */
+  /** Records that the server has finished a statement, whose response is sent at `leavesAt`. */
   onResponse(session: ClientSession, isInTransaction: boolean, leavesAt: Micros): void {
     const { kernel } = this.program;
     session.since = kernel.now;
@@ -105,7 +117,7 @@ export class ClientSessions {
     kernel.after(leavesAt - kernel.now + 1, ended === 'session' ? session.terminate : () => reset(session));
   }
 
-  /** The server has rejected a statement of a session: the last one, unless the client sends several at once. */
+  /** Records that the server has rejected a statement. By default, this is the session's last one. */
   onError(session: ClientSession, message: string, statement = session.statement): void {
     if (statement === session.statement) session.error = message;
     const times = (this.errors.get(message)?.times ?? 0) + 1;
@@ -113,7 +125,7 @@ export class ClientSessions {
       this.errors.set(message, { message, statement, times, lastAt: this.program.kernel.now });
   }
 
-  /** Terminates one session, if there is any. */
+  /** Terminates a randomly chosen session, if there is any. */
   terminateOne(): void {
     if (this.all.size > 0) this.program.kernel.random.pick([...this.all]).terminate();
   }
@@ -125,7 +137,10 @@ export class ClientSessions {
     return ended !== 'session';
   }
 
-  /** Resets the connection after this step, in which the server executes the statement: before its response, or within it. */
+  /**
+   * Resets the connection after the server has executed the statement, either before its response or partway
+   * through it.
+   */
   private loseResponse(session: ClientSession): void {
     const { kernel } = this.program;
     const connection = kernel.random.chance(0.5)

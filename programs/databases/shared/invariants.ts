@@ -4,8 +4,8 @@ import type { ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 
 /** The queries that properties run against a database after each commit. */
-export interface Watched {
-  /** The query whose rows are the node's state; null if it has none. */
+export interface WatchedQueries {
+  /** The query whose rows are the node's state, or null if there is none. */
   readonly state: string | null;
   /** For each invariant, the query that selects the rows that violate it. */
   readonly invariants: Readonly<Record<string, string>>;
@@ -14,36 +14,39 @@ export interface Watched {
 /** A row of a database, as JSON. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** Violating rows that a report shows. */
+/** The maximum number of violating rows that a report shows. */
 export const MAX_SHOWN_ROWS = 3;
 
-/** Why a query has no result at present. */
-export interface Unavailable {
+/** The reason why a query currently has no result: a table is locked or missing. */
+export interface UnavailableResult {
   readonly cause: 'locked' | 'missing';
   readonly message: string;
 }
 
-/** The result of an invariant's query. It is noted when it is first known, and whenever it changes. */
+/**
+ * A trace note with the result of an invariant's query. It is emitted for the first result, and for every
+ * change.
+ */
 export interface InvariantNote {
   readonly kind: 'invariant';
   readonly sentence: string;
   /** The first violating rows. */
   readonly broken: readonly Row[];
   /** Set if the query could not run. */
-  readonly unavailable?: Unavailable;
+  readonly unavailable?: UnavailableResult;
 }
 
-/** Whether a trace note is one. */
+/** Whether a trace note is an {@link InvariantNote}. */
 export function isInvariantNote(note: unknown): note is InvariantNote {
   return typeof note === 'object' && note !== null && 'kind' in note && note.kind === 'invariant';
 }
 
 /** The last result of each invariant of a database. */
 export class InvariantResults {
-  private readonly results = new Map<string, readonly Row[] | Unavailable>();
+  private readonly results = new Map<string, readonly Row[] | UnavailableResult>();
 
-  /** Returns a note if the result differs from the last one. */
-  update(sentence: string, result: readonly Row[] | Unavailable): readonly InvariantNote[] {
+  /** Stores an invariant's result, and returns a note if it differs from the previous one. */
+  update(sentence: string, result: readonly Row[] | UnavailableResult): readonly InvariantNote[] {
     if (isDeepStrictEqual(result, this.results.get(sentence))) return [];
     this.results.set(sentence, result);
     const found = 'cause' in result ? { broken: [], unavailable: result } : { broken: result };
@@ -51,17 +54,20 @@ export class InvariantResults {
   }
 }
 
-/** The property for one invariant of a database. */
+/** Returns the property for the database invariant with the given description. */
 export function invariant(sentence: string): PropertyFamily<ProcessTypes> {
-  return invariantsProperty(sentence, (noted) => noted === sentence);
+  return invariantsProperty(sentence, (description) => description === sentence);
 }
 
-/** One property for the invariants of all databases, for a script, which adds its nodes during the run. */
+/**
+ * A single property that covers the invariants of all databases. Scripts need it, because they add their
+ * nodes during the run.
+ */
 export const databaseInvariants = invariantsProperty('database invariants hold', () => true);
 
 function invariantsProperty(
   sentence: string,
-  covers: (noted: string) => boolean,
+  covers: (description: string) => boolean,
 ): PropertyFamily<ProcessTypes> {
   const id = propertyIdOf(sentence);
   return {
@@ -80,7 +86,7 @@ function invariantsProperty(
   };
 }
 
-/** `id 'lamp', stock -1` */
+/** Formats rows for a report: `id 'lamp', stock -1`. */
 export function formatRows(rows: readonly Row[]): string {
   const formatValue = (value: unknown): string =>
     typeof value === 'string' ? `'${value}'` : JSON.stringify(value ?? null);

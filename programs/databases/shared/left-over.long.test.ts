@@ -7,7 +7,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 
 const LAUNCHER = fileURLToPath(new URL('../../../cli/launch.mjs', import.meta.url));
 const EXAMPLES = fileURLToPath(new URL('../../../examples', import.meta.url));
-/** Systems with a server, and its socket in the second start: that of the first run. */
+/**
+ * Systems with a server, each with the socket of the server's second start, which belongs to the first run.
+ */
 const SYSTEMS = [
   { system: 'shop', server: 'postgres', socket: join('run2', '.s.PGSQL.5432') },
   { system: 'letters', server: 'redis', socket: join('run2', 'redis') },
@@ -17,19 +19,19 @@ let folder: string;
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-left-'));
-  // The server runs as another user where the test is root.
+  // The server runs as another user if the test runs as root.
   chmodSync(folder, 0o1777);
 });
 afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The folders of servers of a kind. */
+/** Returns the temporary folders of one kind of server. */
 function folders(server: string): readonly string[] {
   return readdirSync(folder).filter((name) => name.startsWith(`lockstep-${server}-`));
 }
 
-/** The processes that work in the folder. */
+/** Returns the processes that are running in the folder. */
 function processes(): readonly string[] {
   return readdirSync('/proc').filter((pid) => {
     try {

@@ -1,18 +1,18 @@
 import { closeSync, fchmodSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs';
 import { signal } from './real-process.ts';
 
-/** As in `clock/server-processes.c`. */
+/** The number of process slots in the machine file. The layout must match `clock/server-processes.c`. */
 const MAX_PROCESSES = 4096;
 const HEADER_BYTES = 32;
 const PROCESS_BYTES = 64;
-/** As in `clock/machine-clock.c`. */
+/** The offset of the per-process random seeds. It must match `clock/machine-clock.c`. */
 const SEEDS = HEADER_BYTES + MAX_PROCESSES * PROCESS_BYTES;
 const SEED_BYTES = 8;
-/** Where the head has the random numbers, whether the disk is full, and the number of the process that began last. */
+/** The header offsets of the random seed, the disk-full flag and the last assigned pid. */
 const RANDOM = 8;
 const FULL = 16;
 const LAST = 24;
-/** Where the fields of a process are. */
+/** The offsets of the fields within a process slot. */
 const REAL = 0;
 const ALARM = 8;
 const WAKES = 16;
@@ -22,41 +22,46 @@ const HANDLED_SIGNALS = 40;
 const EVENT = 48;
 const LOGGED = 56;
 
-/** A value of the field at `CALLED`. */
+/** The value of the `CALLED` field when a standby's startup process is waiting for this process. */
 const AWAITED = 3;
 
-/** Processes that begin {@link MachineFile.withReservedPids} have numbers from here on. */
+/** The first pid for processes that start within {@link MachineFile.withReservedPids}. */
 const FIRST_RESERVED_PID = 4000;
 
-/** The kinds of events that the server waits for, by the first byte of their numbers. */
+/** PostgreSQL's wait event classes, which are the high byte of a wait event. */
 const CLIENT = 6;
 const TIME = 9;
-/** A lock, and a page that another session looks at. */
+/** The wait event classes that mean waiting for another session: locks and buffer pins. */
 const OTHERS = new Set([3, 4]);
 
 type WaitsFor = 'others' | 'time' | 'client' | 'server';
 
-/** What a process does now. */
+/** The current state of a server process, as read from the machine file. */
 export interface ProcessState {
-  /** The number that it has on the real machine; 0: it has ended. */
-  readonly real: number;
-  /** When it goes on by itself, at the earliest; null: it does not. */
+  /** The process's pid on the real machine, or 0 if it has exited. */
+  readonly realPid: number;
+  /** The time of the process's next timer, or null if it has none. */
   readonly due: number | null;
-  /** Whether it does nothing: it waits for time to pass, or for another process. */
+  /**
+   * Whether the process is waiting, for time to pass or for another process, and has no unhandled signals.
+   */
   readonly isIdle: boolean;
-  /** For what, if the server says so: another session, time to pass, its client, or a process of the server's own. */
+  /**
+   * What the process waits for, if the server reports it: another session, time, its client, or another
+   * server process.
+   */
   readonly waitsFor: WaitsFor | null;
-  /** Whether another process has woken it since {@link MachineFile.clear}. */
-  readonly wasCalled: boolean;
-  /** Whether that process is a standby's startup process, and waits for it to abort its query. */
+  /** Whether another process has woken this process since {@link MachineFile.clear}. */
+  readonly wasWoken: boolean;
+  /** Whether a standby's startup process has woken this process, and is waiting for it to abort its query. */
   readonly isAwaited: boolean;
-  /** How many signals were sent to it since it began to wait. */
+  /** The number of signals sent to the process since it began to wait. */
   readonly pendingSignals: number;
-  /** Whether it has written to the log of the server since then. */
+  /** Whether the process has written to the write-ahead log since {@link MachineFile.clear}. */
   readonly hasLogged: boolean;
 }
 
-/** Notes of a process that the simulator clears. */
+/** The offsets of the process flags that the simulator can clear. */
 const FIELDS = { alarm: ALARM, called: CALLED, logged: LOGGED } as const;
 
 /** The file that a real server shares with the simulator: the clock, the random numbers and the disk of its machine. Times are in microseconds. */
@@ -71,7 +76,7 @@ export class MachineFile {
     ftruncateSync(this.file, SEEDS + MAX_PROCESSES * SEED_BYTES);
   }
 
-  /** Sets the clock, a number from which the next random numbers follow, and whether the disk is full. */
+  /** Sets the machine's clock, the seed of its next random numbers, and whether its disk is full. */
   set(now: number, random: number, isFull = false): void {
     this.head.writeBigInt64LE(BigInt(now));
     this.head.writeBigUInt64LE(BigInt(random), RANDOM);
@@ -79,12 +84,14 @@ export class MachineFile {
     writeSync(this.file, this.head, 0, LAST, 0);
   }
 
-  /** The next random numbers of this process follow from the first eight of these bytes, and no longer from its number. */
+  /** Seeds a process's next random numbers from the first eight bytes, instead of from its pid. */
   seed(pid: number, bytes: Uint8Array): void {
     writeSync(this.file, bytes, 0, SEED_BYTES, SEEDS + pid * SEED_BYTES);
   }
 
-  /** Begins a process of which the others notice nothing: theirs have the same numbers as without it. */
+  /**
+   * Runs work whose new processes get reserved pids, so that the pids of all other processes stay the same.
+   */
   async withReservedPids<T>(work: () => Promise<T>): Promise<T> {
     const { last } = this;
     this.last = FIRST_RESERVED_PID;
@@ -95,7 +102,7 @@ export class MachineFile {
     }
   }
 
-  /** The number of the process that began last. */
+  /** The most recently assigned pid. */
   get last(): number {
     const bytes = Buffer.alloc(8);
     readSync(this.file, bytes, 0, 8, LAST);
@@ -114,7 +121,7 @@ export class MachineFile {
     return stateAt(bytes, 0);
   }
 
-  /** What these processes do, at the same time. */
+  /** Returns the states of several processes, from a single read of the file. */
   processes(pids: readonly number[]): readonly ProcessState[] {
     const [first, last] = [Math.min(...pids), Math.max(...pids)];
     if (pids.length === 0) return [];
@@ -123,15 +130,15 @@ export class MachineFile {
     return pids.map((pid) => stateAt(bytes, (pid - first) * PROCESS_BYTES));
   }
 
-  /** Sends signals to a process, which is not idle until it has heard them. */
+  /** Sends signals to a process. It does not count as idle until it has handled them. */
   signal(pid: number, ...names: readonly NodeJS.Signals[]): void {
     const count = Buffer.alloc(8);
     const at = positionOf(pid) + SIGNALS;
     readSync(this.file, count, 0, 8, at);
     count.writeBigInt64LE(count.readBigInt64LE() + 1n);
     writeSync(this.file, count, 0, 8, at);
-    const { real } = this.process(pid);
-    for (const name of names) signal(real, name);
+    const { realPid } = this.process(pid);
+    for (const name of names) signal(realPid, name);
   }
 
   clear(pid: number, field: keyof typeof FIELDS): void {
@@ -153,11 +160,11 @@ function stateAt(bytes: Buffer, at: number): ProcessState {
   const called = numberAt(bytes, at + CALLED);
   const due = Math.min(alarm > 0 ? alarm : Infinity, wakes > 0 ? wakes : Infinity);
   return {
-    real: numberAt(bytes, at + REAL),
+    realPid: numberAt(bytes, at + REAL),
     due: due === Infinity ? null : due,
     isIdle: wakes !== 0 && numberAt(bytes, at + SIGNALS) === numberAt(bytes, at + HANDLED_SIGNALS),
     waitsFor: event === 0 ? null : waitOf(event >>> 24),
-    wasCalled: called > 0,
+    wasWoken: called > 0,
     isAwaited: called === AWAITED,
     pendingSignals: numberAt(bytes, at + SIGNALS) - numberAt(bytes, at + HANDLED_SIGNALS),
     hasLogged: numberAt(bytes, at + LOGGED) > 0,

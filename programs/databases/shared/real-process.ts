@@ -1,6 +1,6 @@
-/** Sends a signal to a process of the server, which may have ended by itself. Returns whether it was there. */
+/** Sends a signal to a server process, which may already have exited. Returns whether the process existed. */
 export function signal(pid: number, name: NodeJS.Signals | 0): boolean {
-  // 0 would be all processes of this group.
+  // The pid 0 would signal the whole process group.
   if (pid <= 0) return false;
   try {
     return process.kill(pid, name);

@@ -2,7 +2,10 @@ import { ImpureProcessError } from '../../../sim/index.ts';
 import { runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
-/** What a real server does for a program: one thing after the other, and the step waits for it. */
+/**
+ * A queue of work on a real server. Tasks run one at a time, and the program's simulation step waits for
+ * them.
+ */
 export class RealTasks {
   private readonly program: RunningProgram;
   private work: Promise<void> = Promise.resolve();
@@ -15,7 +18,7 @@ export class RealTasks {
     this.work = this.work
       .then(() => runRealWork(work))
       .catch((error: unknown) => {
-        this.program.termination.failRun(asRefusal(error));
+        this.program.termination.failRun(toRunAbortError(error));
       });
   }
 
@@ -25,8 +28,10 @@ export class RealTasks {
   }
 }
 
-/** No verdict follows from an error of the simulator's own work with the server. */
-export function asRefusal(error: unknown): ImpureProcessError {
+/**
+ * Converts an error in the simulator's own work with a server into one that ends the run without a verdict.
+ */
+export function toRunAbortError(error: unknown): ImpureProcessError {
   if (error instanceof ImpureProcessError) return error;
   const cause = error instanceof Error ? error : new Error(String(error));
   return new ImpureProcessError('call', cause.message, cause);

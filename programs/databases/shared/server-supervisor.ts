@@ -6,27 +6,33 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 
-/** A kind of server, as the shell starts and ends it. */
+/** Describes how the supervisor's shell script launches one kind of server. */
 export interface ServerKind {
-  /** It stands in the names of temporary folders. */
+  /** The name of the kind, which is used in the names of temporary folders. */
   readonly name: string;
-  /** The folder with its programs: `$programs` below. */
+  /** The path of the server's executable or of its folder, available to the commands as `$programs`. */
   readonly programs: string;
-  /** As whom it runs; null: as the user who runs Lockstep. */
+  /** The user that the server runs as, or null for the user who runs Lockstep. */
   readonly user: { readonly uid: number; readonly gid: number } | null;
-  /** The libraries that it loads before all others, deflated, in Base64, by processor. */
+  /** The libraries to preload, each deflated, in Base64 and keyed by CPU architecture. */
   readonly libraries: readonly Readonly<Record<string, string>>[];
-  /** False: `command` sets `LD_PRELOAD` itself, to the files `preloadedN.so`. */
+  /**
+   * Whether the supervisor sets `LD_PRELOAD`. If false, `command` must set it to the files `preloadedN.so`.
+   * Default: true.
+   */
   readonly preloads?: boolean;
-  /** What is done before a start: the data are in the folder `$name`, and begin as those of `$source`, if there is any. */
+  /**
+   * The shell commands that run before each start. The data belongs in the folder `$name`, and is initially
+   * copied from `$source`, if there is one.
+   */
   readonly prepare: string;
-  /** What starts it. */
+  /** The shell command that starts the server. */
   readonly command: string;
 }
 
 /**
- * A shell that starts and ends servers, as it is told in lines. Its input ends with the thread that has started it, however that
- * ends: then nothing is left of them.
+ * Returns the shell script that starts and stops servers, reading one command per line. Its input closes when
+ * the thread that started it ends, for whatever reason, and it then removes all servers and their files.
  */
 const scriptOf = ({ prepare, command }: ServerKind): string => `
 programs=$1
@@ -95,13 +101,15 @@ cd /
 rm -rf "$2"
 `;
 
-/** The usual place, unless only root can use it, and the server runs as another user. */
+/**
+ * Returns the system's temporary folder, or `/tmp` if the server runs as another user who cannot access that.
+ */
 function temporaryFolder(user: object | null): string {
   const isForAll = (statSync(tmpdir()).mode & 0o3) === 0o3;
   return user === null || isForAll ? tmpdir() : '/tmp';
 }
 
-/** Owns a temporary folder, and the servers in it. */
+/** Owns a temporary folder, and starts and stops the servers in it. */
 export class ServerSupervisor {
   readonly folder: string;
   readonly kind: ServerKind;
@@ -119,7 +127,7 @@ export class ServerSupervisor {
       return file;
     });
     if (user !== null) chownSync(this.folder, user.uid, user.gid);
-    // In a session of its own, so that Ctrl-C does not end it before it has cleared up.
+    // The shell runs in its own session, so that Ctrl-C does not end it before it has cleaned up.
     const values = [
       `lockstep-${name}`,
       programs,
@@ -142,28 +150,31 @@ export class ServerSupervisor {
       }
     });
     for (const stream of [this.shell.stdin, this.shell.stdout]) {
-      // These are sockets: they do not keep Node from ending.
+      // These streams are sockets, and must not keep Node from exiting.
       if (stream instanceof Socket) stream.on('error', () => {}).unref();
     }
   }
 
-  /** Starts a server on the data in this folder, which begin as those in `source`. `ended`: is called when it has ended. */
+  /**
+   * Starts the server `name`, with its data initially copied from `source`. `ended` is called when it has
+   * exited.
+   */
   start(name: string, ended?: () => void, source = ''): void {
     if (ended !== undefined) this.endings.set(name, ended);
     this.shell.stdin?.write(`start ${name} ${source}\n`);
   }
 
-  /** Kills a server, and starts it again on what it has written. */
+  /** Kills a server, and restarts it on the data that it has written. */
   restart(name: string): void {
     this.shell.stdin?.write(`restart ${name}\n`);
   }
 
-  /** Ends a server at once, and removes its data. */
+  /** Stops a server immediately, and removes its data. */
   end(name: string): void {
     this.shell.stdin?.write(`end ${name}\n`);
   }
 
-  /** Ends all its servers, and removes the folder. */
+  /** Stops all servers, and removes the temporary folder. */
   close(): void {
     this.shell.stdin?.end();
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { shortStatements } from './short-statement.ts';
+import { shortenStatements } from './short-statement.ts';
 
 it.each([
   [
@@ -33,17 +33,17 @@ it.each([
     'select * from bookings where room_id = 1 and day betw… and guest_id = 3',
   ],
 ])('keeps the table and the condition of %s', (statement, short) => {
-  expect(shortStatements([statement])).toBe(short);
+  expect(shortenStatements([statement])).toBe(short);
 });
 
-it('gives each of several statements a part of the room', () => {
+it('divides the available length among several statements', () => {
   const names = ['orders', 'items', 'payments'];
   const deletes = names.map((name) => `delete from ${name} where customer_id = 123456789 and id = 1`);
-  const short = shortStatements(deletes).split('; ');
+  const short = shortenStatements(deletes).split('; ');
   expect(short.map((each) => each.slice(0, 14))).toEqual(deletes.map((each) => each.slice(0, 14)));
 });
 
-it('shortens anything', () => {
+it('shortens arbitrary text', () => {
   const words = fc.constantFrom(
     "'",
     '"',
@@ -59,7 +59,7 @@ it('shortens anything', () => {
   );
   fc.assert(
     fc.property(fc.array(words, { maxLength: 80 }), (parts) => {
-      expect(shortStatements([parts.join('')]).length).toBeLessThanOrEqual(80);
+      expect(shortenStatements([parts.join('')]).length).toBeLessThanOrEqual(80);
     }),
     { seed: 1 },
   );

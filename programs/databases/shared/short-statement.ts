@@ -1,19 +1,22 @@
 import { withRunTimes } from '../../../sim/format/text/run-times.ts';
 import { MAX_TEXT_LENGTH } from '../../runtime/labels/short-text.ts';
 
-/** Shorter than this, a statement says nothing. */
+/** The minimum length to which a statement is shortened. Anything shorter would be meaningless. */
 const MIN_LENGTH = 30;
 
 /**
- * Statements in one line that a report shows whole. What tells one from another stays the longest: what it does, its table, and the
- * condition.
+ * Shortens statements to fit on one report line. The parts that distinguish statements are removed last: the
+ * verb, the table and the condition.
  */
-export function shortStatements(statements: readonly string[]): string {
+export function shortenStatements(statements: readonly string[]): string {
   const room = Math.floor((MAX_TEXT_LENGTH + 2) / statements.length) - 2;
-  return statements.map((statement) => shortStatement(statement, Math.max(room, MIN_LENGTH))).join('; ');
+  return statements.map((statement) => shortenStatement(statement, Math.max(room, MIN_LENGTH))).join('; ');
 }
 
-/** What tells least is left out first: each pattern finds it, and what stands for it. */
+/**
+ * Patterns for the parts of a statement that can be abbreviated, with their replacements. The least
+ * informative part comes first.
+ */
 const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [
   [/\s+returning\s.*$/i, ''],
   [/(?<=\bselect\s+)(?![*\d])\S.*?(?=\s+from\s)/i, '…'],
@@ -27,26 +30,26 @@ const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [
   [/(?<=\sas\s+)\([^()]*\)/gi, '(…)'],
 ];
 
-function shortStatement(statement: string, maxLength: number): string {
+function shortenStatement(statement: string, maxLength: number): string {
   const line = withRunTimes(statement).replace(/\s+/g, ' ').trim();
   if (line.length <= maxLength) return line;
   const hidden: string[] = [];
   let text = hideNested(unquoteIdentifiers(line), hidden);
   const whole = (): string => text.replace(INNER, (_all, at) => hidden[Number(at)] ?? '');
-  for (const [pattern, instead] of ABBREVIATIONS) {
+  for (const [pattern, replacement] of ABBREVIATIONS) {
     if (whole().length <= maxLength) break;
-    text = text.replace(pattern, instead);
+    text = text.replace(pattern, replacement);
   }
   const left = whole();
   if (left.length <= maxLength) return left;
-  // The end of a condition tells more than its middle.
+  // The end of a condition is more informative than its middle.
   const end = Math.floor(maxLength / 3);
   return `${left.slice(0, maxLength - end - 1)}…${left.slice(-end).replace(/^\S* /, ' ')}`;
 }
 
 const VALUE = /'(?:[^']|'')*'/;
 
-/** Names without the quotes that they do not need, which some packages give to each. */
+/** Removes unnecessary quotes from identifiers, which some packages add to all of them. */
 function unquoteIdentifiers(line: string): string {
   return line.replace(
     new RegExp(`${VALUE.source}|"([a-z_][a-z0-9_]*)"`, 'g'),
@@ -54,10 +57,13 @@ function unquoteIdentifiers(line: string): string {
   );
 }
 
-/** Stands for what is hidden, with its place in the list. */
+/** Matches the placeholder for a hidden part, which holds its index in the list. */
 const INNER = /\u0001(\d+)\u0002/g;
 
-/** The statement without values and what is in parentheses: neither is a part of its own clauses. */
+/**
+ * Replaces string literals and parenthesized parts with placeholders, so that they are not mistaken for the
+ * statement's own clauses.
+ */
 function hideNested(line: string, hidden: string[]): string {
   const hide = (text: string): string => `\u0001${hidden.push(text) - 1}\u0002`;
   let text = '';

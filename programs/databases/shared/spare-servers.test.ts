@@ -14,7 +14,7 @@ function pool() {
   return { launched, spares };
 }
 
-it('starts a server ahead from the second run on, and gives each to one run with its data', () => {
+it('starts a spare server from the second run on, and gives each server to one run with matching data', () => {
   const { launched, spares } = pool();
   const taken = ['shop', 'bank', 'shop', 'shop', 'bank'].map((data) => spares.take(data));
   expect(launched.map(({ data }) => data)).toEqual(['shop', 'bank', 'shop', 'shop', 'shop', 'bank', 'bank']);

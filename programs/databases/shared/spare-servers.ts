@@ -1,4 +1,7 @@
-/** Runs that follow each other within this much real time get a spare server, which is ended if it waits for longer. */
+/**
+ * How long a spare server waits for a run before it is ended, in milliseconds of real time. Only runs that
+ * follow each other within this time get one.
+ */
 const MAX_WAIT_MS = 3000;
 
 /**
@@ -7,7 +10,10 @@ const MAX_WAIT_MS = 3000;
  */
 export class SpareServers<Data, Server extends { end(): void }> {
   private readonly launch: (data: Data) => Server;
-  /** For each of the data that a recent run has started from: its spare server, if it has one. */
+  /**
+   * The spare server, if any, and its expiry timer, for each data directory that a recent run has started
+   * from.
+   */
   private readonly recent = new Map<
     Data,
     { readonly spare: Server | null; readonly timer: NodeJS.Timeout }
@@ -17,12 +23,12 @@ export class SpareServers<Data, Server extends { end(): void }> {
     this.launch = launch;
   }
 
-  /** A server on these data that no run has used. It may still be starting. */
+  /** Returns an unused server for the given data. It may still be starting. */
   take(data: Data): Server {
     const before = this.recent.get(data);
     clearTimeout(before?.timer);
     const server = before?.spare ?? this.launch(data);
-    // A single run, or a slow one, would only pay for it.
+    // A single or slow run would pay for a spare server without using it.
     const spare = before === undefined ? null : this.launch(data);
     const timer = setTimeout(() => {
       this.recent.delete(data);

@@ -10,7 +10,7 @@ const said = (...messages: readonly (readonly [string, string])[]): string | nul
     Buffer.concat(messages.map(([kind, body]) => encodeMessage({ kind, body: Buffer.from(body, 'latin1') }))),
   );
 
-/** What `pg` sends for a statement with a value. */
+/** Builds the messages that `pg` sends for a statement with a parameter. */
 const WITH_VALUE = [
   ['P', '\0select stock from items where id = $1\0\0\0'],
   ['B', '\0\0\0\0\0\x01\0\0\0\x04lamp\0\0'],
@@ -19,7 +19,7 @@ const WITH_VALUE = [
   ['S', ''],
 ] as const;
 
-it('puts what clients and servers say into words', () => {
+it('formats client and server messages for the trace', () => {
   expect(said(...WITH_VALUE)).toBe("select stock from items where id = 'lamp'");
   expect(said(['Q', 'begin\0'])).toBe('begin');
   expect(said(['D', '\0\x02\0\0\0\x011\xff\xff\xff\xff'], ['C', 'SELECT 1\0'], ['Z', 'T'])).toBe(
@@ -40,7 +40,7 @@ it('puts what clients and servers say into words', () => {
   expect(formatConversation(encrypt)).toBe('a TLS request');
 });
 
-it('leaves other data alone', () => {
+it('does not format data of other protocols', () => {
   for (const method of ['GET', 'PUT', 'POST', 'PATCH', 'QUERY'])
     expect(formatConversation(Buffer.from(`${method} /orders HTTP/1.1\r\n\r\n`))).toBeNull();
   fc.assert(
@@ -56,11 +56,11 @@ it.each([
   ["update items set stock = 1 where id = 'lamp'", 'UPDATE 1', 'changes items: UPDATE 1'],
   ["update items set stock = 1 where id = 'lamp'", 'UPDATE 0', 'reads items: UPDATE 0'],
   ['commit', 'COMMIT', undefined],
-])('says what comes of %s', (statement, result, words) => {
+])('describes the result of %s', (statement, result, words) => {
   expect(formatStatement(statementAction(statement, result).did as StatementAction)).toBe(words);
 });
 
-it('names the transaction of a statement, and what becomes of it', () => {
+it('names the transaction of a statement, and whether it waits or ends', () => {
   const words = ({ did }: { readonly did?: unknown }) => formatStatement(did as StatementAction);
   expect(words(statementAction('select 1 from items', '1 row: 1', { transaction: 2 }))).toBe(
     'transaction 2 reads items: 1 row: 1',
@@ -72,7 +72,7 @@ it('names the transaction of a statement, and what becomes of it', () => {
   expect(words(lockWaitAction(null))).toBe('waits for a lock');
 });
 
-it('knows where a transaction begins and ends', () => {
+it('detects where a transaction begins and ends', () => {
   const begin = ['BEGIN', 'begin;', 'start transaction isolation level serializable'];
   const end = ['COMMIT', 'rollback;', 'end', 'abort'];
   const others = [

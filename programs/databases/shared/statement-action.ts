@@ -2,47 +2,53 @@ import type { ToldAction } from '../../../sim/index.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { MessageReader, parseStartupPacket } from '../postgres/messages.ts';
 import type { Message } from '../postgres/messages.ts';
-import { shortStatements } from './short-statement.ts';
+import { shortenStatements } from './short-statement.ts';
 import { notificationsIn, resultsIn, statementsIn } from '../postgres/statements.ts';
 import { touchedBy } from './touched-rows.ts';
 
-/** What a database did for a client, for the trace. */
+/**
+ * A trace action that records a database statement: the tables or keys that it read and changed, and its
+ * result.
+ */
 export interface StatementAction {
   readonly kind: 'statement';
   readonly reads: readonly string[];
   readonly changes: readonly string[];
   readonly result: string;
-  /** The transaction that it belongs to, by its number. Absent: a client has begun none. */
+  /** The number of the statement's transaction. Absent if the client has not begun one. */
   readonly transaction?: number;
-  /** What becomes of the transaction with it. Absent: it goes on. */
+  /** Whether the statement waits for a lock or ends its transaction. Absent if it does neither. */
   readonly then?: 'waits' | 'ends';
-  /** Its text, if it was prepared earlier: the client's message has only a name and values. */
+  /**
+   * The statement's text if it was prepared earlier, in which case the client's message has only a name and
+   * values.
+   */
   readonly prepared?: string;
 }
 
 /** The transaction that a statement belongs to. */
 export type TransactionContext = Pick<StatementAction, 'transaction' | 'then'>;
 
-/** Whether a statement that a trace holds is one of a database. */
+/** Whether a trace action is a database statement. */
 export function isStatementAction(action: object): action is StatementAction {
   return 'kind' in action && action.kind === 'statement';
 }
 
-/** Whether it is a statement that the server has answered with an error. */
+/** Whether a trace action is a statement that the server rejected with an error. */
 export function isRejected(action: object): boolean {
   return isStatementAction(action) && action.result.startsWith('the error ');
 }
 
-/** What the server says if no row met the condition of a change. */
+/** Matches the command tag of a write that affected no rows. */
 const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
 
-/** A statement as the trace has it, with the rows that it depends on, and those that it changes. */
+/** Returns the trace action for a statement, with the rows that it reads and changes. */
 export function statementAction(
   statement: string,
   result: string,
   { isPrepared = false, ...within }: TransactionContext & { readonly isPrepared?: boolean } = {},
 ): ToldAction {
-  const text = isPrepared && { prepared: shortStatements([statement]) };
+  const text = isPrepared && { prepared: shortenStatements([statement]) };
   const touched = touchedBy(statement);
   const effectiveAccess = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
     UNCHANGED.test(result)
@@ -62,7 +68,7 @@ function partOf({ transaction }: TransactionContext): Pick<ToldAction, 'of'> {
   return transaction === undefined ? {} : { of: `transaction ${transaction}` };
 }
 
-/** A statement that cannot be carried out before another transaction ends. */
+/** Returns the trace action for a statement that waits for another transaction's lock. */
 export function lockWaitAction(transaction: number | null): ToldAction {
   const of = transaction === null ? {} : { transaction };
   return {
@@ -77,7 +83,7 @@ export function lockWaitAction(transaction: number | null): ToldAction {
   };
 }
 
-/** What a database did for a client, following the name of its node. */
+/** Formats a statement action as the text that follows the node's name in the trace. */
 export function formatStatement(action: StatementAction): string | undefined {
   const { reads, changes, result, transaction, then } = action;
   const subject = transaction === undefined ? '' : `transaction ${transaction} `;
@@ -91,22 +97,24 @@ export function formatStatement(action: StatementAction): string | undefined {
   return parts.length === 0 ? undefined : shorten(`${subject}${parts.join(' and ')}: ${result}`);
 }
 
-/** The kinds of messages that only a client sends, and those that only a server does. */
+/** Matches a sequence of client message types. The next pattern matches server message types. */
 const FRONTEND_MESSAGES = /^[QPBDECSHFX]+$/;
 const BACKEND_MESSAGES = /^[12CDEGHIKNRSTWZnst3Adc]+$/;
-/** Rows that a client copies into a table. */
+/** Matches the message types with which a client copies rows into a table. */
 const COPY_MESSAGES = /^d+[cf]?$|^[cf]$/;
 
-/** What a client and a database say to each other; null: these are other bytes. */
+/**
+ * Formats PostgreSQL protocol messages for the trace. Returns null if the bytes belong to another protocol.
+ */
 export function formatConversation(bytes: Buffer): string | null {
   const messages = wholeMessages(bytes);
   if (messages === null) return formatStartupPacket(bytes) ?? formatTruncated(bytes);
   const kinds = messages.map(({ kind }) => kind).join('');
   if (kinds === 'X') return 'a disconnect';
-  // Both sides have messages of the kinds C, D, E, H and S: a client's end with one of these, a server's never do.
+  // Both sides use the types C, D, E, H and S, but only a client's messages end with Q, S, H or F.
   if (FRONTEND_MESSAGES.test(kinds) && /[QSHF]$/.test(kinds)) {
     const statements = statementsIn(messages);
-    return statements.length === 0 ? 'a statement to prepare' : shortStatements(statements);
+    return statements.length === 0 ? 'a statement to prepare' : shortenStatements(statements);
   }
   if (COPY_MESSAGES.test(kinds)) return 'rows to copy';
   if (!BACKEND_MESSAGES.test(kinds)) return null;
@@ -121,11 +129,14 @@ function wholeMessages(bytes: Buffer): readonly Message[] | null {
   return messages.length > 0 && length === bytes.length ? messages : null;
 }
 
-/** The first part of a statement that did not fit into one segment. Its length begins with a zero, and no text does: `PUT /items`. */
+/**
+ * Formats the start of a statement that did not fit into one segment. Its length begins with a zero byte,
+ * which distinguishes it from text such as `PUT /items`.
+ */
 function formatTruncated(bytes: Buffer): string | null {
   const [, kind, text = ''] = /^([PQ])\0[^]{3}([^]*)$/.exec(bytes.toString('latin1')) ?? [];
   if (kind === undefined || bytes.readUInt32BE(1) < bytes.length) return null;
-  // The name of a prepared statement goes before it.
+  // In a Parse message, the statement's name precedes its text.
   const statement = kind === 'Q' ? text : text.slice(text.indexOf('\0') + 1);
   const isText = /^\s*[a-z(-][^\0]*$/i.test(statement);
   return isText ? `the start of ${shorten(Buffer.from(statement, 'latin1').toString())}` : null;

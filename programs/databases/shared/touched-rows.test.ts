@@ -33,11 +33,11 @@ it.each([
   ['rename table orders to old', [], ['orders']],
   ['create unique index concurrently if not exists one on orders (item)', [], ['orders']],
   ['commit', [], []],
-])('tells the rows that are touched by %s', (statement, reads, changes) => {
+])('finds the rows that %s reads and changes', (statement, reads, changes) => {
   expect(touchedBy(statement).rows).toEqual({ reads, changes });
 });
 
-it('takes any text', () => {
+it('accepts arbitrary text', () => {
   const words = [
     'select ',
     'from ',

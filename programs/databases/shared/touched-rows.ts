@@ -1,11 +1,14 @@
-/** What a statement reads and changes, as far as its text tells. */
-export interface Touched {
-  readonly tables: Uses;
-  /** With what it says of single columns: `items where id = 'lamp'`. By these, who reads is matched with who has changed it. */
-  readonly rows: Uses;
+/** The tables and rows that a statement reads and changes, as far as its text reveals. */
+export interface TouchedData {
+  readonly tables: ReadWriteSet;
+  /**
+   * The tables with their known column values: `items where id = 'lamp'`. These are used to match readers
+   * with writers.
+   */
+  readonly rows: ReadWriteSet;
 }
 
-interface Uses {
+interface ReadWriteSet {
   readonly reads: readonly string[];
   readonly changes: readonly string[];
 }
@@ -15,16 +18,22 @@ const CHANGED =
 const READ =
   /(?:(?<!\bdelete\s+)\b(?:from(?!\s+stdin\b)|join)|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?to\b))\s+(?:only\s+)?([\w.]+)/g;
 
-/** MariaDB has words between a verb and its table, which say nothing of the rows: `insert ignore into`. */
+/**
+ * Matches MariaDB's modifiers between a verb and its table, as in `insert ignore into`. They do not affect
+ * which rows are touched.
+ */
 const MODIFIERS =
   /\b(insert|replace|update|delete)(?:\s+(?:ignore|low_priority|high_priority|delayed|quick)(?!\w|\s+set\b))+/g;
 
-/** A text stands for its place in the list of them: it can say anything. */
+/**
+ * Matches a literal value. String literals have been replaced by their index in a list, because they can
+ * contain any text.
+ */
 const VALUE = /^(?:'\d+'|-?\d+)(?=$|::)/;
 const EQUAL = /(?<![\w.])(?:(\w+)\.)?(\w+)\s*=\s*('\d+'|-?\d+)(?![\w.]|\s*[-+*/|])/g;
 
-/** See {@link Touched}. */
-export function touchedBy(statement: string): Touched {
+/** Returns the tables and rows that a statement reads and changes. */
+export function touchedBy(statement: string): TouchedData {
   const texts: string[] = [];
   const text = statement
     .replace(/'(?:[^']|'')*'/g, (value) => `'${texts.push(value) - 1}'`)
@@ -51,13 +60,13 @@ export function touchedBy(statement: string): Touched {
 
 type Field = readonly [column: string, value: string];
 
-/** The columns that an update gives new values: the rows had others before. */
+/** Returns the columns that an update assigns, whose old values therefore differ. */
 function changedColumns(text: string): ReadonlySet<string> {
   const [, changes = ''] = /\bset\s+(.*?)(?:\bwhere\b|$)/s.exec(text) ?? [];
   return new Set(Array.from(changes.matchAll(/(\w+)\s*=/g), ([, column = '']) => column));
 }
 
-/** The columns of a new row; of several, nothing is known. */
+/** Returns the literal column values of a single inserted row, or none if several rows are inserted. */
 function insertedFields(table: string, text: string): readonly Field[] {
   const begin = /\binsert\s+into\s+([\w.]+)\s*\(([^()]*)\)\s*values\s*\(/.exec(text);
   if (begin?.[1] !== table) return [];
@@ -69,7 +78,9 @@ function insertedFields(table: string, text: string): readonly Field[] {
   });
 }
 
-/** What stands between commas up to the end of a parenthesis, and what follows. */
+/**
+ * Splits a comma-separated list up to its closing parenthesis, and returns the items and the remaining text.
+ */
 function splitList(text: string): { readonly items: readonly string[]; readonly rest: string } {
   const items = [''];
   let depth = 0;
@@ -83,12 +94,15 @@ function splitList(text: string): { readonly items: readonly string[]; readonly 
   return { items, rest: '' };
 }
 
-/** What a condition says of the rows of a table, if all of it has to be true. */
-function whereFields(table: string, text: string, { reads, changes }: Uses): readonly Field[] {
+/**
+ * Returns the column values that a WHERE clause requires of a table's rows, if the clause is a plain
+ * conjunction.
+ */
+function whereFields(table: string, text: string, { reads, changes }: ReadWriteSet): readonly Field[] {
   const [, condition, ...others] = text.split(/\bwhere\b/);
   const isPlain = others.length === 0 && !/\b(?:or|not|select|case)\b/.test(condition ?? '');
   if (condition === undefined || !isPlain || /\binsert\s+into\s+\S+[^]*\bvalues\b/.test(text)) return [];
-  // Rows of one table that a statement joins are not the same.
+  // In a self-join, the conditions refer to different rows.
   if ([...text.matchAll(new RegExp(`\\b(?:from|join|update)\\s+${table}(?![\\w.])`, 'g'))].length > 1)
     return [];
   const isAlone = new Set([...reads, ...changes]).size === 1;

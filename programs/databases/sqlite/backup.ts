@@ -3,25 +3,25 @@ import { program } from '../../runtime/current.ts';
 import type { Connection } from './connection.ts';
 
 /**
- * A copy of a database that takes several steps, while others use the database: what they have changed by the last step is in the copy.
- * SQLite's own functions for it are not part of its WebAssembly for all versions of Node that are supported.
+ * An incremental backup of a database that stays in use. The copy includes all changes up to its last step.
+ * SQLite's own backup functions are missing from its WebAssembly build for some supported versions of Node.
  */
 export class Backup {
-  /** Whether the copy is there. */
+  /** Whether the backup file has been written. */
   isDone = false;
   private readonly source: Connection;
   private readonly schema: string;
   private readonly path: string;
   private copied = 0;
 
-  /** `schema`: which of the attached databases is copied. */
+  /** Creates a backup of the attached database `schema` to `path`. */
   constructor(source: Connection, schema: string, path: string) {
     this.source = source;
     this.schema = schema;
     this.path = path;
   }
 
-  /** Copies so many pages; a negative number stands for all. */
+  /** Copies the given number of pages, or all of them if it is negative. */
   transfer(pages: number): { readonly totalPages: number; readonly remainingPages: number } {
     const totalPages = this.source.pageCount(this.schema);
     this.copied = pages < 0 ? totalPages : Math.min(totalPages, this.copied + pages);

@@ -1,16 +1,16 @@
 import type { NativeDatabase } from './better-sqlite3.ts';
-import type { Prepared } from './prepared.ts';
+import type { PreparedStatement } from './prepared.ts';
 import type { ValueConverters } from './values.ts';
 
-/** What may follow the only statement of a text. */
+/** Matches the text that may follow a single statement: white space, semicolons and comments. */
 const NOTHING_MORE = /^(?:[\s;]|\/\*[^]*?(?:\*\/|$)|--[^\n]*)*$/;
 
-/** How a row is returned: see the methods with these names. */
-type Shape = 'flat' | 'pluck' | 'expand' | 'raw';
+/** The format in which rows are returned. See the methods of the same names. */
+type RowFormat = 'flat' | 'pluck' | 'expand' | 'raw';
 
 /**
- * Throws if the connection cannot do something now: a statement goes on, or its rows are being read, which another one must not
- * change.
+ * Throws if the connection is closed, is executing a statement, or has an open iterator that the intended use
+ * would disturb.
  */
 export function requireFree(
   { open, isBusy, iterators, isUnsafe }: NativeDatabase,
@@ -21,18 +21,18 @@ export function requireFree(
   if (isBusy || isRead) throw new TypeError('This database connection is busy executing a query');
 }
 
-/** A statement of better-sqlite3, as the native part of the package has it. */
+/** A replacement for the native Statement class of better-sqlite3. */
 export class NativeStatement {
   readonly reader: boolean;
   readonly readonly: boolean;
   readonly source: string;
   readonly database: object;
-  /** Whether its rows are being read one by one. */
+  /** Whether the statement has an open iterator. */
   busy = false;
   private readonly db: NativeDatabase;
-  private readonly prepared: Prepared;
+  private readonly prepared: PreparedStatement;
   private readonly named: ReadonlyMap<string, number>;
-  private shape: Shape = 'flat';
+  private rowFormat: RowFormat = 'flat';
   private hasSafeIntegers: boolean;
   private isBound = false;
 
@@ -61,7 +61,7 @@ export class NativeStatement {
   }
 
   run(...values: unknown[]): { readonly changes: number; readonly lastInsertRowid: number | bigint } {
-    return this.executed(values, 'writes', () => {
+    return this.execute(values, 'writes', () => {
       const { calls } = this.db.connection.sqlite.library;
       const { handle } = this.db.connection;
       const before = calls.sqlite3_total_changes(handle);
@@ -77,7 +77,7 @@ export class NativeStatement {
 
   get(...values: unknown[]): unknown {
     this.requireReader();
-    return this.executed(values, 'reads', () => {
+    return this.execute(values, 'reads', () => {
       const row = this.prepared.step() ? this.row() : undefined;
       this.prepared.end();
       return row;
@@ -86,7 +86,7 @@ export class NativeStatement {
 
   all(...values: unknown[]): unknown[] {
     this.requireReader();
-    return this.executed(values, 'reads', () => {
+    return this.execute(values, 'reads', () => {
       const rows = [];
       while (this.prepared.step()) rows.push(this.row());
       this.prepared.end();
@@ -111,7 +111,7 @@ export class NativeStatement {
       next: (): IteratorResult<unknown> => {
         requireFree(this.db, 'reads');
         if (!this.busy) return end();
-        const hasRow = this.db.busily(
+        const hasRow = this.db.whileBusy(
           () => this.prepared.step(),
           () => this.prepared.expanded,
         );
@@ -127,21 +127,21 @@ export class NativeStatement {
     if (this.isBound) throw new TypeError('The bind() method can only be invoked once per statement object');
     requireFree(this.db, 'reads');
     this.requireIdle();
-    this.take(values);
+    this.bindOrClear(values);
     this.isBound = true;
     return this;
   }
 
   pluck(isOn = true): this {
-    return this.shaped('pluck', isOn);
+    return this.setRowFormat('pluck', isOn);
   }
 
   expand(isOn = true): this {
-    return this.shaped('expand', isOn);
+    return this.setRowFormat('expand', isOn);
   }
 
   raw(isOn = true): this {
-    return this.shaped('raw', isOn);
+    return this.setRowFormat('raw', isOn);
   }
 
   safeIntegers(isOn = true): this {
@@ -150,29 +150,29 @@ export class NativeStatement {
     return this;
   }
 
-  columns(): ReturnType<Prepared['columns']> {
+  columns(): ReturnType<PreparedStatement['columns']> {
     this.requireReader('The columns() method is only for statements that return data');
     requireFree(this.db, 'reads');
     return this.prepared.columns();
   }
 
-  private shaped(shape: Exclude<Shape, 'flat'>, isOn: boolean): this {
-    this.requireReader(`The ${shape}() method is only for statements that return data`);
+  private setRowFormat(format: Exclude<RowFormat, 'flat'>, isOn: boolean): this {
+    this.requireReader(`The ${format}() method is only for statements that return data`);
     this.requireIdle();
-    if (isOn) this.shape = shape;
-    else if (this.shape === shape) this.shape = 'flat';
+    if (isOn) this.rowFormat = format;
+    else if (this.rowFormat === format) this.rowFormat = 'flat';
     return this;
   }
 
-  private executed<T>(values: readonly unknown[], use: 'reads' | 'writes', action: () => T): T {
+  private execute<T>(values: readonly unknown[], use: 'reads' | 'writes', action: () => T): T {
     this.begin(values, use);
-    return this.finish(() => this.db.busily(action, () => this.prepared.expanded));
+    return this.finish(() => this.db.whileBusy(action, () => this.prepared.expanded));
   }
 
   private begin(values: readonly unknown[], use: 'reads' | 'writes'): void {
     requireFree(this.db, use);
     this.requireIdle();
-    if (!this.isBound) this.take(values);
+    if (!this.isBound) this.bindOrClear(values);
     else if (values.length > 0) throw new TypeError('This statement already has bound parameters');
   }
 
@@ -195,9 +195,9 @@ export class NativeStatement {
   private row(): unknown {
     const integer = this.hasSafeIntegers ? (value: bigint) => value : Number;
     const values = this.prepared.row({ integer, blob: (bytes) => bytes } satisfies ValueConverters);
-    if (this.shape === 'raw') return values;
-    if (this.shape === 'pluck') return values[0];
-    if (this.shape === 'flat')
+    if (this.rowFormat === 'raw') return values;
+    if (this.rowFormat === 'pluck') return values[0];
+    if (this.rowFormat === 'flat')
       return Object.fromEntries(this.prepared.columnNames().map((name, at) => [name, values[at]]));
     const tables: Record<string, Record<string, unknown>> = {};
     for (const [at, { name, table }] of this.prepared.columns().entries())
@@ -205,8 +205,11 @@ export class NativeStatement {
     return tables;
   }
 
-  /** Binds values: one by one or in lists, and those with names in one object. */
-  private take(given: readonly unknown[]): void {
+  /**
+   * Binds positional values, which may be in arrays, and named values from one object. Clears the bindings if
+   * that fails.
+   */
+  private bindOrClear(given: readonly unknown[]): void {
     try {
       this.bindAll(given);
     } catch (error) {
@@ -250,9 +253,9 @@ export class NativeStatement {
   }
 
   private bindOne(parameter: number, value: unknown): void {
-    const why = this.prepared.bind(parameter, value ?? null);
-    if (why === 'size') throw new RangeError('The bound string, buffer, or bigint is too big');
-    if (why === 'type')
+    const failure = this.prepared.bind(parameter, value ?? null);
+    if (failure === 'size') throw new RangeError('The bound string, buffer, or bigint is too big');
+    if (failure === 'type')
       throw new TypeError('SQLite3 can only bind numbers, strings, bigints, buffers, and null');
   }
 }

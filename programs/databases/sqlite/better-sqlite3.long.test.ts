@@ -7,7 +7,7 @@ import { simulate } from '../../script/simulate.ts';
 
 const TESTING = join(import.meta.dirname, 'testing');
 
-/** The package without its native part, beside a program that uses it. Returns the program. */
+/** Installs the package without its native addon next to a program that uses it, and returns the program. */
 function installed(): string {
   const folder = resolve('build/better-sqlite3');
   const file = join(import.meta.dirname, '../../compatibility/package.json');
@@ -20,8 +20,8 @@ function installed(): string {
   return join(folder, 'use-better-sqlite3.mjs');
 }
 
-// The file holds what the same program comes to with the native part of version 12.11.1.
-it('does what better-sqlite3 does with its native part', async () => {
+// The file holds the same program's results with the native addon of version 12.11.1.
+it('behaves like better-sqlite3 with its native addon', async () => {
   const file = installed();
   let outcomes: unknown;
   await simulate(1, async (world) => {

@@ -15,7 +15,7 @@ const OK = 0;
 type Callable = (...values: unknown[]) => unknown;
 type ErrorClass = new (message: string, code: string) => Error;
 
-/** What the package's own JavaScript has made of the options, in this order. */
+/** The arguments that better-sqlite3's JavaScript layer passes to the native constructor. */
 type ConstructorArgs = readonly [
   file: string,
   name: string,
@@ -28,15 +28,15 @@ type ConstructorArgs = readonly [
 ];
 
 /**
- * Stands in for the native part of the package better-sqlite3, whose JavaScript calls it: with the same classes, checks and messages.
- * It has the defaults with which the package compiles SQLite.
+ * Replaces the native addon of better-sqlite3, with the same classes, checks and messages. It uses the
+ * defaults with which the package compiles SQLite.
  */
 class NativeDatabase {
   readonly memory: boolean;
   readonly readonly: boolean;
   readonly name: string;
   open = true;
-  /** Whether a statement goes on, which may have called a function of the program's. */
+  /** Whether a statement is executing, which may have called a user-defined function. */
   isBusy = false;
   iterators = 0;
   isUnsafe = false;
@@ -53,7 +53,7 @@ class NativeDatabase {
     this.readonly = readonly;
     this.name = name;
     const flags = readonly ? READ_ONLY : READ_WRITE | (mustExist ? 0 : CREATE);
-    // The package takes URLs for names of files.
+    // The package treats URLs as plain file names.
     this.connection = new Connection(file.startsWith('file:') ? `./${file}` : file, flags, errorFor);
     this.connection.sqlite.library.calls.sqlite3_busy_timeout(this.connection.handle, timeout);
     this.connection.configure(FOREIGN_KEYS, true);
@@ -71,11 +71,14 @@ class NativeDatabase {
 
   exec(sql: string): void {
     requireFree(this, 'writes');
-    this.busily(() => this.connection.execute(sql, (statement) => this.logger?.(statement.expanded)));
+    this.whileBusy(() => this.connection.execute(sql, (statement) => this.logger?.(statement.expanded)));
   }
 
-  /** Executes something, during which no other statement can begin. `expanded`: its text, if the program logs it. */
-  busily<T>(action: () => T, expanded?: () => string): T {
+  /**
+   * Runs an action during which no other statement may start. `expanded` returns the statement's text for the
+   * program's logger.
+   */
+  whileBusy<T>(action: () => T, expanded?: () => string): T {
     this.isBusy = true;
     try {
       if (this.logger !== null && expanded !== undefined) this.logger(expanded());
@@ -169,8 +172,8 @@ class NativeDatabase {
       name,
       count,
       reading: { integer: isSafe ? (value: bigint) => value : Number, blob: (bytes: Buffer) => bytes },
-      unfit: (why: ConversionFailure) =>
-        why === 'size'
+      unfit: (failure: ConversionFailure) =>
+        failure === 'size'
           ? new RangeError(`${returned} a bigint that was too big`)
           : new TypeError(`${returned} an invalid value`),
     };
@@ -179,7 +182,7 @@ class NativeDatabase {
 
 export type { NativeDatabase };
 
-/** As the package copies a database. */
+/** A replacement for the native Backup class of better-sqlite3. */
 class NativeBackup extends Backup {
   private readonly database: NativeDatabase;
 
@@ -194,11 +197,14 @@ class NativeBackup extends Backup {
     return super.transfer(pages);
   }
 
-  /** There is nothing to give back. */
+  /** Does nothing, because the backup holds no resources. */
   close(): void {}
 }
 
-/** The module itself: each start of a program has its own, since the package keeps the class of its errors in it. */
+/**
+ * Creates the replacement for better-sqlite3's native module. Each start of a program needs its own, because
+ * the package stores its error class in it.
+ */
 export function betterSqlite3(): object {
   let ErrorOfPackage: ErrorClass = Error;
   const errorFor: ErrorFor = ({ message, code }) => new ErrorOfPackage(message, nameOfCode(code));

@@ -2,9 +2,9 @@ import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { FileStore } from '../../os/disk/file-store.ts';
 import { FileSystem } from './file-system.ts';
-import { Functions } from './functions.ts';
+import { UserFunctions } from './functions.ts';
 import { Library } from './library.ts';
-import { Prepared } from './prepared.ts';
+import { PreparedStatement } from './prepared.ts';
 import { sqliteTapOf } from './sqlite-tap.ts';
 
 const OK = 0;
@@ -14,29 +14,29 @@ const FREE_ON_CLOSE = 1;
 const RESIZEABLE = 2;
 const FIXED = 4;
 
-/** What a program has of SQLite. */
+/** One program's SQLite instance, with its file system and user-defined functions. */
 export interface Sqlite {
   readonly library: Library;
   readonly files: FileSystem;
-  readonly functions: Functions;
+  readonly functions: UserFunctions;
 }
 
 const known = new WeakMap<RunningProgram, Sqlite>();
 
-/** That of the running program, which gets it with its first database. */
+/** Returns the running program's SQLite instance, creating it on first use. */
 function sqlite(): Sqlite {
   const running = program();
   const own = known.get(running);
   if (own !== undefined) return own;
   const library = new Library();
-  const created = { library, files: new FileSystem(library), functions: new Functions(library) };
+  const created = { library, files: new FileSystem(library), functions: new UserFunctions(library) };
   known.set(running, created);
   return created;
 }
 
 type Constants = Readonly<Record<string, number>>;
 
-/** SQLite's constants, by what they are for. */
+/** SQLite's constants by category, or null until they are first needed. */
 let constants: Readonly<Record<'resultCodes' | 'authorizer' | 'changeset', Constants>> | null = null;
 
 function constantsOf(kind: 'resultCodes' | 'authorizer' | 'changeset'): Constants {
@@ -49,46 +49,46 @@ function constantsOf(kind: 'resultCodes' | 'authorizer' | 'changeset'): Constant
   return constants[kind];
 }
 
-/** `SQLITE_CONSTRAINT_UNIQUE`, for an extended code. */
+/** Returns the name of an extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`. */
 export function nameOfCode(code: number): string {
   const [name] = Object.entries(constantsOf('resultCodes')).find(([, value]) => value === code) ?? [];
   return name ?? `UNKNOWN_SQLITE_ERROR_${code}`;
 }
 
-/** What a code means, such as `constraint failed`. */
+/** Returns the description of a result code, such as `constraint failed`. */
 export function textOfCode(code: number): string {
   const { library } = sqlite();
   return library.text(library.calls.sqlite3_errstr(code)) ?? '';
 }
 
-/** Those that `node:sqlite` has. */
+/** Returns the constants that `node:sqlite` exports. */
 export function constantsForNode(): Constants {
   return { ...constantsOf('changeset'), SQLITE_OK: 0, ...constantsOf('authorizer') };
 }
 
-/** Why SQLite has not done something. */
-export interface Failure {
+/** An error reported by SQLite. */
+export interface SqliteFailure {
   readonly message: string;
-  /** The extended code. */
+  /** The extended result code. */
   readonly code: number;
 }
 
-/** Makes the error that the program sees. */
-export type ErrorFor = (failure: Failure) => Error;
+/** Converts an SQLite error into the error that the program sees. */
+export type ErrorFor = (failure: SqliteFailure) => Error;
 
-/** A connection to a database, for the packages and modules that give it an interface of their own. */
+/** A connection to an SQLite database, on which the `node:sqlite` and better-sqlite3 interfaces are built. */
 export class Connection {
   readonly sqlite: Sqlite;
   readonly handle: number;
-  /** The disk that its file is on. */
+  /** The disk that holds the database file. */
   readonly store: FileStore;
   isOpen = true;
-  /** What {@link FileSystem} knows the file of the database by. */
+  /** The pointer by which {@link FileSystem} identifies the database file. */
   private readonly file: number;
   private readonly errorFor: ErrorFor;
-  private readonly statements = new Set<Prepared>();
+  private readonly statements = new Set<PreparedStatement>();
 
-  /** `flags`: those of `sqlite3_open_v2`. */
+  /** Opens a database with the `flags` of `sqlite3_open_v2`. */
   constructor(path: string, flags: number, errorFor: ErrorFor) {
     this.sqlite = sqlite();
     this.errorFor = errorFor;
@@ -114,23 +114,29 @@ export class Connection {
         return library.readInt(result);
       }),
     );
-    // What SQLite takes for a new database everywhere but in WebAssembly.
+    // This is SQLite's default page size everywhere except in its WebAssembly build.
     this.execute('pragma page_size = 4096');
     sqliteTapOf(program().kernel.tap)?.sqliteOpened(this, path);
   }
 
-  /** Whether no transaction has been begun. */
+  /** Whether the connection is outside an explicit transaction. */
   get isAutocommit(): boolean {
     return this.sqlite.library.calls.sqlite3_get_autocommit(this.handle) !== 0;
   }
 
-  /** Switches one of the options of `sqlite3_db_config`. */
+  /** Sets a boolean option of `sqlite3_db_config`. */
   configure(option: number, value: boolean): void {
     this.sqlite.library.calls.sqlite3__wasm_db_config_ip(this.handle, option, value ? 1 : 0, 0);
   }
 
-  /** The first statement of a text, and what comes after it; the statement is null if the text has none. */
-  prepare(sql: string, isPersistent = false): { readonly statement: Prepared | null; readonly rest: string } {
+  /**
+   * Prepares the first statement of a text, and returns it with the remaining text. The statement is null if
+   * the text has none.
+   */
+  prepare(
+    sql: string,
+    isPersistent = false,
+  ): { readonly statement: PreparedStatement | null; readonly rest: string } {
     const { library } = this.sqlite;
     return library.withText(sql, (text, length) =>
       library.withResult((result) => {
@@ -142,7 +148,7 @@ export class Connection {
         const rest = library.bytes.toString('utf8', library.readInt(result + 4), text + length);
         const handle = library.readInt(result);
         if (handle === 0) return { statement: null, rest };
-        const statement = new Prepared(this, handle);
+        const statement = new PreparedStatement(this, handle);
         this.statements.add(statement);
         return { statement, rest };
       }),
@@ -150,7 +156,7 @@ export class Connection {
   }
 
   /** Executes all statements of a text. `before` is called before each. */
-  execute(sql: string, before: (statement: Prepared) => void = () => undefined): void {
+  execute(sql: string, before: (statement: PreparedStatement) => void = () => undefined): void {
     for (let left = sql; left !== '';) {
       const { statement, rest } = this.prepare(left.trimStart());
       left = rest;
@@ -165,9 +171,12 @@ export class Connection {
     }
   }
 
-  /** Has a write-ahead log synced at checkpoints alone, unless the program has said how often. */
+  /**
+   * Sets `synchronous = normal` for a database in WAL mode, so that it syncs only at checkpoints, unless the
+   * program has chosen a setting.
+   */
   useLogDefaults(): void {
-    if (this.sqlite.files.isLogUnsettled(this.file) && this.isAutocommit)
+    if (this.sqlite.files.needsWalDefaults(this.file) && this.isAutocommit)
       this.execute('pragma synchronous = normal');
   }
 
@@ -183,7 +192,7 @@ export class Connection {
     }
   }
 
-  /** The whole database, as its file would have it. */
+  /** Serializes a database to the contents of its file. */
   content(schema: string): Buffer {
     const { library } = this.sqlite;
     return library.withText(schema, (text) =>
@@ -196,7 +205,7 @@ export class Connection {
     );
   }
 
-  /** Has the connection use such a content, in memory. */
+  /** Replaces the connection's database with an in-memory copy of serialized contents. */
   load(content: Uint8Array, isReadonly: boolean): void {
     const { library } = this.sqlite;
     const at = library.calls.sqlite3_malloc(Math.max(1, content.length));
@@ -209,19 +218,22 @@ export class Connection {
     if (status !== OK) throw this.errorFor({ message: 'unable to deserialize database', code: status });
   }
 
-  /** A statement is finalized. */
-  forget(statement: Prepared): void {
+  /** Stops tracking a statement that has been finalized. */
+  forget(statement: PreparedStatement): void {
     this.statements.delete(statement);
   }
 
-  /** With a statement that is left, SQLite would keep the file open, and the write-ahead log beside it. */
+  /**
+   * Closes the connection. All statements are finalized first, because SQLite would otherwise keep the file
+   * and its write-ahead log open.
+   */
   close(): void {
     this.isOpen = false;
     for (const statement of [...this.statements]) statement.finalize();
     this.sqlite.library.calls.sqlite3_close_v2(this.handle);
   }
 
-  /** What has gone wrong last: what a function of the program's has thrown, or what SQLite says. */
+  /** Returns the latest error: the one thrown by a user-defined function, or else SQLite's own. */
   failure(): Error {
     const thrown = this.sqlite.functions.takeError();
     if (thrown !== null) return thrown.error as Error;

@@ -6,7 +6,7 @@ import { simulate } from '../../script/simulate.ts';
 const SERVER = fileURLToPath(new URL('testing/ticket-server.mjs', import.meta.url));
 const SEEDS = Array.from({ length: 8 }, (_, at) => at + 1);
 
-/** In how many runs a loss of power has taken tickets that were given out, or has left a file that SQLite cannot read. */
+/** Counts the runs in which a power loss lost issued tickets, or left a file that SQLite cannot read. */
 async function lossesWith(pragmas: string): Promise<number> {
   let losses = 0;
   for (const seed of SEEDS) {
@@ -28,18 +28,18 @@ async function lossesWith(pragmas: string): Promise<number> {
   return losses;
 }
 
-it('keeps what was confirmed, as far as SQLite has it synced', async () => {
+it('keeps acknowledged writes that SQLite has synced', async () => {
   expect(await lossesWith('pragma journal_mode = wal')).toBe(0);
   expect(await lossesWith('pragma synchronous = extra')).toBe(0);
   expect(await lossesWith('pragma synchronous = off')).toBeGreaterThan(0);
   expect(await lossesWith('pragma journal_mode = wal; pragma synchronous = normal')).toBeGreaterThan(0);
 });
 
-it('can go back by a transaction if the end of its journal is lost, unless that is synced, too', async () => {
+it('can lose a transaction if the removal of its journal is lost, unless that is synced too', async () => {
   expect(await lossesWith('pragma synchronous = full')).toBeGreaterThan(0);
 });
 
-it('shows properties what a program reads from its database and its clock', async () => {
+it('exposes to properties what a program reads from its database and its clock', async () => {
   const state = ({ ids, now }: { ids: () => number[]; now: () => number }): object => ({
     ids: ids(),
     day: new Date(now()).toISOString().slice(0, 10),

@@ -2,20 +2,23 @@ import type { Inode } from '../../os/disk/volume.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Library } from './library.ts';
 
-/** A connection's use of a file. */
+/** A connection that can hold locks on a file. */
 export interface LockHolder {
   readonly program: RunningProgram;
   readonly library: Library;
 }
 
-/** How much of a file a connection has locked: each level includes those before it. */
+/** SQLite's file lock levels. Each level includes the lower ones. */
 export const LOCK = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 } as const;
 
-/** The locks on one database file. The system gives back those of a program that is gone. */
+/**
+ * The locks on one database file. Locks of terminated programs are ignored, as the operating system would
+ * release them.
+ */
 export class FileLocks {
   private readonly held = new Map<LockHolder, number>();
 
-  /** Returns whether the connection has the level now. */
+  /** Tries to acquire a lock level, and returns whether the connection now holds it. */
   lock(connection: LockHolder, level: number): boolean {
     const own = this.held.get(connection) ?? LOCK.none;
     if (own >= level) return true;
@@ -25,7 +28,7 @@ export class FileLocks {
     } else {
       if (others >= LOCK.reserved) return false;
       if (level === LOCK.exclusive && others !== LOCK.none) {
-        // Nobody else begins to read from now on.
+        // A pending lock keeps new readers out.
         this.held.set(connection, LOCK.pending);
         return false;
       }
@@ -39,7 +42,7 @@ export class FileLocks {
     else if ((this.held.get(connection) ?? LOCK.none) > level) this.held.set(connection, level);
   }
 
-  /** Whether a connection means to write. */
+  /** Whether any connection holds a reserved or higher lock, and so intends to write. */
   get isReserved(): boolean {
     return this.highestOf(null) >= LOCK.reserved;
   }
@@ -56,11 +59,14 @@ const SLOTS = 8;
 const LOCKING = 2;
 const SHARED = 4;
 
-/** The index of a write-ahead log, which all connections to a file share in memory, with its locks. */
+/** The WAL index that all connections to a file share in memory, with its locks. */
 export class SharedIndex {
-  /** Each program has a memory of its own, and a copy in it: where the parts of each are. */
+  /**
+   * The addresses of the index's regions in each program. Programs have separate memories, so each has a
+   * copy.
+   */
   private readonly copies = new Map<Library, number[]>();
-  /** The program whose copy is the latest. */
+  /** The SQLite instance whose copy is up to date. */
   private latest: Library | null = null;
   private regionBytes = 0;
   readonly users = new Set<LockHolder>();
@@ -69,11 +75,14 @@ export class SharedIndex {
     writer: null as LockHolder | null,
   }));
 
-  /** Where a part is in the memory of a connection; 0 if there is none, and none is to be made. */
+  /**
+   * Returns the address of a region in a connection's memory, or 0 if it does not exist and `shouldExtend` is
+   * false.
+   */
   map(connection: LockHolder, region: number, size: number, shouldExtend: boolean): number {
     const { library } = connection;
     for (const user of this.users) if (user.program.hasTerminated) this.users.delete(user);
-    // Who comes first builds it anew from the log.
+    // The first connection rebuilds the index from the log.
     if (this.users.size === 0) {
       this.copies.clear();
       this.latest = null;
@@ -97,7 +106,7 @@ export class SharedIndex {
     this.copies.delete(library);
   }
 
-  /** Brings the copy of a program up to date, before that reads or changes it. */
+  /** Brings a program's copy of the index up to date, before the program reads or changes it. */
   update(library: Library): void {
     const { latest, regionBytes } = this;
     const regions = this.copies.get(library);
@@ -110,7 +119,10 @@ export class SharedIndex {
     }
   }
 
-  /** `flags`: whether to lock or to unlock, and how. Returns whether that was possible. */
+  /**
+   * Locks or unlocks a range of slots, as `xShmLock` does with the same `flags`. Returns whether it
+   * succeeded.
+   */
   lock(connection: LockHolder, first: number, count: number, flags: number): boolean {
     const slots = this.slots.slice(first, first + count);
     if ((flags & LOCKING) === 0) {
@@ -135,7 +147,7 @@ export class SharedIndex {
   }
 }
 
-/** What all connections to a file have in common, whatever programs they belong to. */
+/** The locks and WAL index that all connections to a file share, across programs. */
 export interface SharedFileState {
   readonly locks: FileLocks;
   readonly index: SharedIndex;
@@ -143,7 +155,7 @@ export interface SharedFileState {
 
 const known = new WeakMap<Inode, SharedFileState>();
 
-/** That of a file. */
+/** Returns the shared state of a file, creating it on first use. */
 export function sharedStateOf(file: Inode): SharedFileState {
   const common = known.get(file) ?? { locks: new FileLocks(), index: new SharedIndex() };
   known.set(file, common);

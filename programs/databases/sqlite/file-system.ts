@@ -7,7 +7,7 @@ import { LOCK, sharedStateOf } from './file-locks.ts';
 import type { SharedFileState, LockHolder } from './file-locks.ts';
 import type { Library } from './library.ts';
 
-/** What the functions answer, as SQLite numbers it. */
+/** SQLite's result codes. */
 const OK = 0;
 const BUSY = 5;
 const NOT_FOUND = 12;
@@ -25,7 +25,7 @@ const IO = {
   isMissing: ioErrorCode(23),
 } as const;
 
-/** With what a file is opened. */
+/** SQLite's flags for opening a file. */
 const OPEN = {
   readOnly: 1,
   create: 4,
@@ -36,19 +36,22 @@ const OPEN = {
   log: 0x80000,
 };
 
-/** A sector that is written does not damage those beside it. */
+/**
+ * The device characteristics: `SQLITE_IOCAP_POWERSAFE_OVERWRITE`, meaning that a write does not damage
+ * adjacent data.
+ */
 const CHARACTERISTICS = 0x1000;
 const SECTOR = 4096;
 
-/** The operation by which a file learns of a pragma before SQLite carries it out. */
+/** The file control opcode that notifies a file of a pragma before SQLite executes it. */
 const PRAGMA = 14;
 
 const MAX_PATH_LENGTH = 512;
-/** The time since noon on 24 November in 4714 BC, which SQLite counts from, until 1970. */
+/** The Julian day number of the Unix epoch. SQLite counts days from noon on 24 November 4714 BC. */
 const DAYS_BEFORE_1970 = 2_440_587.5;
 const DAY_MS = 86_400_000;
 
-/** The types of what C calls, in the order of the structures that hold them. */
+/** The signatures of the VFS functions, in the order of the C structure that holds them. */
 const SYSTEM = {
   open: 'iiiii:i',
   remove: 'iii:i',
@@ -80,7 +83,7 @@ const FILE = {
 } as const;
 const SIGNATURES: Readonly<Record<string, string>> = { ...SYSTEM, ...FILE };
 
-/** On a shared disk, these take the time of the network. */
+/** The VFS calls that take a network round trip on a shared disk. */
 const SERVER_CALLS = ['lock', 'sync'];
 
 type Functions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
@@ -89,16 +92,21 @@ type Functions = Readonly<Record<string, (...values: never[]) => number | undefi
 interface OpenFile extends LockHolder, SharedFileState {
   readonly descriptor: number;
   readonly path: string;
-  /** The folder has to be synced with the file, or a loss of power takes its name. */
+  /**
+   * Whether the file's folder must be synced with it, because a power loss would otherwise lose its directory
+   * entry.
+   */
   isNewInFolder: boolean;
-  /** Whether the program has said how often the file is synced. */
+  /** Whether the program has set `pragma synchronous`. */
   isSyncChosen: boolean;
 }
 
-/** Connects SQLite with the disk, the clock and the random numbers of a program's machine. */
+/** An SQLite VFS that uses the disk, the clock and the random numbers of a program's simulated machine. */
 export class FileSystem {
   private readonly library: Library;
-  /** The trace has what statements do, and not each page that SQLite writes for it. */
+  /**
+   * Untraced access to the files. The trace records statements, not each page that SQLite writes for them.
+   */
   private readonly files = program().files.fork({ isTraced: false });
   private readonly opened = new Map<number, OpenFile>();
   private readonly methods: number;
@@ -113,7 +121,7 @@ export class FileSystem {
     const name = library.allocate(SECTOR);
     library.bytes.write('simulated\0', name);
     const system = Object.keys(SYSTEM).map(pointerTo);
-    // `sqlite3_vfs`, version 2. Between the paths and the random numbers would be the loading of extensions.
+    // `sqlite3_vfs`, version 2. The four null pointers are the functions for loading extensions.
     const vfs = structOf(library, [
       2,
       8,
@@ -131,7 +139,10 @@ export class FileSystem {
     library.calls.sqlite3_vfs_register(vfs, 1);
   }
 
-  /** A crash can come after each change that one of the functions makes. Once the program has ended, none does anything. */
+  /**
+   * Wraps the VFS functions as system calls, so that a crash can occur after each change. They do nothing
+   * once the program has ended.
+   */
   private asCalls(functions: Functions): Functions {
     const entries = Object.entries(functions).map(([name, call]) => [
       name,
@@ -139,19 +150,19 @@ export class FileSystem {
         for (const { index } of this.opened.values()) index.update(this.library);
         return program().kernel.isObserved
           ? call(...values)
-          : this.called(name, values[0], () => call(...values));
+          : this.runCall(name, values[0], () => call(...values));
       },
     ]);
     return Object.fromEntries(entries) as Functions;
   }
 
-  /** `file`: the first argument of the function. */
-  private called<R>(name: string, file: number | undefined, call: () => R): R {
+  /** Runs a VFS function as a call to its file's disk. `file` is the function's first argument. */
+  private runCall<R>(name: string, file: number | undefined, call: () => R): R {
     const { kernel } = program();
     const store = this.files.storeAt(this.opened.get(file ?? 0)?.descriptor ?? '/');
     const isServerCall = SERVER_CALLS.includes(name);
     if (isServerCall) kernel.spend(store.oneWayMicros());
-    // Its locks know no earlier times, so it waits for all that other programs have done already.
+    // The locks keep no history, so the call waits for everything that other programs have already done.
     kernel.spend(store.timeline?.waitAt(store.clock) ?? 0);
     if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
     const result = this.files.inCall(store, call);
@@ -159,7 +170,10 @@ export class FileSystem {
     return result;
   }
 
-  /** What SQLite calls, by the names above. The first argument is the structure that holds the function, or a file. */
+  /**
+   * Returns the implementations of the VFS and file methods. The first argument of each is the VFS structure
+   * or a file.
+   */
   private functions(): Functions {
     const { library } = this;
     return {
@@ -185,7 +199,7 @@ export class FileSystem {
         for (let at = 0; at < count; at += 1) library.bytes[into + at] = random.int(0, 255);
         return count;
       },
-      // Who waits for a lock waits for this program, which does nothing meanwhile.
+      // Return at once: the lock's holder cannot make progress while this program sleeps.
       sleep: (_vfs: number, micros: number) => micros,
       day: (_vfs: number, result: number) => {
         library.writeDouble(result, DAYS_BEFORE_1970 + program().kernel.milliseconds / DAY_MS);
@@ -265,13 +279,13 @@ export class FileSystem {
     };
   }
 
-  /** The disk of a database. */
+  /** Returns the disk that holds the database at `path`. */
   storeAt(path: string): FileStore {
     return this.files.storeAt(path);
   }
 
-  /** Whether a database has a write-ahead log, and the program has not said how often it is synced. */
-  isLogUnsettled(file: number): boolean {
+  /** Whether a database is in WAL mode, and the program has not set `pragma synchronous`. */
+  needsWalDefaults(file: number): boolean {
     const opened = this.opened.get(file);
     return opened !== undefined && !opened.isSyncChosen && opened.index.users.has(opened);
   }
@@ -287,7 +301,7 @@ export class FileSystem {
     const exclusive = (flags & OPEN.exclusive) === 0 ? 0 : O_EXCL;
     const descriptor = attempt(() => files.openFile(path, access | creates | exclusive, 0o644));
     if (descriptor === null) return CANNOT_OPEN;
-    // As on Unix, where a file goes on without a name for as long as it is open.
+    // As on Unix, an unlinked file stays usable for as long as it is open.
     if (name === null || (flags & OPEN.temporary) !== 0) files.unlink(path);
     const isNewInFolder = isNew && (flags & (OPEN.journal | OPEN.superJournal | OPEN.log)) !== 0;
     const common = sharedStateOf(files.inodeOf('open', descriptor));
@@ -337,7 +351,7 @@ export class FileSystem {
   }
 }
 
-/** Ends the run if a write-ahead log is used from two machines, which have no memory in common for its index. */
+/** Ends the run if a write-ahead log is used from two machines, which share no memory for its index. */
 function expectOneMachine({ index, program: { kernel } }: OpenFile): void {
   if (
     [...index.users].every(({ program: other }) => other.hasTerminated || other.kernel.host === kernel.host)
@@ -347,14 +361,14 @@ function expectOneMachine({ index, program: { kernel } }: OpenFile): void {
   unsupported('a write-ahead log of SQLite together with another machine', hint, expectOneMachine);
 }
 
-/** A structure of 32-bit fields, which stays in the memory. */
+/** Allocates a permanent C structure of 32-bit fields, and returns its address. */
 function structOf(library: Library, fields: readonly number[]): number {
   const at = library.allocate(4 * fields.length);
   for (const [index, field] of fields.entries()) library.writeInt(at + 4 * index, field);
   return at;
 }
 
-/** What a call of the system returns; null if it fails. */
+/** Returns the result of a system call, or null if it throws. */
 function attempt<T>(action: () => T): T | null {
   try {
     return action();

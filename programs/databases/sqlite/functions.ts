@@ -8,28 +8,30 @@ const DIRECT_ONLY = 0x80000;
 
 type Callable = (...values: unknown[]) => unknown;
 
-/** What a function for SQL and one that adds up rows have in common. */
-interface Options {
+/** The options that scalar and aggregate functions share. */
+interface FunctionDefinition {
   readonly name: string;
-  /** How many values it takes; -1: any number. */
+  /** The number of arguments, or -1 for any number. */
   readonly count: number;
   readonly isDeterministic: boolean;
   readonly isDirectOnly: boolean;
-  readonly reading: ValueConverters;
-  /** The error for a result that SQLite cannot have. */
-  readonly unfit: (why: ConversionFailure, value: unknown) => Error;
+  readonly converters: ValueConverters;
+  /** Creates the error for a result that cannot be converted to an SQLite value. */
+  readonly conversionError: (failure: ConversionFailure, value: unknown) => Error;
 }
 
-/** A function in JavaScript that statements can call. */
-export interface ScalarFunction extends Options {
+/** A user-defined scalar function that statements can call. */
+export interface ScalarFunction extends FunctionDefinition {
   readonly call: Callable;
 }
 
-/** One that adds up the rows of a group, or of a window. */
-export interface AggregateFunction extends Options {
+/** A user-defined aggregate or window function. */
+export interface AggregateFunction extends FunctionDefinition {
   readonly start: () => unknown;
   readonly step: Callable;
-  /** Takes back the first row of a window. Null: it cannot be used for windows. */
+  /**
+   * Removes the first row of a window from the aggregate. Null if the function cannot be used with windows.
+   */
   readonly inverse: Callable | null;
   readonly result: Callable;
 }
@@ -43,12 +45,12 @@ const SIGNATURES: Readonly<Record<string, string>> = {
   forget: 'i:',
 };
 
-/** The functions that a program has defined for its statements. */
-export class Functions {
+/** The registry of a program's user-defined SQL functions. */
+export class UserFunctions {
   private readonly library: Library;
   private readonly pointers: ReadonlyMap<string, number>;
   private readonly defined = new Map<number, ScalarFunction | AggregateFunction>();
-  /** What aggregates have come to, each by the memory that SQLite keeps for its group. */
+  /** The accumulated value of each group, keyed by the address of its SQLite aggregate context. */
   private readonly groups = new Map<number, { value: unknown }>();
   private last = 0;
   private thrown: { readonly error: unknown } | null = null;
@@ -56,9 +58,9 @@ export class Functions {
   constructor(library: Library) {
     this.library = library;
     const { calls } = library;
-    const readArguments = (count: number, values: number, { reading }: Options): unknown[] =>
+    const readArguments = (count: number, values: number, { converters }: FunctionDefinition): unknown[] =>
       Array.from({ length: count }, (_, at) =>
-        readValue(library, 'value', [library.readInt(values + 4 * at)], reading),
+        readValue(library, 'value', [library.readInt(values + 4 * at)], converters),
       );
     const add = (context: number, count: number, values: number, by: 'step' | 'inverse'): void => {
       const aggregate = this.functionOf<AggregateFunction>(context);
@@ -68,18 +70,18 @@ export class Functions {
     };
     const finish = (context: number): void => {
       const aggregate = this.functionOf<AggregateFunction>(context);
-      this.give(context, aggregate, aggregate.result(this.groupOf(context, aggregate).value));
+      this.setResult(context, aggregate, aggregate.result(this.groupOf(context, aggregate).value));
     };
     this.pointers = library.pointersTo(
       {
-        call: this.guarded((context, count, values) => {
+        call: this.catchErrors((context, count, values) => {
           const scalar = this.functionOf<ScalarFunction>(context);
-          this.give(context, scalar, scalar.call(...readArguments(count, values, scalar)));
+          this.setResult(context, scalar, scalar.call(...readArguments(count, values, scalar)));
         }),
-        step: this.guarded((context, count, values) => add(context, count, values, 'step')),
-        inverse: this.guarded((context, count, values) => add(context, count, values, 'inverse')),
-        value: this.guarded(finish),
-        final: this.guarded((context) => {
+        step: this.catchErrors((context, count, values) => add(context, count, values, 'step')),
+        inverse: this.catchErrors((context, count, values) => add(context, count, values, 'inverse')),
+        value: this.catchErrors(finish),
+        final: this.catchErrors((context) => {
           finish(context);
           this.groups.delete(calls.sqlite3_aggregate_context(context, 0));
         }),
@@ -91,7 +93,7 @@ export class Functions {
     );
   }
 
-  /** Returns the code of SQLite's error; 0 for none. */
+  /** Registers a function on a connection. Returns SQLite's result code, which is 0 for success. */
   define(connection: number, definition: ScalarFunction | AggregateFunction): number {
     const { calls } = this.library;
     const { name, count, isDeterministic, isDirectOnly } = definition;
@@ -113,7 +115,7 @@ export class Functions {
     });
   }
 
-  /** What a function has thrown since the last call, which has ended its statement; null: none has. */
+  /** Returns and clears the error that a user-defined function has thrown, or null if there is none. */
   takeError(): { readonly error: unknown } | null {
     const { thrown } = this;
     this.thrown = null;
@@ -133,13 +135,16 @@ export class Functions {
     return group;
   }
 
-  private give(context: number, { unfit }: Options, value: unknown): void {
-    const why = writeValue(this.library, 'result', [context], value ?? null);
-    if (why !== null) throw unfit(why, value);
+  private setResult(context: number, { conversionError }: FunctionDefinition, value: unknown): void {
+    const failure = writeValue(this.library, 'result', [context], value ?? null);
+    if (failure !== null) throw conversionError(failure, value);
   }
 
-  /** An error cannot pass through compiled code: the statement fails, and what has executed it throws the error. */
-  private guarded(
+  /**
+   * Wraps a callback to catch its errors, which cannot pass through compiled code. The statement then fails,
+   * and its caller throws the error.
+   */
+  private catchErrors(
     action: (context: number, count: number, values: number) => void,
   ): (context: number, count: number, values: number) => void {
     return (context, count, values) => {

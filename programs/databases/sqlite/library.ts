@@ -4,7 +4,7 @@ import { trampolineModule } from './trampolines.ts';
 
 type Value = number | bigint;
 
-/** The functions of SQLite's interface for C that are used here, by what they return. */
+/** The names of the SQLite C functions in use that return a JavaScript number. */
 type Call =
   | 'malloc'
   | 'free'
@@ -71,7 +71,7 @@ type Call =
   | 'sqlite3__wasm_enum_json';
 type LongCall = 'sqlite3_column_int64' | 'sqlite3_last_insert_rowid' | 'sqlite3_value_int64';
 
-/** The functions themselves. Pointers and numbers of up to 32 bits are numbers. */
+/** The exported SQLite C functions. Pointers and integers of up to 32 bits are JavaScript numbers. */
 export type Calls = Readonly<
   Record<Call, (...values: readonly Value[]) => number> &
     Record<LongCall, (...values: readonly Value[]) => bigint>
@@ -89,7 +89,7 @@ interface Table {
 
 type Exported = Calls & { readonly __indirect_function_table: Table; readonly __wasm_call_ctors: () => void };
 
-/** What is used of `WebAssembly`, which the types of Node leave out. */
+/** The parts of the `WebAssembly` global that are used here. Node's types omit it. */
 interface WebAssembly {
   readonly Module: (new (bytes: Uint8Array) => object) & {
     imports(
@@ -103,10 +103,10 @@ interface WebAssembly {
 const wasm = Reflect.get(globalThis, 'WebAssembly') as WebAssembly;
 
 const PAGE = 65_536;
-/** The library needs 8 MiB to begin with, and may have 2 GiB. */
+/** The size of the library's memory in 64 KiB pages: initially 8 MiB, and at most 2 GiB. */
 const PAGES = { initial: 128, maximum: 32_768 };
 
-/** What is compiled once, and instantiated for each program. */
+/** The WebAssembly module, which is compiled once and instantiated for each program. */
 interface Compiled {
   readonly library: object;
   readonly imports: readonly { readonly module: string; readonly name: string; readonly kind: string }[];
@@ -123,14 +123,14 @@ function compileOnce(): Compiled {
   return compiled;
 }
 
-/** The offsets of the fields of `struct tm`, and the methods of a date that have their values. */
+/** The `Date` methods for the first fields of `struct tm`, in order. */
 const TIME_FIELDS = ['getSeconds', 'getMinutes', 'getHours', 'getDate', 'getMonth'] as const;
 const YEAR_AT = 20;
 const WEEKDAY_AT = 24;
 
 /**
- * SQLite as a library of C, in a memory of its own. A program has its own one, as in its own process: nothing is left of it when the
- * program has ended.
+ * An instance of the SQLite C library with its own memory. Each program has one, as a real process would, so
+ * nothing is left of it when the program ends.
  */
 export class Library {
   readonly calls: Calls;
@@ -148,7 +148,7 @@ export class Library {
     const own = this.systemCalls();
     for (const { module, name, kind } of imports) {
       if (kind !== 'function') continue;
-      // Files are reached through functions of ours, so most of what C asks a system for is never asked for.
+      // File access goes through the custom VFS, so most system calls are never made.
       const missing = (): never => {
         throw new Error(`SQLite has called ${name}, which it is not given.`);
       };
@@ -160,7 +160,7 @@ export class Library {
     (exports as Exported).__wasm_call_ctors();
   }
 
-  /** The memory as bytes. It is another object once the memory has grown. */
+  /** The library's memory as bytes. The buffer is replaced whenever the memory grows. */
   get bytes(): Buffer {
     if (this.all.buffer !== this.memory.buffer) this.all = Buffer.from(this.memory.buffer);
     return this.all;
@@ -187,14 +187,14 @@ export class Library {
     this.data.setFloat64(at, value, true);
   }
 
-  /** The text that ends with a zero; null for a null pointer. */
+  /** Reads a null-terminated string, or returns null for a null pointer. */
   text(at: number): string | null {
     if (at === 0) return null;
     const { bytes } = this;
     return bytes.toString('utf8', at, bytes.indexOf(0, at));
   }
 
-  /** Has the function called with a text, whose memory is free again afterwards. */
+  /** Calls `action` with a temporary copy of a string in the library's memory. */
   withText<T>(text: string, action: (at: number, length: number) => T): T {
     return this.withBytes(Buffer.from(`${text}\0`), (at, length) => action(at, length - 1));
   }
@@ -209,12 +209,12 @@ export class Library {
     }
   }
 
-  /** Calls a function that returns something through a pointer. */
+  /** Calls `action` with the address of eight temporary bytes, for a C function's output parameter. */
   withResult<T>(action: (at: number) => T): T {
     return this.withBytes(new Uint8Array(8), action);
   }
 
-  /** Memory that is full of zeros, and stays until it is freed. */
+  /** Allocates zero-filled memory, which the caller must free. */
   allocate(size: number): number {
     const at = this.calls.malloc(Math.max(1, size));
     if (at === 0) throw new Error('out of memory');
@@ -222,7 +222,10 @@ export class Library {
     return at;
   }
 
-  /** Pointers to functions, by name, that C can call. `signatures`: see {@link trampolineModule}. */
+  /**
+   * Returns C function pointers for JavaScript functions, by name. See {@link trampolineModule} for
+   * `signatures`.
+   */
   pointersTo(
     functions: Readonly<Record<string, (...values: never[]) => unknown>>,
     signatures: Readonly<Record<string, string>>,
@@ -239,7 +242,7 @@ export class Library {
     );
   }
 
-  /** What the library asks a system for, apart from files. */
+  /** Returns the system functions that the library imports, apart from file access. */
   private systemCalls(): Readonly<Record<string, (...values: never[]) => unknown>> {
     return {
       // There are no environment variables.
@@ -261,7 +264,7 @@ export class Library {
       },
       _tzset_js() {},
       _localtime_js: (seconds: bigint, into: number) => {
-        // In the step of a program, a date has the time zone of its machine.
+        // During a program's step, a Date uses the time zone of its machine.
         const date = new Date(Number(seconds) * 1000);
         for (const [at, method] of TIME_FIELDS.entries()) this.writeInt(into + 4 * at, date[method]());
         this.writeInt(into + YEAR_AT, date.getFullYear() - 1900);
@@ -273,7 +276,7 @@ export class Library {
 
 const trampolines = new WeakMap<object, object>();
 
-/** Compiled once for each table of signatures. */
+/** Returns the trampoline module for a table of signatures, compiling it on first use. */
 function trampolinesFor(signatures: Readonly<Record<string, string>>): object {
   const known = trampolines.get(signatures);
   if (known !== undefined) return known;

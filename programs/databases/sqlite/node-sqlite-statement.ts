@@ -1,8 +1,8 @@
 import type { Connection } from './connection.ts';
-import type { Prepared } from './prepared.ts';
+import type { PreparedStatement } from './prepared.ts';
 import type { ValueConverters } from './values.ts';
 
-/** How rows are returned, and what parameters may be called. */
+/** Options for how a statement returns rows and accepts named parameters. */
 export interface StatementOptions {
   readBigInts: boolean;
   returnArrays: boolean;
@@ -12,22 +12,25 @@ export interface StatementOptions {
 
 type Row = Readonly<Record<string, unknown>> | unknown[];
 
-/** An error of Node's own, apart from SQLite. */
+/** Creates an error with one of Node's own error codes. */
 export function nodeError(message: string, code: string, Kind: ErrorConstructor = Error): Error {
   return Object.assign(new Kind(message), { code });
 }
 
-/** The error for a call at the wrong time. */
+/** Creates an `ERR_INVALID_STATE` error. */
 export function invalidState(message: string): Error {
   return nodeError(message, 'ERR_INVALID_STATE');
 }
 
-/** The error for a value of the wrong type. */
+/** Creates an `ERR_INVALID_ARG_TYPE` error. */
 export function invalidType(message: string): Error {
   return nodeError(message, 'ERR_INVALID_ARG_TYPE', TypeError);
 }
 
-/** Whole numbers are numbers as long as they are exact. */
+/**
+ * Returns the value converters of `node:sqlite`. Without `readBigInts`, integers become numbers, and an
+ * unsafe one throws.
+ */
 export function valueConverters(readBigInts: boolean): ValueConverters {
   return {
     integer(value) {
@@ -40,7 +43,7 @@ export function valueConverters(readBigInts: boolean): ValueConverters {
   };
 }
 
-/** A record without a prototype, as Node returns them. */
+/** Creates an object without a prototype, as Node returns for rows. */
 function nullPrototypeObject(
   entries: readonly (readonly [string, unknown])[],
 ): Readonly<Record<string, unknown>> {
@@ -56,11 +59,11 @@ function resultOf(done: boolean, value: Row | null): IteratorResult<Row> {
 /** `StatementSync` of `node:sqlite`. */
 export class StatementSync {
   private readonly connection: Connection;
-  private readonly prepared: Prepared;
+  private readonly prepared: PreparedStatement;
   private readonly source: string;
   private readonly options: StatementOptions;
   private isClosed = false;
-  /** Counts the executions: one that begins ends the reading of another's rows. */
+  /** The number of executions so far. Starting a new one invalidates the iterator of the previous one. */
   private executions = 0;
 
   constructor(connection: Connection, source: string, options: StatementOptions) {
@@ -212,10 +215,11 @@ export class StatementSync {
   }
 
   private bind(parameter: number, value: unknown): void {
-    const why = this.prepared.bind(parameter, typeof value === 'boolean' ? BigInt(value) : value);
-    if (why === 'size')
+    const failure = this.prepared.bind(parameter, typeof value === 'boolean' ? BigInt(value) : value);
+    if (failure === 'size')
       throw nodeError('BigInt value is too large to bind.', 'ERR_INVALID_ARG_VALUE', TypeError);
-    if (why === 'type') throw invalidType(`Provided value cannot be bound to SQLite parameter ${parameter}.`);
+    if (failure === 'type')
+      throw invalidType(`Provided value cannot be bound to SQLite parameter ${parameter}.`);
     if (parameter > this.prepared.parameterCount) throw this.connection.failure();
   }
 

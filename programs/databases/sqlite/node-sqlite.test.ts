@@ -6,10 +6,10 @@ import { simulate } from '../../script/simulate.ts';
 
 const USER = fileURLToPath(new URL('testing/use-node-sqlite.mjs', import.meta.url));
 
-/** What the same program comes to in Node 24.24. */
+/** The file holds the same program's results in Node 24.24. */
 const IN_NODE = fileURLToPath(new URL('testing/node-sqlite.json', import.meta.url));
 
-it('does what node:sqlite does in Node', async () => {
+it('behaves like node:sqlite in Node', async () => {
   let outcomes: unknown;
   await simulate(1, async (world) => {
     await world.start('user', program(USER, { state: (module: { outcomes: object }) => module.outcomes }));

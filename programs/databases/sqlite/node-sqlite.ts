@@ -149,7 +149,7 @@ class DatabaseSync {
     return new SQLTagStore(this, capacity);
   }
 
-  /** For the module itself. */
+  /** The open connection, for this module's internal use. */
   get connection(): Connection {
     if (this.current === null) throw invalidState('database is not open');
     return this.current;
@@ -173,7 +173,7 @@ for (const [name, hint] of Object.entries({
     value: unsupportedFunction(`DatabaseSync.${name}`, hint),
   });
 
-/** Statements by the text around their values, which are kept for the next time. */
+/** `SQLTagStore` of `node:sqlite`: an LRU cache of prepared statements for tagged templates. */
 class SQLTagStore {
   readonly capacity: number;
   readonly db: DatabaseSync;
@@ -211,7 +211,7 @@ class SQLTagStore {
   private statementOf(texts: readonly string[]): StatementSync {
     const sql = texts.join('?');
     const statement = this.statements.get(sql) ?? this.db.prepare(sql);
-    // The one that was used last is the last to go.
+    // Reinsert the statement, so that the least recently used one is evicted first.
     this.statements.delete(sql);
     this.statements.set(sql, statement);
     const [oldest] = this.statements.keys();
@@ -226,7 +226,7 @@ interface BackupOptions {
   readonly progress?: (progress: ReturnType<Backup['transfer']>) => void;
 }
 
-/** Pages that are copied before others have their turn. */
+/** The default number of pages that a backup copies before it yields to the event loop. */
 const RATE = 100;
 
 async function backup(
@@ -243,7 +243,7 @@ async function backup(
   }
 }
 
-/** `node:sqlite`, also for versions of Node that do not have it yet. */
+/** Creates the simulated `node:sqlite` module, which also works in versions of Node that lack it. */
 export function nodeSqlite(): object {
   const Statement = function StatementSync(): never {
     throw nodeError('Illegal constructor', 'ERR_ILLEGAL_CONSTRUCTOR');
@@ -279,10 +279,10 @@ function optionsOf(
     count: varargs ? -1 : count,
     isDeterministic: deterministic,
     isDirectOnly: directOnly,
-    reading: valueConverters(useBigIntArguments),
-    unfit(why: ConversionFailure, value: unknown) {
+    converters: valueConverters(useBigIntArguments),
+    conversionError(failure: ConversionFailure, value: unknown) {
       const message =
-        why === 'size'
+        failure === 'size'
           ? 'BigInt value is too large for SQLite'
           : value instanceof Promise
             ? 'Asynchronous user-defined functions are not supported'

@@ -9,13 +9,13 @@ import { sqliteTapOf } from './sqlite-tap.ts';
 const OK = 0;
 const ROW = 100;
 
-/** Statements that say how many rows they have changed. */
+/** Matches statements that report a number of changed rows. */
 const CHANGING = /^\s*(?:insert|update|delete|replace)\b/i;
 
-/** Most rows of a result that the trace has. */
+/** The maximum number of result rows that the trace shows. */
 const MAX_TRACED_ROWS = 3;
 
-/** Where a column of a result comes from; null: from no table. */
+/** A result column's name and origin. The origin fields are null if it does not come from a table. */
 export interface Column {
   readonly name: string | null;
   readonly column: string | null;
@@ -24,8 +24,8 @@ export interface Column {
   readonly type: string | null;
 }
 
-/** A statement that can be executed any number of times. */
-export class Prepared {
+/** A prepared SQLite statement, which can be executed any number of times. */
+export class PreparedStatement {
   readonly handle: number;
   private readonly connection: Connection;
   private readonly library: Library;
@@ -51,7 +51,7 @@ export class Prepared {
     return this.library.calls.sqlite3_column_count(this.handle);
   }
 
-  /** The text, with the values that are bound. */
+  /** The statement's text with its bound values filled in. */
   get expanded(): string {
     const { calls } = this.library;
     const at = calls.sqlite3_expanded_sql(this.handle);
@@ -60,12 +60,12 @@ export class Prepared {
     return text;
   }
 
-  /** Such as `:id`, by its number, which counts from 1; null: it has none. */
+  /** Returns the name, such as `:id`, of the parameter with a 1-based index, or null if it has none. */
   parameterName(parameter: number): string | null {
     return this.library.text(this.library.calls.sqlite3_bind_parameter_name(this.handle, parameter));
   }
 
-  /** Returns null if SQLite has taken the value. */
+  /** Binds a value to a parameter. Returns the reason if it cannot be converted, and otherwise null. */
   bind(parameter: number, value: unknown): ConversionFailure | null {
     return writeValue(this.library, 'bind', [this.handle, parameter], value);
   }
@@ -85,7 +85,7 @@ export class Prepared {
     }));
   }
 
-  /** The names of the columns. Each execution asks anew, since the tables may have changed. */
+  /** Returns the column names. They are reread for each execution, because the schema may have changed. */
   columnNames(): readonly string[] {
     const { calls } = this.library;
     this.names ??= Array.from(
@@ -95,23 +95,23 @@ export class Prepared {
     return this.names;
   }
 
-  /** Goes on to the next row. Returns whether there is one. */
+  /** Advances to the next row, and returns whether there is one. */
   step(): boolean {
     if (this.library.calls.sqlite3_step(this.handle) !== ROW) return false;
     this.rows += 1;
     return true;
   }
 
-  /** The values of the row. */
-  row(reading: ValueConverters): unknown[] {
+  /** Returns the values of the current row. */
+  row(converters: ValueConverters): unknown[] {
     const values = Array.from({ length: this.columnCount }, (_, column) =>
-      readValue(this.library, 'column', [this.handle, column], reading),
+      readValue(this.library, 'column', [this.handle, column], converters),
     );
     if (this.rows <= MAX_TRACED_ROWS) this.tracedRows.push(values);
     return values;
   }
 
-  /** Ends the execution early, if there is one. */
+  /** Resets the statement, discarding any execution in progress. */
   abandon(): void {
     this.library.calls.sqlite3_reset(this.handle);
     this.tracedRows.length = 0;
@@ -119,7 +119,7 @@ export class Prepared {
     this.rows = 0;
   }
 
-  /** Ends the execution, and throws the error that has ended it before. */
+  /** Finishes the execution and traces it. Throws its error if it failed. */
   end(): void {
     const { rows } = this;
     const tracedRows = this.tracedRows.splice(0);
@@ -153,7 +153,7 @@ function formatRows(rows: number): string {
   return rows === 1 ? '1 row' : `${rows} rows`;
 }
 
-/** For JSON, which has no whole numbers of any size, and for bytes. */
+/** A JSON replacer for bigints and byte arrays. */
 function jsonReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value instanceof Uint8Array ? '…' : value;
 }

@@ -6,7 +6,7 @@ export interface SqliteTap<Connection> extends Tap {
   sqliteExecuted(connection: Connection, statement: string): void;
 }
 
-/** A world's tap, if it has one that observes SQLite. */
+/** Returns a world's tap if it observes SQLite, and otherwise null. */
 export function sqliteTapOf(tap: Tap | null | undefined): SqliteTap<object> | null {
   return tap && 'sqliteOpened' in tap ? (tap as SqliteTap<object>) : null;
 }

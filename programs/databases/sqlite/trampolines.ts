@@ -1,4 +1,7 @@
-/** The letter of a type: a 32-bit integer, which pointers are too, a 64-bit one, a floating-point number. */
+/**
+ * The WebAssembly type code for each signature letter: `i` for 32-bit integers and pointers, `j` for 64-bit
+ * integers, and `d` for doubles.
+ */
 const TYPES: Readonly<Record<string, number>> = { i: 0x7f, j: 0x7e, d: 0x7c };
 
 const HEADER = [0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00];
@@ -8,7 +11,7 @@ const EXPORT_SECTION = 7;
 const FUNCTION_TYPE = 0x60;
 const FUNCTION = 0x00;
 
-/** A length or an index, seven bits a byte. */
+/** Encodes an unsigned integer as LEB128. */
 function encodeLeb128(value: number): number[] {
   return value < 0x80 ? [value] : [(value & 0x7f) | 0x80, ...encodeLeb128(value >>> 7)];
 }
@@ -27,9 +30,9 @@ function encodeSection(kind: number, items: readonly (readonly number[])[]): num
 }
 
 /**
- * A module of WebAssembly that imports functions from `js` and exports them again, by the same names: as exports, they can be put
- * into a table, through which compiled C calls them. `signatures`: by name, the types of the parameters, and after a colon that
- * of the result, such as `iij:i`.
+ * Builds a WebAssembly module that imports functions from `js` and re-exports them under the same names. As
+ * exports, they can be put into the table through which compiled C calls them. `signatures` gives each
+ * function's parameter types and, after a colon, its result type, such as `iij:i`.
  */
 export function trampolineModule(signatures: Readonly<Record<string, string>>): Uint8Array {
   const functions = Object.entries(signatures).map(([name, signature]) => {

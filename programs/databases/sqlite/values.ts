@@ -5,49 +5,55 @@ const FLOAT = 2;
 const TEXT = 3;
 const BLOB = 4;
 
-/** SQLite copies what it is given at once. */
+/** `SQLITE_TRANSIENT`, which makes SQLite copy a value immediately. */
 const TRANSIENT = -1;
 
 const MIN_INT64 = -(2n ** 63n);
 const MAX_INT64 = 2n ** 63n - 1n;
 
-/** How values of SQLite become values of JavaScript where there is a choice. */
+/** Converters for the SQLite types that have more than one JavaScript representation. */
 export interface ValueConverters {
-  /** A whole number, which has up to 64 bits. */
+  /** Converts a 64-bit integer. */
   readonly integer: (value: bigint) => number | bigint;
   readonly blob: (bytes: Buffer) => Uint8Array;
 }
 
-/** A value of the row that a statement has come to (`at`: the statement and the column), or one that a function was called with. */
+/**
+ * Reads a column of a statement's current row, or an argument of a user-defined function. `at` holds the
+ * statement and column, or the value's pointer.
+ */
 export function readValue(
   library: Library,
   from: 'column' | 'value',
   at: readonly number[],
-  reading: ValueConverters,
+  converters: ValueConverters,
 ): unknown {
   const { calls } = library;
   const bytesAt = (start: number): Buffer =>
     library.bytes.subarray(start, start + calls[`sqlite3_${from}_bytes`](...at));
   switch (calls[`sqlite3_${from}_type`](...at)) {
     case INTEGER:
-      return reading.integer(calls[`sqlite3_${from}_int64`](...at));
+      return converters.integer(calls[`sqlite3_${from}_int64`](...at));
     case FLOAT:
       return calls[`sqlite3_${from}_double`](...at);
     case TEXT:
       return bytesAt(calls[`sqlite3_${from}_text`](...at)).toString('utf8');
     case BLOB:
-      return reading.blob(Buffer.from(bytesAt(calls[`sqlite3_${from}_blob`](...at))));
+      return converters.blob(Buffer.from(bytesAt(calls[`sqlite3_${from}_blob`](...at))));
     default:
       return null;
   }
 }
 
-/** Why a value cannot be given to SQLite: it has no type for it, or the number has more than 64 bits. */
+/**
+ * The reason why a value cannot be passed to SQLite: its type is unsupported, or it is an integer of more
+ * than 64 bits.
+ */
 export type ConversionFailure = 'type' | 'size';
 
 /**
- * Gives SQLite a value: for the parameter of a statement (`at`: the statement and its number), or as the result of a function. Returns
- * null if that was possible.
+ * Passes a value to SQLite as a statement's parameter or a function's result. `at` holds the statement and
+ * parameter index, or the function's context. Returns the reason if that fails, and otherwise null.
  */
 export function writeValue(
   library: Library,

@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
-import type { Subject } from '../../shared/testing/differential.ts';
+import type { DifferentialSubject } from '../../shared/testing/differential.ts';
 import { realProcess } from '../../shared/testing/real-process.ts';
 import { findInstallation } from '../installation.ts';
 import { mariadb } from '../mariadb.ts';
 import { clientFolder } from '../../shared/testing/install-clients.ts';
 
 /** MariaDB as the subject of differential tests. Its client must be installed with `installClients`. */
-export const MARIADB: Subject = {
+export const MARIADB: DifferentialSubject = {
   client: join(clientFolder('mysql2'), 'sessions.mjs'),
   statements: [
     ...[

@@ -1,7 +1,7 @@
 import type { ProgramProcess } from '../../../runtime/loadable-process.ts';
 import { ConfigurationError } from '../../../runtime/program-error.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
-import type { Watched } from '../../shared/invariants.ts';
+import type { WatchedQueries } from '../../shared/invariants.ts';
 import { addressOfNode } from '../../shared/server/server-nodes.ts';
 import type { DataDirectory, Server } from '../server.ts';
 import type { Template } from '../template.ts';
@@ -24,7 +24,7 @@ export interface ClusterMember {
    * Returns the primary's template and watched queries. Returns undefined for a standby, and before the node
    * is loaded.
    */
-  origin(): { readonly template: Template; readonly watched: Watched } | undefined;
+  origin(): { readonly template: Template; readonly watched: WatchedQueries } | undefined;
 }
 
 function memberAt({ kernel }: RunningProgram, node: number): Partial<ClusterMember> {
@@ -48,7 +48,7 @@ const clusters = new WeakMap<readonly string[], Map<string, Cluster>>();
 export class Cluster {
   readonly wal = new WalArchive();
   /** The primary's `state` and `invariants` queries, which a promoted standby takes over. */
-  readonly watched: Watched;
+  readonly watched: WatchedQueries;
   /** The name of the standby that has replaced the primary, or null. */
   promoted: string | null = null;
   /** Whether the primary's disk was wiped, so that its log no longer continues that of the standbys. */
@@ -61,7 +61,7 @@ export class Cluster {
   private base: DataDirectory | null = null;
   private hasPrimary = false;
 
-  private constructor(template: Template, watched: Watched) {
+  private constructor(template: Template, watched: WatchedQueries) {
     this.template = template;
     this.watched = watched;
   }

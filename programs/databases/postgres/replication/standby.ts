@@ -128,8 +128,8 @@ export class Standby {
     const pid = server.startupPid;
     server.machine.signal(pid, 'SIGUSR2');
     for (;;) {
-      const { real, isIdle, waitsFor } = server.machine.process(pid);
-      if (real === 0 || (isIdle && waitsFor !== 'others')) return;
+      const { realPid, isIdle, waitsFor } = server.machine.process(pid);
+      if (realPid === 0 || (isIdle && waitsFor !== 'others')) return;
       // A session that the startup process has cancelled may be stopped while it sleeps or waits for a lock.
       await machine.resumeNext(isIdle ? 1 : CONFLICT_SIGNALS);
       await sleep(1);

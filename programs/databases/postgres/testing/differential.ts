@@ -3,7 +3,7 @@ import { appendFileSync, chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { RealServer, Subject } from '../../shared/testing/differential.ts';
+import type { RealServer, DifferentialSubject } from '../../shared/testing/differential.ts';
 import { findServerFolder, serverUser } from '../installation.ts';
 import { postgres } from '../postgres.ts';
 
@@ -49,7 +49,7 @@ async function start(port: number): Promise<RealServer> {
   };
 }
 
-export const POSTGRES: Subject = {
+export const POSTGRES: DifferentialSubject = {
   client: join(import.meta.dirname, 'sessions.mjs'),
   statements: STATEMENTS,
   url: (host) => `postgres://postgres@${host}/postgres`,

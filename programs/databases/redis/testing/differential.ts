@@ -1,12 +1,12 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Subject } from '../../shared/testing/differential.ts';
+import type { DifferentialSubject } from '../../shared/testing/differential.ts';
 import { realProcess } from '../../shared/testing/real-process.ts';
 import { findRedisServer } from '../installation.ts';
 import { redis } from '../redis.ts';
 
-export const REDIS: Subject = {
+export const REDIS: DifferentialSubject = {
   client: join(import.meta.dirname, 'sessions.mjs'),
   statements: [
     ...[

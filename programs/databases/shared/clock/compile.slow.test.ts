@@ -25,7 +25,7 @@ const MADE = (
   })),
 );
 
-it.each(MADE)('$name for $processor is made from the source that is here', ({ name, made }) => {
+it.each(MADE)('$name for $processor is built from the current source', ({ name, made }) => {
   expect(made.includes(sourceDigest(name))).toBe(true);
 });
 
@@ -33,7 +33,7 @@ const hasSameCompiler = ({ processor, source }: (typeof MADE)[number]): boolean 
   source.includes(`// ${compilerFor(processor)}\n`);
 
 it.each(MADE.filter(hasSameCompiler))(
-  '$name for $processor is what the same compiler makes of it',
+  '$name for $processor is reproduced exactly by the same compiler',
   ({ name, processor, made }) => {
     expect(compileLibrary(name, processor).equals(made)).toBe(true);
   },

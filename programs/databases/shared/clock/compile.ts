@@ -7,9 +7,11 @@ import { fileURLToPath } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 
 /**
- * Compiles the libraries that make a real server part of a simulated machine, and writes them into modules, so that nothing is
- * compiled where Lockstep is used: `npx tsx programs/databases/shared/clock/compile.ts`, with the compilers for both kinds of processors.
- * Debian has them in the packages gcc, gcc-aarch64-linux-gnu and libc6-dev-arm64-cross.
+ * The preloaded C libraries that make a real server part of a simulated machine. This script compiles them
+ * into TypeScript modules, so that users need no compiler.
+ *
+ * Run it with `npx tsx programs/databases/shared/clock/compile.ts`. It needs the compilers for both
+ * architectures, which Debian has in the packages gcc, gcc-aarch64-linux-gnu and libc6-dev-arm64-cross.
  */
 export const LIBRARIES = [
   'machine-clock',
@@ -21,16 +23,16 @@ export const LIBRARIES = [
 
 type Library = (typeof LIBRARIES)[number];
 
-/** The compiler for each kind of processor, as Node calls it. */
+/** The compiler for each architecture, keyed by Node's name for it. */
 const COMPILERS = { x64: 'x86_64-linux-gnu-gcc', arm64: 'aarch64-linux-gnu-gcc' } as const;
 
-/** A kind of processor that has servers. */
+/** A CPU architecture for which the libraries are built. */
 export type Processor = keyof typeof COMPILERS;
 
-/** All of them. */
+/** All CPU architectures for which the libraries are built. */
 export const PROCESSORS: readonly Processor[] = ['x64', 'arm64'];
 
-/** A library is one C file, or a folder of them. */
+/** Returns a library's source files: one C file, or all files of a folder. */
 function sourcesOf(library: Library): readonly string[] {
   const path = fileURLToPath(new URL(library, import.meta.url));
   if (!existsSync(path)) return [`${path}.c`];
@@ -39,25 +41,28 @@ function sourcesOf(library: Library): readonly string[] {
     .map((name) => join(path, name));
 }
 
-/** C++ exceptions pass through its `pthread_once`. */
+/**
+ * Extra compiler options for libraries that C++ exceptions must unwind through, as with `pthread_once` in the
+ * server runtime.
+ */
 const UNWINDING: Partial<Record<Library, readonly string[]>> = {
   'server-runtime': ['-funwind-tables', '-Wl,-z,now'],
 };
 
 const OPTIONS = [
   ...['-std=gnu11', '-Wall', '-Wextra', '-Werror', '-Os', '-shared', '-fPIC', '-nostdlib'],
-  // Nothing that would need a library, or differ from machine to machine.
+  // Disable features that need a runtime library, or that make the output differ between machines.
   ...['-fno-stack-protector', '-fno-asynchronous-unwind-tables', '-fno-tree-loop-distribute-patterns'],
   '-Wl,--build-id=none,-z,noseparate-code,-s',
 ];
 
-/** The version of the compiler that is here; null: there is none. */
+/** Returns the version of the installed compiler for an architecture, or null if there is none. */
 export function compilerFor(processor: Processor): string | null {
   const { stdout, status } = spawnSync(COMPILERS[processor], ['--version'], { encoding: 'utf8' });
   return status === 0 ? (stdout.split('\n', 1)[0] ?? '') : null;
 }
 
-/** The digest of the source, which the library holds. */
+/** Returns the digest of a library's source files, which is embedded in the compiled library. */
 export function sourceDigest(library: Library): string {
   return createHash('sha256')
     .update(Buffer.concat(sourcesOf(library).map((file) => readFileSync(file))))
@@ -65,7 +70,7 @@ export function sourceDigest(library: Library): string {
     .slice(0, 16);
 }
 
-/** The library, as the compiler that is here makes it. */
+/** Compiles a library with the installed compiler, and returns the shared object. */
 export function compileLibrary(library: Library, processor: Processor): Buffer {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-clock-'));
   try {

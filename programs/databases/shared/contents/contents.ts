@@ -1,7 +1,7 @@
 /** The committed data of one database at one moment. */
 export interface DatabaseContents {
   readonly kind: 'postgres' | 'mariadb' | 'redis';
-  /** The name under which clients used it; empty for Redis. */
+  /** The database name that clients used. Empty for Redis. */
   readonly database: string;
   /** SQL that creates the empty tables; empty for Redis. */
   readonly schema: string;
@@ -17,10 +17,10 @@ export interface DatabaseContents {
   readonly sequences: Readonly<Record<string, string>>;
 }
 
-/** A key of Redis. Its name has one character for each byte. */
+/** The value and expiry of one Redis key. The key's name is decoded as one character per byte. */
 export interface RedisRow {
   /** The result of `DUMP`, in Base64. */
   readonly dump: string;
-  /** Milliseconds since 1970; null: never. */
+  /** The expiry time in milliseconds since the Unix epoch, or null if the key never expires. */
   readonly expiresAt: number | null;
 }

@@ -6,7 +6,10 @@ const postgresText = (text: string): string => `E'${text.replace(/['\\]/g, '$&$&
 const postgresName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 const mariadbName = (name: string): string => `\`${name.replaceAll('`', '``')}\``;
 
-/** Statements that give these tables the rows of `contents`, without foreign key checks. Their session needs a superuser. */
+/**
+ * Returns statements that replace the rows of the given tables with those of `contents`, without foreign key
+ * checks. They must be run by a superuser.
+ */
 export function refillStatements(
   contents: DatabaseContents,
   tables: readonly string[] = Object.keys(contents.tables),
@@ -44,7 +47,7 @@ function refillMariadb(table: string, text: string): readonly string[] {
   return [clear, `insert into ${mariadbName(table)} (${columns}) values ${values.join(', ')}`];
 }
 
-/** Hexadecimal, so that it means the same in every `sql_mode`. */
+/** Formats a value as a hexadecimal literal, which means the same in every `sql_mode`. */
 function mariadbValue(value: Row[string]): string {
   if (value === null) return 'null';
   if (typeof value === 'string') return `_utf8mb4 x'${Buffer.from(value).toString('hex')}'`;

@@ -8,7 +8,10 @@ import { ProgramError } from '../../../runtime/program-error.ts';
 import type { ServerSupervisor } from '../server-supervisor.ts';
 import type { DatabaseContents } from './contents.ts';
 
-/** The contents of a server's databases at one moment. It answers for the database that clients used last when it is called. */
+/**
+ * A snapshot of a server's databases. Calling it returns the contents of the database that clients have used
+ * most recently.
+ */
 export type Snapshot = () => DatabaseContents;
 
 /** A temporary server outside the simulation, with the real clock, for a project's own tests. It accepts any user and password. */
@@ -17,21 +20,21 @@ export interface TestServer {
   /** Whether a client has an open transaction. */
   readonly isInTransaction: boolean;
   accept(client: Socket): void;
-  /** Unchanged contents are the same object. Rejects if a table stays locked. */
+  /** Takes a snapshot. Unchanged contents keep their object identity. Rejects if a table stays locked. */
   snapshot(): Promise<Snapshot>;
   close(): void;
 }
 
-/** A database node. */
+/** A database node that can start a {@link TestServer}. */
 export interface HasTestServer {
-  /** Starts a server with the node's initial data; undefined until the node is loaded. */
+  /** Starts a server with the node's initial data. Returns undefined until the node is loaded. */
   testServer(): Promise<TestServer> | undefined;
 }
 
-/** The name of the one server of a supervisor. */
+/** The name of the test server, which is the only server of its supervisor. */
 export const TEST_SERVER = 'tests';
 
-/** Starts the server, and waits until it is ready. `source`: the folder with its initial data. */
+/** Starts the test server on the initial data in the folder `source`, and waits until it is ready. */
 export async function startServer(
   supervisor: ServerSupervisor,
   source: string,
@@ -66,7 +69,7 @@ export function backendFor(client: Socket, path: string, onResponse: (bytes: Buf
   return backend;
 }
 
-/** Sends a request, and reads until `parse` finds a whole response. */
+/** Sends a request, and reads until `parse` returns a complete response. */
 export function exchange<T>(socket: Socket, request: Buffer, parse: (bytes: Buffer) => T | null): Promise<T> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
@@ -82,7 +85,10 @@ export function exchange<T>(socket: Socket, request: Buffer, parse: (bytes: Buff
   });
 }
 
-/** The earlier contents if nothing has changed; otherwise the new ones, which share the text of unchanged tables. */
+/**
+ * Returns the earlier contents if nothing has changed. Otherwise returns the new contents, reusing the
+ * strings of unchanged tables to save memory.
+ */
 export function shareUnchanged(
   before: DatabaseContents | undefined,
   now: DatabaseContents,

@@ -5,13 +5,16 @@ import type { AddressInfo, Socket } from 'node:net';
 import { join } from 'node:path';
 import type { GatewayAddress } from './sandbox.ts';
 
-/** Real sockets on which a migration reaches the temporary database. */
+/** The real sockets through which a migration reaches the temporary database. */
 export interface Gateway extends GatewayAddress {
   /** Stops listening, and closes all connections. */
   close(): void;
 }
 
-/** Listens on a loopback port and in a private folder. The database checks no password, so other users of the machine are turned away. */
+/**
+ * Listens on a loopback port and on a Unix socket in a private folder. The database checks no password, so
+ * connections from other users of the machine are rejected.
+ */
 export async function openGateway(folder: string, accept: (client: Socket) => void): Promise<Gateway> {
   const clients = new Set<Socket>();
   const admit = (client: Socket): void => {
@@ -19,7 +22,7 @@ export async function openGateway(folder: string, accept: (client: Socket) => vo
     accept(client);
   };
   const tcp = createServer({ noDelay: true }, (client) => {
-    // The kernel's table may skip a line while it changes.
+    // Look up the owner twice, because a read of the kernel's table may skip a line while it changes.
     if ((ownerOf(client) ?? ownerOf(client) ?? -1) === process.geteuid?.()) admit(client);
     else client.destroy();
   }).listen(0, '127.0.0.1');
@@ -37,7 +40,7 @@ export async function openGateway(folder: string, accept: (client: Socket) => vo
   };
 }
 
-/** The user id of the other end of a loopback connection. */
+/** Returns the user id of the other end of a loopback connection. */
 function ownerOf({ remotePort = 0, localPort = 0 }: Socket): number | undefined {
   const [from, to] = [remotePort, localPort].map(
     (port) => `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`,

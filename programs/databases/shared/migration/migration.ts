@@ -11,9 +11,15 @@ import { bundleScript } from './script.ts';
 
 /** A shell command that creates the tables, with its environment. */
 export interface MigrateCommand {
-  /** As typed in a terminal: `'npm run migration:run && npm run seed'`. `node_modules/.bin` is in its `PATH`. */
+  /**
+   * The command as typed in a terminal: `'npm run migration:run && npm run seed'`. `node_modules/.bin` is in
+   * its `PATH`.
+   */
   readonly command: string;
-  /** Its working directory. Default: the nearest folder with a `package.json`, from the module that defines the database. */
+  /**
+   * The command's working directory. Default: the nearest folder with a `package.json`, searching upwards
+   * from the module that defines the database.
+   */
   readonly cwd?: string;
   /** Environment variables, in addition to those of Lockstep's process. */
   readonly env?: Readonly<Record<string, string>>;
@@ -31,7 +37,11 @@ export type Migration =
       readonly env: Readonly<Record<string, string | undefined>>;
     };
 
-/** @throws {TypeError} if the option has neither form */
+/**
+ * Validates the `migrate` option.
+ *
+ * @throws {TypeError} if it is neither a non-empty string nor an object with a command
+ */
 export function expectMigrate(caller: string, migrate: unknown): void {
   if (migrate === undefined) return;
   const isObject = typeof migrate === 'object' && migrate !== null;
@@ -44,7 +54,8 @@ export function expectMigrate(caller: string, migrate: unknown): void {
 }
 
 /**
- * A string is a file if that exists or the string is one word, and otherwise a command. `folder`: of the module that names it.
+ * Resolves the `migrate` option relative to `folder`. A string is a file if that file exists or the string is
+ * one word, and otherwise a command.
  *
  * @throws {ProgramError} if a file is missing or does not compile
  */
@@ -66,7 +77,7 @@ export async function resolveMigration(
   const cwd = typeof manifest === 'string' ? dirname(manifest) : current;
   if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new ProgramError('there is no such folder', { file: cwd });
-  // From the working tree: an earlier release has no untracked files.
+  // Read these from the working tree, because an earlier release has no untracked files.
   const fromFiles = [options.envFile ?? []]
     .flat()
     .map((file) => parseEnv(readFileSync(expectFile(resolve(current, file)), 'utf8')));

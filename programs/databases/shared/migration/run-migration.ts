@@ -9,17 +9,17 @@ import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';
 import type { RunningStatements } from './running-statements.ts';
 import { Sandbox } from './sandbox.ts';
-import type { Launch, Outcome } from './sandbox.ts';
+import type { SandboxLaunch, SandboxResult } from './sandbox.ts';
 import { scriptLaunch } from './script.ts';
 
-/** A temporary database, as a migration reaches it. */
+/** A temporary database server that a migration connects to. */
 export interface MigrationTarget {
   /** A temporary folder that is removed with the server. */
   readonly folder: string;
   readonly statements: RunningStatements;
-  /** The usual environment variables for a server on this port of 127.0.0.1. */
+  /** Returns the conventional environment variables for a server on the given port of 127.0.0.1. */
   variables(port: number): Readonly<Record<string, string>>;
-  /** Connects a client to the server. `onRequest`: to be called with each request, before the server receives it. */
+  /** Connects a client to the server. Calls `onRequest` with each request before the server receives it. */
   accept(client: Socket, onRequest: (bytes: Buffer) => void): void;
   /** Called when all clients are gone. Returns whether the database has any table or other object. */
   finish(): Promise<boolean>;
@@ -35,8 +35,9 @@ const CONCURRENT =
 const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANNELBINDING)|MYSQL_UNIX_PORT)$/;
 
 /**
- * Runs a migration on the real machine, where it can only connect to `target`. For a command, returns a digest of the requests that it
- * has sent, which changes with its migration files, wherever they are. For a script, whose code has a digest, returns ''.
+ * Runs a migration on the real machine, where it can only connect to `target`. For a command, returns a
+ * digest of its requests, which changes with its migration files wherever they are. For a script, whose code
+ * already has a digest, returns ''.
  *
  * @throws {ProgramError} with its output, if it fails or leaves the database empty
  */
@@ -81,17 +82,20 @@ export async function runMigration(migration: Migration, target: MigrationTarget
   }
 }
 
-/** The environment of Lockstep's own process, as a process in the sandbox inherits it. */
+/**
+ * Returns the environment that sandboxed processes inherit: Lockstep's own, without the variables that affect
+ * database connections.
+ */
 export function inheritedEnv(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLES.test(name)));
 }
 
-/** Runs a shell command as a script of `package.json` would run, or a bundled script. */
+/** Runs a migration in the sandbox: a shell command in the way that npm runs scripts, or a bundled script. */
 export async function runInSandbox(
   migration: Migration,
   sandbox: Sandbox,
-  { env, ...options }: Pick<Launch, 'env' | 'timeoutMs' | 'onOutput' | 'signal'>,
-): Promise<Outcome> {
+  { env, ...options }: Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput' | 'signal'>,
+): Promise<SandboxResult> {
   if (migration.kind === 'command') {
     const { command, cwd } = migration;
     const all = { ...env, TZ: 'UTC', ...migration.env } as NodeJS.ProcessEnv;
@@ -108,7 +112,7 @@ export async function runInSandbox(
     });
   }
   const { file, code } = migration;
-  // Beside the script, where it finds its packages.
+  // The bundle is written next to the script, so that it finds the script's packages.
   const bundle = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.mjs`);
   writeFileSync(bundle, code);
   try {

@@ -1,4 +1,4 @@
-/** Notices statements that run at the same time on different connections: real time decides their order. */
+/** Detects statements that run concurrently on different connections, whose order real time would decide. */
 export class RunningStatements {
   private readonly clients = new Set<object>();
   private hasOverlap = false;

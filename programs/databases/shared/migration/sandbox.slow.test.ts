@@ -55,13 +55,15 @@ const node = async (sandbox: Sandbox, code: string): Promise<string> =>
 const greeting = (address: object): string =>
   `require('net').connect(${JSON.stringify(address)}).on('error', (error) => console.log(error.code)).pipe(process.stdout)`;
 
-it.each([true, false])('sends connections for a decoy to the gateway (Landlock: %s)', (useLandlock) =>
-  inSandbox(async (sandbox) => {
-    for (const host of ['127.0.0.1', 'localhost'])
-      expect(await node(sandbox, greeting({ host, port: decoyPort }))).toBe('gateway');
-    expect(await node(sandbox, greeting({ path: DECOY_SOCKETS[0] }))).toBe('gateway');
-    expect(await node(sandbox, greeting({ path: DECOY_SOCKETS[1] }))).toBe('ECONNREFUSED');
-  }, useLandlock),
+it.each([true, false])(
+  'redirects connections for a decoy server to the gateway (Landlock: %s)',
+  (useLandlock) =>
+    inSandbox(async (sandbox) => {
+      for (const host of ['127.0.0.1', 'localhost'])
+        expect(await node(sandbox, greeting({ host, port: decoyPort }))).toBe('gateway');
+      expect(await node(sandbox, greeting({ path: DECOY_SOCKETS[0] }))).toBe('gateway');
+      expect(await node(sandbox, greeting({ path: DECOY_SOCKETS[1] }))).toBe('ECONNREFUSED');
+    }, useLandlock),
 );
 
 const STATIC_CLIENT = `
@@ -72,17 +74,19 @@ int main(int count, char **args) {
   return connect(socket(AF_INET, SOCK_STREAM, 0), (void *)&to, sizeof to) ? 7 : 0;
 }`;
 
-it.each([true, false])('keeps a statically linked program from the decoy (Landlock: %s)', (useLandlock) =>
-  inSandbox(async (sandbox, port) => {
-    const client = join(root, 'client');
-    execFileSync('gcc', ['-static', '-x', 'c', '-o', client, '-'], { input: STATIC_CLIENT });
-    expect((await run(sandbox, [client, String(decoyPort)])).failure).toBe('exit code 7');
-    const expected = sandbox.confinement === 'landlock' ? null : 'exit code 7';
-    expect((await run(sandbox, [client, String(port)])).failure).toBe(expected);
-  }, useLandlock),
+it.each([true, false])(
+  'prevents a statically linked program from reaching the decoy server (Landlock: %s)',
+  (useLandlock) =>
+    inSandbox(async (sandbox, port) => {
+      const client = join(root, 'client');
+      execFileSync('gcc', ['-static', '-x', 'c', '-o', client, '-'], { input: STATIC_CLIENT });
+      expect((await run(sandbox, [client, String(decoyPort)])).failure).toBe('exit code 7');
+      const expected = sandbox.confinement === 'landlock' ? null : 'exit code 7';
+      expect((await run(sandbox, [client, String(port)])).failure).toBe(expected);
+    }, useLandlock),
 );
 
-it('gives the same time and random numbers each time, and others after a tick', async () => {
+it('gives the same time and random numbers each time, and different ones after a tick', async () => {
   const code = `const c = require('crypto');
     console.log(new Date(), Math.random(), c.randomUUID(), c.randomBytes(8), c.getRandomValues(new Uint8Array(4)))`;
   const twice = (): Promise<string[]> =>
@@ -100,7 +104,7 @@ it('gives the same time and random numbers each time, and others after a tick', 
   for (const at of [1, 2]) expect(after.split(' ')[at]).not.toBe(before.split(' ')[at]);
 });
 
-it('ends a busy wait, a command that hangs, and what a command leaves running', () =>
+it('ends a busy wait, a command that hangs, and the processes that a command leaves running', () =>
   inSandbox(async (sandbox) => {
     expect(
       await node(sandbox, "for (const end = Date.now() + 500; Date.now() < end; ); console.log('done')"),
@@ -122,7 +126,7 @@ it('runs nothing if the library cannot be loaded', () =>
     );
   }));
 
-it.runIf(process.getuid?.() === 0)('turns other users away', () =>
+it.runIf(process.getuid?.() === 0)('rejects connections from other users', () =>
   inSandbox(async (_sandbox, port) => {
     const read = async (uid: number): Promise<string> =>
       (await promisify(execFile)('bash', ['-c', `cat </dev/tcp/127.0.0.1/${port}; true`], { uid, cwd: '/' }))

@@ -22,8 +22,8 @@ const START_MICROS = (START_OF_RUN - 3_600_000) * 1000;
 const MAX_OUTPUT_CHARS = 4000;
 
 /**
- * Runs "$@" if the library is in effect. The process group is killed when standard input closes, which also happens when Lockstep is
- * killed.
+ * A shell script that runs "$@" only if the preloaded library is active. It kills the process group when
+ * standard input closes, which also happens when Lockstep is killed.
  */
 const WRAPPER = `
 [ "$(od -An -j${CONFINEMENT} -N1 -tu1 "$LOCKSTEP_MIGRATION")" -gt 0 ] || exit
@@ -38,26 +38,26 @@ export interface GatewayAddress {
 }
 
 /** A process to start in the sandbox. */
-export interface Launch {
+export interface SandboxLaunch {
   readonly argv: readonly string[];
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly timeoutMs: number;
   /** Receives the process's file descriptors 3 and 4. */
   readonly serve?: (channel: Duplex) => void;
-  /** Receives its standard output and error. */
+  /** Receives the process's standard output and standard error. */
   readonly onOutput?: (text: string) => void;
-  /** Ends it. */
+  /** Kills the process when aborted. */
   readonly signal?: AbortSignal;
 }
 
-/** How a process has ended. */
-export interface Outcome {
-  /** Null: it succeeded. */
+/** The result of a sandboxed process. */
+export interface SandboxResult {
+  /** A description of the failure, or null if the process succeeded. */
   readonly failure: string | null;
-  /** Null: a signal ended it. */
+  /** The exit code, or null if a signal ended the process. */
   readonly exitCode: number | null;
-  /** The end of its standard output and error. */
+  /** The last part of the process's standard output and standard error. */
   readonly output: string;
 }
 
@@ -68,7 +68,10 @@ export class Sandbox {
   private readonly env: Readonly<Record<string, string>>;
   private now = START_MICROS;
 
-  /** `folder`: a private one. `useLandlock`: false acts as on a kernel without it. */
+  /**
+   * Creates a sandbox in a private `folder`. With `useLandlock` false, it behaves as on a kernel without
+   * Landlock.
+   */
   constructor(folder: string, gateway: GatewayAddress, useLandlock = true) {
     const [library, shared, temporary] = ['preloaded.so', 'shared', 'tmp'].map((name) =>
       join(folder, name),
@@ -88,19 +91,26 @@ export class Sandbox {
     this.env = { LD_PRELOAD: library, LOCKSTEP_MIGRATION: shared, TMPDIR: temporary };
   }
 
-  /** What keeps statically linked programs from other servers: `library` if the kernel offers nothing; null before a process has run. */
+  /**
+   * The mechanism that keeps statically linked programs away from other servers. It is `library` if the
+   * kernel offers none, and null before a process has run.
+   */
   get confinement(): (typeof CONFINEMENTS)[number] {
     return CONFINEMENTS[this.read(CONFINEMENT)] ?? null;
   }
 
-  /** The port of the last connection that was refused because it is none of a database; 0: there was none. */
+  /**
+   * The port of the last connection that was refused because it is not a database port, or 0 if there was
+   * none.
+   */
   get refusedPort(): number {
     return this.read(REFUSED_PORT);
   }
 
   /**
-   * Makes it a sandbox for tests: clock and random numbers are real, and its processes reach each other's servers. `routes`: the ports
-   * of gateways, by the port that a client names. All other connections are refused.
+   * Configures the sandbox for a project's tests: the clock and random numbers are real, and its processes
+   * can reach each other's servers. `routes` maps the ports that clients use to gateway ports. All other
+   * connections are refused.
    */
   routeTests(routes: ReadonlyMap<number, number>): void {
     const bytes = Buffer.alloc(SIZE - RUNS_TESTS);
@@ -111,7 +121,10 @@ export class Sandbox {
     writeSync(this.file, Buffer.alloc(4), 0, 4, USE_LANDLOCK);
   }
 
-  /** The ports on which tests have listened, and those to which a connection was refused, since {@link routeTests}. */
+  /**
+   * Returns the ports on which tests have listened, and those to which a connection was refused, since
+   * {@link routeTests}.
+   */
   ports(): { readonly listening: readonly number[]; readonly refused: readonly number[] } {
     const flags = Buffer.alloc(PORTS);
     readSync(this.file, flags, 0, PORTS, FLAGS);
@@ -123,7 +136,7 @@ export class Sandbox {
     return { listening, refused };
   }
 
-  /** Advances the clock of its processes by one millisecond. */
+  /** Advances the clock of the sandboxed processes by one millisecond. */
   tick(): void {
     this.now += 1000;
     const bytes = Buffer.alloc(8);
@@ -131,8 +144,20 @@ export class Sandbox {
     writeSync(this.file, bytes, 0, bytes.length, NOW);
   }
 
-  /** @throws {ProgramError} if the library cannot be loaded: then nothing was run */
-  async run({ argv, cwd, env, timeoutMs, serve, onOutput, signal: abort }: Launch): Promise<Outcome> {
+  /**
+   * Runs a process in the sandbox until it exits or times out.
+   *
+   * @throws {ProgramError} if the library cannot be loaded, in which case nothing was run
+   */
+  async run({
+    argv,
+    cwd,
+    env,
+    timeoutMs,
+    serve,
+    onOutput,
+    signal: abort,
+  }: SandboxLaunch): Promise<SandboxResult> {
     // The library confines the first process that finds this unset.
     writeSync(this.file, Buffer.alloc(4), 0, 4, CONFINEMENT);
     const child = spawn('/bin/sh', ['-c', WRAPPER, 'lockstep-migrate', ...argv], {

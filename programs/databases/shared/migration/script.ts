@@ -9,7 +9,7 @@ import { decoratorHelpers } from '../../../runtime/modules/legacy-decorators.ts'
 import { Resolver, TYPESCRIPT_FILE } from '../../../runtime/modules/resolver.ts';
 import { sourceMapOf } from '../../../runtime/modules/source-maps.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
-import type { Launch } from './sandbox.ts';
+import type { SandboxLaunch } from './sandbox.ts';
 
 /** A script may mix ESM and CommonJS, so each file gets the location variables of both. */
 const LOCATION = ['url', 'filename', 'dirname'] as const;
@@ -22,7 +22,10 @@ const DEFINED = {
 const REQUIRE =
   "import { createRequire as lockstep_r } from 'node:module'; const require = lockstep_r(import.meta.url);";
 
-/** esbuild emits no decorator metadata, so the loader's compiler goes first. Null: the file needs none. */
+/**
+ * Compiles a file with the loader's compiler, because esbuild emits no decorator metadata. Returns null if
+ * the file needs none.
+ */
 function withMetadata(path: string, text: string, resolver: Resolver): string | null {
   const options = TYPESCRIPT_FILE.test(path) && text.includes('@') ? resolver.compilerOptions(path) : {};
   if (options.emitDecoratorMetadata !== true) return null;
@@ -33,7 +36,7 @@ function withMetadata(path: string, text: string, resolver: Resolver): string | 
 function lockstep_helpers() { return (${decoratorHelpers.toString()})(() => Reflect); }${inlineSourceMap(map)}`;
 }
 
-/** Adds decorator metadata and the location variables to each file. */
+/** Returns an esbuild plugin that adds decorator metadata and the location variables to each file. */
 function sources(): Plugin {
   const resolver = new Resolver();
   return {
@@ -45,7 +48,7 @@ function sources(): Plugin {
           (name) => `const lockstep_${name} = ${JSON.stringify(location[name])};`,
         );
         const text = readFileSync(path, 'utf8').replace(/^\uFEFF?#!/, '//');
-        // On the first line, so that the others keep their numbers.
+        // The variables go on the first line, so that line numbers are preserved.
         return {
           contents: `${variables.join(' ')} ${withMetadata(path, text, resolver) ?? text}`,
           loader: 'default',
@@ -57,7 +60,7 @@ function sources(): Plugin {
 
 const RESOLVING = Symbol('resolving');
 
-/** Leaves imported modules in their files, under paths that Node resolves. */
+/** An esbuild plugin that keeps imported modules external, under paths that Node can resolve. */
 const separateFiles: Plugin = {
   name: 'separate-files',
   setup(build) {
@@ -98,7 +101,11 @@ async function compile(file: string, format: 'esm' | 'cjs', plugins: readonly Pl
   return outputFiles[0]?.text ?? '';
 }
 
-/** A migration script with its own modules, as one ES module. Packages stay outside. @throws {ProgramError} */
+/**
+ * Bundles a migration script and its own modules into one ES module. Packages stay external.
+ *
+ * @throws {ProgramError} if the script does not compile
+ */
 export function bundleScript(file: string): Promise<string> {
   return compile(file, 'esm', []);
 }
@@ -156,8 +163,8 @@ function serve(channel: Duplex): void {
     });
 }
 
-/** How to start a bundled script. `folder`: a temporary one. */
-export function scriptLaunch(bundle: string, folder: string): Pick<Launch, 'argv' | 'serve'> {
+/** Writes the loader hooks to the temporary `folder`, and returns the launch options for a bundled script. */
+export function scriptLaunch(bundle: string, folder: string): Pick<SandboxLaunch, 'argv' | 'serve'> {
   const [hooks, start] = [join(folder, 'hooks.mjs'), join(folder, 'start.mjs')];
   writeFileSync(hooks, HOOKS);
   // Child processes have no channel, so they must not inherit the preload.

@@ -1,21 +1,24 @@
 import { basename } from 'node:path';
 import { migrationError } from './migration-folder.ts';
-import type { Tool } from './migration-folder.ts';
+import type { MigrationTool } from './migration-folder.ts';
 
-/** Versioned, undo and baseline migrations. */
+/** Matches the file names of Flyway's versioned, undo and baseline migrations. */
 const VERSIONED = /^([VUB])(\d+(?:[._]\d+)*)(?:__.*)?\.sql$/;
 const REPEATABLE = /^R__.*\.sql$/;
-/** Callbacks of other commands than `migrate`, and of errors. */
+/** Matches Flyway callbacks that do not run in a successful `migrate`. */
 const UNUSED_CALLBACK = /^(before|after)(Each)?(Undo|Clean|Info|Validate|Baseline|Repair|MigrateError)/;
 
-interface Versioned {
+interface VersionedMigration {
   readonly name: string;
   readonly kind: string;
   readonly version: readonly bigint[];
 }
 
-/** On an empty database: the newest baseline, later versions from all subfolders, and then repeatable migrations. */
-export const flyway: Tool = (folder) => {
+/**
+ * Orders a Flyway folder as for an empty database: the newest baseline, later versions from all subfolders,
+ * and then repeatable migrations.
+ */
+export const flyway: MigrationTool = (folder) => {
   if (!folder.sql.some((name) => /^[VB]\d[\d._]*__/.test(basename(name)))) return null;
   const filesMatching = (pattern: RegExp): readonly string[] =>
     folder.sql.filter((name) => pattern.test(basename(name)));
@@ -58,13 +61,13 @@ export const flyway: Tool = (folder) => {
   return { names: [...before, ...versioned, ...repeatable, ...after], isTransactional: true };
 };
 
-function parseVersioned(name: string): Versioned {
+function parseVersioned(name: string): VersionedMigration {
   const [, kind = '', version = ''] = VERSIONED.exec(basename(name)) ?? [];
   return { name, kind, version: version.split(/[._]/).map(BigInt) };
 }
 
-/** Trailing zeros do not count: 1.0 equals 1. */
-function byVersion({ version: a }: Versioned, { version: b }: Versioned): number {
+/** Compares two migrations by version. Trailing zeros do not count: 1.0 equals 1. */
+function byVersion({ version: a }: VersionedMigration, { version: b }: VersionedMigration): number {
   for (let at = 0; at < Math.max(a.length, b.length); at += 1) {
     const difference = (a[at] ?? 0n) - (b[at] ?? 0n);
     if (difference !== 0n) return difference < 0n ? -1 : 1;

@@ -3,30 +3,35 @@ import { basename, join, sep } from 'node:path';
 import { ProgramError } from '../../../runtime/program-error.ts';
 
 /** A folder of migrations. */
-export interface Folder {
+export interface MigrationFolder {
   readonly path: string;
-  /** Every file below it, relative to it, with `/` as the separator. */
+  /** The paths of all files below the folder, relative to it, with `/` as the separator. */
   readonly files: readonly string[];
-  /** Those that end in `.sql`. */
+  /** The subset of `files` that end in `.sql`. */
   readonly sql: readonly string[];
 }
 
-/** What a migration tool runs. */
+/** The migration files that a tool runs, and how it runs them. */
 export interface Migrations {
-  /** Paths from the folder, in order. */
+  /** The paths of the files, relative to the folder, in execution order. */
   readonly names: readonly string[];
   /** Whether the tool runs each file in a transaction. */
   readonly isTransactional: boolean;
 }
 
-/** Orders the migrations of a folder; null if the folder is not of this tool. @throws {ProgramError} */
-export type Tool = (folder: Folder) => Migrations | null;
+/**
+ * Orders the migrations of a folder as one tool does. Returns null if the folder does not belong to that
+ * tool.
+ *
+ * @throws {ProgramError} if the folder is invalid for that tool
+ */
+export type MigrationTool = (folder: MigrationFolder) => Migrations | null;
 
-/** `2_items.sql` comes before `10_orders.sql`. */
+/** A collator that compares numbers by value, so that `2_items.sql` comes before `10_orders.sql`. */
 export const NUMERIC_ORDER = new Intl.Collator('en', { numeric: true });
 
-/** Lists a folder. */
-export function readFolder(path: string): Folder {
+/** Lists the files of a migration folder recursively, in numeric order. */
+export function readFolder(path: string): MigrationFolder {
   const files = readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => statSync(join(path, name), { throwIfNoEntry: false })?.isFile() === true)
     .map((name) => name.replaceAll(sep, '/'))
@@ -36,16 +41,20 @@ export function readFolder(path: string): Folder {
   return { path, files, sql: files.filter((name) => /\.sql$/i.test(name)) };
 }
 
-/** The error for a folder that Lockstep cannot run as its tool would. */
-export function migrationError({ path }: Folder, name: string, problem: string): ProgramError {
+/** Creates the error for a folder that Lockstep cannot run as its tool would. */
+export function migrationError({ path }: MigrationFolder, name: string, problem: string): ProgramError {
   const hint =
     "Give the tool's own command as the option migrate, or list the SQL files in the option schema";
   return new ProgramError(`${problem}. ${hint}`, { file: join(path, name) });
 }
 
-/** @throws {ProgramError} unless the files that `index` lists are exactly the `candidates` */
+/**
+ * Checks a tool's index file against its folder.
+ *
+ * @throws {ProgramError} if a listed file is missing, or one of the `candidates` is not listed
+ */
 export function expectListed(
-  folder: Folder,
+  folder: MigrationFolder,
   index: string,
   listed: readonly string[],
   candidates: readonly string[],

@@ -12,7 +12,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** `names`: empty files, separated by spaces. */
+/** `names` lists the empty files to create, separated by spaces. */
 function write(names: string, files: Readonly<Record<string, string | Buffer>> = {}): void {
   const empty = names.split(' ').flatMap((name) => (name === '' ? [] : [[name, ''] as const]));
   for (const [name, content] of [...empty, ...Object.entries(files)]) {
@@ -104,7 +104,7 @@ it.each([
   ['-- migrate:up', '-- migrate:down'],
   ['-- +goose Up', '-- +goose Down'],
   ['-- Up Migration', '-- Down Migration'],
-])('leaves out the rollback of %s, in any encoding and with any line ends', (up, down) => {
+])('omits the rollback section of %s, in any encoding and with any line endings', (up, down) => {
   const text = `${up}\ncreate table é ();\n${down}\ndrop table é;\n`;
   const variants = [
     ...[text, `\ufeff${text}`, text.replaceAll('\n', '\r'), text.replaceAll('\n', '\r\n')],

@@ -11,20 +11,23 @@ export interface SchemaFile {
   readonly text: string;
   /** The SQL to execute: `text` without its rollback section, with the same line numbers. */
   readonly up: string;
-  /** Whether its migration tool would run it in one transaction. */
+  /** Whether the migration tool would run the file in one transaction. */
   readonly isTransactional?: boolean;
   /** The `client_encoding` of a dump that is not UTF-8. The server then decodes it, and the texts have one character per byte. */
   readonly encoding?: string;
 }
 
-/** The comment before each direction in a file that has both: of dbmate, goose, sql-migrate and node-pg-migrate. */
+/**
+ * Matches the comment that starts the up or down section of a file, in dbmate, goose, sql-migrate and
+ * node-pg-migrate.
+ */
 const DIRECTION = /^\s*--[\s-]*(?:\+?(?:migrate|goose)[:\s]\s*(up|down)\b|(up|down)\s+migration\b)/i;
 const NO_TRANSACTION = /^\s*--.*\b(transaction:\s*false|no\s*transaction)\b/im;
-/** Drizzle sends the statements between these one by one, so they need no semicolon. */
+/** Drizzle's statement separator. Drizzle sends the statements one by one, so they need no semicolon. */
 const BREAKPOINT = '--> statement-breakpoint';
 
 /**
- * The SQL of files and migration folders, in the order of execution.
+ * Reads SQL files and migration folders, and returns the files in execution order.
  *
  * @throws {ProgramError} if a path does not exist, or a folder cannot be run as its tool runs it
  */

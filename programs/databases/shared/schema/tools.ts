@@ -4,16 +4,17 @@ import { ProgramError } from '../../../runtime/program-error.ts';
 import { decodeText } from '../../../runtime/text-file.ts';
 import { flyway } from './flyway.ts';
 import { expectListed, readFolder, migrationError } from './migration-folder.ts';
-import type { Folder, Migrations, Tool } from './migration-folder.ts';
+import type { MigrationFolder, Migrations, MigrationTool } from './migration-folder.ts';
 
-/** A migration in a programming language: the file or its folder is named with a version. */
+/** Matches a migration written in a programming language, whose file or folder name has a version. */
 const CODE_MIGRATION =
   /(^|\/)(\d[^/]*|[VR][\d._]*__[^/]*|migration\d[^/]*|\d[^/]*\/(migration|index|up))(?<!\.d|\.test|\.spec)\.([cm]?[jt]s|go|py|rb|java|kt|php|exs)$/i;
 
-const readText = ({ path }: Folder, name: string): string => decodeText(readFileSync(join(path, name)));
+const readText = ({ path }: MigrationFolder, name: string): string =>
+  decodeText(readFileSync(join(path, name)));
 
-/** The journal has the order. */
-const drizzle: Tool = (folder) => {
+/** Orders a Drizzle folder by its journal. */
+const drizzle: MigrationTool = (folder) => {
   const journal = 'meta/_journal.json';
   if (!folder.files.includes(journal)) return null;
   let names: readonly string[];
@@ -35,8 +36,8 @@ const drizzle: Tool = (folder) => {
   return { names, isTransactional: true };
 };
 
-/** Folders are ordered as text: `10_b` comes before `2_a`. */
-const prisma: Tool = (folder) => {
+/** Orders a Prisma folder. Its subfolders are sorted as text, so `10_b` comes before `2_a`. */
+const prisma: MigrationTool = (folder) => {
   if (!folder.files.includes('migration_lock.toml')) return null;
   const names = folder.sql.filter((name) => /^[^/]+\/migration\.sql$/.test(name));
   const other = folder.sql.find(
@@ -48,8 +49,11 @@ const prisma: Tool = (folder) => {
   return { names: names.toSorted((a, b) => Buffer.compare(folderOf(a), folderOf(b))), isTransactional: true };
 };
 
-/** The plan has the order. A reworked change is in it twice, and its earlier script is named with a tag. */
-const sqitch: Tool = (folder) => {
+/**
+ * Orders a Sqitch folder by its plan. A reworked change appears in the plan twice, and its earlier script has
+ * a tag in its name.
+ */
+const sqitch: MigrationTool = (folder) => {
   const isDeploy = basename(folder.path) === 'deploy' && existsSync(join(folder.path, '../sqitch.plan'));
   if (!isDeploy && !folder.files.includes('sqitch.plan')) return null;
   const prefix = isDeploy ? '' : 'deploy/';
@@ -72,8 +76,11 @@ const sqitch: Tool = (folder) => {
   return { names, isTransactional: false };
 };
 
-/** The project folder also has SQL that is no migration, such as tests and declarative schemas. */
-const supabase: Tool = (folder) => {
+/**
+ * Orders a Supabase project folder, skipping SQL that is not a migration, such as tests and declarative
+ * schemas.
+ */
+const supabase: MigrationTool = (folder) => {
   if (!folder.files.includes('config.toml') || !folder.sql.some((name) => name.startsWith('migrations/')))
     return null;
   const ifExists = (name: string): readonly string[] => (folder.sql.includes(name) ? [name] : []);
@@ -81,8 +88,11 @@ const supabase: Tool = (folder) => {
   return { names: [...ifExists('roles.sql'), ...migrations, ...ifExists('seed.sql')], isTransactional: true };
 };
 
-/** dbmate, goose, golang-migrate, node-pg-migrate, and folders without a tool. */
-function byName(folder: Folder): Migrations {
+/**
+ * Orders a folder by file name, as for dbmate, goose, golang-migrate, node-pg-migrate, and folders without a
+ * tool.
+ */
+function byName(folder: MigrationFolder): Migrations {
   const changelog = folder.files.find((name) => /changelog[^/]*\.(xml|ya?ml|json)$/i.test(name));
   if (changelog !== undefined)
     throw migrationError(folder, changelog, 'a changelog of Liquibase decides what runs here');
@@ -99,7 +109,7 @@ function byName(folder: Folder): Migrations {
 }
 
 /** Whether a file undoes a migration, as `1_items.down.sql` and `down/1_items.sql` do. */
-function isRollback(name: string, { sql }: Folder): boolean {
+function isRollback(name: string, { sql }: MigrationFolder): boolean {
   if (/(^|\/)(down|undo|revert|rollbacks?)\//i.test(name)) return true;
   const [whole, before = '', word = '', after = ''] =
     /^(.*?)(?<![a-z])(down|undo|rollback)(\.[^/]*)$/i.exec(name) ?? [];
@@ -114,8 +124,11 @@ function isRollback(name: string, { sql }: Folder): boolean {
   return sql.some((other) => counterparts.some((each) => each.toLowerCase() === other.toLowerCase()));
 }
 
-/** db-migrate has a script for each migration that only runs the SQL files of the same name. */
-function expectOnlySql(folder: Folder): void {
+/**
+ * Rejects a folder with migrations written as code. db-migrate's scripts are allowed, because they only run
+ * the SQL files of the same name.
+ */
+function expectOnlySql(folder: MigrationFolder): void {
   const stems = new Set(folder.sql.map((name) => basename(name).replace(/-up\.sql$/, '')));
   const code = folder.files.find(
     (name) => CODE_MIGRATION.test(name) && !stems.has(basename(name).replace(/\.\w+$/, '')),
@@ -125,7 +138,7 @@ function expectOnlySql(folder: Folder): void {
 }
 
 /**
- * The SQL files of a folder, in the order in which its migration tool runs them.
+ * Returns the SQL files of a folder, in the order in which its migration tool runs them.
  *
  * @throws {ProgramError} if there are none, if their order is unknown, or if some migration would be left out
  */
@@ -136,7 +149,7 @@ export function migrationsIn(path: string): Migrations {
       "this folder has no .sql file. To run a migration tool, give its command: postgres({ migrate: 'npm run migrate' })",
       { file: path },
     );
-  // Its functions are code, but no migrations.
+  // Supabase is checked first, because its functions are code but not migrations.
   const ofSupabase = supabase(folder);
   if (ofSupabase !== null) return ofSupabase;
   expectOnlySql(folder);

@@ -9,19 +9,19 @@ import { ServerSupervisor } from '../server-supervisor.ts';
 import type { ServerKind } from '../server-supervisor.ts';
 import { ServerProcess } from './server-process.ts';
 
-/** How a kind of server is started, in its data folder. */
+/** The command and environment with which a kind of server is started in its data folder. */
 export interface LaunchOptions {
-  /** For the names of temporary folders. */
+  /** The name of the kind of server, which is used in the names of temporary folders. */
   readonly name: string;
   readonly executable: string;
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly user?: ServerKind['user'];
-  /** Whether its runs repeat only without address space randomization. */
+  /** Whether the server's runs are reproducible only without address space randomization. */
   readonly needsFixedAddresses?: boolean;
 }
 
-/** The host name of a server, and those of all nodes in their order. */
+/** The host name of a server, and the names of all nodes in order. */
 export interface Placement {
   readonly host: string;
   readonly nodes: readonly string[];
@@ -30,7 +30,8 @@ export interface Placement {
 const SYSTEM_FOLDERS = ['/usr/sbin', '/usr/local/sbin'];
 
 /**
- * The path of a server's executable. `caller`: such as `pgbouncer()`. `howToInstall`: a sentence.
+ * Returns the path of a server's executable. `caller`, such as `pgbouncer()`, and the sentence `howToInstall`
+ * appear in error messages.
  *
  * @throws {ProgramError} if there is none, or it cannot be simulated on this platform
  */
@@ -60,7 +61,11 @@ function isExecutable(path: string): boolean {
   }
 }
 
-/** @throws {ProgramError} if this process may not turn address space randomization off */
+/**
+ * Checks that address space randomization can be disabled.
+ *
+ * @throws {ProgramError} if it cannot
+ */
 function expectFixedAddresses(name: string): void {
   if (spawnSync('setarch', ['-R', 'true']).status === 0) return;
   throw new ProgramError(
@@ -69,7 +74,10 @@ function expectFixedAddresses(name: string): void {
   );
 }
 
-/** Makes the servers of one kind. Each runs in its data folder with relative paths, since it may reveal their lengths. */
+/**
+ * Creates the servers of one kind. Each runs in its data folder with relative paths, because the lengths of
+ * absolute paths could affect its behaviour.
+ */
 export class Launcher {
   private readonly supervisor: ServerSupervisor;
   private serverCount = 0;
@@ -92,7 +100,7 @@ export class Launcher {
     });
   }
 
-  /** A server that is not started yet. Its folder has a copy of `source`, and `files`. */
+  /** Creates a server without starting it. Its folder gets a copy of `source`, and `files`. */
   async createServer(
     { host, nodes }: Placement,
     files: Readonly<Record<string, string | Buffer>>,

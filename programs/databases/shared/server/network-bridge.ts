@@ -8,29 +8,29 @@ import { clockOf, nextRoundInput } from './server-process.ts';
 import type { ServerProcess } from './server-process.ts';
 import type { Connection, Endpoint } from './server-rounds.ts';
 
-/** How long the server takes for what arrives at once, in microseconds. */
+/** The range of the server's response delay, in microseconds of virtual time. */
 const SERVICE_MICROS = [20, 300] as const;
 
-/** Sees the bytes of one client's connection. */
-export interface Tap {
+/** Observes the bytes of one client's connection. */
+export interface ConnectionTap {
   fromClient(data: Buffer): void;
   fromServer(data: Buffer): void;
 }
 
-/** What a kind of server adds to the transport of bytes. */
-export interface Protocol {
-  /** Further ports of the node, and the port of the server that each leads to. */
+/** The hooks and settings with which a kind of server extends the plain forwarding of bytes. */
+export interface ServerProtocol {
+  /** Maps additional ports of the node to the server ports that they forward to. */
   readonly aliases?: ReadonlyMap<number, number>;
-  /** Min interval between rounds that only a timer causes, in microseconds. */
+  /** The minimum interval between rounds that are caused only by a timer, in microseconds. */
   readonly tick?: number;
-  tap?(): Tap;
+  tap?(): ConnectionTap;
   /** Runs after each round, and can use connections of its own. */
   afterRound?(): Promise<void>;
 }
 
 interface Link {
   readonly socket: Socket;
-  readonly tap: Tap | undefined;
+  readonly tap: ConnectionTap | undefined;
   hasEnded: boolean;
 }
 
@@ -39,14 +39,14 @@ export class NetworkBridge {
   private readonly tasks: RealTasks;
   private readonly server: ServerProcess;
   private readonly program: RunningProgram;
-  private readonly protocol: Protocol;
+  private readonly protocol: ServerProtocol;
   private readonly links = new Map<Connection, Link>();
   private readonly ports = new Set<number>();
   private alarm: Timer | null = null;
-  /** When the latest output leaves. */
+  /** The virtual time at which the latest output is sent. */
   private leavesAt = 0;
 
-  constructor(server: ServerProcess, program: RunningProgram, protocol: Protocol) {
+  constructor(server: ServerProcess, program: RunningProgram, protocol: ServerProtocol) {
     this.server = server;
     this.program = program;
     this.protocol = protocol;
@@ -54,7 +54,7 @@ export class NetworkBridge {
     this.enqueue(() => server.rounds.run());
   }
 
-  /** Virtual time stands still until the server has done all that follows from this. */
+  /** Enqueues work on the server. Virtual time stops until the server has processed all its consequences. */
   enqueue(work: () => Promise<void>): void {
     const { server, program } = this;
     this.tasks.add(async () => {
@@ -132,8 +132,8 @@ export class NetworkBridge {
     this.forwardInput(socket, () => connection);
   }
 
-  /** Passes what arrives on to the server. */
-  private forwardInput(socket: Socket, connectionOf: () => Connection | null, tap?: Tap): void {
+  /** Forwards a socket's data, end and close events to the server. */
+  private forwardInput(socket: Socket, connectionOf: () => Connection | null, tap?: ConnectionTap): void {
     const { rounds } = this.server;
     const pass = (work: (connection: Connection) => Promise<void>): void =>
       this.enqueue(async () => {

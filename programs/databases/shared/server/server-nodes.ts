@@ -3,40 +3,43 @@ import { program as current } from '../../../runtime/current.ts';
 import { ConfigurationError } from '../../../runtime/program-error.ts';
 import { runRealWork } from '../../../runtime/real-work.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
-import { asRefusal } from '../real-tasks.ts';
+import { toRunAbortError } from '../real-tasks.ts';
 import { NetworkBridge } from './network-bridge.ts';
-import type { Protocol } from './network-bridge.ts';
+import type { ServerProtocol } from './network-bridge.ts';
 import type { ServerProcess } from './server-process.ts';
 
-/** A kind of real server that talks to the simulated network. */
+/** Defines how to create and start a kind of real server that uses the simulated network. */
 export interface ServerDefinition {
-  /** A server for a node whose disk is blank. */
+  /** Creates a server for a node whose disk is empty. */
   create(program: RunningProgram): Promise<ServerProcess>;
-  /** Starts the server, or starts it again after a crash. `enqueue` runs work with it later. */
+  /** Starts the server, or restarts it after a crash. `enqueue` schedules later work on it. */
   start(
     server: ServerProcess,
     program: RunningProgram,
     enqueue: (work: () => Promise<void>) => void,
-  ): Promise<Protocol & { readonly state?: unknown }>;
+  ): Promise<ServerProtocol & { readonly state?: unknown }>;
 }
 
-interface Running {
+interface RunningServer {
   readonly server: ServerProcess;
-  /** The simulated disk that stands for its data. */
+  /** The simulated disk that represents the server's data. */
   readonly disk: Disk;
   protocol?: { readonly state?: unknown };
 }
 
-/** The nodes of one kind of server in the current run. A crash or a signal kills the server, and keeps what it has written. */
+/**
+ * Manages the nodes of one kind of server in the current run. A crash or a signal kills the server, but keeps
+ * the data that it has written.
+ */
 export class ServerNodes {
   private readonly definition: ServerDefinition;
-  private readonly running = new Map<string, Running>();
+  private readonly running = new Map<string, RunningServer>();
 
   constructor(definition: ServerDefinition) {
     this.definition = definition;
   }
 
-  /** Starts the server of the node whose step it is. */
+  /** Starts the server of the node that is currently executing. */
   start(): object {
     const program = current();
     program.release = () => {
@@ -48,12 +51,12 @@ export class ServerNodes {
       ({ server, protocol }) => {
         bridge = new NetworkBridge(server, program, protocol);
       },
-      (error: Error) => program.termination.failRun(asRefusal(error)),
+      (error: Error) => program.termination.failRun(toRunAbortError(error)),
     );
     return {};
   }
 
-  /** What properties see of a node. */
+  /** Returns the state that a node exposes to properties. */
   stateOf({ name }: RunningProgram): unknown {
     return this.running.get(name)?.protocol?.state;
   }
@@ -61,14 +64,14 @@ export class ServerNodes {
   private async powerOn(
     program: RunningProgram,
     enqueue: (work: () => Promise<void>) => void,
-  ): Promise<{ server: ServerProcess; protocol: Protocol }> {
+  ): Promise<{ server: ServerProcess; protocol: ServerProtocol }> {
     const { name, files } = program;
     const before = this.running.get(name);
-    // A program that was killed finds the same disk, new or not.
+    // A killed program keeps its disk, even a new one.
     const hasData = before !== undefined && (!files.disk.isNew || before.disk === files.disk);
     if (!hasData) before?.server.end();
     const server = hasData ? before.server : await this.definition.create(program);
-    const running: Running = { server, disk: files.disk };
+    const running: RunningServer = { server, disk: files.disk };
     this.running.set(name, running);
     try {
       const protocol = await this.definition.start(server, program, enqueue);
@@ -84,7 +87,7 @@ export class ServerNodes {
 }
 
 /**
- * The address of the node that an option names.
+ * Returns the IP address of the node that an option names.
  *
  * @throws {ConfigurationError} if there is no such node
  */

@@ -12,29 +12,34 @@ export interface RoundInput {
   readonly random: number;
 }
 
-/** The clock of a program's machine, in microseconds since 1970. */
+/** Returns the clock of a program's machine, in microseconds since the Unix epoch. */
 export function clockOf({ kernel }: RunningProgram): number {
   return Math.round(START_OF_RUN * 1000 + kernel.now);
 }
 
-/** What the server of a program's machine is told before each round. */
+/** Returns the clock and a fresh random seed for the next round of a program's server. */
 export function nextRoundInput(program: RunningProgram): RoundInput {
   return { now: clockOf(program), random: program.kernel.random.int(0, 2 ** 48) };
 }
 
-/** Max interval, in microseconds, whose timers the server fires on time within one round; see `clock/server-runtime/clock.c`. */
+/**
+ * The longest interval whose timers the server fires on time within one round, in microseconds. See
+ * `clock/server-runtime/clock.c`.
+ */
 export const MAX_TICK = 20_000;
 
-/** A real server under `clock/server-runtime`, and the data that it keeps through crashes. */
+/**
+ * A real server process that runs under `clock/server-runtime`, with the data that it keeps through crashes.
+ */
 export class ServerProcess {
   readonly rounds: ServerRounds;
-  /** Where its data are. */
+  /** The path of the server's data directory. */
   readonly folder: string;
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   private readonly machine: MachineFile;
-  private moment: RoundInput = { now: 0, random: 0 };
-  /** The latest time that it was given since its start. Its clock never goes back. */
+  private input: RoundInput = { now: 0, random: 0 };
+  /** The latest time that the server has been given since its start. Its clock never goes back. */
   private latest = 0;
   private outputBytes = 0;
   private hasStarted = false;
@@ -48,27 +53,33 @@ export class ServerProcess {
     this.machine = new MachineFile(`${this.folder}.machine`);
   }
 
-  /** One that is not started yet. The data of one whose name begins with `template` outlast it. */
+  /**
+   * Creates a server without starting it. If its name begins with `template`, its data is kept after it
+   * exits.
+   */
   static async create(supervisor: ServerSupervisor, name: string): Promise<ServerProcess> {
     const rounds = await ServerRounds.listen(join(supervisor.folder, `${name}.machine.rounds`));
     return new ServerProcess(supervisor, name, rounds);
   }
 
-  /** Starts it on a copy of `source`; or kills it, and starts it again on what it has written. */
-  async start(moment: RoundInput, source?: string): Promise<void> {
+  /**
+   * Starts the server on a copy of `source`. If it has been started before, kills it and restarts it on its
+   * own data.
+   */
+  async start(input: RoundInput, source?: string): Promise<void> {
     const { supervisor, name, rounds } = this;
     this.latest = this.outputBytes = 0;
-    this.set(moment);
+    this.set(input);
     if (this.hasStarted) supervisor.restart(name);
     else supervisor.start(name, () => rounds.end(), source);
     this.hasStarted = true;
     await rounds.begin();
   }
 
-  set(moment: RoundInput): void {
-    this.moment = moment;
-    this.latest = Math.max(this.latest, moment.now);
-    this.machine.set(moment.now, moment.random);
+  set(input: RoundInput): void {
+    this.input = input;
+    this.latest = Math.max(this.latest, input.now);
+    this.machine.set(input.now, input.random);
   }
 
   get now(): number {
@@ -80,20 +91,23 @@ export class ServerProcess {
     return Math.max(0, (this.rounds.due ?? 0) - this.latest);
   }
 
-  /** Advances its clock to its next timer, or by `tick` if that is more, while the run's clock stands still. */
+  /**
+   * Advances the server's clock to its next timer, or by `tick` if that is more. The run's clock does not
+   * advance.
+   */
   async advanceClock(tick = 0): Promise<void> {
     const { due } = this.rounds;
     if (due === null) throw new Error('the server hangs');
-    this.set({ ...this.moment, now: Math.max(due, this.latest + tick) });
+    this.set({ ...this.input, now: Math.max(due, this.latest + tick) });
     await this.rounds.run();
   }
 
-  /** The last lines of its output. */
+  /** The last lines of the server's output. */
   get log(): readonly string[] {
     return readFileSync(`${this.folder}.log`, 'utf8').trim().split('\n').slice(-20);
   }
 
-  /** What it has printed since the last call, or since its start. */
+  /** Returns the server's output since the last call, or since its start. */
   newOutput(): string {
     const file = `${this.folder}.log`;
     if (statSync(file).size <= this.outputBytes) return '';
@@ -103,13 +117,15 @@ export class ServerProcess {
     return text;
   }
 
-  /** The error with the last output of the server, if that has exited. */
+  /**
+   * Returns an error with the server's last output if the server has exited, and otherwise the given error.
+   */
   explainError(error: unknown): unknown {
     if (!this.rounds.hasEnded) return error;
     return new Error(`the server ${this.supervisor.kind.programs} has exited: ${this.log.join('\n')}`);
   }
 
-  /** Lets time pass until it has exited. `request`: asks it to shut down. */
+  /** Shuts the server down cleanly: calls `request`, then advances the clock until the server has exited. */
   async shutDown(request: () => Promise<unknown>): Promise<void> {
     try {
       await request();
@@ -120,7 +136,7 @@ export class ServerProcess {
     this.end();
   }
 
-  /** Kills it. */
+  /** Kills the server and releases its resources. */
   end(): void {
     if (this.isClosed) return;
     this.isClosed = true;

@@ -5,7 +5,7 @@ import type { Server, Socket } from 'node:net';
 const [CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED] = [0, 1, 2, 3, 4, 5, 6];
 const HEADER_BYTES = 16;
 const MAX_DATA_BYTES = 65_536;
-/** In real time. No round of a working server comes near it. */
+/** The real-time limit for one round, in milliseconds. A healthy server stays far below it. */
 const ROUND_TIMEOUT_MS = 120_000;
 
 /** An IPv4 address and a port. */
@@ -19,29 +19,32 @@ export class Connection {
   readonly number: number;
   /** Whether the server has finished writing. */
   isClosed = false;
-  /** Whether it has also stopped reading. */
+  /** Whether the server has also stopped reading. */
   isReleased = false;
-  /** Its output since {@link take}. */
+  /** The server's output since the last call of {@link take}. */
   readonly output: Buffer[] = [];
 
   constructor(number: number) {
     this.number = number;
   }
 
-  /** What the server has written since the last call. */
+  /** Returns and clears the server's output since the last call. */
   take(): Buffer {
     return Buffer.concat(this.output.splice(0));
   }
 }
 
-/** Lets a real server work in rounds. Each call resolves when the server is idle again, and is rejected if it has exited. */
+/**
+ * Runs a real server in rounds. Each call resolves when the server is idle again, and rejects if it has
+ * exited.
+ */
 export class ServerRounds {
-  /** When its next timer is due, in microseconds since 1970; null: it has none. */
+  /** The time of the server's next timer in microseconds since the Unix epoch, or null if it has none. */
   due: number | null = null;
   hasEnded = false;
-  /** The ports that it has listened on since its start. */
+  /** The ports on which the server has listened since its start. */
   readonly ports = new Set<number>();
-  /** The connections that it wants to open. Each waits for {@link completeConnect}. */
+  /** The outgoing connections that the server has requested. Each waits for {@link completeConnect}. */
   readonly requested: { readonly connection: Connection; readonly to: Endpoint }[] = [];
   private readonly listener: Server;
   private readonly connections = new Map<number, Connection>();
@@ -60,7 +63,7 @@ export class ServerRounds {
     });
   }
 
-  /** `path`: of the Unix socket to which the server will connect. It may run as another user. */
+  /** Listens on the Unix socket at `path`, to which the server will connect, possibly as another user. */
   static listen(path: string): Promise<ServerRounds> {
     return new Promise((resolve, reject) => {
       const listener = createServer().once('error', reject);
@@ -68,7 +71,7 @@ export class ServerRounds {
     });
   }
 
-  /** The first round of a server that is being started. The connections of the one before it are gone. */
+  /** Waits for the first round of a starting server, and drops the connections of its predecessor. */
   begin(): Promise<void> {
     for (const connection of this.connections.values()) this.release(connection);
     this.ports.clear();
@@ -76,12 +79,15 @@ export class ServerRounds {
     return this.round();
   }
 
-  /** The server does what is due by its clock. */
+  /** Runs a round in which the server fires its due timers. */
   run(): Promise<void> {
     return this.command(IDLE, 0);
   }
 
-  /** Opens a connection to a port of the server, which is closed if nothing listens there. `from`: the client's address. */
+  /**
+   * Opens a connection to a port of the server from the client address `from`. The connection is closed if
+   * nothing listens there.
+   */
   async connect(port: number, from = '127.0.0.1'): Promise<Connection> {
     const connection = new Connection(2 * this.opened);
     this.opened += 1;
@@ -91,7 +97,9 @@ export class ServerRounds {
     return connection;
   }
 
-  /** Completes a connection of {@link requested}. `errno`: why it has failed, or 0. */
+  /**
+   * Completes a connection from {@link requested}. `errno` is the reason for its failure, or 0 for success.
+   */
   async completeConnect(connection: Connection, errno: number): Promise<void> {
     if (connection.isReleased) return;
     if (errno !== 0) this.release(connection);
@@ -105,19 +113,19 @@ export class ServerRounds {
     }
   }
 
-  /** The peer has finished writing, and can still read. */
+  /** Signals to the server that the peer has finished writing, but can still read. */
   async endInput(connection: Connection): Promise<void> {
     if (!connection.isReleased) await this.command(END, connection.number);
   }
 
-  /** The peer is gone. */
+  /** Signals to the server that the peer has closed the connection. */
   async disconnect(connection: Connection): Promise<void> {
     if (connection.isReleased) return;
     this.release(connection);
     await this.command(CLOSE, connection.number);
   }
 
-  /** The server has exited, or is to. */
+  /** Marks the server as ended, and closes the control socket. */
   end(): void {
     this.hasEnded = true;
     this.server?.destroy();

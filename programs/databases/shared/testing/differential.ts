@@ -8,14 +8,14 @@ import { simulate } from '../../../script/simulate.ts';
 
 /** An ordinary server on loopback, without any of Lockstep's libraries. */
 export interface RealServer {
-  /** Kills it, and starts it again. */
+  /** Kills the server and restarts it. */
   crash(): Promise<void>;
-  /** Stops it, and removes its data. */
+  /** Stops the server and removes its data. */
   stop(): Promise<void>;
 }
 
-/** A kind of server, and what is tried on it. */
-export interface Subject {
+/** A kind of server under differential test, with its client and the statements to try. */
+export interface DifferentialSubject {
   /** A program that exports `begin`, `step`, `beforeCrash`, `afterCrash` and `end`; see `postgres/testing/sessions.mjs`. */
   readonly client: string;
   readonly statements: readonly string[];
@@ -24,10 +24,10 @@ export interface Subject {
   start(port: number): Promise<RealServer>;
 }
 
-/** A null statement is a disconnect. */
-type Step = 'crash' | readonly [session: string, statement: string | null];
+/** A step of a script: a crash, or a session's statement. A null statement is a disconnect. */
+type ScriptStep = 'crash' | readonly [session: string, statement: string | null];
 
-function scriptsOf({ statements }: Subject, count: number): fc.Arbitrary<Step[]> {
+function scriptsOf({ statements }: DifferentialSubject, count: number): fc.Arbitrary<ScriptStep[]> {
   const session = fc.constantFrom('a', 'b', 'c');
   const step = fc.oneof(
     { weight: 100, arbitrary: fc.tuple(session, fc.constantFrom(...statements)) },
@@ -38,14 +38,14 @@ function scriptsOf({ statements }: Subject, count: number): fc.Arbitrary<Step[]>
   return fc.array(step, { minLength: 12, maxLength: 30 });
 }
 
-interface Target {
+interface ScriptTarget {
   readonly url: string;
   call(name: string, ...args: unknown[]): Promise<unknown>;
   crash(): Promise<void>;
 }
 
-/** Each step with its outcome, and then the data. */
-async function transcript(script: readonly Step[], target: Target): Promise<string[]> {
+/** Runs a script, and returns each step with its outcome, followed by the final data. */
+async function transcript(script: readonly ScriptStep[], target: ScriptTarget): Promise<string[]> {
   const lines: unknown[] = [];
   await target.call('begin', target.url);
   for (const step of script) {
@@ -59,11 +59,14 @@ async function transcript(script: readonly Step[], target: Target): Promise<stri
   return [...lines, await target.call('end')].map((line) => JSON.stringify(line));
 }
 
-async function onRealServer(subject: Subject, scripts: readonly Step[][]): Promise<string[][]> {
+async function onRealServer(
+  subject: DifferentialSubject,
+  scripts: readonly ScriptStep[][],
+): Promise<string[][]> {
   const [port = 0] = await availablePorts([0]);
   const client = (await import(subject.client)) as Record<string, (...args: unknown[]) => unknown>;
   const server = await subject.start(port);
-  const target: Target = {
+  const target: ScriptTarget = {
     url: subject.url(`127.0.0.1:${port}`),
     call: async (name, ...args) => await client[name]?.(...args),
     crash: () => server.crash(),
@@ -78,12 +81,12 @@ async function onRealServer(subject: Subject, scripts: readonly Step[][]): Promi
   }
 }
 
-/** A seed that follows from the commit, so that each commit tries other scripts. */
+/** Returns a seed derived from the Git commit, so that each commit tests different scripts. */
 export function freshSeed(): number {
   return Number.parseInt(execFileSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 7), 16);
 }
 
-/** Scripts in one simulation. */
+/** The number of scripts that run in one simulation. */
 const BATCH = 12;
 
 /**
@@ -91,7 +94,7 @@ const BATCH = 12;
  * Returns a function that counts the steps whose outcome contains a text.
  */
 export async function expectSameAsRealServer(
-  subject: Subject,
+  subject: DifferentialSubject,
   count: number,
   seed: number,
 ): Promise<(text: string) => number> {
@@ -103,7 +106,7 @@ export async function expectSameAsRealServer(
     await simulate(seed + first, async (world) => {
       await world.start('db', db);
       await world.start('client', client);
-      const target: Target = {
+      const target: ScriptTarget = {
         url: subject.url('db'),
         call: (name, ...args) => world.call('client', name, ...args),
         async crash() {

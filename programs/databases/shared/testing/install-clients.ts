@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 
-/** Where {@link installClients} puts the programs that use a driver. */
+/** Returns the folder into which {@link installClients} copies the programs that use a driver. */
 export function clientFolder(driver: string): string {
   return resolve('build', driver);
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import type { RealServer } from './differential.ts';
 
-/** Starts a server of one process, whose data are in `folder`, and waits until it prints `ready`. */
+/** Starts a single-process server with its data in `folder`, and waits until its output matches `ready`. */
 export async function realProcess(
   [command = '', ...args]: readonly string[],
   folder: string,

@@ -42,12 +42,15 @@ export function sessionSteps({ open, outcomeOf, lockTimeout, stateOf }) {
     sessions.delete(name);
     session.isDisconnected = true;
     session.client.connection.stream.destroy();
-    // A server that ends the statement gets the time to do so.
+    // Give the server time to end the blocked statement, if it does so.
     if (session === blocked) await sleep(50);
     return (await settle(session)) ? 'ended' : 'still blocked';
   }
 
-  /** One step: `sql` is null for a disconnect. Returns its outcome, and that of a blocked statement that it has released. */
+  /**
+   * Executes one step; `sql` is null for a disconnect. Returns its outcome, and that of a blocked statement
+   * that it has released.
+   */
   async function step(name, sql) {
     const outcome = await (sql === null ? disconnect(name) : execute(name, sql));
     if (blocked === null || !(await settle(blocked))) return [outcome];

@@ -1,4 +1,4 @@
-/** What a call comes to: its result, or its error. */
+/** Returns the result or the error of a call, in a form that JSON can represent. */
 export function outcomeOf(call) {
   try {
     return shown(call());
@@ -11,7 +11,7 @@ function errorIn({ name, code, message, errcode, errstr }) {
   return { name, code, message, errcode, errstr };
 }
 
-/** What JSON leaves out, in words. */
+/** Converts a value to JSON, describing the parts that JSON would drop. */
 function shown(value) {
   if (value === undefined) return 'undefined';
   if (typeof value === 'bigint') return `${value}n`;
@@ -25,7 +25,7 @@ function shown(value) {
   };
 }
 
-/** What several calls come to, by their names. */
+/** Returns the outcomes of several calls, by name. */
 export async function outcomesOf(calls) {
   const outcomes = {};
   for (const [name, call] of Object.entries(calls)) {

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { DatabaseSync } from 'node:sqlite';
 
-/** Numbers tickets, and has said so to their owners. `process.argv[2]`: pragmas. */
+/** A test server that issues numbered tickets. `process.argv[2]` holds its pragmas. */
 const db = new DatabaseSync('tickets.db');
 db.exec(process.argv[2]);
 db.exec('create table if not exists tickets (id integer primary key, customer text)');

@@ -122,5 +122,8 @@ const CALLS = {
   },
 };
 
-/** What calls of better-sqlite3 come to, by name: the same in a simulated program as with the native part of the package. */
+/**
+ * The outcomes of better-sqlite3 calls, by name. They must be the same in a simulated program as with the
+ * native addon.
+ */
 export const outcomes = await outcomesOf(CALLS);

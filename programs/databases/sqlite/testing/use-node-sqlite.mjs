@@ -167,5 +167,8 @@ const CALLS = {
   },
 };
 
-/** What calls of `node:sqlite` come to, by name: the same in a simulated program as in Node itself. */
+/**
+ * The outcomes of `node:sqlite` calls, by name. They must be the same in a simulated program as in Node
+ * itself.
+ */
 export const outcomes = await outcomesOf(CALLS);
