@@ -136,7 +136,7 @@ export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
 // User-defined systems.
 export { always, propertyIdOf } from './invariants/always.ts';
-export type { ProgramHabits } from './input/calibration.ts';
+export type { ProgramHabits, ProgramProfile } from './input/calibration.ts';
 export type { FaultSelection } from './input/drawn-faults.ts';
 export type { FaultLimits } from './world/spec/fault-limits.ts';
 export type { EventOrder, OrderedStep } from './plan/event-order.ts';
@@ -177,6 +177,7 @@ export type { SystemInput } from './input/system-input.ts';
 export type {
   CatalogueEntry,
   FileMistake,
+  FileDiagnostic,
   KnownBugs,
   NodeConfiguration,
   NodeSettings,
@@ -319,11 +320,11 @@ export { OrderSearch } from './search/order-search.ts';
 export { CoverageSet, missedBy } from './search/coverage.ts';
 export type { Coverage } from './search/coverage.ts';
 export type { BoundName } from './search/search-subject.ts';
-export type { SearchCourse, SearchProgress } from './search/order-search.ts';
+export type { SearchCourse, SearchParameters, SearchProgress } from './search/order-search.ts';
 export { SearchError } from './search/search-error.ts';
-export { boundsOf, complaintAboutBounds } from './search/search-subject.ts';
+export { boundsOf, complaintAboutBounds, validateBounds } from './search/search-subject.ts';
 export { SearchWorker } from './search/search-worker.ts';
-export type { SearchSetup, SearchTask, TaskAnswer } from './search/search-worker.ts';
+export type { SearchSetup, SearchTask, TaskAnswer, SearchTaskResponse } from './search/search-worker.ts';
 export { wordsWithin } from './search/seen-states.ts';
 export { shortened } from './search/shortened.ts';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { buildFault, fieldsOf, isValueField } from '../../sim/index.ts';
-import type { Fault, FaultKey, FieldType, FieldValues, Micros, StrikePoint } from '../../sim/index.ts';
+import type { Fault, FaultKey, FieldType, FieldValues, Micros, FaultTrigger } from '../../sim/index.ts';
 import type { FaultSettings } from './fault-plan-options.ts';
 import { faultDurations, timeIn } from './fault-times.ts';
 import { nodeOrLink, partitionSides, someLink, targetNode } from './fault-targets.ts';
@@ -59,7 +59,7 @@ function latencyRanges(settings: FaultSettings): fc.Arbitrary<readonly [Micros, 
  * Arbitrary of a fault's trigger: none half of the time, so that it is immediate, and otherwise a save or a
  * send.
  */
-function triggers({ messageKinds }: FaultSettings): fc.Arbitrary<StrikePoint | undefined> {
+function triggers({ messageKinds }: FaultSettings): fc.Arbitrary<FaultTrigger | undefined> {
   const n = fc.integer({ min: 1, max: 12 });
   const message = messageKinds.length === 0 ? [] : [fc.constantFrom(...messageKinds)];
   return fc.oneof(

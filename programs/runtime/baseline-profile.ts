@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, createWorld } from '../../sim/index.ts';
-import type { DefinedSystem, ProcessTypes, ProgramHabits, RunSpec, WorldView } from '../../sim/index.ts';
+import type { DefinedSystem, ProcessTypes, ProgramProfile, RunSpec, WorldView } from '../../sim/index.ts';
 import { isProgram } from './loadable-process.ts';
 import { runToEnd } from './settle.ts';
 
@@ -17,7 +17,7 @@ const DELAYS_MS = { min: 50, max: 20_000 };
 /**
  * Profiles a system's programs in one run without faults: their timer delays, and whether they change and sync files.
  */
-export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramHabits> {
+export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramProfile> {
   const { plan, ...input } = system.generate(SEED, OBSERVED_MICROS);
   const span = { chaos: OBSERVED_MICROS, recovery: 0 };
   const spec = system.build({ ...input, span, plan: { ...plan, faults: [] } }, true);
@@ -37,7 +37,7 @@ export function profileOfRun(
   spec: RunSpec<ProcessTypes>,
   view: WorldView<ProcessTypes>,
   senders: ReadonlySet<number>,
-): ProgramHabits {
+): ProgramProfile {
   const delays = new Set<number>();
   const syncing: string[] = [];
   const changing: string[] = [];

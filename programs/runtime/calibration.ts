@@ -6,7 +6,7 @@ import type {
   Monitor,
   NodeIndex,
   ProcessTypes,
-  ProgramHabits,
+  ProgramProfile,
   SessionPhase,
   TimedRequest,
   WorldView,
@@ -45,7 +45,7 @@ const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
  * Probes a service in a run without faults, to measure when it is ready and how much load it can handle. The
  * result depends only on the code. `baseline` is the profile of the programs' first seconds.
  */
-export async function calibrate(system: DefinedSystem, baseline: ProgramHabits): Promise<Calibration> {
+export async function calibrate(system: DefinedSystem, baseline: ProgramProfile): Promise<Calibration> {
   const sample = system.service?.sample() ?? system.generate('calibration');
   const targets = byTarget(sample.plan.requests);
   const span = { chaos: targets.size === 0 ? SECOND : MAX_STARTUP + MAX_SAMPLING, recovery: 0 };
@@ -205,7 +205,7 @@ class ReadinessProbe {
 }
 
 /** The union of two profiles. */
-function mergeProfiles(a: ProgramHabits, b: ProgramHabits): ProgramHabits {
+function mergeProfiles(a: ProgramProfile, b: ProgramProfile): ProgramProfile {
   const union = <V>(one: readonly V[] = [], other: readonly V[] = []): V[] => [
     ...new Set([...one, ...other]),
   ];

@@ -1,7 +1,7 @@
 import { isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { duration } from '../../sim/format/text/number-format.ts';
-import type { RunResult, SystemWords } from '../../sim/index.ts';
+import type { RunResult, ReportFormatters } from '../../sim/index.ts';
 import { lastEvents } from './last-events.ts';
 import type { RecordedEvents } from './recorded-events.ts';
 import { printable } from '../../reports/terminal/printable.ts';
@@ -14,7 +14,7 @@ export interface FailedRun {
   readonly seed: number | string;
   readonly result: RunResult;
   readonly trace: RecordedEvents;
-  readonly labels: SystemWords;
+  readonly labels: ReportFormatters;
   /** An error whose stack shows where `simulate` was called. */
   readonly calledAt: Error;
 }

@@ -4,13 +4,13 @@ import { chainLines } from '../../reports/terminal/chain-lines.ts';
 import { plainPaint } from '../../reports/terminal/paint.ts';
 import { vocabularyOf } from '../../reports/text/vocabulary.ts';
 import type { Vocabulary } from '../../reports/text/vocabulary.ts';
-import type { SystemWords, TraceEvent } from '../../sim/index.ts';
+import type { ReportFormatters, TraceEvent } from '../../sim/index.ts';
 import { SCRIPT } from './script-run.ts';
 
 const MAX_LINES = 12;
 
 /** Formats the last relevant events of a run as readable lines, skipping routine ones. */
-export function lastEvents(events: readonly TraceEvent[], labels: SystemWords): readonly string[] {
+export function lastEvents(events: readonly TraceEvent[], labels: ReportFormatters): readonly string[] {
   const vocabulary = vocabularyOf(labels);
   const chosen: TraceEvent[] = [];
   for (let at = events.length - 1; at >= 0 && chosen.length < MAX_LINES; at -= 1) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ProcessTypes, SystemWords, WorldView } from '../../sim/index.ts';
+import type { ProcessTypes, ReportFormatters, WorldView } from '../../sim/index.ts';
 import { ReportedEvents } from './reported-events.ts';
 
 interface Log {
@@ -7,13 +7,13 @@ interface Log {
   readonly beats: number;
 }
 
-const words: SystemWords = {
+const words: ReportFormatters = {
   state: ({ last, beats }: Log) => ({ last: String(last), beats: String(beats) }),
   joined: (messages) => messages.map((_, at) => (at === messages.length - 1 ? messages.join('') : '')),
 };
 
 /** Makes a node take these steps, one per event, numbered from 1. */
-function after(states: readonly Log[], given: SystemWords): ReportedEvents<ProcessTypes> {
+function after(states: readonly Log[], given: ReportFormatters): ReportedEvents<ProcessTypes> {
   const events = new ReportedEvents<ProcessTypes>(given);
   let now = 0;
   const view = Object.create({

@@ -1,4 +1,11 @@
-import type { NodeIndex, ProcessTypes, SystemWords, TraceEvent, Violation, Watch } from '../../sim/index.ts';
+import type {
+  NodeIndex,
+  ProcessTypes,
+  ReportFormatters,
+  TraceEvent,
+  Violation,
+  Watch,
+} from '../../sim/index.ts';
 import { DuplicateDetector } from './duplicates.ts';
 import { effectsOf } from './trace-fields.ts';
 import type { Effect } from './trace-fields.ts';
@@ -17,7 +24,7 @@ interface StateTransition {
 export class ReportedEvents<T extends ProcessTypes> {
   /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
-  private readonly formatters: SystemWords;
+  private readonly formatters: ReportFormatters;
   private labels: string[] = [];
   /** The state of the node before and after each event, by event number. */
   private readonly states = new Map<number, StateTransition>();
@@ -26,7 +33,7 @@ export class ReportedEvents<T extends ProcessTypes> {
   private readonly duplicates = new DuplicateDetector();
   private readonly whole = new WeakMap<object, unknown>();
 
-  constructor(formatters: SystemWords = {}) {
+  constructor(formatters: ReportFormatters = {}) {
     this.formatters = formatters;
     this.watch = (view) => ({
       onStep: (node: NodeIndex, before: unknown, after: unknown) => {

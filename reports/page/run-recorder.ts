@@ -3,7 +3,7 @@ import type {
   Fault,
   ProcessTypes,
   StateFields,
-  SystemWords,
+  ReportFormatters,
   TraceEvent,
   Watch,
   WorldView,
@@ -40,7 +40,7 @@ export interface RecordedRun {
 export class RunRecorder<T extends ProcessTypes> {
   /** The observer to pass to the simulated world. */
   readonly watch: Watch<T>;
-  private readonly formatters: SystemWords;
+  private readonly formatters: ReportFormatters;
   private readonly vocabulary: Vocabulary;
   private readonly states: SubsystemStates | null;
   /** The distinct texts that describe events. `values` has those that occur in states. */
@@ -68,7 +68,7 @@ export class RunRecorder<T extends ProcessTypes> {
    * If `states` is given, the page shows that subsystem's fields instead of those from the `state` formatter.
    */
   constructor(
-    formatters: SystemWords = {},
+    formatters: ReportFormatters = {},
     vocabulary = vocabularyOf(formatters),
     states: SubsystemStates | null = null,
   ) {

@@ -1,5 +1,5 @@
 import { traceLine } from '../../sim/index.ts';
-import type { NodeIndex, ProcessTypes, SystemWords, Violation, WorldView } from '../../sim/index.ts';
+import type { NodeIndex, ProcessTypes, ReportFormatters, Violation, WorldView } from '../../sim/index.ts';
 import type { FinalNodeState } from './final-node-state.ts';
 
 /** The maximum number of state fields that are shown. Further fields are only named. */
@@ -12,7 +12,7 @@ const FACTS_SHOWN = 8;
 export function finalNodeStates<T extends ProcessTypes>(
   view: WorldView<T>,
   violation: Pick<Violation, 'node' | 'others'> | null,
-  formatters: SystemWords = {},
+  formatters: ReportFormatters = {},
 ): FinalNodeState[] {
   const named = violation === null ? [] : [violation.node, ...violation.others];
   const nodeStates: FinalNodeState[] = [];
@@ -42,12 +42,12 @@ function conditionOf<T extends ProcessTypes>(
 }
 
 /** Returns the state's label as a field named `state`, or no field if the system has no labels. */
-function labelOf(state: unknown, formatters: SystemWords): Readonly<Record<string, string>> {
+function labelOf(state: unknown, formatters: ReportFormatters): Readonly<Record<string, string>> {
   const named = state === undefined ? undefined : formatters.label?.(state);
   return named === undefined ? {} : { state: named };
 }
 
-function factsOf(state: unknown, formatters: SystemWords): Readonly<Record<string, string>> | undefined {
+function factsOf(state: unknown, formatters: ReportFormatters): Readonly<Record<string, string>> | undefined {
   if (formatters.state !== undefined) return state === undefined ? undefined : formatters.state(state);
   if (state === undefined) return {};
   if (typeof state !== 'object' || state === null || Array.isArray(state))

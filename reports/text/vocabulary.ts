@@ -1,4 +1,4 @@
-import type { SystemWords } from '../../sim/index.ts';
+import type { ReportFormatters } from '../../sim/index.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
 /** Formatters for a protocol's data in the reports of a {@link Gate}. Arguments are JSON, as in traces. */
@@ -33,7 +33,7 @@ export const plainVocabulary: Vocabulary = {
 };
 
 /** Builds a vocabulary from a system's formatters. Data without a formatter is shown by its fields. */
-export function vocabularyOf(formatters: SystemWords = {}): Vocabulary {
+export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
   return {
     payload: (payload) => withRunTimes(formatters.message?.(payload) ?? plainVocabulary.payload(payload)),
     request: (body) => formatters.request?.(body),

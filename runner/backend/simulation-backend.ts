@@ -15,7 +15,7 @@ import type {
   ClientWait,
   EventOrder,
   FaultPlan,
-  FileMistake,
+  FileDiagnostic,
   NodeSettings,
   ProcessTypes,
   PropertyInfo,
@@ -81,7 +81,7 @@ export interface SimulationBackend {
 
 /** The settings that a configuration file gives a node, and the entries of the file that have no effect. */
 export interface CheckedConfiguration extends NodeSettings {
-  readonly ignored?: readonly FileMistake[];
+  readonly ignored?: readonly FileDiagnostic[];
 }
 
 /** The overrides that command-line options apply to a scenario. */

@@ -1,7 +1,7 @@
 import { basename, join, resolve } from 'node:path';
 import { scenarioCommand } from '../../reports/index.ts';
 import type { SearchReport, Seed } from '../../reports/index.ts';
-import { boundsOf, complaintAboutBounds, missedBy } from '../../sim/index.ts';
+import { boundsOf, validateBounds, missedBy } from '../../sim/index.ts';
 import type { EventOrder, SearchBounds } from '../../sim/index.ts';
 import type { SearchableSystem, SimulationBackend } from '../backend/simulation-backend.ts';
 import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
@@ -40,7 +40,7 @@ export async function explore(
   const searchable = opened.searchable(seed);
   const { subject, unchecked } = searchable;
   const timers = [...new Set(subject.nodes.flatMap(({ process }) => process.timers))];
-  const problem = complaintAboutBounds(request.bounds, timers);
+  const problem = validateBounds(request.bounds, timers);
   if (problem !== null) throw new CommandError('usage', problem);
   if (subject.invariants.length === 0 && properties?.includes('no-crash') !== true)
     throw new CommandError(

@@ -1,6 +1,6 @@
 import type { SearchEnding, SearchReport } from '../../reports/index.ts';
 import { OrderSearch, SearchWorker } from '../../sim/index.ts';
-import type { SearchCourse, SearchSetup, SearchTask, TaskAnswer } from '../../sim/index.ts';
+import type { SearchParameters, SearchSetup, SearchTask, SearchTaskResponse } from '../../sim/index.ts';
 import type { SearchableSystem } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
@@ -13,7 +13,7 @@ import type { SearchedScenario } from './search-threads.ts';
 
 /** The options of a search of every order: its bounds, strategy and resource limits. */
 export interface SearchOptions
-  extends Pick<SearchSetup, 'bounds' | 'reduces'>, Omit<SearchCourse, 'shortened'> {
+  extends Pick<SearchSetup, 'bounds' | 'reduces'>, Omit<SearchParameters, 'shortened'> {
   readonly forMs: number;
   readonly memoryBytes: number;
   /** The number of threads, or null for one per processor. */
@@ -54,11 +54,11 @@ export async function runSearch(
     shortened: (order) => searchable.minimize(order),
   });
   let worker: SearchWorker | null = null;
-  let pool: ThreadPool<SearchTask, TaskAnswer> | undefined;
+  let pool: ThreadPool<SearchTask, SearchTaskResponse> | undefined;
   const stopped = (): SearchEnding | null =>
     interrupt.pressed() ? 'interrupted' : host.clock() - start >= forMs ? 'time' : null;
   const wantsThreads = (): boolean => pool === undefined && threads > 0 && host.clock() - start >= ALONE_MS;
-  const here = async (task: SearchTask): Promise<TaskAnswer> => {
+  const here = async (task: SearchTask): Promise<SearchTaskResponse> => {
     await host.yieldNow();
     const own = (worker ??= new SearchWorker(subject, setup));
     return searchable.guarded(() => own.answer(task));
@@ -66,7 +66,7 @@ export async function runSearch(
   let ending: SearchEnding | null = null;
   try {
     for (let round = search.round(); round.length > 0 && ending === null; round = search.round()) {
-      const pending: Promise<TaskAnswer>[] = [];
+      const pending: Promise<SearchTaskResponse>[] = [];
       for (const [at, task] of round.entries()) {
         if (startThreads !== null && wantsThreads()) {
           // With two tasks for each thread, the next one is waiting while the main thread adds states.

@@ -1,6 +1,6 @@
 import type { Seed } from '../../reports/index.ts';
 import { SearchWorker } from '../../sim/index.ts';
-import type { SearchSetup, SearchTask, TaskAnswer } from '../../sim/index.ts';
+import type { SearchSetup, SearchTask, SearchTaskResponse } from '../../sim/index.ts';
 import type { ScenarioChanges } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { ThreadJob } from '../threads/thread-pool.ts';
@@ -19,7 +19,7 @@ export interface SearchedScenario {
 export const SEARCH_JOB: ThreadJob<
   { searched: SearchedScenario; search: SearchSetup },
   SearchTask,
-  TaskAnswer
+  SearchTaskResponse
 > = {
   name: 'search',
   async start({ searched: { scenario, changes, mutant, seed, digest }, search }, { backend }) {

@@ -4,7 +4,7 @@ import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import type {
   AnyForm,
   CommonScenario,
-  FileMistake,
+  FileDiagnostic,
   NodeConfiguration,
   ReadFile,
   Reading,
@@ -88,7 +88,7 @@ export function configurationIn<V>(
 export function invalidFileError(
   kind: 'scenario' | 'configuration',
   file: string,
-  mistakes: readonly FileMistake[],
+  mistakes: readonly FileDiagnostic[],
 ): CommandError {
   const [first, ...others] = mistakes;
   if (first === undefined) throw new Error(`${file} was rejected without a reason`);
@@ -104,7 +104,7 @@ export function invalidFileError(
 const MAX_SHOWN = 20;
 
 /** Formats each error of a file as one line with its position. */
-export function notesOf(file: string, mistakes: readonly FileMistake[]): string[] {
+export function notesOf(file: string, mistakes: readonly FileDiagnostic[]): string[] {
   const shown = mistakes
     .slice(0, MAX_SHOWN - 1)
     .map(({ message, line, column }) => `${file}:${line}:${column}: ${message}`);

@@ -3,7 +3,7 @@ import { FailureTimeline, pageRunOf, plainPaint } from '../../reports/index.ts';
 import type { FailureContext } from '../../reports/index.ts';
 import { chainLines } from '../../reports/terminal/chain-lines.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
-import type { Process, ProcessTypes, PropertyFamily, Subsystem, SystemWords } from '../../sim/index.ts';
+import type { Process, ProcessTypes, PropertyFamily, Subsystem, ReportFormatters } from '../../sim/index.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from './prepared-run.ts';
 
@@ -81,7 +81,7 @@ async function explain(
   property: PropertyFamily<ProcessTypes>,
   kinds: readonly string[],
   duplicate: number,
-  words: SystemWords,
+  words: ReportFormatters,
 ) {
   const system = defineSystem({ nodes: { ann: member, bob: member, cid: member }, properties: [property] });
   const requests = kinds.map((kind, at) => ({ at: (at + 1) * SECOND, node: 'ann', body: { kind } }));
@@ -137,7 +137,7 @@ describe('the chain of a missed deadline', () => {
 });
 
 describe('the chain of a duplicated message', () => {
-  it.each<[string, SystemWords]>([
+  it.each<[string, ReportFormatters]>([
     ['with a subsystem', { subsystem: () => subsystem }],
     ['without one', {}],
   ])('has both copies, and marks the second, %s', async (_title, words) => {

@@ -4,7 +4,7 @@ import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import type { YamlSource } from '../../sim/format/yaml/yaml-source.ts';
-import type { FileMistake, ServerStart, Variables } from '../../sim/index.ts';
+import type { FileDiagnostic, ServerStart, Variables } from '../../sim/index.ts';
 import { checkConfiguration } from './check-configuration.ts';
 import { CONFIGURATION_DESCRIPTION, plainConfiguration } from './configuration-schema.ts';
 import { keepLastKeys } from './duplicate-keys.ts';
@@ -27,7 +27,7 @@ type ParsedConfiguration =
       readonly ok: true;
       readonly configuration: ControllerConfiguration;
       /** Warnings about the parts of the file that OpenZiti ignores, in file order. */
-      readonly ignored: readonly FileMistake[];
+      readonly ignored: readonly FileDiagnostic[];
       /** The predicted result of starting OpenZiti with the file. */
       readonly start: ServerStart;
       readonly server: ServerKeys;
@@ -88,11 +88,11 @@ export function parseConfiguration(
 function settingsIn(source: YamlSource): {
   readonly configuration: ControllerConfiguration | typeof UNREADABLE;
   readonly problems: readonly Problem[];
-  readonly ignored: readonly FileMistake[];
+  readonly ignored: readonly FileDiagnostic[];
 } {
   const { root } = source;
   const problems: Problem[] = [];
-  const ignored: FileMistake[] = [];
+  const ignored: FileDiagnostic[] = [];
   const top = new YamlLocation({ ...source, ignored }, '', problems, []);
   const configuration = plainConfiguration.read(root, top);
   if (configuration !== UNREADABLE) checkConfiguration(configuration, root, top);

@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../sim/index.ts';
-import type { StrikePoint, Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
+import type { FaultTrigger, Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
 import type { ScenarioAction, OperatorActionOf } from '../file/scenario.ts';
 import { drawMultiple, pickWeighted } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
@@ -142,7 +142,7 @@ function generateJoinFault(context: FaultContext, node: NodeRef, stream: Stream)
   }
 }
 
-function leaderPoint(stream: Stream): StrikePoint {
+function leaderPoint(stream: Stream): FaultTrigger {
   const trigger = pickWeighted(stream, [
     ['join-check', 4],
     ['join-reserve', 2],
@@ -154,7 +154,7 @@ function leaderPoint(stream: Stream): StrikePoint {
   return triggerOf(trigger, trigger === 'join-check' ? stream.int(1, 3) : stream.int(1, 2));
 }
 
-function joinerPoint(stream: Stream): StrikePoint {
+function joinerPoint(stream: Stream): FaultTrigger {
   const trigger = pickWeighted(stream, [
     ['join-ask', 1],
     ['join-finding', 4],

@@ -1,5 +1,5 @@
 import { MILLISECOND, drawFault } from '../../sim/index.ts';
-import type { StrikePoint, Fault, FieldDraws, LinkRef, Micros, NodeRef, Stream } from '../../sim/index.ts';
+import type { FaultTrigger, Fault, FieldDraws, LinkRef, Micros, NodeRef, Stream } from '../../sim/index.ts';
 import type { ChaosFault } from '../file/scenario-keywords.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
 import { shareIn, drawMultiple, pickWeighted } from './random-values.ts';
@@ -68,7 +68,7 @@ function generateCrash(context: FaultContext, stream: Stream): Fault {
   return { kind: 'crash', node, when: crashPoint(stream), for: time };
 }
 
-function crashPoint(stream: Stream): StrikePoint {
+function crashPoint(stream: Stream): FaultTrigger {
   const event = pickWeighted(stream, [
     ['save', 4],
     ['saved', 3],
@@ -87,7 +87,7 @@ function crashPoint(stream: Stream): StrikePoint {
  * Returns the trigger for the n-th start of a save, completion of a save, or send of a message kind (or of
  * `any` kind).
  */
-export function triggerOf(event: string, n: number): StrikePoint {
+export function triggerOf(event: string, n: number): FaultTrigger {
   if (event === 'save' || event === 'saved') return { on: event, n };
   return event === 'any' ? { on: 'send', n } : { on: 'send', n, message: event };
 }

@@ -1,6 +1,6 @@
 import type { ControllerNote } from '../../core/controller/index.ts';
 import { formatDuration } from '../../sim/index.ts';
-import type { SystemWords } from '../../sim/index.ts';
+import type { ReportFormatters } from '../../sim/index.ts';
 import { isVoter, lastIndex } from '../../core/raft/index.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { asMember } from '../raft-cluster/types.ts';
@@ -11,7 +11,7 @@ import { operatorResponses } from './operator-responses.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** Returns the report formatters of the controller cluster. `names` lists the node names by index. */
-export function clusterFormatters(names: readonly string[]): SystemWords {
+export function clusterFormatters(names: readonly string[]): ReportFormatters {
   const formatter = new MessageFormatter(names);
   return {
     message: (message: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>

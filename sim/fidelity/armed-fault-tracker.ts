@@ -1,9 +1,9 @@
-import type { ArmableFault, StrikePoint } from '../plan/fault-plan.ts';
+import type { ArmableFault, FaultTrigger } from '../plan/fault-plan.ts';
 import type { Mismatch } from './mismatch.ts';
 
 interface Entry {
   readonly fault: ArmableFault;
-  readonly on: StrikePoint['on'];
+  readonly on: FaultTrigger['on'];
   readonly n: number;
   /** The number of trigger events since the fault was armed. */
   seen: number;
@@ -33,7 +33,7 @@ export class ArmedFaultTracker {
    * Counts a save or send of the node. Returns a mismatch if an armed fault should already have been
    * injected. A fault that waits for the n-th save is due before that save starts.
    */
-  onTrigger(on: StrikePoint['on']): Mismatch | null {
+  onTrigger(on: FaultTrigger['on']): Mismatch | null {
     if (this.entries.length === 0) return null;
     let missed: Entry | null = null;
     for (const entry of this.entries) {

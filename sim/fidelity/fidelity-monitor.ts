@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { ArmableFault, Fault, StrikePoint } from '../plan/fault-plan.ts';
+import type { ArmableFault, Fault, FaultTrigger } from '../plan/fault-plan.ts';
 import type { Disk, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { WorldProfile } from '../world/spec/system.ts';
 import type { WorldView } from '../property/world-view.ts';
@@ -200,7 +200,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   }
 
   /** Counts a save or send that may trigger an armed fault. No fault is armed after the chaos phase. */
-  private countTrigger(node: NodeIndex, on: StrikePoint['on']): void {
+  private countTrigger(node: NodeIndex, on: FaultTrigger['on']): void {
     if (!this.isRecovering && this.view.now < this.view.recoveryFrom) {
       this.reportIfMismatch(node, this.node(node).armed.onTrigger(on));
     }

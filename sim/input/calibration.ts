@@ -4,7 +4,7 @@ import type { SessionPhase } from '../plan/fault-plan.ts';
 /**
  * The observed behaviour of a system's ordinary programs, which the generator uses to aim and time faults.
  */
-export interface ProgramHabits {
+export interface ProgramProfile {
   /** The delays of the programs' timers, in microseconds: timeouts, leases and retry delays. */
   readonly delays: readonly Micros[];
   /** The nodes whose programs sync files to disk. */
@@ -30,5 +30,8 @@ export interface Calibration {
   readonly starts: boolean;
   /** The phases that each database's sessions reached, keyed by the database's name. */
   readonly phases: ReadonlyMap<string, readonly SessionPhase[]>;
-  readonly habits: ProgramHabits;
+  readonly habits: ProgramProfile;
 }
+
+/** An alias of {@link ProgramProfile}, kept for compatibility. */
+export type ProgramHabits = ProgramProfile;

@@ -4,7 +4,7 @@ import type { Process, ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
-import type { ProgramHabits } from './calibration.ts';
+import type { ProgramProfile } from './calibration.ts';
 import type { SystemInput } from './system-input.ts';
 
 /** The information about a run that a workload can use to generate its requests. */
@@ -13,7 +13,7 @@ export interface WorkloadRun {
   /** The duration of fault injection, in microseconds. */
   readonly chaos: Micros;
   /** The observed behaviour of the programs. It is empty until they are loaded. */
-  readonly habits: ProgramHabits;
+  readonly habits: ProgramProfile;
   /** The requests that the system and the workloads before this one have planned. */
   readonly planned: readonly TimedRequest[];
 }

@@ -7,7 +7,7 @@ import { DeepFreeze } from '../values/deep-freeze.ts';
 import { neededParts } from '../values/needed-parts.ts';
 import type { StatePath } from '../values/needed-parts.ts';
 import { ResponseLog } from './responses.ts';
-import type { AnsweredRequest } from './responses.ts';
+import type { RequestWithResponse } from './responses.ts';
 import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
 
@@ -38,7 +38,7 @@ export interface InvariantDetails {
  */
 export interface InvariantView<State, Response = unknown> extends StateView<State> {
   /** All responses to the plan's requests so far, oldest first. */
-  readonly responses: readonly AnsweredRequest<Response>[];
+  readonly responses: readonly RequestWithResponse<Response>[];
 }
 
 /**
@@ -214,7 +214,7 @@ function invariantOf(sentence: string, stated: Invariant['holds'] | Invariant): 
  */
 function trackAccess<State, Response>(
   world: StateView<State>,
-  responses: readonly AnsweredRequest<Response>[],
+  responses: readonly RequestWithResponse<Response>[],
 ): {
   readonly world: InvariantView<State, Response>;
   readonly hasReadTime: () => boolean;

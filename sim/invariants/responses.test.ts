@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND, always, defineSystem, run } from '../index.ts';
-import type { AnsweredRequest, Process, ProcessTypes } from '../index.ts';
+import type { RequestWithResponse, Process, ProcessTypes } from '../index.ts';
 
 interface Doubler extends ProcessTypes {
   readonly State: { readonly isOn: true };
@@ -19,7 +19,7 @@ const doubler: Process<Doubler> = {
 };
 
 it('an invariant sees the responses to the plan, even after the nodes have crashed', () => {
-  const seen: (readonly AnsweredRequest<number>[])[] = [];
+  const seen: (readonly RequestWithResponse<number>[])[] = [];
   const system = defineSystem({
     nodes: { a: doubler, b: doubler },
     requests: { a: [1] },

@@ -5,7 +5,7 @@ import { minimalSublist } from '../values/needed-parts.ts';
 import type { WorldView } from '../property/world-view.ts';
 
 /** A request of the plan with its response. */
-export interface AnsweredRequest<Response = unknown> {
+export interface RequestWithResponse<Response = unknown> {
   /** The node that was given the request. */
   readonly node: string;
   /** The request's body, as in the plan. */
@@ -20,10 +20,13 @@ export interface AnsweredRequest<Response = unknown> {
 
 /** Records the responses to the plan's requests, because a node may forget them when it crashes. */
 export class ResponseLog {
-  readonly all: AnsweredRequest[] = [];
+  readonly all: RequestWithResponse[] = [];
   private readonly view: WorldView<ProcessTypes>;
-  private readonly pendingRequests = new Map<number, Pick<AnsweredRequest, 'node' | 'request' | 'askedAt'>>();
-  private readonly events = new Map<AnsweredRequest, number>();
+  private readonly pendingRequests = new Map<
+    number,
+    Pick<RequestWithResponse, 'node' | 'request' | 'askedAt'>
+  >();
+  private readonly events = new Map<RequestWithResponse, number>();
 
   constructor(view: WorldView<ProcessTypes>) {
     this.view = view;
@@ -38,7 +41,7 @@ export class ResponseLog {
    * Returns the event numbers of a minimal set of responses for which `isViolated` still holds, for the
    * report.
    */
-  evidence(isViolated: (responses: readonly AnsweredRequest[]) => boolean): readonly number[] {
+  evidence(isViolated: (responses: readonly RequestWithResponse[]) => boolean): readonly number[] {
     return minimalSublist(this.all, isViolated).flatMap((each) => this.events.get(each) ?? []);
   }
 
@@ -66,5 +69,5 @@ export class ResponseLog {
   }
 }
 
-/** A request of the plan with its response. An alias of {@link AnsweredRequest}. */
-export type RequestWithResponse<Response = unknown> = AnsweredRequest<Response>;
+/** An alias of {@link RequestWithResponse}, kept for compatibility. */
+export type AnsweredRequest<Response = unknown> = RequestWithResponse<Response>;

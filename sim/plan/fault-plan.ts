@@ -27,7 +27,7 @@ export type MicrosRange = readonly [min: Micros, max: Micros];
  * - `send`: right after the n-th send of a message of that kind (default: any kind). An isolation also loses that
  *   message. With `phase`: when a database session that the node serves or uses is in that phase for the n-th time.
  */
-export type StrikePoint =
+export type FaultTrigger =
   | { readonly on: 'save'; readonly n: number; readonly of?: 'change' }
   | { readonly on: 'saved'; readonly n: number }
   | { readonly on: 'send'; readonly n: number; readonly message?: string; readonly phase?: SessionPhase };
@@ -56,7 +56,7 @@ export type Fault =
        * terminates one session. `dns`: its name lookups fail with `EAI_AGAIN`.
        */
       readonly only?: 'connection' | 'session' | 'dns';
-      readonly when?: StrikePoint;
+      readonly when?: FaultTrigger;
       readonly for?: Micros;
     }
   /**
@@ -111,7 +111,7 @@ export type Fault =
       readonly kind: 'crash';
       readonly node: NodeRef;
       readonly signal?: 'SIGTERM' | 'SIGKILL';
-      readonly when?: StrikePoint;
+      readonly when?: FaultTrigger;
       readonly for?: Micros;
     }
   /**
@@ -182,5 +182,5 @@ export interface SkippedItem {
   readonly why: 'absent' | 'late';
 }
 
-/** The point in a node's execution that triggers a fault. An alias of {@link StrikePoint}. */
-export type FaultTrigger = StrikePoint;
+/** An alias of {@link FaultTrigger}, kept for compatibility. */
+export type StrikePoint = FaultTrigger;

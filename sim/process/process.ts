@@ -230,12 +230,12 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * Records a local action of the process in the trace. No property sees it, and it does not affect the run.
    * `action` is called only if the run is traced. The method is absent if the run can never be traced.
    */
-  tell?(action: () => ToldAction): void;
+  tell?(action: () => TracedAction): void;
 }
 
 /** A local action of a step, which appears only in the trace. */
-export interface ToldAction {
-  /** The action, in the process's own data format. {@link SystemWords.action} formats it. */
+export interface TracedAction {
+  /** The action, in the process's own data format. {@link ReportFormatters.action} formats it. */
   readonly did?: unknown;
   /**
    * The resources that the action read, such as file paths; `changes` lists those that it changed. The causal
@@ -254,5 +254,5 @@ export interface ToldAction {
   readonly since?: number;
 }
 
-/** A local action that a process records in the trace. An alias of {@link ToldAction}. */
-export type TracedAction = ToldAction;
+/** An alias of {@link TracedAction}, kept for compatibility. */
+export type ToldAction = TracedAction;

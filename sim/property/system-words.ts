@@ -6,14 +6,14 @@ import type { Violation } from './violation.ts';
  * Parameters can have the system's own types.
  *
  * ```ts
- * const words: SystemWords = {
+ * const formatters: ReportFormatters = {
  *   message: (message: LockMessage) => (message.kind === 'grant' ? `lease until ${message.until}` : undefined),
  *   state: (state: LockState) => ({ holder: state.holder ?? 'none' }),
  *   label: (state: LockState) => (state.holder === null ? 'free' : 'taken'),
  * };
  * ```
  */
-export interface SystemWords {
+export interface ReportFormatters {
   /** Formats a message, request or response: `append (term 7, 3 entries)`. Undefined shows the raw data. */
   message?(message: unknown): string | undefined;
   /** What a node does with a workload request. It follows the node's name: `sends GET /orders`. Default: `receives request …`. */
@@ -34,7 +34,7 @@ export interface SystemWords {
   note?(note: unknown): string | undefined;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
-  /** Formats a local action ({@link ToldAction.did}). The text follows the node's name: `writes /orders.json`. */
+  /** Formats a local action ({@link TracedAction.did}). The text follows the node's name: `writes /orders.json`. */
   action?(action: unknown): string | undefined;
   /** Whether a local action failed, such as a rejected SQL statement. A short report keeps the last one. */
   hasFailed?(action: unknown): boolean;
@@ -59,5 +59,5 @@ export interface SystemWords {
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
 export type OperatorAnswers = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 
-/** Formatters for a system's messages, notes and states in reports. An alias of {@link SystemWords}. */
-export type ReportFormatters = SystemWords;
+/** An alias of {@link ReportFormatters}, kept for compatibility. */
+export type SystemWords = ReportFormatters;

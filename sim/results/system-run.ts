@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { FaultPlan, MicrosRange } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import type { SystemWords } from '../property/system-words.ts';
+import type { ReportFormatters } from '../property/system-words.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
 import type { RunResult, RunSpec } from '../world/spec/run-spec.ts';
 import type { Attempts } from './attempts.ts';
@@ -26,7 +26,7 @@ export interface SystemRun<T extends ProcessTypes> {
   readonly properties: readonly PropertyInfo[];
   /** JSON for the trace's header. With the seed and the plan, it determines the run. */
   readonly configuration: unknown;
-  readonly words?: SystemWords;
+  readonly words?: ReportFormatters;
   /**
    * Returns the specification from which a world is created. Each call returns a new one, because a system
    * may keep state during a run.

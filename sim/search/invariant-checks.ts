@@ -1,6 +1,6 @@
 import { FIRST_READING } from '../plan/event-order.ts';
 import type { InvariantView } from '../invariants/always.ts';
-import type { AnsweredRequest } from '../invariants/responses.ts';
+import type { RequestWithResponse } from '../invariants/responses.ts';
 import type { NeedWatch } from './assumptions.ts';
 import { DigestMap } from './digest.ts';
 import type { Digest, DigestCache } from './digest.ts';
@@ -187,7 +187,7 @@ class StatesView implements InvariantView<unknown> {
   }
 
   /** The responses so far. Their times are positions in the history, which indicate only their order. */
-  get responses(): readonly AnsweredRequest[] {
+  get responses(): readonly RequestWithResponse[] {
     const { history, nodes } = this;
     this.needs.expect('responses', 'id');
     return history.flatMap((result, answeredAt) => {

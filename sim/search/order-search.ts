@@ -3,11 +3,11 @@ import type { Assumptions, Need } from './assumptions.ts';
 import { CoverageSet } from './coverage.ts';
 import type { Coverage } from './coverage.ts';
 import type { BoundName, SearchSubject } from './search-subject.ts';
-import type { SearchSetup, SearchTask, TaskAnswer, TaskResult } from './search-worker.ts';
+import type { SearchSetup, SearchTask, SearchTaskResponse, TaskResult } from './search-worker.ts';
 import { WORDS_PER_STATE, SeenStates } from './seen-states.ts';
 
 /** The strategy and depth limit of a model-checking search. */
-export interface SearchCourse {
+export interface SearchParameters {
   /**
    * Breadth-first search, random walks, or `both`: walks first, and then breadth-first search interleaved
    * with walks.
@@ -60,7 +60,7 @@ const STATES_FOR_SHORTER = 2_000_000;
  */
 export class OrderSearch {
   private readonly subject: SearchSubject;
-  private readonly options: SearchCourse;
+  private readonly options: SearchParameters;
   private readonly seen: SeenStates;
   private readonly covered: CoverageSet;
   private readonly boundsReached = new Set<BoundName>();
@@ -82,7 +82,7 @@ export class OrderSearch {
   /** The length of the violating path before it was shortened, in steps of the breadth-first search. */
   private foundAfter = Infinity;
 
-  constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, options: SearchCourse) {
+  constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, options: SearchParameters) {
     this.subject = subject;
     this.options = options;
     this.seen = new SeenStates(memory);
@@ -138,7 +138,7 @@ export class OrderSearch {
   }
 
   /** Merges the result of the round's next task. Returns whether the rest of the round is still needed. */
-  take(task: SearchTask, result: TaskAnswer): boolean {
+  take(task: SearchTask, result: SearchTaskResponse): boolean {
     if ('corrected' in result) {
       this.assumptions = result.corrected;
       this.seen.clear();
@@ -211,3 +211,6 @@ export class OrderSearch {
     return Math.floor((moves * walks) / Math.max(walks, walkMoves) / WALKS_PER_TASK);
   }
 }
+
+/** An alias of {@link SearchParameters}, kept for compatibility. */
+export type SearchCourse = SearchParameters;

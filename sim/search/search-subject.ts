@@ -82,7 +82,7 @@ export function timesOf(bound: Bound): number {
  * Validates search bounds, which may come from untyped JavaScript. Returns an error message, or null if they
  * are valid. `timers` lists the system's timer names.
  */
-export function complaintAboutBounds(bounds: SearchBounds, timers: readonly string[]): string | null {
+export function validateBounds(bounds: SearchBounds, timers: readonly string[]): string | null {
   for (const key of Object.keys(bounds).sort()) {
     const value: unknown = bounds[key as keyof SearchBounds];
     if (!Object.hasOwn(DEFAULT_BOUNDS, key))
@@ -103,3 +103,6 @@ export function complaintAboutBounds(bounds: SearchBounds, timers: readonly stri
 export function isCount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
+
+/** An alias of {@link validateBounds}, kept for compatibility. */
+export const complaintAboutBounds = validateBounds;

@@ -50,7 +50,7 @@ export interface TaskResult {
 }
 
 /** The result of a search task, or the corrected assumptions with which the search must restart. */
-export type TaskAnswer = TaskResult | { readonly corrected: Assumptions };
+export type SearchTaskResponse = TaskResult | { readonly corrected: Assumptions };
 
 /** Executes the tasks of a search in one thread. */
 export class SearchWorker {
@@ -72,7 +72,7 @@ export class SearchWorker {
    *
    * @throws {SearchError} if the system cannot be searched
    */
-  answer(task: SearchTask): TaskAnswer {
+  answer(task: SearchTask): SearchTaskResponse {
     const assumed = JSON.stringify(task.assumptions);
     const bytes = (this.breadth?.space.bytes ?? 0) + (this.walkSpace?.bytes ?? 0);
     // The caches can be dropped at any time, because the log of states is enough to rebuild them.
@@ -147,3 +147,6 @@ export class SearchWorker {
     };
   }
 }
+
+/** An alias of {@link SearchTaskResponse}, kept for compatibility. */
+export type TaskAnswer = SearchTaskResponse;

@@ -35,7 +35,7 @@ import { generateInput } from './generate/generate-input.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
 import type { DefinedSystem, RunFinder, SystemParts } from './definition/system-definition.ts';
-import type { ProgramHabits } from '../input/calibration.ts';
+import type { ProgramProfile } from '../input/calibration.ts';
 
 /**
  * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
@@ -70,7 +70,7 @@ export function defineSystem(
   const faults = drawnFaults(definition.faults, definition.atMost);
   const { programs, names } = standard;
   const [program] = programs;
-  let behavior: ProgramHabits = { delays: [], syncing: [] };
+  let behavior: ProgramProfile = { delays: [], syncing: [] };
   const own = new CustomInputs(definition, (input) => configured(input.settings).systemFor(input));
   const isService = standard.databases.length > 0 || programs.some(({ isClient }) => isClient === true);
   const generator = serviceFaultsOf(programs);

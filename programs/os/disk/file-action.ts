@@ -1,4 +1,4 @@
-import type { ToldAction } from '../../../sim/index.ts';
+import type { TracedAction } from '../../../sim/index.ts';
 import { duration } from '../../../sim/format/text/number-format.ts';
 import { shortenContent } from '../../runtime/labels/short-text.ts';
 
@@ -49,7 +49,7 @@ export function isChange(kind: FileAction['kind']): boolean {
  * Builds the trace record of a file action, with the paths that it reads and changes. `mount` is the mount
  * point of its disk.
  */
-export function tracedFileAction(did: FileAction, mount = ''): ToldAction {
+export function tracedFileAction(did: FileAction, mount = ''): TracedAction {
   const { kind } = did;
   const file = did.file.slice(mount.length);
   const to = did.to?.slice(mount.length);

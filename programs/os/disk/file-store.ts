@@ -1,4 +1,4 @@
-import type { Micros, MicrosRange, ToldAction } from '../../../sim/index.ts';
+import type { Micros, MicrosRange, TracedAction } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { FileAction } from './file-action.ts';
 import { Timeline } from './timeline.ts';
@@ -53,7 +53,7 @@ export abstract class FileStore {
   }
 
   /** Records an action in the trace. */
-  trace(action: () => ToldAction): void {
+  trace(action: () => TracedAction): void {
     const { kernel, name } = this;
     if (kernel.isObserved) return;
     kernel.out.tell?.(name === null ? action : () => ({ ...action(), on: name }));

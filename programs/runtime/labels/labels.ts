@@ -1,4 +1,4 @@
-import type { SystemWords } from '../../../sim/index.ts';
+import type { ReportFormatters } from '../../../sim/index.ts';
 import { formatExchange } from '../../databases/redis/command-action.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
 import { formatMongoMessage } from '../../databases/mongodb/commands.ts';
@@ -42,7 +42,7 @@ const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, s
 };
 
 /** Formatters for the messages and notes of programs. */
-export const programLabels: SystemWords = {
+export const programLabels: ReportFormatters = {
   message(payload: unknown) {
     if (!isSegment(payload)) {
       const formatted = formatResponse(payload) ?? formatRequest(payload);

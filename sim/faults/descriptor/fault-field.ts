@@ -1,5 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
 
 /**
  * Maps each type of fault field to the type of its values. Validation, the file syntax, the generators and
@@ -29,7 +29,7 @@ export interface FieldValues {
   /** An option that is off unless it is present. */
   readonly flag: boolean;
   /** The save or send that triggers the fault. Only crashes and link faults can have a trigger. */
-  readonly trigger: StrikePoint;
+  readonly trigger: FaultTrigger;
 }
 
 /** A type of field that generators can draw. */

@@ -1,5 +1,5 @@
 import { MILLISECOND, SESSION_PHASES } from '../../index.ts';
-import type { FaultField, LinkRef, NodeRef, StrikePoint } from '../../index.ts';
+import type { FaultField, LinkRef, NodeRef, FaultTrigger } from '../../index.ts';
 import { ifDefined } from '../yaml/if-defined.ts';
 import { durationRange, durations, partsPerMillion, percentages, single } from '../yaml/quantity.ts';
 import { optional, record, required } from '../yaml/record.ts';
@@ -152,13 +152,13 @@ function triggerSyntax({ message }: FaultNames): FieldSyntax {
     ),
   ] as const;
   return withKeys(keys, {
-    read({ onSave, afterSave, afterChange, afterSend }): StrikePoint | undefined {
+    read({ onSave, afterSave, afterChange, afterSend }): FaultTrigger | undefined {
       if (onSave !== undefined) return { on: 'save', n: onSave };
       if (afterSave !== undefined) return { on: 'saved', n: afterSave };
       if (afterChange !== undefined) return { on: 'save', of: 'change', n: afterChange };
       return afterSend && { on: 'send', n: afterSend.n ?? 1, ...ifDefined('message', afterSend.message) };
     },
-    write(when: StrikePoint) {
+    write(when: FaultTrigger) {
       if (when.on === 'send') return { afterSend: { ...ifDefined('message', when.message), n: when.n } };
       if (when.on === 'saved') return { afterSave: when.n };
       return when.of === 'change' ? { afterChange: when.n } : { onSave: when.n };
@@ -177,11 +177,11 @@ function phaseSyntax(): FieldSyntax {
     optional('n', COUNT, 'Which time that phase is reached; without it, the next.'),
   ] as const;
   return withKeys(keys, {
-    read: ({ phase, n }): StrikePoint | undefined =>
+    read: ({ phase, n }): FaultTrigger | undefined =>
       phase === undefined && n === undefined
         ? undefined
         : { on: 'send', n: n ?? 1, phase: phase ?? 'statement' },
-    write: (when: StrikePoint) =>
+    write: (when: FaultTrigger) =>
       when.on === 'send' ? { ...ifDefined('phase', when.phase), ...(when.n > 1 && { n: when.n }) } : {},
   });
 }

@@ -6,7 +6,7 @@ import type {
   LinkRef,
   MicrosRange,
   NodeRef,
-  StrikePoint,
+  FaultTrigger,
 } from '../../index.ts';
 import { durationOfMicros, percentage } from './number-format.ts';
 
@@ -53,7 +53,7 @@ function formatRange([min, max]: MicrosRange): string {
   return min === max ? durationOfMicros(min) : `${durationOfMicros(min)} to ${durationOfMicros(max)}`;
 }
 
-function formatWhen(when: StrikePoint | undefined): string {
+function formatWhen(when: FaultTrigger | undefined): string {
   switch (when?.on) {
     case undefined:
       return '';

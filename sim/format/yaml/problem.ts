@@ -1,4 +1,4 @@
-import type { FileMistake } from '../../index.ts';
+import type { FileDiagnostic } from '../../index.ts';
 
 /** An error in a file. Lines and columns count from 1. */
 export interface Problem {
@@ -31,6 +31,6 @@ export function describeProblem(problem: Problem): string {
 }
 
 /** Converts problems to the form in which a system reports errors in a file. */
-export function mistakesOf(problems: readonly Problem[]): readonly FileMistake[] {
+export function mistakesOf(problems: readonly Problem[]): readonly FileDiagnostic[] {
   return problems.map((each) => ({ message: problemMessageOf(each), line: each.line, column: each.column }));
 }

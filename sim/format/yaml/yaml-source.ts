@@ -1,7 +1,7 @@
 import { LineCounter, isAlias, isMap, isScalar, isSeq, parseDocument } from 'yaml';
 import type { Node, Scalar, YAMLError, YAMLMap, YAMLSeq } from 'yaml';
 import { lookAlikeIn } from '../../index.ts';
-import type { FileMistake } from '../../index.ts';
+import type { FileDiagnostic } from '../../index.ts';
 import { tooDeepAt } from './nesting.ts';
 import type { Problem } from './problem.ts';
 import { resolveAliases } from './resolve-aliases.ts';
@@ -20,7 +20,7 @@ export interface YamlSource {
    * Warnings about the parts of the file that its own program ignores. Present only for a
    * {@link DocumentKind.foreign} file.
    */
-  readonly ignored?: FileMistake[];
+  readonly ignored?: FileDiagnostic[];
 }
 
 /** The kind of document that a file should contain, as error messages describe it. */

@@ -5,12 +5,12 @@ import type {
   NamedProcess,
   RunResult,
   SearchBounds,
-  SearchCourse,
+  SearchParameters,
   SearchProgress,
 } from '../../index.ts';
 
 /** The options of a search in a test, apart from its bounds. */
-export interface InThreadOptions extends Partial<Omit<SearchCourse, 'shortened'>> {
+export interface InThreadOptions extends Partial<Omit<SearchParameters, 'shortened'>> {
   readonly reduces?: boolean;
   /** The memory limits for the seen states and for the step cache. */
   readonly bytes?: number;

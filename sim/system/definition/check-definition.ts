@@ -3,10 +3,10 @@ import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
 import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { validateProcessFunction } from '../../world/spec/pure-process.ts';
-import type { SystemWords } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/system-words.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
-import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';
+import { validateBounds, isCount } from '../../search/search-subject.ts';
 import { objectiveProperties } from '../../service/objectives.ts';
 import type { StatedObjectives } from '../../service/objectives.ts';
 import { entriesAsWritten, looksLikeInteger } from '../../values/as-written.ts';
@@ -21,7 +21,7 @@ export type ResolvedDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemT
 
 const FUNCTION_OR_ABSENT: readonly string[] = ['undefined', 'function'];
 
-const FORMATTER_KEYS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'label'];
+const FORMATTER_KEYS: readonly (keyof ReportFormatters)[] = ['message', 'note', 'state', 'label'];
 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
@@ -171,7 +171,7 @@ function validateExplore(explore: unknown, timers: readonly string[]): string | 
   if (!isRecord(explore)) return 'explore must be an object, such as { crashes: 1, timers: 2 }';
   const { within, ...bounds } = explore;
   if (!FUNCTION_OR_ABSENT.includes(typeof within)) return 'explore.within must be a function';
-  const error = complaintAboutBounds(bounds, timers);
+  const error = validateBounds(bounds, timers);
   return error === null ? null : `explore: ${error}`;
 }
 

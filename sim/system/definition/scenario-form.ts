@@ -9,7 +9,7 @@ import type { System } from '../../world/spec/system.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { KnownBugs, NodeConfiguration, Reading, ScenarioChoices } from './system-module.ts';
 import type { RunObserver } from '../../results/system-run.ts';
-import type { SystemWords } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/system-words.ts';
 import type { Violation } from '../../property/violation.ts';
 
 /** The keys that the scenarios of all systems have. */
@@ -116,7 +116,7 @@ export interface SystemWithForm<T extends ProcessTypes, S extends CommonScenario
   readonly form: ScenarioForm<S, I, C>;
   nodes(input: I): System<T>;
   properties(input: I): readonly PropertyFamily<T>[];
-  words?(input: I): SystemWords;
+  words?(input: I): ReportFormatters;
   /** Returns the number of clients that reports state. Default: the number of nodes that are not members. */
   clients?(input: I): number;
   /** Returns the singular noun for a member in reports. Default: `node`. */

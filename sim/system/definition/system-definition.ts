@@ -7,7 +7,7 @@ import type { SettingValues, Settings, StatedSettings } from '../../input/settin
 import type { SystemInput } from '../../input/system-input.ts';
 import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
 import type { Disk, Process, ProcessTypes } from '../../process/process.ts';
-import type { SystemWords } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/system-words.ts';
 import type { Headline } from '../../property/headline.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import type { WorldView } from '../../property/world-view.ts';
@@ -24,7 +24,7 @@ import type { StatedFaults } from '../../input/drawn-faults.ts';
 import type { AnyForm } from './scenario-form.ts';
 import type { KnownBugs } from './system-module.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
-import type { ProgramHabits } from '../../input/calibration.ts';
+import type { ProgramProfile } from '../../input/calibration.ts';
 
 /**
  * A node with options.
@@ -105,7 +105,7 @@ export interface SystemTemplate<S extends Settings = Settings> {
    */
   readonly messageKinds?: readonly string[];
   /** Formatters for messages, notes and states in reports. Default: reports show the raw data. */
-  readonly words?: SystemWords;
+  readonly words?: ReportFormatters;
   /** Custom keys of the system's scenario files. Default: none. */
   readonly settings?: S;
   /**
@@ -162,7 +162,7 @@ export interface DefinedSystem {
   /** The system's properties, without those that every run checks. */
   readonly properties: readonly PropertyInfo[];
   /** See {@link SystemDefinition.words}. */
-  readonly words?: SystemWords;
+  readonly words?: ReportFormatters;
   /**
    * Stack trace of the `defineSystem` call. Gates locate the module by it, so that the command can replay their runs.
    */
@@ -172,7 +172,7 @@ export interface DefinedSystem {
   /** See {@link SystemTemplate.requests}; with the default settings. */
   readonly requests?: Readonly<Record<string, readonly unknown[]>>;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
-  learn?(habits: ProgramHabits): void;
+  learn?(habits: ProgramProfile): void;
   /** Present for a service: a system with a database or an HTTP client. */
   readonly service?: {
     /** The input from which the fault-free run for the calibration takes its network and its requests. */

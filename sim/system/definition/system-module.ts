@@ -107,17 +107,17 @@ export interface SettingLine {
 }
 
 /** The result of parsing a file: its value, or its errors in file order. */
-export type Reading<V> = ReadFile<V> | { readonly mistakes: readonly FileMistake[] };
+export type Reading<V> = ReadFile<V> | { readonly mistakes: readonly FileDiagnostic[] };
 
 /** A successfully parsed file. */
 export interface ReadFile<V> {
   readonly value: V;
   /** Warnings about the parts of the file that have no effect, in file order. Absent if there are none. */
-  readonly ignored?: readonly FileMistake[];
+  readonly ignored?: readonly FileDiagnostic[];
 }
 
 /** An error or a warning in a file. Lines and columns count from 1. */
-export interface FileMistake {
+export interface FileDiagnostic {
   readonly message: string;
   readonly line: number;
   readonly column: number;
@@ -163,3 +163,6 @@ export interface Reduction<T extends ProcessTypes, C> {
   /** Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. */
   fileOf(candidate: C): string | null;
 }
+
+/** An alias of {@link FileDiagnostic}, kept for compatibility. */
+export type FileMistake = FileDiagnostic;

@@ -7,14 +7,14 @@ import { streams } from '../../random/streams.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';
 import { overInTime } from './generate-fault.ts';
 import { durationForPrograms, triggerForPrograms, signalForPrograms } from './program-faults.ts';
-import type { ProgramHabits } from '../../input/calibration.ts';
+import type { ProgramProfile } from '../../input/calibration.ts';
 
 /** The nodes and kinds of fault that episodes can use. */
 export interface EpisodeChoices {
   /** The nodes that serve others. */
   readonly servers: readonly string[];
   readonly faults: readonly FaultOption[];
-  readonly habits: ProgramHabits;
+  readonly habits: ProgramProfile;
 }
 
 /** The relative weight of each kind of fault as the start of an episode. */
@@ -124,13 +124,13 @@ function staleResponseEpisodes(
 }
 
 /** Picks a server, preferring one that writes to its disk. */
-function serverFrom(stream: Stream, servers: readonly string[], behavior: ProgramHabits): string {
+function serverFrom(stream: Stream, servers: readonly string[], behavior: ProgramProfile): string {
   return stream.weighted(
     servers.map((node) => [node, writes(node, behavior) ? 2 * servers.length : 1] as const),
   );
 }
 
-function writes(node: string, { syncing, changing = [] }: ProgramHabits): boolean {
+function writes(node: string, { syncing, changing = [] }: ProgramProfile): boolean {
   return syncing.includes(node) || changing.includes(node);
 }
 
@@ -138,7 +138,7 @@ function writes(node: string, { syncing, changing = [] }: ProgramHabits): boolea
  * Draws one fault of an episode. A crash is so short that the other nodes continue with the work that they
  * began before it.
  */
-function faultOf(kind: EpisodeFault, node: string, behavior: ProgramHabits, stream: Stream): Fault {
+function faultOf(kind: EpisodeFault, node: string, behavior: ProgramProfile, stream: Stream): Fault {
   const lasts = stream.chance(0.5) ? durationForPrograms(stream, behavior) : shortTime(stream);
   switch (kind) {
     case 'crash':

@@ -4,11 +4,11 @@ import type { FaultKey } from '../../faults/descriptor/fault-key.ts';
 import { FAULTS, stoppedNode } from '../../faults/fault-table.ts';
 import { drawFault } from '../../faults/field-values.ts';
 import type { FieldDraws } from '../../faults/field-values.ts';
-import type { Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { Fault, LinkRef, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';
 import { durationForPrograms, triggerForPrograms, signalForPrograms } from './program-faults.ts';
-import type { ProgramHabits } from '../../input/calibration.ts';
+import type { ProgramProfile } from '../../input/calibration.ts';
 
 /** The nodes that a generated fault can target. */
 export interface FaultTargets {
@@ -20,7 +20,7 @@ export interface FaultTargets {
   /** Whether only `clientCrash` can take clients down. */
   readonly sparesClients?: boolean;
   /** The observed behaviour of the nodes' ordinary programs, or null if they run none. */
-  readonly programs: ProgramHabits | null;
+  readonly programs: ProgramProfile | null;
 }
 
 /** The maximum drift of a generated fault, in parts per million. */
@@ -95,7 +95,7 @@ export function overInTime(fault: Fault, left: Micros): Fault {
 }
 
 /** Draws a crash of a program: either a power loss, or a signal to its process. */
-function crashOfProgram(stream: Stream, node: string, programs: ProgramHabits, duration: Micros): Fault {
+function crashOfProgram(stream: Stream, node: string, programs: ProgramProfile, duration: Micros): Fault {
   const signal = signalForPrograms(stream);
   const trigger = triggerForPrograms(stream, node, programs);
   return signal === undefined
@@ -112,7 +112,7 @@ function drawDuration(stream: Stream): Micros {
 }
 
 /** Draws a fault's trigger. Most faults have none; the others wait for a save or a send. */
-function drawTrigger(stream: Stream): StrikePoint | undefined {
+function drawTrigger(stream: Stream): FaultTrigger | undefined {
   if (stream.chance(0.75)) return undefined;
   return { on: stream.pick(['save', 'saved', 'send'] as const), n: stream.int(1, 5) };
 }

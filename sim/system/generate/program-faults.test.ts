@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
-import type { ProgramHabits } from '../../index.ts';
+import type { ProgramProfile } from '../../index.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
 import { generateInput } from './generate-input.ts';
 
 const NODES = ['server', 'ann', 'bob'];
 
 /** Returns the faults that many seeds generate. */
-function faultsFor(habits: ProgramHabits): readonly TimedFault[] {
+function faultsFor(habits: ProgramProfile): readonly TimedFault[] {
   return Array.from({ length: 200 }, (_, seed) =>
     generateInput(seed, {
       nodes: NODES,
@@ -69,7 +69,7 @@ describe('faults for ordinary programs', () => {
 });
 
 it('programs get requests for a while after the last fault, but pure processes do not', () => {
-  const late = (programs: ProgramHabits | null): readonly number[] =>
+  const late = (programs: ProgramProfile | null): readonly number[] =>
     generateInput(1, {
       nodes: NODES,
       members: NODES,

@@ -1,8 +1,8 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { Fault, StrikePoint, TimedFault } from '../../plan/fault-plan.ts';
+import type { Fault, FaultTrigger, TimedFault } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
-import type { ProgramHabits } from '../../input/calibration.ts';
+import type { ProgramProfile } from '../../input/calibration.ts';
 
 const MAX_DURATION = 30 * SECOND;
 
@@ -10,7 +10,7 @@ const MAX_DURATION = 30 * SECOND;
  * Draws the duration of a fault for programs. It is often slightly shorter or longer than one of their
  * timeouts, because each case exposes different bugs.
  */
-export function durationForPrograms(stream: Stream, { delays }: ProgramHabits): Micros {
+export function durationForPrograms(stream: Stream, { delays }: ProgramProfile): Micros {
   if (delays.length > 0 && stream.chance(0.5)) {
     const percent = stream.chance(0.5) ? stream.int(30, 95) : stream.int(105, 300);
     const duration = Math.round((stream.pick(delays) * percent) / 100 / MILLISECOND) * MILLISECOND;
@@ -26,8 +26,8 @@ export function durationForPrograms(stream: Stream, { delays }: ProgramHabits): 
 export function triggerForPrograms(
   stream: Stream,
   node: string,
-  { syncing, changing = [], silent = [] }: ProgramHabits,
-): { readonly when?: StrikePoint } {
+  { syncing, changing = [], silent = [] }: ProgramProfile,
+): { readonly when?: FaultTrigger } {
   if (syncing.includes(node) && stream.chance(0.3))
     return { when: { on: stream.pick(['save', 'save', 'saved'] as const), n: stream.int(1, 5) } };
   if (changing.includes(node) && stream.chance(0.4))

@@ -1,5 +1,5 @@
 import type { ArmableFault } from '../../plan/fault-plan.ts';
-import type { Input, NodeIndex, ProcessTypes, ToldAction } from '../../process/process.ts';
+import type { Input, NodeIndex, ProcessTypes, TracedAction } from '../../process/process.ts';
 import {
   CHANGED,
   CLEAR_TIMER,
@@ -194,7 +194,7 @@ export class EffectExecutor<T extends ProcessTypes> {
           if (world.machine(target).up) armTimer(world, world.machine(target), 0, 0, 0);
           break;
         case LOCAL_ACTION:
-          recorder?.effect(body as ToldAction & Readonly<Record<string, unknown>>);
+          recorder?.effect(body as TracedAction & Readonly<Record<string, unknown>>);
           break;
         case HALT:
           this.power.off(machine, typeof body === 'string' ? body : '');

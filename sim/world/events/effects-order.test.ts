@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { StrikePoint } from '../../plan/fault-plan.ts';
+import type { FaultTrigger } from '../../plan/fault-plan.ts';
 import type { Monitor, PropertyFamily } from '../../property/property.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
@@ -45,7 +45,7 @@ describe('the effects of a step', () => {
     expect(said({ script: threeWords })).toEqual([1, 2, 3]);
   });
 
-  it.each<[string, StrikePoint, number[], number]>([
+  it.each<[string, FaultTrigger, number[], number]>([
     ['begins its first save: that and all that follows is lost', { on: 'save', n: 1 }, [1], 0],
     ['begins its second save: the first stays', { on: 'save', n: 2 }, [1, 2], 1],
     ['has its first save durable: nothing after it is released', { on: 'saved', n: 1 }, [1], 1],
@@ -74,7 +74,7 @@ describe('the effects of a step', () => {
     }
   });
 
-  it.each<[string, StrikePoint, number[]]>([
+  it.each<[string, FaultTrigger, number[]]>([
     ['begins its second save: the save goes on', { on: 'save', n: 2 }, [1]],
     ['has its first save durable: what follows it is cut', { on: 'saved', n: 1 }, [1]],
     ['has sent: that is in flight, and lost', { on: 'send', n: 1 }, []],

@@ -1,5 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { ArmableFault, Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { ArmableFault, Fault, LinkRef, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { Disk, ProcessTypes } from '../../process/process.ts';
 import { Deployment } from './deployment.ts';
@@ -277,7 +277,7 @@ export class FaultInjector<T extends ProcessTypes> {
     return true;
   }
 
-  private messageKind(when: StrikePoint): number {
+  private messageKind(when: FaultTrigger): number {
     if (when.on !== 'send' || when.message === undefined) return -1;
     const kind = this.world.system.messageKinds.indexOf(when.message);
     if (kind < 0) throw new Error(`the plan names a kind of message that does not exist: ${when.message}`);
@@ -358,7 +358,7 @@ function corruptDisk<T extends ProcessTypes>(machine: SimulatedNode<T>): Disk<T>
   return { kind: 'corrupt', ...(machine.program === null ? {} : { damaged: durableOf(machine.disk) }) };
 }
 
-type Armed = ArmableFault & { readonly when: StrikePoint };
+type Armed = ArmableFault & { readonly when: FaultTrigger };
 
 /** Whether a fault waits for a trigger instead of being injected immediately. */
 function isArmed(fault: Fault): fault is Armed {

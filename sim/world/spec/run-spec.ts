@@ -2,7 +2,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { EventOrder } from '../../plan/event-order.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import type { SystemWords } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/system-words.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../property/violation.ts';
@@ -29,7 +29,7 @@ export interface RunSpec<T extends ProcessTypes> {
    * The formatters for messages and notes in a gate's report, unless the gate has a `vocabulary`. Default:
    * raw data.
    */
-  readonly words?: SystemWords;
+  readonly words?: ReportFormatters;
 }
 
 /** Receives a run's events as JSON-serialisable records (see `reports/trace-format.md`). Return false to stop the run. */

@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { Disk, HostOutbox, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { SystemWords } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/system-words.ts';
 import type { PropertyFamily } from '../../property/property.ts';
 
 /**
@@ -39,7 +39,7 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
    */
   change?(this: void): 'upgrade' | 'migration' | null;
   /** The formatters for the process's messages and notes in reports. */
-  readonly words?: SystemWords;
+  readonly words?: ReportFormatters;
   /** A faster replacement for the default {@link System.digestOf}, which reads all fields. */
   digestOf?(this: void, payload: unknown): number;
   /** Returns the properties that are checked in every system that has such a process. */

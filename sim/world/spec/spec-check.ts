@@ -4,7 +4,7 @@ import { propertiesOf, valuesOf } from '../../faults/field-values.ts';
 import type { FieldValue } from '../../faults/field-values.ts';
 import { MISPLACED_PHASE } from '../../faults/kinds/program-faults.ts';
 import { SESSION_PHASES } from '../../plan/fault-plan.ts';
-import type { Fault, LinkRef, MicrosRange, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
 import { isSettling } from './settling-process.ts';
@@ -140,7 +140,7 @@ function checkGroups(path: string, value: readonly (readonly NodeRef[])[], known
   });
 }
 
-function checkTrigger(path: string, when: StrikePoint, known: KnownNames): void {
+function checkTrigger(path: string, when: FaultTrigger, known: KnownNames): void {
   const phase = when.on === 'send' ? when.phase : undefined;
   if (phase !== undefined && !SESSION_PHASES.includes(phase))
     throw new SpecError(`${path}.phase`, unknownNameMessage('phase', phase, SESSION_PHASES));

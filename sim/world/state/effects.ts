@@ -7,7 +7,7 @@ import type {
   NodeVersion,
   PeerCondition,
   ProcessTypes,
-  ToldAction,
+  TracedAction,
 } from '../../process/process.ts';
 import type { ArmedFault } from './simulated-node.ts';
 import type { SessionPhase } from '../../plan/fault-plan.ts';
@@ -37,7 +37,7 @@ type Body<T extends ProcessTypes> =
   | T['Durable']
   | T['Response']
   | T['Note']
-  | ToldAction
+  | TracedAction
   | string
   | undefined;
 
@@ -221,7 +221,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
     this.list.add(NOTE, 0, observation);
   }
 
-  tell(action: () => ToldAction): void {
+  tell(action: () => TracedAction): void {
     if (this.isTraced) this.list.add(LOCAL_ACTION, 0, action());
   }
 

@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeClock } from '../../clock/node-clock.ts';
-import type { ArmableFault, Fault, MicrosRange, SessionPhase, StrikePoint } from '../../plan/fault-plan.ts';
+import type { ArmableFault, Fault, MicrosRange, SessionPhase, FaultTrigger } from '../../plan/fault-plan.ts';
 import type {
   Disk,
   DiskCondition,
@@ -43,7 +43,7 @@ export class TimerSlot<T extends ProcessTypes> {
 /** A fault that waits for a trigger at its node, such as a save or a send. */
 export interface ArmedFault {
   readonly fault: ArmableFault;
-  readonly on: StrikePoint['on'] | 'change' | SessionPhase;
+  readonly on: FaultTrigger['on'] | 'change' | SessionPhase;
   /** The index of the message kind that triggers the fault, or -1 for any kind. */
   readonly messageKind: number;
   left: number;
