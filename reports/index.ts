@@ -14,7 +14,7 @@ export type { JunitCase, JunitOutcome, JunitSuite } from './junit/junit-suite.ts
 export { suiteWithError, emptySuite } from './junit/junit-suite.ts';
 export { mutantsSuite } from './junit/mutants-suite.ts';
 export { runSuite, runSuiteName } from './junit/run-suite.ts';
-export type { ErrorDocument, ErrorKind, FileMistake } from './json/error-document.ts';
+export type { ErrorDocument, ErrorKind, FileErrorDocument } from './json/error-document.ts';
 export type { ListDocument, ListedDocument } from './json/list-document.ts';
 export { listDocument } from './json/list-document.ts';
 export type { PlanDocument, PropertyDocument, RunDocument, ViolationDocument } from './json/run-document.ts';

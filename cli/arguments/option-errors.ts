@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { SUBCOMMANDS } from './subcommands.ts';
 import { withoutPasswords } from '../../runner/backend/queue-address.ts';
@@ -38,7 +38,7 @@ export function unknownCommandError(given: string): CommandError {
     return new CommandError('usage', `unknown command '${name}': ${hint}`);
   }
   const commands = SUBCOMMANDS.map(({ name }) => name);
-  const nearest = nearestWord(name, commands);
+  const nearest = closestMatch(name, commands);
   const hint =
     nearest === null
       ? `commands are ${commands.join(', ')}; without one, options such as --seed 42 describe a run`

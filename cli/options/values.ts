@@ -3,7 +3,7 @@ import type { Seed } from '../../reports/index.ts';
 import { isSystemPath, pathOfModule } from '../../runner/files/system-path.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { trimInvisible } from '../../runner/host/option-values.ts';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 
 /** Parses the value of `--seed`. */
 export function seedValue(given: string): Seed {
@@ -81,7 +81,7 @@ export function oneOf<T extends string>(
   if (given === undefined) return null;
   const known = choices.find((each) => each === given);
   if (known !== undefined) return known;
-  const nearest = nearestWord(given, choices);
+  const nearest = closestMatch(given, choices);
   const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
   throw new CommandError('usage', `${command} takes ${choices.join(', ')} or nothing, not '${given}'${hint}`);
 }

@@ -128,7 +128,8 @@ class ReadinessProbe {
   private readonly ready = new Map<string, Micros>();
   /** The time at which each target first responded with a server error. */
   private readonly failing = new Map<string, Micros>();
-  private readonly served: { readonly target: string; readonly askedAt: Micros; readonly at: Micros }[] = [];
+  private readonly served: { readonly target: string; readonly requestedAt: Micros; readonly at: Micros }[] =
+    [];
   /**
    * The targets that got `ECONNREFUSED` before they served any request. Loading its module does not make such
    * a target ready.
@@ -154,7 +155,7 @@ class ReadinessProbe {
         const target = targetOf(view.name(node), request);
         if (isServed(response) === true) {
           mark(this.ready, target);
-          this.served.push({ target, askedAt: requestedAt, at: view.now });
+          this.served.push({ target, requestedAt, at: view.now });
         } else if ('status' in Object(response)) mark(this.failing, target);
         else if (
           responseKind(response) === 'ECONNREFUSED' &&
@@ -181,7 +182,7 @@ class ReadinessProbe {
     const { readyAt } = this;
     return (
       now > readyAt + MAX_SAMPLING ||
-      this.served.filter(({ askedAt }) => askedAt >= readyAt).length >= SAMPLES
+      this.served.filter(({ requestedAt }) => requestedAt >= readyAt).length >= SAMPLES
     );
   }
 
@@ -193,10 +194,10 @@ class ReadinessProbe {
     const times = this.targets.flatMap((target) => {
       const all = this.served.filter((each) => each.target === target);
       // Requests that waited for the start-up are not representative.
-      const later = all.filter(({ askedAt }) => askedAt >= (this.ready.get(target) ?? 0));
+      const later = all.filter(({ requestedAt }) => requestedAt >= (this.ready.get(target) ?? 0));
       const served = later.length > 0 ? later : all;
       if (served.length === 0) return [];
-      const latency = served.reduce((sum, { askedAt, at }) => sum + at - askedAt, 0) / served.length;
+      const latency = served.reduce((sum, { requestedAt, at }) => sum + at - requestedAt, 0) / served.length;
       const interval = ((all.at(-1)?.at ?? 0) - (all[0]?.at ?? 0)) / (all.length - 1);
       return [Math.ceil(all.length > 2 ? Math.min(latency, interval) : latency)];
     });

@@ -34,12 +34,12 @@ export interface ErrorDocument {
     readonly line?: number;
     readonly column?: number;
     /** All errors of an invalid file in file order, including the first. */
-    readonly errors?: readonly FileMistake[];
+    readonly errors?: readonly FileErrorDocument[];
   };
 }
 
 /** One error in an invalid file. */
-export interface FileMistake {
+export interface FileErrorDocument {
   readonly message: string;
   /** The line of the error, counted from 1. */
   readonly line: number;

@@ -1,5 +1,5 @@
 import { COMMAND } from '../../reports/index.ts';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { Mutant } from './mutant-catalogue.ts';
@@ -29,7 +29,7 @@ export function expectMutants<M extends Pick<Mutant, 'id'>>(
   return ids.map((id) => {
     const known = all.find((mutant) => mutant.id === id);
     if (known !== undefined) return known;
-    const nearest = nearestWord(
+    const nearest = closestMatch(
       id,
       all.map((mutant) => mutant.id),
     );

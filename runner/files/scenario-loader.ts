@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import type {
   AnyForm,
   CommonScenario,
@@ -44,7 +44,7 @@ export function loadScenario(
     const message = `there is no scenario '${nameOrPath}': did you mean the file ./${nameOrPath}?`;
     throw new CommandError('scenario', message);
   }
-  const nearest = nearestWord(nameOrPath, catalogue.names);
+  const nearest = closestMatch(nameOrPath, catalogue.names);
   const hint = nearest === null ? `available: ${catalogue.names.join(', ')}` : `did you mean ${nearest}?`;
   throw new CommandError('scenario', `there is no scenario '${nameOrPath}': ${hint}`);
 }

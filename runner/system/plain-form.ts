@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
 import {
   BUILT_IN,
@@ -73,7 +73,7 @@ export function plainForm(
       const known = this.propertiesOf(scenario).map(({ id }) => id);
       const unknown = chosen?.find((id) => !known.includes(id));
       if (unknown === undefined) return null;
-      const nearest = nearestWord(unknown, known);
+      const nearest = closestMatch(unknown, known);
       const hint = nearest === null ? `available: ${known.join(', ')}` : `did you mean ${nearest}?`;
       return `--properties: there is no property '${unknown}': ${hint}`;
     },

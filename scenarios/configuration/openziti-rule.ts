@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { nearestAddress, SCHEMES } from './address-schema.ts';
 import { goDuration, goValueOf } from './go-value.ts';
@@ -185,7 +185,7 @@ function validateScalar(rule: ScalarRule, { type, text }: GoValue): Problem | nu
       const written = anyCase === true ? text.trim().toLowerCase() : text;
       if (words.includes(written)) return null;
       const nearest =
-        nearestWord(written, words) ??
+        closestMatch(written, words) ??
         words.find((word) => written.startsWith(word) || (written.length > 1 && word.startsWith(written)));
       const expected = `${words.slice(0, -1).join(', ')} or ${words.at(-1) ?? ''}`;
       return { expected, ...(nearest === undefined ? {} : { nearest }) };

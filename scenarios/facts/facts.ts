@@ -33,7 +33,7 @@ export class FindingContext {
   }
 
   /** Creates a finding. `subjects` are the nodes that the text names. */
-  finding(kind: string, subjects: readonly NodeIndex[], text: string, remedy?: string): Finding {
-    return { kind, subjects: subjects.map(this.name), text, ...(remedy !== undefined && { remedy }) };
+  finding(kind: string, subjects: readonly NodeIndex[], text: string, hint?: string): Finding {
+    return { kind, subjects: subjects.map(this.name), text, ...(hint !== undefined && { remedy: hint }) };
   }
 }

@@ -2,7 +2,7 @@ import { isNode, isScalar, isMap, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { formatDuration, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { NameReference } from '../../sim/format/yaml/yaml-location.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
@@ -111,7 +111,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
         continue;
       }
       if (known.properties.includes(name)) continue;
-      const nearest = nearestWord(name, known.properties);
+      const nearest = closestMatch(name, known.properties);
       location.report(node, {
         found: `the unknown property ${name}`,
         expected: 'the id of a property (see list properties)',
@@ -124,7 +124,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
       const requesters = [OPERATOR, ...known.clients];
       if (requesters.includes(name)) continue;
       const expected = `operator${known.clients.length === 0 ? '' : `, or one of client1 to ${known.clients.at(-1) ?? ''}`}`;
-      location.report(node, { found: name, expected, nearest: nearestWord(name, requesters) });
+      location.report(node, { found: name, expected, nearest: closestMatch(name, requesters) });
       continue;
     }
     const names = of === 'member' ? known.members : [...known.members, ...known.clients, OPERATOR];
@@ -136,7 +136,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
     location.report(node, {
       found: `the unknown node ${name}`,
       expected,
-      nearest: nearestWord(name, [...SYMBOLS, ...names]),
+      nearest: closestMatch(name, [...SYMBOLS, ...names]),
     });
   }
 }

@@ -1,5 +1,5 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { durationRange } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
@@ -53,7 +53,7 @@ export const balanceSchema: Schema<BalanceAlgorithm> = {
           expected: `${this.expected}: requests of simulated clients have no URI, headers or cookies to choose by, and source keeps each client with one server, too`,
           nearest: 'source',
         }
-      : { expected: this.expected, nearest: nearestWord(text, BALANCE_ALGORITHMS) };
+      : { expected: this.expected, nearest: closestMatch(text, BALANCE_ALGORITHMS) };
     location.report(node, problem);
     return UNREADABLE;
   },

@@ -73,8 +73,8 @@ function connectedToDown(stays: readonly StaleConnection[], facts: FindingContex
     stays.length === 1 ? ['', ''] : [` and ${formatCount(stays.length - 1, 'other')}`, 'up to '];
   const length = durationOfMicros(stays[0]?.length ?? 0);
   const text = `${client}${more} stayed connected to ${server} for ${upTo}${length} after it was marked down, for lack of \`${SHUTDOWN_SESSIONS}\``;
-  const remedy = `Add \`default-server ${SHUTDOWN_SESSIONS}\` to HAProxy's backend, above its servers; in a scenario, \`shutdownSessions: true\`.`;
-  return facts.finding('connected-to-down', nodes, text, remedy);
+  const hint = `Add \`default-server ${SHUTDOWN_SESSIONS}\` to HAProxy's backend, above its servers; in a scenario, \`shutdownSessions: true\`.`;
+  return facts.finding('connected-to-down', nodes, text, hint);
 }
 
 function healthChecks({ context: { balancer, profile }, generated }: FindingContext): readonly Finding[] {
@@ -87,14 +87,14 @@ function healthChecks({ context: { balancer, profile }, generated }: FindingCont
     const { setting, limit, roundTrips } = short;
     const trips = roundTrips === 1 ? 'a round trip takes' : 'the two round trips of one take';
     const text = `health checks time out after ${durationOfMicros(limit)}, and ${trips} up to ${durationOfMicros(roundTrips * roundTrip)}`;
-    const remedy = `Raise the \`${setting}\` of the balancer.`;
-    found.push({ kind: 'short-checks', subjects: [], text, remedy });
+    const hint = `Raise the \`${setting}\` of the balancer.`;
+    found.push({ kind: 'short-checks', subjects: [], text, remedy: hint });
   }
   if (generated.through === 'balancer' && balancer.check === 'tcp') {
     const text =
       'the balancer sends clients to followers, too: its plain `check` does not look for the leader';
-    const remedy = `Add \`option httpchk GET ${CHECK_TARGET}\` and \`http-check expect status 200\` to HAProxy's backend; in a scenario, \`check: http\`.`;
-    found.push({ kind: 'plain-checks', subjects: [], text, remedy });
+    const hint = `Add \`option httpchk GET ${CHECK_TARGET}\` and \`http-check expect status 200\` to HAProxy's backend; in a scenario, \`check: http\`.`;
+    found.push({ kind: 'plain-checks', subjects: [], text, remedy: hint });
   }
   return found;
 }

@@ -61,7 +61,7 @@ export class ClientAttempts implements ClusterMonitor {
     if (first === undefined) return null;
     const [reason, times] = first;
     const unserved = others.reduce((sum, [, each]) => sum + each, times);
-    const asked = served + unserved;
-    return { asked, unserved, reason, times, ...(unknownWrites > 0 && { unknownWrites }) };
+    const total = served + unserved;
+    return { asked: total, unserved, reason, times, ...(unknownWrites > 0 && { unknownWrites }) };
   }
 }

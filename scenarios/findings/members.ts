@@ -64,8 +64,8 @@ export function severalClusters(facts: FindingContext): readonly Finding[] {
   if (clusters.length < 2) return [];
   const group = clusters.map((members, i) => `${facts.names(members)} in ${i === 0 ? 'one' : 'another'}`);
   const text = `${clusters.length} clusters exist, each with its own data: ${group.join(', ')}`;
-  const remedy = `Keep one of them. To keep the first, wipe and restart ${facts.names(clusters.slice(1).flat())}: a blank controller joins it.`;
-  return [facts.finding('several-clusters', clusters.flat(), text, remedy)];
+  const hint = `Keep one of them. To keep the first, wipe and restart ${facts.names(clusters.slice(1).flat())}: a blank controller joins it.`;
+  return [facts.finding('several-clusters', clusters.flat(), text, hint)];
 }
 
 /**
@@ -101,8 +101,8 @@ export function watchReturns(facts: FindingContext): FindingWatcher {
         if (removedAt === undefined || !isUnwanted(node)) continue;
         const name = view.name(node);
         const text = `${name} was removed at ${moment(removedAt)}, and joined again by itself at ${moment(view.now)}`;
-        const remedy = `Stop ${name} before its removal, to keep it out.`;
-        found.push(facts.finding('unasked-return', [node], text, remedy));
+        const hint = `Stop ${name} before its removal, to keep it out.`;
+        found.push(facts.finding('unasked-return', [node], text, hint));
       }
       members = now;
       index = note.configuration.index;

@@ -67,21 +67,19 @@ export class NonMembers implements ClusterMonitor {
     const how = this.evicted.get(`${node}/${incarnation}`);
     if (how !== undefined || removed || (controller !== undefined && controller.cluster !== 0)) {
       const joins = controller === undefined ? ', then join it' : ': it joins';
-      const remedy = `Stop it; or wipe its disk and start it${joins} as a new member.`;
-      return { status: 'removed', found: how ?? 'removed from the cluster', remedy };
+      const hint = `Stop it; or wipe its disk and start it${joins} as a new member.`;
+      return { status: 'removed', found: how ?? 'removed from the cluster', remedy: hint };
     }
     const status = 'never-joined';
     if (listing !== undefined) {
       const joins = controller === undefined ? 'join it' : 'let it join';
-      const remedy = this.hasQuorum(listing)
-        ? `Remove ${name}, then ${joins} again.`
-        : this.rebootstrapHint();
-      return { status, found: `${name} has lost its disk`, remedy };
+      const hint = this.hasQuorum(listing) ? `Remove ${name}, then ${joins} again.` : this.rebootstrapHint();
+      return { status, found: `${name} has lost its disk`, remedy: hint };
     }
     const refused = this.refused.get(node);
     if (refused !== undefined) return { status, found: refused.found, remedy: refused.remedy };
-    const remedy = controller === undefined ? 'Join it, or stop it.' : this.blankHint(controller);
-    return { status, found: 'blank, and not joined', remedy };
+    const hint = controller === undefined ? 'Join it, or stop it.' : this.blankHint(controller);
+    return { status, found: 'blank, and not joined', remedy: hint };
   }
 
   /**

@@ -158,9 +158,9 @@ export class RefusedRequests implements ClusterMonitor {
     const key = `${request}/${refusal.code}`;
     const before = this.refused.get(key);
     // The reason and the time are those of the first refusal.
-    const { code, found, remedy } = before ?? refusal;
+    const { code, found, remedy: hint } = before ?? refusal;
     const times = (before?.times ?? 0) + 1;
-    this.refused.set(key, { verb, request, code, found, remedy, at: before?.at ?? at, times });
+    this.refused.set(key, { verb, request, code, found, remedy: hint, at: before?.at ?? at, times });
   }
 }
 

@@ -1,4 +1,4 @@
-import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
 import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
@@ -73,7 +73,7 @@ export function validatePropertyIds(
   const known = [...ALL_PROPERTIES, ...objectiveProperties(objectives), ...own].map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));
   if (unknown === undefined) return null;
-  const nearest = nearestWord(unknown, known);
+  const nearest = closestMatch(unknown, known);
   return `there is no property '${unknown}'${nearest === null ? '' : `: did you mean ${nearest}?`}`;
 }
 

@@ -14,7 +14,7 @@ import type { InjectionState, TrialOutcome } from './trial.ts';
  */
 export class TrialWatch {
   private waits: ClientWaits | null = null;
-  private readonly strikes = new Map<Micros, InjectionState>();
+  private readonly injections = new Map<Micros, InjectionState>();
   private readonly input: SystemInput;
   private readonly terms: ClientTerms;
   private readonly system: System<ProcessTypes>;
@@ -41,7 +41,7 @@ export class TrialWatch {
 
   /** Returns the recorded outcome. `end` is the time at which the run ended or was stopped. */
   outcome(end: Micros): TrialOutcome {
-    return { waits: this.waits?.all ?? [], end, strikes: this.strikes };
+    return { waits: this.waits?.all ?? [], end, strikes: this.injections };
   }
 
   private readonly recordInjections: Watch<ProcessTypes> = (view, report) => {
@@ -51,7 +51,7 @@ export class TrialWatch {
     for (const at of new Set([...faults, ...operatorRequests].map((planned) => planned.at)))
       report.wakeAt(at - 1);
     return {
-      onWake: () => this.strikes.set(view.now + 1, { after: view.events, roles: this.rolesIn(view) }),
+      onWake: () => this.injections.set(view.now + 1, { after: view.events, roles: this.rolesIn(view) }),
     };
   };
 

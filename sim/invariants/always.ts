@@ -180,13 +180,13 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
             unanswered: responses.unanswered,
             memory,
           };
-          const remedy = hiddenStateHint(isAboutHidden ? [...hidden] : []);
+          const hint = hiddenStateHint(isAboutHidden ? [...hidden] : []);
           return {
             ...(evidence.length > 0 && { evidence }),
             ...(details !== null && {
               pattern: patternOf(details.seen, invariant.holds, data, view.sources?.()),
             }),
-            ...(remedy !== undefined && { remedy }),
+            ...(hint !== undefined && { remedy: hint }),
           };
         };
         violate(report, id, sentence, { stepped: node, details, names: seen.world.nodes, partsOf, more });
@@ -302,12 +302,12 @@ const MAX_ID_LENGTH = 60;
  * a letter gets a hash suffix.
  */
 export function propertyIdOf(sentence: string): string {
-  const words = sentence
+  const slug = sentence
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '');
-  const id = words.slice(0, MAX_ID_LENGTH).replace(/-+$/, '');
-  if (/^[a-z]/.test(id) && words.length <= MAX_ID_LENGTH) return id;
+  const id = slug.slice(0, MAX_ID_LENGTH).replace(/-+$/, '');
+  if (/^[a-z]/.test(id) && slug.length <= MAX_ID_LENGTH) return id;
   // The hash keeps ids distinct if they were truncated or lost characters.
   const digest = (digestOfText(sentence) >>> 0).toString(16);
   return `${/^[a-z]/.test(id) ? id.slice(0, MAX_ID_LENGTH - 9) : 'invariant'}-${digest}`;

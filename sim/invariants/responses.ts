@@ -59,9 +59,9 @@ export class ResponseLog {
         if (origin >= 0) return;
         const pending = this.pendingRequests.get(id);
         if (pending === undefined) return;
-        const answered = { ...pending, response, answeredAt: this.view.now };
-        this.all.push(answered);
-        this.events.set(answered, this.view.events);
+        const completed = { ...pending, response, answeredAt: this.view.now };
+        this.all.push(completed);
+        this.events.set(completed, this.view.events);
         this.pendingRequests.delete(id);
         changed(node);
       },

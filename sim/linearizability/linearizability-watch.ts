@@ -42,7 +42,7 @@ interface WatchedObject<State, Input, Output> {
  */
 export class LinearizabilityWatch<State, Input, Output> {
   private readonly model: SequentialModel<State, Input, Output>;
-  private readonly stepsPerAnswer: number;
+  private readonly stepsPerResult: number;
   private readonly objects = new Map<string | number, WatchedObject<State, Input, Output>>();
   private readonly open = new Map<number, { object: WatchedObject<State, Input, Output>; index: number }>();
   /** The keys of the objects whose last search reached the step limit. */
@@ -55,7 +55,7 @@ export class LinearizabilityWatch<State, Input, Output> {
     { initial, stepsPerAnswer = DEFAULT_STEPS_PER_RESULT }: WatchOptions<NoInfer<State>> = {},
   ) {
     this.model = withInitialState(model, initial);
-    this.stepsPerAnswer = stepsPerAnswer;
+    this.stepsPerResult = stepsPerAnswer;
   }
 
   /** The verdict so far. `not-linearizable` is final. */
@@ -128,7 +128,7 @@ export class LinearizabilityWatch<State, Input, Output> {
     if (this.bad !== null) return this.verdict;
     const { key, timeline, search, operations } = object;
     const isFirst = !this.undecided.has(key);
-    const isLinearizable = search.run({ left: this.stepsPerAnswer });
+    const isLinearizable = search.run({ left: this.stepsPerResult });
     if (isLinearizable === null) this.undecided.add(key);
     else this.undecided.delete(key);
     if (isLinearizable === false) {

@@ -9,11 +9,11 @@ export class LocatedError extends Error {
   /** The source text of the file in which the error was created, if known. */
   readonly source: string | undefined;
 
-  constructor(places: string, thrown: Error, remedy?: string, source?: string) {
+  constructor(places: string, thrown: Error, hint?: string, source?: string) {
     super(thrown.message, { cause: thrown });
     this.name = 'LocatedError';
     this.places = places;
-    this.remedy = remedy;
+    this.remedy = hint;
     this.source = source;
   }
 }

@@ -41,13 +41,13 @@ export class StateExpander {
 
   /** `reduces` enables partial-order reduction: commuting deliveries are tried in one order only. */
   constructor(space: StateSpace, seen: SeenStates, reduces: boolean) {
-    const words = wordsWithin(SCRATCH_BYTES);
+    const lengths = wordsWithin(SCRATCH_BYTES);
     this.space = space;
     this.seen = seen;
     // An invariant's history variable may depend on the order.
     this.skipsCommuting = reduces && !space.checks.remembers;
     this.path = [{ number: 0, state: space.first, move: null }];
-    this.recent = new SeenStates({ log: new Int32Array(words.log), table: new Int32Array(words.table) });
+    this.recent = new SeenStates({ log: new Int32Array(lengths.log), table: new Int32Array(lengths.table) });
   }
 
   expand({ depth, from, to }: StateRange): Expansion {

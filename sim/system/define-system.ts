@@ -138,7 +138,7 @@ export function defineSystem(
     ...ofRequests,
     ...(specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
   ];
-  const words = { ...program?.words, ...definition.words };
+  const formatters = { ...program?.words, ...definition.words };
   const { scenarios, knownBugs } = definition;
   const isServed = definition.isServed ?? program?.isServed;
   const clientTerms =
@@ -168,7 +168,7 @@ export function defineSystem(
     get properties() {
       return withHeadlines(allProperties(), headlines);
     },
-    ...(Object.keys(words).length === 0 ? {} : { words }),
+    ...(Object.keys(formatters).length === 0 ? {} : { words: formatters }),
     definedAt: new Error('defined here').stack ?? '',
     ...(programs.length > 0 && {
       programs,

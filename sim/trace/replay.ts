@@ -160,11 +160,11 @@ function textOf(value: unknown): string {
  * them.
  */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
-  const { cause, remedy, pattern, protects, since, ...common } = violation;
+  const { cause, remedy: hint, pattern, protects, since, ...common } = violation;
   return {
     ...common,
     ...(cause === undefined || recorded?.cause === undefined ? {} : { cause }),
-    ...(remedy === undefined || recorded?.remedy === undefined ? {} : { remedy }),
+    ...(hint === undefined || recorded?.remedy === undefined ? {} : { remedy: hint }),
     ...(pattern === undefined || recorded?.pattern === undefined ? {} : { pattern }),
     ...(protects === undefined || recorded?.protects === undefined ? {} : { protects }),
     ...(since === undefined || recorded?.since === undefined ? {} : { since }),

@@ -131,14 +131,14 @@ export class PropertyChecker<T extends ProcessTypes> {
   /** Reports a violation of `no-crash` for an error that a process threw. */
   nodeCrashed(node: NodeIndex, error: unknown): void {
     const message = error instanceof Error ? error.message : String(error);
-    const { places, remedy, source } = error instanceof LocatedError ? error : {};
+    const { places, remedy: hint, source } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
     this.recordViolation(NO_CRASH.id, {
       node,
       message,
       expected: 'every step returns',
       seen: places === undefined ? `it threw: ${message}` : `it threw at ${places}`,
-      ...(remedy !== undefined && { remedy }),
+      ...(hint !== undefined && { remedy: hint }),
       ...(pattern !== undefined && { pattern }),
       ...(error instanceof RunawayError && error.detail),
     });

@@ -3,7 +3,7 @@ import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import { runSliced } from '../../../runner/host/slices.ts';
-import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../../sim/format/yaml/nearest-word.ts';
 import { checkInSlices } from '../../../sim/index.ts';
 import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../../sim/index.ts';
 import type { CommandHost } from '../../command-host.ts';
@@ -208,7 +208,7 @@ function historyModelOf(model: string | true | undefined): HistoryModel {
   if (model === undefined) {
     throw new CommandError('usage', `check-history needs --model, one of ${HISTORY_MODELS.join(', ')}`);
   }
-  const nearest = nearestWord(String(model), HISTORY_MODELS);
+  const nearest = closestMatch(String(model), HISTORY_MODELS);
   const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
   throw new CommandError(
     'usage',

@@ -1,4 +1,4 @@
-import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../../sim/format/yaml/nearest-word.ts';
 import { lookAlikeIn } from '../../../sim/index.ts';
 import type { Excerpt, TextPosition } from './history-syntax-error.ts';
 import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
@@ -49,7 +49,7 @@ export class HistoryLine {
     const value = this.fields[name];
     const known = choices.find((choice) => choice === value);
     if (known !== undefined) return known;
-    const nearest = typeof value === 'string' ? nearestWord(value, choices) : null;
+    const nearest = typeof value === 'string' ? closestMatch(value, choices) : null;
     const hint = hintOf?.(value) ?? (nearest === null ? '' : `; did you mean ${nearest}?`);
     throw this.fieldError(name, choices.map((choice) => `"${choice}"`).join(', '), hint);
   }

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { requestLocalController, writeNewFile } from '../../../live/index.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError, messageOf, reasonOf } from '../../../runner/host/command-error.ts';
-import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../../sim/format/yaml/nearest-word.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
@@ -200,7 +200,7 @@ function verbOf(name: string): OperatorCommand {
   const verbs = Object.keys(VERBS) as OperatorCommand[];
   const verb = verbs.find((each) => each === name);
   if (verb !== undefined) return verb;
-  const nearest = nearestWord(name, verbs);
+  const nearest = closestMatch(name, verbs);
   const hint = nearest === null ? `available: ${verbs.join(', ')}` : `did you mean ${nearest}?`;
   throw new CommandError('usage', `ctl does not know '${name}': ${hint}`);
 }

@@ -1,7 +1,7 @@
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { EXPORT_FORMATS } from '../../../runner/replay/export-trace.ts';
 import type { ExportFormat } from '../../../runner/replay/export-trace.ts';
-import { nearestWord } from '../../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../../sim/format/yaml/nearest-word.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { ShowTraceRequest } from './show-request.ts';
 import { nameListValue } from '../../options/values.ts';
@@ -51,7 +51,7 @@ export function windowOf(
 function formatOf(text: string): ExportFormat {
   const known = EXPORT_FORMATS.find((each) => each === text);
   if (known !== undefined) return known;
-  const nearest = nearestWord(text, EXPORT_FORMATS);
+  const nearest = closestMatch(text, EXPORT_FORMATS);
   const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
   throw new CommandError('usage', `--export takes ${EXPORT_FORMATS.join(', ')}, not '${text}'${hint}`);
 }

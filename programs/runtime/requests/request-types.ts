@@ -67,5 +67,5 @@ export interface CompletedRequest {
    * needs.
    */
   readonly request: unknown;
-  readonly answer: RequestResult;
+  readonly result: RequestResult;
 }

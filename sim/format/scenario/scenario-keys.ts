@@ -1,6 +1,6 @@
 import { seedSchema } from '../seed.ts';
 import { listOf } from '../yaml/list-schema.ts';
-import { nearestWord } from '../yaml/nearest-word.ts';
+import { closestMatch } from '../yaml/nearest-word.ts';
 import { YamlLocation } from '../yaml/yaml-location.ts';
 import type { NameReference } from '../yaml/yaml-location.ts';
 import type { Problem } from '../yaml/problem.ts';
@@ -115,5 +115,5 @@ export function readScenario<S extends Checks>(
 /** Reports a problem if a referenced name is not one of the known names. */
 export function expectKnown({ name, node, place: location }: NameReference, known: readonly string[]): void {
   if (!known.includes(name))
-    location.report(node, { expected: `one of ${known.join(', ')}`, nearest: nearestWord(name, known) });
+    location.report(node, { expected: `one of ${known.join(', ')}`, nearest: closestMatch(name, known) });
 }

@@ -1,5 +1,5 @@
 import { isMap, isScalar } from 'yaml';
-import { nearestWord } from './nearest-word.ts';
+import { closestMatch } from './nearest-word.ts';
 import { UNREADABLE } from './schema.ts';
 import type { Schema } from './schema.ts';
 
@@ -43,7 +43,7 @@ export function keyedUnion<T>(union: Union<T>): Schema<T> {
           location.report(node, { found: `no ${union.noun}`, expected });
         } else {
           const name = String(stray.value);
-          const nearest = nearestWord(name, variantKeys) ?? nearestWord(name, union.common);
+          const nearest = closestMatch(name, variantKeys) ?? closestMatch(name, union.common);
           const found = `the unknown ${union.noun} ${name}`;
           location.report(stray, { found, expected: `one of ${variantKeys.join(', ')}`, nearest });
         }

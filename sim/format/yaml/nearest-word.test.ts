@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { editDistance, nearestWord } from './nearest-word.ts';
+import { editDistance, closestMatch } from './nearest-word.ts';
 
 const WORDS = ['isolate', 'partition', 'crash', 'join'];
 
@@ -14,18 +14,18 @@ describe('nearestWord', () => {
     ['xyz', null],
     ['', null],
   ])('corrects %j to %j', (written, nearest) => {
-    expect(nearestWord(written, WORDS)).toBe(nearest);
+    expect(closestMatch(written, WORDS)).toBe(nearest);
   });
 
   it('returns the first of two equally close words', () => {
-    expect(nearestWord('ab', ['aa', 'bb'])).toBe('aa');
+    expect(closestMatch('ab', ['aa', 'bb'])).toBe('aa');
   });
 
   it('returns the word itself if it is correct', () => {
     fc.assert(
       fc.property(fc.array(fc.stringMatching(/^[a-z]{1,9}$/), { minLength: 1 }), fc.nat(), (words, n) => {
         const word = words[n % words.length] ?? '';
-        expect(nearestWord(word, words)).toBe(word);
+        expect(closestMatch(word, words)).toBe(word);
       }),
       { seed: 1 },
     );

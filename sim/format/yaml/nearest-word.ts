@@ -3,16 +3,16 @@
  * edit distance may be a third of the longer word's length, but at least 1. The comparison ignores case, and
  * the first of equally close words wins.
  */
-export function nearestWord(written: string, words: readonly string[]): string | null {
+export function closestMatch(written: string, candidates: readonly string[]): string | null {
   let best: string | null = null;
   let bestDistance = Infinity;
   const low = written.toLowerCase();
-  for (const word of words) {
-    const allowed = Math.max(1, Math.floor(Math.max(word.length, written.length) / 3));
-    if (Math.abs(word.length - written.length) > allowed) continue;
-    const distance = editDistance(low, word.toLowerCase());
+  for (const candidate of candidates) {
+    const allowed = Math.max(1, Math.floor(Math.max(candidate.length, written.length) / 3));
+    if (Math.abs(candidate.length - written.length) > allowed) continue;
+    const distance = editDistance(low, candidate.toLowerCase());
     if (distance <= allowed && distance < bestDistance) {
-      best = word;
+      best = candidate;
       bestDistance = distance;
     }
   }

@@ -1,6 +1,6 @@
 import { Scalar, isMap, isScalar } from 'yaml';
 import type { YAMLMap } from 'yaml';
-import { nearestWord } from './nearest-word.ts';
+import { closestMatch } from './nearest-word.ts';
 import type { YamlLocation } from './yaml-location.ts';
 import { UNREADABLE } from './schema.ts';
 import type { JsonSchema, Plain, Schema } from './schema.ts';
@@ -154,7 +154,7 @@ function readKeys(
       items.set(name, { key, value: valueOf(pair.value, key) });
     } else {
       const expected = `one of the keys ${known.join(', ')}`;
-      const nearest = nearestWord(name, known) ?? suggestNestedKey(name, fields, node);
+      const nearest = closestMatch(name, known) ?? suggestNestedKey(name, fields, node);
       if (ignored === undefined) {
         location.report(key, { found: `the unknown key ${name}`, expected, nearest });
         isValid = false;

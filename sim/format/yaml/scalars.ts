@@ -1,5 +1,5 @@
 import { isScalar } from 'yaml';
-import { nearestWord } from './nearest-word.ts';
+import { closestMatch } from './nearest-word.ts';
 import { writtenText } from './yaml-location.ts';
 import type { Range } from './quantity.ts';
 import { UNREADABLE } from './schema.ts';
@@ -30,7 +30,7 @@ export const booleanSchema: Schema<boolean> = {
     const written = writtenText(node);
     const intended =
       written === 'yes' || written === 'on' ? 'true' : written === 'no' || written === 'off' ? 'false' : null;
-    const nearest = intended ?? (written === null ? null : nearestWord(written, ['true', 'false']));
+    const nearest = intended ?? (written === null ? null : closestMatch(written, ['true', 'false']));
     location.report(node, { expected: this.expected, nearest });
     return UNREADABLE;
   },
@@ -47,7 +47,7 @@ export function oneOf<const W extends string>(choices: readonly W[]): Schema<W> 
       const written = writtenText(node);
       const choice = choices.find((known) => known === written);
       if (choice !== undefined) return choice;
-      location.report(node, { expected, nearest: written === null ? null : nearestWord(written, choices) });
+      location.report(node, { expected, nearest: written === null ? null : closestMatch(written, choices) });
       return UNREADABLE;
     },
     print: (value) => value,

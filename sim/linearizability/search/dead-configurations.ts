@@ -8,7 +8,7 @@ const INITIAL_BUCKETS = 64;
  * operations. It is also dead if a stored one is identical except for having more optional operations.
  */
 export class DeadConfigurations {
-  readonly words: number;
+  readonly setLength: number;
   private readonly rowLength: number;
   private rows: Int32Array;
   private count = 0;
@@ -19,9 +19,9 @@ export class DeadConfigurations {
   private buckets = new Int32Array(INITIAL_BUCKETS).fill(-1);
   private nextInChain: Int32Array;
 
-  constructor(words: number) {
-    this.words = words;
-    this.rowLength = 2 + 2 * words;
+  constructor(setLength: number) {
+    this.setLength = setLength;
+    this.rowLength = 2 + 2 * setLength;
     this.rows = new Int32Array(INITIAL_BUCKETS * this.rowLength);
     this.nextInChain = new Int32Array(INITIAL_BUCKETS);
   }
@@ -36,15 +36,15 @@ export class DeadConfigurations {
    * the required operations, followed by the optional ones.
    */
   has(position: number, state: number, sets: BitSets, at: number): boolean {
-    const { rows, words, rowLength } = this;
-    const hash = hashOf(position, state, sets, at, words) & (this.buckets.length - 1);
+    const { rows, setLength, rowLength } = this;
+    const hash = hashOf(position, state, sets, at, setLength) & (this.buckets.length - 1);
     for (let row = this.buckets[hash] ?? -1; row >= 0; row = this.nextInChain[row] ?? -1) {
       const start = row * rowLength;
       if (rows[start] !== position || rows[start + 1] !== state) continue;
       let isDominated = true;
-      for (let word = 0; word < words && isDominated; word += 1) {
+      for (let word = 0; word < setLength && isDominated; word += 1) {
         isDominated = rows[start + 2 + word] === sets[at + word];
-        const more = (sets[at + words + word] ?? 0) & ~(rows[start + 2 + words + word] ?? 0);
+        const more = (sets[at + setLength + word] ?? 0) & ~(rows[start + 2 + setLength + word] ?? 0);
         if (more !== 0) isDominated = false;
       }
       if (isDominated) return true;
@@ -58,8 +58,9 @@ export class DeadConfigurations {
     const start = this.count * this.rowLength;
     this.rows[start] = position;
     this.rows[start + 1] = state;
-    for (let word = 0; word < 2 * this.words; word += 1) this.rows[start + 2 + word] = sets[at + word] ?? 0;
-    this.link(this.count, hashOf(position, state, sets, at, this.words));
+    for (let word = 0; word < 2 * this.setLength; word += 1)
+      this.rows[start + 2 + word] = sets[at + word] ?? 0;
+    this.link(this.count, hashOf(position, state, sets, at, this.setLength));
     this.count += 1;
   }
 
@@ -77,7 +78,7 @@ export class DeadConfigurations {
     this.nextInChain = new Int32Array(count * 2);
     for (let row = 0; row < count; row += 1) {
       const start = row * rowLength;
-      this.link(row, hashOf(rows[start] ?? 0, rows[start + 1] ?? 0, rows, start + 2, this.words));
+      this.link(row, hashOf(rows[start] ?? 0, rows[start + 1] ?? 0, rows, start + 2, this.setLength));
     }
   }
 }
@@ -86,10 +87,10 @@ export class DeadConfigurations {
  * Hashes a configuration's position, state and required operations. The optional ones are excluded, so that
  * dominating configurations share a bucket.
  */
-function hashOf(position: number, state: number, sets: BitSets, at: number, words: number): number {
+function hashOf(position: number, state: number, sets: BitSets, at: number, setLength: number): number {
   let hash = Math.imul(position ^ 0x9e3779b9, 0x85ebca6b);
   hash = Math.imul((hash ^ (hash >>> 15)) + state, 0xc2b2ae35);
-  for (let word = 0; word < words; word += 1) {
+  for (let word = 0; word < setLength; word += 1) {
     hash = Math.imul((hash ^ (hash >>> 13)) + (sets[at + word] ?? 0), 0x27d4eb2f);
   }
   return (hash ^ (hash >>> 16)) >>> 0;

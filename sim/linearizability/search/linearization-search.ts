@@ -105,10 +105,10 @@ export class LinearizationSearch<State, Input, Output> {
     while (frame.stage < STAGE.exhausted) {
       switch (frame.stage) {
         case STAGE.done: {
-          const { bits, words } = this.path;
+          const { bits, setLength } = this.path;
           const required = this.path.sets(frame);
           const isRequired = hasBit(bits, required, span.slot);
-          const isOptional = hasBit(bits, required + words, span.slot);
+          const isOptional = hasBit(bits, required + setLength, span.slot);
           if (!isRequired && !isOptional) {
             frame.stage = STAGE.exhausted;
             this.passReturn(frame, span);
@@ -145,7 +145,7 @@ export class LinearizationSearch<State, Input, Output> {
   private passReturn(frame: Frame<State>, span: OperationSpan<Input, Output>): void {
     const { path } = this;
     const child = path.push(frame);
-    clearBit(path.bits, path.before(child) + path.words, span.slot);
+    clearBit(path.bits, path.before(child) + path.setLength, span.slot);
     child.frontier += 1;
   }
 
@@ -162,14 +162,14 @@ export class LinearizationSearch<State, Input, Output> {
     const isChange = after !== frame.state;
     if (
       !isChange &&
-      !(span.overwrites && slots.hasOtherTotal(path.bits, path.sets(frame), path.words, index))
+      !(span.overwrites && slots.hasOtherTotal(path.bits, path.sets(frame), path.setLength, index))
     )
       return false;
     const child = path.push(frame);
     const required = path.before(child);
     clearBit(path.bits, required, span.slot);
-    clearBit(path.bits, required + path.words, span.slot);
-    if (span.overwrites) slots.makeTotalOptional(path.bits, required, path.words);
+    clearBit(path.bits, required + path.setLength, span.slot);
+    if (span.overwrites) slots.makeTotalOptional(path.bits, required, path.setLength);
     const seen = isChange && this.applyAllNoOps(required, after, budget);
     child.state = after;
     if (returning) child.frontier += 1;
@@ -189,7 +189,7 @@ export class LinearizationSearch<State, Input, Output> {
     const returning = timeline.spanAt(next);
     const required = path.sets(frame);
     const found = this.slots
-      .operationsInEither(path.bits, required, path.words)
+      .operationsInEither(path.bits, required, path.setLength)
       .filter((index) => index !== next);
     found.sort((a, b) => timeline.spanAt(a).returnsAt - timeline.spanAt(b).returnsAt || a - b);
     this.scan += 1;
@@ -237,7 +237,7 @@ export class LinearizationSearch<State, Input, Output> {
       if (span.returnsAt !== OPEN) {
         setBit(path.bits, required, span.slot);
         this.applyIfNoOp(required, frame.state, span, budget);
-      } else if (!span.observes) setBit(path.bits, required + path.words, span.slot);
+      } else if (!span.observes) setBit(path.bits, required + path.setLength, span.slot);
     }
   }
 
@@ -255,7 +255,7 @@ export class LinearizationSearch<State, Input, Output> {
   private applyAllNoOps(required: number, state: State, budget: StepBudget): boolean {
     const { path, slots } = this;
     let any = false;
-    for (let word = 0; word < path.words; word += 1) {
+    for (let word = 0; word < path.setLength; word += 1) {
       for (let left = path.bits[required + word] ?? 0; left !== 0; left &= left - 1) {
         if (this.applyIfNoOp(required, state, slots.spanOf(word, left), budget)) any = true;
       }
@@ -270,9 +270,9 @@ export class LinearizationSearch<State, Input, Output> {
     budget: StepBudget,
   ): boolean {
     if (this.step(state, span, budget) !== state) return false;
-    const { bits, words } = this.path;
+    const { bits, setLength } = this.path;
     clearBit(bits, required, span.slot);
-    if (!span.observes) setBit(bits, required + words, span.slot);
+    if (!span.observes) setBit(bits, required + setLength, span.slot);
     return true;
   }
 
@@ -296,8 +296,8 @@ export class LinearizationSearch<State, Input, Output> {
     if (dead.has(position, frame.stateId, path.bits, sets)) return true;
     if (dead.size < LOOKAHEAD_FROM) return false;
     const { frontier, state } = frame;
-    const required = slots.operationsIn(path.bits, sets, path.words);
-    const optional = slots.operationsIn(path.bits, sets + path.words, path.words);
+    const required = slots.operationsIn(path.bits, sets, path.setLength);
+    const optional = slots.operationsIn(path.bits, sets + path.setLength, path.setLength);
     if (lookahead.isHopeless(frontier, state, required, optional, budget)) return true;
     if (!lookahead.isUnobservable(frontier, state, required, optional, budget)) return false;
     frame.stateId = UNOBSERVABLE;
@@ -319,10 +319,10 @@ export class LinearizationSearch<State, Input, Output> {
 
   /** Widens the bit sets to the timeline's current number of slots. */
   private widen(): void {
-    const words = Math.max(1, Math.ceil(this.timeline.slots / 32));
-    if (words <= this.path.words) return;
-    this.path.widen(words);
-    this.dead = new DeadConfigurations(words);
+    const setLength = Math.max(1, Math.ceil(this.timeline.slots / 32));
+    if (setLength <= this.path.setLength) return;
+    this.path.widen(setLength);
+    this.dead = new DeadConfigurations(setLength);
   }
 }
 

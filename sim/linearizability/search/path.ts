@@ -17,7 +17,7 @@ export class Path<State> {
   /** The bit sets of all frames. {@link push} and {@link widen} may replace the array. */
   bits: BitSets = new Int32Array(INITIAL_FRAMES * SETS);
   /** The number of 32-bit words in each set. */
-  words = 1;
+  setLength = 1;
   private readonly frames: Frame<State>[];
   private length = 1;
 
@@ -41,12 +41,12 @@ export class Path<State> {
    * first, then the optional ones.
    */
   before({ position }: Frame<State>): number {
-    return position * SETS * this.words;
+    return position * SETS * this.setLength;
   }
 
   /** Returns the offset of a frame's sets after new invocations are added. */
   sets({ position }: Frame<State>): number {
-    return (position * SETS + 2) * this.words;
+    return (position * SETS + 2) * this.setLength;
   }
 
   /** Pushes a copy of `parent`, which the caller then modifies. */
@@ -59,7 +59,7 @@ export class Path<State> {
     frame.unseen = false;
     frame.stage = STAGE.arriving;
     frame.arrived = false;
-    if (this.length * SETS * this.words > this.bits.length) this.grow();
+    if (this.length * SETS * this.setLength > this.bits.length) this.grow();
     this.copy(this.sets(parent), this.before(frame));
     return frame;
   }
@@ -93,21 +93,23 @@ export class Path<State> {
    * optional ones.
    */
   private isDominated(these: number, those: number): boolean {
-    const { bits, words } = this;
-    for (let word = 0; word < words; word += 1) if (bits[these + word] !== bits[those + word]) return false;
-    for (let word = words; word < 2 * words; word += 1)
+    const { bits, setLength } = this;
+    for (let word = 0; word < setLength; word += 1)
+      if (bits[these + word] !== bits[those + word]) return false;
+    for (let word = setLength; word < 2 * setLength; word += 1)
       if (((bits[these + word] ?? 0) & ~(bits[those + word] ?? 0)) !== 0) return false;
     return true;
   }
 
   /** Widens each bit set to the given number of words. */
-  widen(words: number): void {
-    const { bits, words: narrow } = this;
-    const wide = new Int32Array((bits.length / narrow) * words);
+  widen(setLength: number): void {
+    const { bits, setLength: narrow } = this;
+    const wide = new Int32Array((bits.length / narrow) * setLength);
     for (let set = 0; set < this.length * SETS; set += 1)
-      for (let word = 0; word < narrow; word += 1) wide[set * words + word] = bits[set * narrow + word] ?? 0;
+      for (let word = 0; word < narrow; word += 1)
+        wide[set * setLength + word] = bits[set * narrow + word] ?? 0;
     this.bits = wide;
-    this.words = words;
+    this.setLength = setLength;
   }
 
   private grow(): void {
@@ -118,6 +120,6 @@ export class Path<State> {
 
   private copy(from: number, to: number): void {
     const { bits } = this;
-    for (let word = 2 * this.words - 1; word >= 0; word -= 1) bits[to + word] = bits[from + word] ?? 0;
+    for (let word = 2 * this.setLength - 1; word >= 0; word -= 1) bits[to + word] = bits[from + word] ?? 0;
   }
 }

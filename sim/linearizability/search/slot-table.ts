@@ -38,9 +38,9 @@ export class SlotTable<Input, Output> {
   }
 
   /** Returns the indexes of the operations in the set that begins at `start`. */
-  operationsIn(bits: BitSets, start: number, words: number): number[] {
+  operationsIn(bits: BitSets, start: number, setLength: number): number[] {
     const found: number[] = [];
-    for (let word = 0; word < words; word += 1)
+    for (let word = 0; word < setLength; word += 1)
       for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1) found.push(this.at(word, left));
     return found;
   }
@@ -48,13 +48,16 @@ export class SlotTable<Input, Output> {
   /**
    * Returns the indexes of the operations in the set that begins at `start`, and in the set that follows it.
    */
-  operationsInEither(bits: BitSets, start: number, words: number): number[] {
-    return [...this.operationsIn(bits, start, words), ...this.operationsIn(bits, start + words, words)];
+  operationsInEither(bits: BitSets, start: number, setLength: number): number[] {
+    return [
+      ...this.operationsIn(bits, start, setLength),
+      ...this.operationsIn(bits, start + setLength, setLength),
+    ];
   }
 
   /** Whether the set contains a total operation (one that is valid in every state) other than `index`. */
-  hasOtherTotal(bits: BitSets, start: number, words: number, index: number): boolean {
-    for (let word = 0; word < words; word += 1)
+  hasOtherTotal(bits: BitSets, start: number, setLength: number, index: number): boolean {
+    for (let word = 0; word < setLength; word += 1)
       for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1)
         if (this.at(word, left) !== index && this.spanOf(word, left).isTotal) return true;
     return false;
@@ -64,13 +67,13 @@ export class SlotTable<Input, Output> {
    * Makes all required total operations optional, because the state is being overwritten and they may have
    * taken effect just before.
    */
-  makeTotalOptional(bits: BitSets, start: number, words: number): void {
-    for (let word = 0; word < words; word += 1) {
+  makeTotalOptional(bits: BitSets, start: number, setLength: number): void {
+    for (let word = 0; word < setLength; word += 1) {
       for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1) {
         const { slot, isTotal } = this.spanOf(word, left);
         if (!isTotal) continue;
         clearBit(bits, start, slot);
-        setBit(bits, start + words, slot);
+        setBit(bits, start + setLength, slot);
       }
     }
   }

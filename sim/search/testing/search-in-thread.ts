@@ -42,8 +42,8 @@ export function searchInThread(
   const input = system.generate(1);
   const subject = system.searchSubject?.(input);
   if (subject === undefined) throw new Error('it cannot be searched');
-  const words = wordsWithin(bytes);
-  const memory = { log: new Int32Array(words.log), table: new Int32Array(words.table) };
+  const lengths = wordsWithin(bytes);
+  const memory = { log: new Int32Array(lengths.log), table: new Int32Array(lengths.table) };
   const setup = { bounds: boundsOf(subject, given), seed: 1, reduces, memory, cacheBytes };
   const search = new OrderSearch(subject, setup, {
     ...{ strategy, depth },

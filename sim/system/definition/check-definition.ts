@@ -80,7 +80,7 @@ export function checkDefinition(definition: ResolvedDefinition): void {
 }
 
 function validateDefinition(definition: ResolvedDefinition): string | null {
-  const { nodes, properties, requests = {}, words, objectives = {} } = definition;
+  const { nodes, properties, requests = {}, words: formatters, objectives = {} } = definition;
   // A misspelt option would otherwise be ignored, and the test would silently differ from its definition.
   const unknown = Object.keys(definition)
     .sort()
@@ -126,7 +126,7 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
     validateExplore(definition.explore ?? {}, [...timers]) ??
     validateProperties(properties, objectives) ??
     headlineFormError(definition.headlines ?? []) ??
-    validateFormatters(words) ??
+    validateFormatters(formatters) ??
     validateDeployment(definition.deployment, [...machines.keys()]) ??
     validateRequests(
       requests,
@@ -195,10 +195,10 @@ function validateProperties(
   return null;
 }
 
-function validateFormatters(words: unknown): string | null {
-  if (words === undefined) return null;
-  if (!isRecord(words)) return 'words must be an object with functions: { message, note, state, label }';
-  const invalid = FORMATTER_KEYS.find((name) => !FUNCTION_OR_ABSENT.includes(typeof words[name]));
+function validateFormatters(formatters: unknown): string | null {
+  if (formatters === undefined) return null;
+  if (!isRecord(formatters)) return 'words must be an object with functions: { message, note, state, label }';
+  const invalid = FORMATTER_KEYS.find((name) => !FUNCTION_OR_ABSENT.includes(typeof formatters[name]));
   return invalid === undefined ? null : `words.${invalid} must be a function`;
 }
 
