@@ -118,7 +118,7 @@ export function serviceNode<State extends object>(
       state: () => service.state,
       restore: (state) => service.restore(state as State),
       divertWebhooks(receive) {
-        service.webhooks.diverted = receive;
+        service.webhooks.onDiverted = receive;
       },
     };
     program.hasLoaded = true;

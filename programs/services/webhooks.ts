@@ -11,38 +11,43 @@ import type { ServiceFaults } from './service-faults.ts';
 /** Computes the headers of a webhook, such as its signature. `now` is in milliseconds since the Unix epoch. */
 export type WebhookHeaders = (body: string, now: number) => Readonly<Record<string, string>>;
 
-/** So long the receiver has for its answer. */
+/** The time that a webhook's receiver has to respond, in microseconds. */
 const TIMEOUT = 5 * SECOND;
-/** The pause after a failed attempt doubles from a second up to this. */
+/** The maximum delay between attempts. The delay starts at one second and doubles. */
 const MAX_BACKOFF = 4 * SECOND;
-/** So long a webhook waits for a later one that is to overtake it. */
+/** The maximum time for which a webhook is held back so that a later one can overtake it. */
 const MAX_HELD = 10 * SECOND;
 
-/** A webhook that its receiver has not confirmed yet. */
+/** A webhook that its receiver has not acknowledged yet. */
 interface Delivery {
   readonly url: string;
   readonly body: string;
-  /** What reports call it. */
+  /** The webhook's label in reports. */
   readonly name: string;
   readonly serial: number;
-  /** How long it waits before its next attempt. */
+  /** The remaining delay before the next attempt. */
   wait: Micros;
-  /** Why it waits. Only a pause after a failure outlasts the faults of the run. */
+  /**
+   * The reason for the delay. Only the backoff after a failure continues once the run's faults have ended.
+   */
   reason: 'late' | 'overtaken' | 'failed';
   failures: number;
   isRepeated: boolean;
-  /** Ends its wait; null: it does not wait. */
+  /** Ends the delay early. Null if the delivery is not waiting. */
   resume: (() => void) | null;
 }
 
-/** Delivers each webhook at least once: it is sent until its receiver answers with a status below 300, also after a crash. */
+/**
+ * Delivers each webhook at least once: it is retried, even after a crash, until its receiver responds with a
+ * status below 300.
+ */
 export class Webhooks {
-  /** Takes the webhooks instead of their receivers; null: they are delivered. */
-  diverted: ((webhook: SentWebhook) => void) | null = null;
+  /** A callback that receives the webhooks instead of their receivers, or null to deliver them normally. */
+  onDiverted: ((webhook: SentWebhook) => void) | null = null;
   private readonly faults: ServiceFaults;
   private readonly headers: WebhookHeaders;
   private readonly open: Delivery[] = [];
-  /** Those that this start of the service has taken up. */
+  /** The deliveries that have been started since the service last started. */
   private readonly inProgress = new Set<Delivery>();
   private lastSerial = 0;
 
@@ -51,7 +56,7 @@ export class Webhooks {
     this.headers = headers;
   }
 
-  /** A service that keeps their order has one under way at a time. */
+  /** Whether webhooks must stay in order, in which case only one is in flight at a time. */
   private get isInOrder(): boolean {
     return !this.faults.allows('reorderedWebhook');
   }
@@ -59,8 +64,8 @@ export class Webhooks {
   add(url: string, event: unknown): void {
     const { faults } = this;
     const body = JSON.stringify(event);
-    if (this.diverted !== null) {
-      this.diverted({ url, body, headers: this.headersFor(body) });
+    if (this.onDiverted !== null) {
+      this.onDiverted({ url, body, headers: this.headersFor(body) });
       return;
     }
     const fault = faults.next(WEBHOOK_FAULTS);
@@ -88,7 +93,7 @@ export class Webhooks {
     this.proceed();
   }
 
-  /** The service has started again. */
+  /** Resumes the pending deliveries after the service has restarted. */
   resume(): void {
     this.inProgress.clear();
     this.proceed();
@@ -132,7 +137,7 @@ export class Webhooks {
     return { 'content-type': 'application/json', ...this.headers(body, program().kernel.milliseconds) };
   }
 
-  /** Returns why it has failed; null: it has not. */
+  /** Sends a webhook once. Returns the reason for a failure, or null on success. */
   private async attempt({ url, body }: Delivery): Promise<string | null> {
     const { kernel } = program();
     const headers = this.headersFor(body);
@@ -157,7 +162,10 @@ export class Webhooks {
   }
 }
 
-/** Waits a second at a time, to see whether the faults of the run are over. */
+/**
+ * Waits for a delivery's delay. An injected delay is checked every second, and ends early when the run's
+ * faults have ended.
+ */
 async function waitBeforeAttempt(delivery: Delivery): Promise<void> {
   const { kernel } = program();
   while (delivery.wait > 0 && (delivery.reason === 'failed' || !isRecovering())) {
@@ -174,7 +182,10 @@ async function waitBeforeAttempt(delivery: Delivery): Promise<void> {
   }
 }
 
-/** `charge.succeeded evt_3`; empty if the event has neither a type nor an id. */
+/**
+ * Returns an event's label, such as `charge.succeeded evt_3`, or an empty string if it has neither a type nor
+ * an id.
+ */
 function nameOf(event: unknown): string {
   const { type, id } = Object(event) as { readonly type?: unknown; readonly id?: unknown };
   return [type, id].filter((part) => typeof part === 'string' || typeof part === 'number').join(' ');

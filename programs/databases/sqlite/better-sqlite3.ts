@@ -171,8 +171,8 @@ class NativeDatabase {
     return {
       name,
       count,
-      reading: { integer: isSafe ? (value: bigint) => value : Number, blob: (bytes: Buffer) => bytes },
-      unfit: (failure: ConversionFailure) =>
+      converters: { integer: isSafe ? (value: bigint) => value : Number, blob: (bytes: Buffer) => bytes },
+      conversionError: (failure: ConversionFailure) =>
         failure === 'size'
           ? new RangeError(`${returned} a bigint that was too big`)
           : new TypeError(`${returned} an invalid value`),

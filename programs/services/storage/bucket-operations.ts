@@ -1,15 +1,15 @@
 import type { RefuseParameter } from '../not-simulated.ts';
 import type { ServiceAnswer } from '../routes.ts';
-import type { Stored } from './objects.ts';
+import type { StoredObject } from './objects.ts';
 import { checksumError } from './request.ts';
-import type { Request } from './request.ts';
+import type { StorageRequest } from './request.ts';
 import { textsOf, xmlError, xmlResponse } from './xml.ts';
 
 /** The maximum number of keys in one page of a listing, and in one DeleteObjects request. */
 const MAX_KEYS = 1000;
 
 /** Handles S3's ListObjectsV2 operation. */
-export function listObjects({ objects, bucket, query }: Request): ServiceAnswer {
+export function listObjects({ objects, bucket, query }: StorageRequest): ServiceAnswer {
   const { prefix = '', delimiter = '', 'continuation-token': token, 'start-after': after = '' } = query;
   const maxKeys = Number(query['max-keys'] ?? MAX_KEYS);
   if (!Number.isInteger(maxKeys) || maxKeys < 0)
@@ -17,7 +17,7 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
   const encodeKey = (key: string): string =>
     query['encoding-type'] === 'url' ? encodeURIComponent(key).replaceAll('%2F', '/') : key;
   /** The listed objects by key. The value is null for a common prefix. */
-  const entries = new Map<string, Stored | null>();
+  const entries = new Map<string, StoredObject | null>();
   for (const [name, stored] of objects.startingWith(`${bucket}/${prefix}`)) {
     const key = name.slice(bucket.length + 1);
     const end = delimiter === '' ? -1 : key.indexOf(delimiter, prefix.length);
@@ -51,7 +51,7 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
 }
 
 /** Handles S3's DeleteObjects operation. */
-export function deleteObjects(request: Request, refuse: RefuseParameter): ServiceAnswer {
+export function deleteObjects(request: StorageRequest, refuse: RefuseParameter): ServiceAnswer {
   const xml = request.payload.toString();
   for (const element of ['VersionId', 'ETag', 'LastModifiedTime', 'Size'])
     if (textsOf(xml, element).length > 0) refuse(element);

@@ -1,16 +1,16 @@
 import type { ServiceAnswer } from '../routes.ts';
-import type { Stored } from './objects.ts';
-import type { Request } from './request.ts';
+import type { StoredObject } from './objects.ts';
+import type { StorageRequest } from './request.ts';
 import { xmlError } from './xml.ts';
 
-/** The response for a missing object. */
+/** Returns the error response for a missing object. */
 export const noSuchKey = (): ServiceAnswer => xmlError(404, 'NoSuchKey', 'There is no such key.');
 
-/** The response for a condition that does not hold. */
+/** Returns the error response for a failed precondition. */
 export const preconditionFailed = (): ServiceAnswer =>
   xmlError(412, 'PreconditionFailed', 'A condition of the request does not hold.');
 
-/** Whether a list of entity tags, with or without quotes, has this one. */
+/** Whether a comma-separated list of entity tags, with or without quotes, matches `etag`. */
 export function matches(condition: string, etag: string): boolean {
   return condition.split(',').some((tag) => ['*', etag, etag.slice(1, -1)].includes(tag.trim()));
 }
@@ -18,11 +18,11 @@ export function matches(condition: string, etag: string): boolean {
 /**
  * Evaluates the conditions of a read in the order of RFC 9110, section 13.2.2.
  *
- * @param prefix of the headers' names; a copy has one for its source
+ * @param prefix the prefix of the header names, which a copy uses for the conditions on its source
  */
 export function evaluateReadConditions(
-  { headers }: Request,
-  { etag, modified }: Stored,
+  { headers }: StorageRequest,
+  { etag, modified }: StoredObject,
   prefix = '',
 ): 'holds' | 'failed' | 'not-modified' {
   const [match, noneMatch] = [headers[`${prefix}if-match`], headers[`${prefix}if-none-match`]];
@@ -35,8 +35,13 @@ export function evaluateReadConditions(
   return 'holds';
 }
 
-/** Stores an object if the request's conditions hold. Returns the error otherwise. */
-export function writeIfAllowed(request: Request, stored: Omit<Stored, 'modified'>): ServiceAnswer | null {
+/**
+ * Stores an object and returns null if the request's conditions hold. Otherwise returns the error response.
+ */
+export function writeIfAllowed(
+  request: StorageRequest,
+  stored: Omit<StoredObject, 'modified'>,
+): ServiceAnswer | null {
   const { objects, name, now, headers } = request;
   const { 'if-match': match, 'if-none-match': noneMatch } = headers;
   const before = objects.get(name);

@@ -4,7 +4,7 @@ import { matches, writeIfAllowed } from './conditions.ts';
 import { etagOf } from './objects.ts';
 import type { Upload } from './objects.ts';
 import { checksumError, storedHeadersOf } from './request.ts';
-import type { Request } from './request.ts';
+import type { StorageRequest } from './request.ts';
 import { textsOf, xmlError, xmlResponse } from './xml.ts';
 
 const MIN_PART_BYTES = 5 * 1024 * 1024;
@@ -12,16 +12,16 @@ const MAX_PART_NUMBER = 10_000;
 
 const noSuchUpload = (): ServiceAnswer => xmlError(404, 'NoSuchUpload', 'There is no such upload.');
 
-/** CreateMultipartUpload */
-export function createUpload(request: Request): ServiceAnswer {
+/** Handles S3's CreateMultipartUpload operation. */
+export function createUpload(request: StorageRequest): ServiceAnswer {
   const { objects, bucket, key, name } = request;
   const id = request.id('upload');
   objects.uploads.set(id, { name, headers: storedHeadersOf(request), parts: new Map(), completed: null });
   return xmlResponse('InitiateMultipartUploadResult', { Bucket: bucket, Key: key, UploadId: id });
 }
 
-/** UploadPart */
-export function uploadPart(request: Request): ServiceAnswer {
+/** Handles S3's UploadPart operation. */
+export function uploadPart(request: StorageRequest): ServiceAnswer {
   const upload = uploadOf(request);
   if (upload?.completed !== null) return noSuchUpload();
   const number = Number(request.query['partNumber']);
@@ -33,8 +33,11 @@ export function uploadPart(request: Request): ServiceAnswer {
   return { headers: { etag: etagOf(request.payload) } };
 }
 
-/** CompleteMultipartUpload. A repetition with the same parts succeeds, so that a client can retry after a lost response. */
-export function completeUpload(request: Request): ServiceAnswer {
+/**
+ * Handles S3's CompleteMultipartUpload operation. Repeating it with the same parts succeeds, so that a client
+ * can retry after a lost response.
+ */
+export function completeUpload(request: StorageRequest): ServiceAnswer {
   const upload = uploadOf(request);
   if (upload === undefined) return noSuchUpload();
   const xml = request.payload.toString();
@@ -65,18 +68,18 @@ export function completeUpload(request: Request): ServiceAnswer {
   return completionResponse(request, etag);
 }
 
-/** AbortMultipartUpload */
-export function abortUpload(request: Request): ServiceAnswer {
+/** Handles S3's AbortMultipartUpload operation. */
+export function abortUpload(request: StorageRequest): ServiceAnswer {
   if (uploadOf(request)?.completed !== null) return noSuchUpload();
   request.objects.uploads.delete(request.query['uploadId'] ?? '');
   return { status: 204 };
 }
 
-function uploadOf({ objects, query, name }: Request): Upload | undefined {
+function uploadOf({ objects, query, name }: StorageRequest): Upload | undefined {
   const upload = objects.uploads.get(query['uploadId'] ?? '');
   return upload?.name === name ? upload : undefined;
 }
 
-function completionResponse({ bucket, key }: Request, etag: string): ServiceAnswer {
+function completionResponse({ bucket, key }: StorageRequest, etag: string): ServiceAnswer {
   return xmlResponse('CompleteMultipartUploadResult', { Bucket: bucket, Key: key, ETag: etag });
 }

@@ -9,14 +9,14 @@ import {
 } from './conditions.ts';
 import { etagOf } from './objects.ts';
 import { checksumError, storedHeadersOf } from './request.ts';
-import type { Request } from './request.ts';
+import type { StorageRequest } from './request.ts';
 import { xmlError, xmlResponse } from './xml.ts';
 
-/** Query parameters such as `response-content-type` override a header of the response. */
+/** The prefix of query parameters, such as `response-content-type`, that override a response header. */
 const OVERRIDE = 'response-';
 
-/** PutObject and CopyObject */
-export function putObject(request: Request): ServiceAnswer {
+/** Handles S3's PutObject and CopyObject operations. */
+export function putObject(request: StorageRequest): ServiceAnswer {
   const source = request.headers['x-amz-copy-source'];
   if (source !== undefined) return copyObject(request, unescape(source).replace(/^\//, ''));
   const { payload: bytes } = request;
@@ -27,7 +27,7 @@ export function putObject(request: Request): ServiceAnswer {
   );
 }
 
-function copyObject(request: Request, source: string): ServiceAnswer {
+function copyObject(request: StorageRequest, source: string): ServiceAnswer {
   const { objects, headers, name, now } = request;
   const original = objects.get(source);
   if (original === undefined) return noSuchKey();
@@ -46,8 +46,8 @@ function copyObject(request: Request, source: string): ServiceAnswer {
   );
 }
 
-/** GetObject and HeadObject */
-export function getObject(request: Request): ServiceAnswer {
+/** Handles S3's GetObject and HeadObject operations. */
+export function getObject(request: StorageRequest): ServiceAnswer {
   const stored = request.objects.get(request.name);
   if (stored === undefined) return noSuchKey();
   const { bytes, etag, modified } = stored;
@@ -75,8 +75,8 @@ export function getObject(request: Request): ServiceAnswer {
   return { status: 206, headers: { ...headers, 'content-range': range }, body: part };
 }
 
-/** DeleteObject */
-export function deleteObject({ objects, name, headers }: Request): ServiceAnswer {
+/** Handles S3's DeleteObject operation. */
+export function deleteObject({ objects, name, headers }: StorageRequest): ServiceAnswer {
   const etag = objects.get(name)?.etag;
   if (etag !== undefined && !matches(headers['if-match'] ?? '*', etag)) return preconditionFailed();
   objects.delete(name);

@@ -1,61 +1,64 @@
 import { createHash } from 'node:crypto';
 import type { StorageState } from './storage-state.ts';
 
-/** An object with its content. */
-export interface Stored {
+/** A stored S3 object, with its content. */
+export interface StoredObject {
   readonly bytes: Buffer;
   readonly etag: string;
-  /** In milliseconds since 1970. */
+  /** The time of the last write, in milliseconds since the Unix epoch. */
   readonly modified: number;
-  /** Those that it was written with, and is read with. */
+  /** The headers that were stored with the object, and are returned when it is read. */
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** An object that is written in parts. */
+/** A multipart upload. */
 export interface Upload {
   readonly name: string;
-  readonly headers: Stored['headers'];
+  readonly headers: StoredObject['headers'];
   readonly parts: Map<number, Buffer>;
-  /** The request that completed it, and the result; null while it is open. */
+  /** The part list and ETag with which the upload was completed, or null while it is open. */
   completed: { readonly partList: string; readonly etag: string } | null;
 }
 
 const MAX_TEXT_LENGTH = 1000;
 
-const stores = new WeakMap<StorageState, Objects>();
+const stores = new WeakMap<StorageState, ObjectStore>();
 
-/** The contents that belong to a state, which would be too large for properties and traces. */
-export class Objects {
+/**
+ * Holds the full contents of the objects outside the service's state, because they would be too large for
+ * properties and traces.
+ */
+export class ObjectStore {
   readonly uploads = new Map<string, Upload>();
   private readonly state: StorageState;
-  private readonly stored = new Map<string, Stored>();
+  private readonly stored = new Map<string, StoredObject>();
 
   private constructor(state: StorageState) {
     this.state = state;
-    // A restored state has no binary contents: they keep only their size.
+    // A restored state has only the size of binary contents, so they are filled with zeros.
     for (const [name, { size, etag, text }] of Object.entries(state.objects)) {
       const bytes = text === undefined ? Buffer.alloc(size) : Buffer.from(text);
       this.stored.set(name, { bytes, etag, modified: 0, headers: {} });
     }
   }
 
-  static of(state: StorageState): Objects {
-    const objects = stores.get(state) ?? new Objects(state);
+  static of(state: StorageState): ObjectStore {
+    const objects = stores.get(state) ?? new ObjectStore(state);
     stores.set(state, objects);
     return objects;
   }
 
-  get(name: string): Stored | undefined {
+  get(name: string): StoredObject | undefined {
     return this.stored.get(name);
   }
 
-  /** In the order of their names. */
-  startingWith(prefix: string): readonly (readonly [string, Stored])[] {
+  /** Returns the objects whose names start with a prefix, sorted by name. */
+  startingWith(prefix: string): readonly (readonly [string, StoredObject])[] {
     const found = [...this.stored].filter(([name]) => name.startsWith(prefix));
     return found.sort(([a], [b]) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
   }
 
-  put(name: string, stored: Stored): void {
+  put(name: string, stored: StoredObject): void {
     const { bytes, etag } = stored;
     const text = bytes.length <= MAX_TEXT_LENGTH ? bytes.toString() : '\0';
     this.stored.set(name, stored);
@@ -68,7 +71,7 @@ export class Objects {
   }
 }
 
-/** The tag of a content, in quotes. */
+/** Returns the ETag of a content: its MD5 digest, in quotes. */
 export function etagOf(bytes: Buffer): string {
   return `"${createHash('md5').update(bytes).digest('hex')}"`;
 }

@@ -1,17 +1,17 @@
 import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import type { ServiceAnswer, ServiceRequest } from '../routes.ts';
-import type { Objects, Stored } from './objects.ts';
+import type { ObjectStore, StoredObject } from './objects.ts';
 import type { StorageState } from './storage-state.ts';
 import { xmlError } from './xml.ts';
 
 /** A request for a bucket, or for an object in it. */
-export interface Request extends ServiceRequest<StorageState> {
-  readonly objects: Objects;
+export interface StorageRequest extends ServiceRequest<StorageState> {
+  readonly objects: ObjectStore;
   readonly bucket: string;
-  /** Empty in a request for the bucket itself. */
+  /** The object's key. Empty in a request for the bucket itself. */
   readonly key: string;
-  /** `bucket/key` */
+  /** The object's full name: `bucket/key`. */
   readonly name: string;
   /** The body without the framing of `aws-chunked`. */
   readonly payload: Buffer;
@@ -21,7 +21,7 @@ const STORED_HEADER = /^(content-(type|disposition|language)|cache-control|expir
 
 const hash = (algorithm: string) => (bytes: Buffer) => createHash(algorithm).update(bytes).digest();
 
-/** By the header that states the checksum. */
+/** The checksum functions, keyed by the header that carries the checksum. */
 const CHECKSUMS: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
   'content-md5': hash('md5'),
   'x-amz-checksum-sha1': hash('sha1'),
@@ -47,15 +47,15 @@ export function payloadOf({ bytes, headers }: ServiceRequest): Buffer {
   }
 }
 
-/** The headers that are stored with an object. */
-export function storedHeadersOf({ headers }: Request): Stored['headers'] {
+/** Returns the request headers that are stored with an object. */
+export function storedHeadersOf({ headers }: StorageRequest): StoredObject['headers'] {
   const encoding = headers['content-encoding']?.replace(/,?\s*aws-chunked,?\s*/, '') ?? '';
   const stored = Object.entries(headers).filter(([name]) => STORED_HEADER.test(name));
   return { ...Object.fromEntries(stored), ...(encoding !== '' && { 'content-encoding': encoding }) };
 }
 
-/** The error for a checksum header that does not match the payload; null if all match. */
-export function checksumError({ headers, payload }: Request): ServiceAnswer | null {
+/** Returns the error response for a checksum header that does not match the payload, or null if all match. */
+export function checksumError({ headers, payload }: StorageRequest): ServiceAnswer | null {
   for (const [name, checksumOf] of Object.entries(CHECKSUMS)) {
     const stated = headers[name];
     if (stated === undefined) continue;

@@ -11,7 +11,7 @@ const ETAG = etagOf(Buffer.from('x'));
 const BEFORE = 'Wed, 31 Dec 2025 23:59:59 GMT';
 const WRITTEN = 'Thu, 01 Jan 2026 00:00:00 GMT';
 
-/** A storage with the object `b/a`, written half a second after {@link WRITTEN}. */
+/** Creates a storage mock with the object `b/a`, written half a second after {@link WRITTEN}. */
 function storage(ignored: string[] = []) {
   const mock = routeCaller<StorageState>(storageRoutes(parameterRefusal('test', ignored)), { objects: {} });
   mock.now += 500;
@@ -59,7 +59,7 @@ it.each([
   [0, 'MalformedXML'],
   [1000, 200],
   [1001, 'MalformedXML'],
-])('deletes %i keys', (count, expected) => {
+])('handles a request to delete %i keys', (count, expected) => {
   const { outcome, state } = storage();
   expect(outcome('POST /b?delete', '<Object><Key>a</Key></Object>'.repeat(count))).toBe(expected);
   expect('b/a' in state.objects).toBe(expected !== 200);
@@ -83,7 +83,7 @@ it.each<[string, Record<string, string>, string]>([
   ['PUT /b/a', { 'x-amz-storage-class': 'GLACIER' }, 'x-amz-storage-class'],
   ['PUT /b/a', { 'x-amz-object-lock-mode': 'COMPLIANCE' }, 'x-amz-object-lock-mode'],
   ['GET /b/a?partNumber=2', {}, 'partNumber'],
-])('names what is unimplemented in %s %j, unless it is ignored', (line, headers, parameter) => {
+])('reports the unimplemented parameter in %s %j, unless it is ignored', (line, headers, parameter) => {
   expect(() => storage().call(line, '', headers)).toThrow(expect.objectContaining({ parameter }));
   expect(storage([parameter]).outcome(line, '', headers)).toBe(200);
 });
@@ -111,7 +111,7 @@ describe('a multipart upload', () => {
     expect(state.objects).not.toHaveProperty(['b/big']);
   });
 
-  it('accepts the same completion again, without writing again, and nothing else', () => {
+  it('accepts a repeated completion without writing again, and rejects any other', () => {
     const { complete, part, call, outcome, state } = upload();
     expect(complete([1])).toBe(200);
     call('PUT /b/big', 'newer');

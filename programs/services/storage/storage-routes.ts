@@ -3,17 +3,20 @@ import type { Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { deleteObjects, listObjects } from './bucket-operations.ts';
 import { abortUpload, completeUpload, createUpload, uploadPart } from './multipart.ts';
 import { deleteObject, getObject, putObject } from './object-operations.ts';
-import { Objects } from './objects.ts';
+import { ObjectStore } from './objects.ts';
 import { hasExpired, payloadOf } from './request.ts';
-import type { Request } from './request.ts';
+import type { StorageRequest } from './request.ts';
 import type { StorageState } from './storage-state.ts';
 import { xmlError } from './xml.ts';
 
-/** Query parameters that select no operation: those of presigned URLs, and those of the operations here. */
+/**
+ * Matches query parameters that do not select an operation: those of presigned URLs, and the arguments of the
+ * implemented operations.
+ */
 const PLAIN_PARAMETER =
   /^(x-id|x-amz-.*|response-.*|prefix|delimiter|max-keys|continuation-token|start-after|encoding-type|fetch-owner|partNumber)$/i;
 
-/** Headers that would change the result of this request or a later one. */
+/** Matches unimplemented headers that would change the result of this request or a later one. */
 const UNIMPLEMENTED_HEADER =
   /^x-amz-(write-offset-bytes|if-match-.*|mp-object-size|object-lock-.*|(copy-source-)?server-side-encryption-customer-algorithm)$/;
 
@@ -22,8 +25,10 @@ const ARCHIVES = ['GLACIER', 'DEEP_ARCHIVE'];
 
 const MAX_KEY_BYTES = 1024;
 
-/** By method, resource, and the query parameter that selects the operation. */
-const OPERATIONS: Readonly<Record<string, (request: Request, refuse: RefuseParameter) => ServiceAnswer>> = {
+/** The operations, keyed by method, resource type and the query parameter that selects the operation. */
+const OPERATIONS: Readonly<
+  Record<string, (request: StorageRequest, refuse: RefuseParameter) => ServiceAnswer>
+> = {
   'PUT bucket': () => ({}),
   'HEAD bucket': () => ({}),
   'GET bucket list-type': listObjects,
@@ -51,7 +56,10 @@ function refuseUnimplemented({ method, headers, query }: ServiceRequest, refuse:
   if (method !== 'PUT' && 'partNumber' in query) refuse('partNumber');
 }
 
-/** The bucket is the start of the host name, as in `invoices.s3.amazonaws.com`, or else of the path. */
+/**
+ * Dispatches a request to its operation. The bucket is taken from the host name, as in
+ * `invoices.s3.amazonaws.com`, or else from the start of the path.
+ */
 function route(request: ServiceRequest<StorageState>, refuse: RefuseParameter): ServiceAnswer {
   const { method, headers, params, query, state } = request;
   const [, ofHost] = /^(.+)\.s3[.-]/.exec(headers['host'] ?? '') ?? [];
@@ -68,11 +76,11 @@ function route(request: ServiceRequest<StorageState>, refuse: RefuseParameter): 
   if (hasExpired(request)) return xmlError(403, 'AccessDenied', 'The presigned URL has expired.');
   if (Buffer.byteLength(key) > MAX_KEY_BYTES)
     return xmlError(400, 'KeyTooLongError', `A key has at most ${MAX_KEY_BYTES} bytes.`);
-  const target = { objects: Objects.of(state), bucket, key, name: `${bucket}/${key}` };
+  const target = { objects: ObjectStore.of(state), bucket, key, name: `${bucket}/${key}` };
   return operation({ ...request, ...target, payload: payloadOf(request) }, refuse);
 }
 
-/** The part of S3's API that reads and writes objects. */
+/** Returns the routes for the part of S3's API that reads and writes objects. */
 export function storageRoutes(refuse: RefuseParameter): Routes<StorageState> {
   return Object.fromEntries(
     ['GET', 'HEAD', 'PUT', 'POST', 'DELETE'].map((method) => [

@@ -1,6 +1,6 @@
 import type { ServiceAnswer } from '../routes.ts';
 
-/** Elements by name. A list repeats its element, and undefined leaves it out. */
+/** XML elements by name. An array repeats its element, and undefined omits it. */
 export interface Elements {
   readonly [name: string]: string | number | boolean | undefined | readonly Elements[];
 }
@@ -19,18 +19,18 @@ function serializeElements(elements: Elements): string {
   return all.join('');
 }
 
-/** An answer with one element. */
+/** Returns an XML response with the given root element. */
 export function xmlResponse(name: string, elements: Elements, status = 200): ServiceAnswer {
   const body = `<?xml version="1.0" encoding="UTF-8"?>${serializeElements({ [name]: [elements] })}`;
   return { status, headers: { 'content-type': 'application/xml' }, body };
 }
 
-/** An error, as clients of S3 read it. */
+/** Returns an error response in S3's XML format. */
 export function xmlError(status: number, code: string, message: string): ServiceAnswer {
   return xmlResponse('Error', { Code: code, Message: message }, status);
 }
 
-/** The texts of all elements with this name. */
+/** Returns the text content of all elements with the given name. */
 export function textsOf(xml: string, name: string): readonly string[] {
   return [...xml.matchAll(new RegExp(`<${name}>([^<]*)</${name}>`, 'g'))].map(([, text = '']) =>
     text.replace(/&(#?)(\w+);/g, (whole, isCode: string, entity: string) =>

@@ -2,12 +2,12 @@ import { serializeResponse, parseBody } from '../content.ts';
 import { Router } from '../routes.ts';
 import type { Routes } from '../routes.ts';
 
-/** A mock without a simulation. */
+/** A mock service whose routes are called directly, without a simulation. */
 export interface RouteCaller<State> {
   readonly state: State;
   now: number;
   readonly webhooks: unknown[];
-  /** `line`: `'GET /v1/charges?limit=2'` */
+  /** Calls the route for a request line such as `'GET /v1/charges?limit=2'`. */
   readonly call: (
     line: string,
     body?: string | Buffer,

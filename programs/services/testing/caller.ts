@@ -1,18 +1,18 @@
 import { createServer } from 'node:http';
 
-/** A program that uses services, and takes their webhooks. */
+/** A test program that calls services and receives their webhooks. */
 
-/** The webhooks that have come, with the whole seconds since its start. */
+/** The webhooks received, each with the whole seconds since the program started. */
 export const hooks: { readonly id: string; readonly at: number }[] = [];
 const start = Date.now();
 let failures = 0;
 
-/** It answers so many webhooks with 500. */
+/** Makes the program respond to the next `times` webhooks with 500. */
 export function fail(times: number): void {
   failures = times;
 }
 
-/** The status, the headers and the body of an answer, or why there is none. */
+/** Sends a request. Returns the response's status, headers and body, or the reason why there is none. */
 export async function ask(url: string, options: RequestInit = {}): Promise<object> {
   try {
     const response = await fetch(url, { ...options, signal: AbortSignal.timeout(15_000) });

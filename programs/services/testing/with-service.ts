@@ -4,18 +4,18 @@ import { program } from '../../runtime/program.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';
 
-/** What the caller has got. */
-export interface Got {
+/** The response or error that the calling program received. */
+export interface CallResult {
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
   readonly error?: string;
 }
 
-/** Has the caller make a request. */
-export type Ask = (url: string, options?: RequestInit) => Promise<Got>;
+/** Makes the calling program send a request. */
+export type SendRequest = (url: string, options?: RequestInit) => Promise<CallResult>;
 
-/** A program that exports `ask` and `fail`, and whose state has the webhooks that it has got. */
+/** A program that exports `ask` and `fail`, and whose state lists the webhooks that it has received. */
 export const caller = program(fileURLToPath(new URL('caller.ts', import.meta.url)), {
   state: ({ hooks }: { hooks: unknown }) => ({ hooks }),
 });
@@ -23,17 +23,20 @@ export const caller = program(fileURLToPath(new URL('caller.ts', import.meta.url
 /** Runs a script with the nodes `api` and `shop`. */
 export async function withService(
   service: ProgramProcess,
-  script: (ask: Ask, world: ScriptWorld) => Promise<void>,
+  script: (ask: SendRequest, world: ScriptWorld) => Promise<void>,
   seed = 1,
 ): Promise<void> {
   await simulate(seed, async (world) => {
     await world.start('api', service);
     await world.start('shop', caller);
-    await script(async (url, options = {}) => (await world.call('shop', 'ask', url, options)) as Got, world);
+    await script(
+      async (url, options = {}) => (await world.call('shop', 'ask', url, options)) as CallResult,
+      world,
+    );
   });
 }
 
-/** The options of a request with JSON. */
+/** Returns the options for a POST request with a JSON body. */
 export function post(json: unknown, headers: Readonly<Record<string, string>> = {}): RequestInit {
   return {
     method: 'POST',

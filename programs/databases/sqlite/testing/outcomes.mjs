@@ -1,7 +1,7 @@
 /** Returns the result or the error of a call, in a form that JSON can represent. */
 export function outcomeOf(call) {
   try {
-    return shown(call());
+    return toJson(call());
   } catch (error) {
     return errorIn(error);
   }
@@ -12,13 +12,13 @@ function errorIn({ name, code, message, errcode, errstr }) {
 }
 
 /** Converts a value to JSON, describing the parts that JSON would drop. */
-function shown(value) {
+function toJson(value) {
   if (value === undefined) return 'undefined';
   if (typeof value === 'bigint') return `${value}n`;
   if (value instanceof Uint8Array) return `${value.constructor.name} ${[...value]}`;
-  if (Array.isArray(value)) return value.map(shown);
+  if (Array.isArray(value)) return value.map(toJson);
   if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([name, field]) => [name, shown(field)]);
+  const fields = Object.entries(value).map(([name, field]) => [name, toJson(field)]);
   return {
     ...(Object.getPrototypeOf(value) === null ? {} : { like: 'an object' }),
     ...Object.fromEntries(fields),
@@ -30,7 +30,7 @@ export async function outcomesOf(calls) {
   const outcomes = {};
   for (const [name, call] of Object.entries(calls)) {
     try {
-      outcomes[name] = shown(await call());
+      outcomes[name] = toJson(await call());
     } catch (error) {
       outcomes[name] = errorIn(error);
     }
