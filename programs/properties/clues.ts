@@ -8,7 +8,7 @@ import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
 import { runningPrograms } from './running-nodes.ts';
-import { SilenceDetector } from './silences.ts';
+import { SilenceDetector } from './silence-detector.ts';
 import { waitsIn } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
 

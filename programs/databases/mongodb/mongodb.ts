@@ -10,7 +10,7 @@ import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';
 import { AdminClient } from './admin-client.ts';
 import { dataAccess } from './data-access.ts';
-import { MongoMemberProtocol } from './member.ts';
+import { MongoMemberProtocol } from './member-protocol.ts';
 import { PORT } from './protocol.ts';
 import type { MongodbQuery } from './query.ts';
 import { buildTemplate, mongoLauncher } from './template.ts';

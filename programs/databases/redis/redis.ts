@@ -11,7 +11,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { ServerNodes } from '../shared/server/server-nodes.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import { RedisMachine } from './machine.ts';
-import { StateObserver } from './observer.ts';
+import { StateObserver } from './state-observer.ts';
 import { PORT, isFollowed, replicatedNodes } from './replication.ts';
 import type { FollowsRedis } from './replication.ts';
 import { RedisServerFactory } from './server.ts';

@@ -9,8 +9,8 @@ import { commandAction } from './command-action.ts';
 import type { CommandTable } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import { findRedisServer } from './installation.ts';
-import { StateObserver } from './observer.ts';
-import type { ObservedServer } from './observer.ts';
+import { StateObserver } from './state-observer.ts';
+import type { ObservedServer } from './state-observer.ts';
 
 /** The port of a Redis server. */
 export const PORT = 6379;
