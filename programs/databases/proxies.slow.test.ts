@@ -47,7 +47,7 @@ it('lets HAProxy balance requests, and remove a server while its health checks f
   }));
 
 it.each([
-  [pgbouncer({ to: 'bd' }), "to is 'bd', which is no other node"],
+  [pgbouncer({ to: 'bd' }), "to is 'bd', which is not another node"],
   [pgbouncer({ to: 'db', settings: { no_such: 1 } }), /does not start: .*no_such/],
   [postgres({ replicaOf: 'bd' }), "replicaOf is 'bd'"],
 ])(

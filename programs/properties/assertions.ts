@@ -28,7 +28,7 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
         others: [],
         message: `Assertion failed: ${note.sentence}`,
         expected: note.sentence,
-        seen: `the opposite${details}`,
+        seen: `the assertion is false${details}`,
       });
     },
   }),

@@ -27,7 +27,7 @@ export function backlogs(): RunObserver<ProcessTypes> {
       }),
     ],
     findings() {
-      const text = `${nodes.join(', ')} still worked off a backlog of requests when the run ended`;
+      const text = `${nodes.join(', ')} still had a backlog of requests when the run ended`;
       return nodes.length === 0 ? {} : { findings: [{ kind: 'backlog', subjects: nodes, text }] };
     },
   };

@@ -17,17 +17,17 @@ export function serve(ports: Iterable<number>, handle: (request: ReceivedRequest
     request.on('end', () => {
       const { method = '', url: target = '' } = request;
       const headers = request.headers as Readonly<Record<string, string>>;
-      const { response: answer, after } = handle({ method, target, headers, bytes: Buffer.concat(chunks) });
+      const { response: reply, after } = handle({ method, target, headers, bytes: Buffer.concat(chunks) });
       const send = (): void => {
         const connection = connections.get(request.socket);
         if (connection?.destroyed !== false) return;
-        if (answer === null) {
+        if (reply === null) {
           connection.resetAndDestroy();
           return;
         }
-        response.statusCode = answer.status;
-        for (const [name, value] of Object.entries(answer.headers)) response.setHeader(name, value);
-        response.end(answer.bytes);
+        response.statusCode = reply.status;
+        for (const [name, value] of Object.entries(reply.headers)) response.setHeader(name, value);
+        response.end(reply.bytes);
       };
       if (after === 0) send();
       else kernel.after(after, send);

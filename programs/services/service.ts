@@ -187,7 +187,7 @@ export class Service<State> {
     }
     if (program().kernel.now < known.doneAt) {
       trace(`rejects ${name}: the request with the idempotency key ${shorten(key)} is still in progress`);
-      const message = 'A request with this idempotency key is still under way.';
+      const message = 'A request with this idempotency key is still in progress.';
       return this.refusalResponse({ reason: 'keyInUse', status: 409, message });
     }
     trace(`knows the idempotency key ${shorten(key)}, and replays its response to ${name}`);

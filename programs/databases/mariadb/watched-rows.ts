@@ -46,6 +46,6 @@ async function select(session: AdminSession, query: string): Promise<readonly Ro
   if (error?.code === ER_NO_SUCH_TABLE) return { cause: 'missing', message: error.message };
   if (error?.code === ER_LOCK_WAIT_TIMEOUT)
     return { cause: 'locked', message: 'a client has locked one of its tables' };
-  const problem = error?.message ?? (response === null ? 'it blocks' : 'it is no SELECT');
+  const problem = error?.message ?? (response === null ? 'it blocks' : 'it is not a SELECT');
   throw new ProgramError(`database query, '${query}': ${problem}`, null);
 }

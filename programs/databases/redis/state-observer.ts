@@ -43,7 +43,7 @@ export class StateObserver {
     for (const [, command] of this.state) {
       if (known.isReadOnly(command.trim().split(/\s+/))) continue;
       throw new ProgramError(
-        `the state of a database, '${command}': only commands that read are allowed, such as GET, LRANGE or EVAL_RO`,
+        `Redis state command '${command}': only commands that read are allowed, such as GET, LRANGE or EVAL_RO`,
         null,
       );
     }
@@ -85,7 +85,7 @@ export class StateObserver {
       this.state.map(([name, command], at) => {
         const value = state[at] ?? null;
         if (!(value instanceof ErrorReply)) return [name, jsonOf(value)];
-        throw new ProgramError(`the state of a database, '${command}': ${value.message}`, null);
+        throw new ProgramError(`Redis state command '${command}': ${value.message}`, null);
       }),
     );
   }

@@ -150,7 +150,7 @@ export class Library {
       if (kind !== 'function') continue;
       // File access goes through the custom VFS, so most system calls are never made.
       const missing = (): never => {
-        throw new Error(`SQLite has called ${name}, which it is not given.`);
+        throw new Error(`SQLite has called ${name}, which is not provided.`);
       };
       (given[module] ??= {})[name] = own[name] ?? missing;
     }

@@ -127,7 +127,7 @@ function* operationsIn(
       if (METHODS.includes(method)) yield { method, path, item, operation: operation.dereference() };
       else if (method === 'additionalOperations')
         for (const [name, other] of operation.fields()) {
-          if (!/^[a-z]+(-[a-z]+)*$/i.test(name)) throw other.programError(`'${name}' is no HTTP method`);
+          if (!/^[a-z]+(-[a-z]+)*$/i.test(name)) throw other.programError(`'${name}' is not an HTTP method`);
           yield { method: name.toLowerCase(), path, item, operation: other.dereference() };
         }
       else if (!PATH_ITEM_FIELDS.includes(method) && !method.startsWith('x-'))

@@ -73,7 +73,7 @@ export function priceOf(request: PaymentRequest): { readonly amount: number; rea
   const amount = amountOf(request, 'amount');
   const currency = required(request, 'currency').toLowerCase();
   if (!/^[a-z]{3}$/.test(currency))
-    throw invalidRequestError('parameter_invalid', `${currency} is no ISO currency code.`, 'currency');
+    throw invalidRequestError('parameter_invalid', `${currency} is not an ISO currency code.`, 'currency');
   const min = MIN_AMOUNTS.get(currency);
   if (min !== undefined && amount < min)
     throw invalidRequestError(

@@ -77,7 +77,7 @@ export class Cluster {
     const origin = memberAt(program, nodes.indexOf(primary)).origin?.();
     if (origin === undefined)
       throw new ConfigurationError(
-        `${program.name}: replicaOf must name a postgres() node that is no replica`,
+        `${program.name}: replicaOf must name a postgres() node that is not a replica`,
       );
     const ofRun = clusters.get(nodes) ?? new Map<string, Cluster>();
     const cluster = ofRun.get(primary) ?? new Cluster(origin.template, origin.watched);

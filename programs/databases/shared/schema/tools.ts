@@ -22,7 +22,7 @@ const drizzle: MigrationTool = (folder) => {
     const { entries } = JSON.parse(readText(folder, journal)) as { entries: readonly { tag: string }[] };
     names = entries.map(({ tag }) => `${tag}.sql`);
   } catch {
-    throw new ProgramError("this is no journal of Drizzle: JSON with a list 'entries'", {
+    throw new ProgramError("this is not a Drizzle journal, which is JSON with a list 'entries'", {
       file: join(folder.path, journal),
     });
   }

@@ -96,6 +96,6 @@ export function addressOfNode({ name, kernel }: RunningProgram, option: string, 
   if (at >= 0 && node !== name) return `10.0.0.${at + 1}`;
   const others = kernel.nodes.filter((each) => each !== name).join(', ');
   throw new ConfigurationError(
-    `${name}: ${option} is '${node}', which is no other node. The others: ${others}`,
+    `${name}: ${option} is '${node}', which is not another node. Other nodes: ${others}`,
   );
 }
