@@ -45,7 +45,7 @@ export function profileOfRun(
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = view.state(node);
     if (state === undefined || !isProgram(process)) continue;
-    const profile = process.observedBehaviour(state);
+    const profile = process.habits(state);
     for (const delay of profile.delays) delays.add(delay);
     if (profile.syncsFiles) syncing.push(name);
     if (profile.changesFiles === true) changing.push(name);

@@ -17,7 +17,7 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
    */
   load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
   /** Returns the behaviour that was observed of the program with this state, to which faults are tuned. */
-  observedBehaviour(state: unknown): ObservedBehaviour;
+  habits(state: unknown): ObservedBehaviour;
   /** Whether the program's module has finished evaluating, including top-level `await`, or the program has exited. */
   hasLoaded(state: unknown): boolean;
 }

@@ -153,7 +153,7 @@ export function createProgramProcess(
       code = { ...code, ...code.loaded?.() };
       return code.digest;
     },
-    observedBehaviour(state) {
+    habits(state) {
       const { timerLists, files, kernel, hasLoaded, exports, termination } = runningOf(state);
       // A module that awaits at its top level has declared its exports, but has not given them values yet.
       const declared = termination.exitCode === null && { functions: Object.keys(Object(exports) as object) };

@@ -12,7 +12,7 @@ export function explanationDocument({ usual, waits, open, realMs, ...rest }: Exp
     usual:
       usual === null
         ? null
-        : { startMs: usual.start / 1000, outageMs: usual.outage / 1000, answerMs: usual.latency / 1000 },
+        : { startMs: usual.start / 1000, outageMs: usual.outage / 1000, answerMs: usual.answer / 1000 },
     waits: [...waits.map(waitDocument), ...open.map((time) => ({ ...spanOf(time), because: null }))],
   };
 }

@@ -11,7 +11,7 @@ export interface Explanation {
    * The longest waits of clients without any fault. Null if nothing could have disturbed them, or if time ran
    * out before they were measured.
    */
-  readonly usual: { readonly start: Micros; readonly outage: Micros; readonly latency: Micros } | null;
+  readonly usual: { readonly start: Micros; readonly outage: Micros; readonly answer: Micros } | null;
   /**
    * The waits that were longer than without faults, and any long outage that needs no fault, the longest
    * first.

@@ -71,7 +71,7 @@ function formatOpen(time: OpenWait): string {
   return `${formatWait(time)}: the search did not finish`;
 }
 
-function formatUsual({ start, outage, latency }: NonNullable<Explanation['usual']>): string {
+function formatUsual({ start, outage, answer: latency }: NonNullable<Explanation['usual']>): string {
   if (start === Infinity) return 'even without faults, no client is served';
   return `without faults, the longest outage is ${durationOfMicros(outage)}, and the max latency is ${durationOfMicros(latency)}`;
 }

@@ -28,7 +28,7 @@ export function baselineOf(outcomes: readonly TrialOutcome[]): Baseline {
     const start = firstServedAt(waits);
     const outages = outagesIn(waits, end).filter(({ from }) => from >= start);
     const latencies = waits.filter(({ from, until }) => from >= start && until < end);
-    return { start, outage: maxLengthOf(outages), latency: maxLengthOf(latencies) };
+    return { start, outage: maxLengthOf(outages), answer: maxLengthOf(latencies) };
   });
   const worst = (of: keyof Baseline): Micros => Math.max(...each.map((baseline) => baseline[of]));
   return { start: worst('start'), outage: worst('outage'), answer: worst('answer') };
