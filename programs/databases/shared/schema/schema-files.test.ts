@@ -91,7 +91,7 @@ it.each<[files: string, message: string, culprit: string, contents?: Record<stri
   ['migration_lock.toml 1/migration.sql 1/more.sql', 'Prisma runs only', '1/more.sql'],
   ['0_a.sql 1_b.sql', 'does not list this file', '1_b.sql', journal('0_a')],
   ['0_a.sql', 'there is no such file', '1_b.sql', journal('0_a', '1_b')],
-  ['0_a.sql meta/_journal.json', 'no journal of Drizzle', 'meta/_journal.json'],
+  ['0_a.sql meta/_journal.json', 'not a Drizzle journal', 'meta/_journal.json'],
   ['', 'an archive of pg_dump', 'a.sql', { 'a.sql': 'PGDMP\0' }],
   ['', 'UTF-16 without a byte order mark', 'a.sql', { 'a.sql': Buffer.from('select 1', 'utf16le') }],
 ])('refuses %s: %s', (files, message, culprit, contents) => {
