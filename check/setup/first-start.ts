@@ -29,7 +29,7 @@ export function startOnce(system: DefinedSystem): Promise<FirstStart> {
     const logs = new LogCollector();
     let port = null as number | null;
     const onStep = (node: NodeIndex, _before: unknown, state: unknown): void => {
-      if (node === service) port ??= process.observedBehaviour(state).port ?? null;
+      if (node === service) port ??= process.habits(state).port ?? null;
     };
     let end = null as EndNote | null;
     const onNote = (node: NodeIndex, note: unknown): void => {

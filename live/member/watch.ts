@@ -28,13 +28,13 @@ export function watch<M extends MachineTypes>(
   let isOver = false;
   let unobserve = (): void => {};
   let seen: { readonly state: unknown } | null = null;
-  let last: { readonly answer: M['Answer'] } | { readonly error: string } | null = null;
+  let last: { readonly result: M['Answer'] } | { readonly error: string } | null = null;
 
   // The query runs immediately, because a streaming machine's state changes in place.
   const report = (state: unknown): void => {
     const before = last;
     try {
-      last = { answer: port.query(state) };
+      last = { result: port.query(state) };
     } catch (error) {
       last = { error: String(error) };
     }
@@ -45,7 +45,7 @@ export function watch<M extends MachineTypes>(
       if (isOver) return;
       if ('error' in latest) port.log(`the query of a watch has thrown: ${latest.error}`);
       // The result is cloned because it may be part of the state, which the program must not change.
-      else onChange(structuredClone(latest.answer));
+      else onChange(structuredClone(latest.result));
     });
   };
 

@@ -1,6 +1,6 @@
 import { propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
-import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
+import { RESPONSE_MEASURE_PREFIX, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { PROGRAM_ENDED_MESSAGE } from '../runtime/current.ts';
 import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
@@ -66,7 +66,7 @@ const requestsAnswered: PropertyFamily<ProcessTypes> = {
   monitor: (_view, report) => ({
     onRespond(_node, _id, response, origin) {
       if (origin >= 0) return;
-      report.share(`${ANSWERS_WITH}${responseKind(response)}`, 1, 1);
+      report.share(`${RESPONSE_MEASURE_PREFIX}${responseKind(response)}`, 1, 1);
       const isError = typeof response === 'object' && response !== null && 'error' in response;
       if (!isError) report.exercise(REQUESTS_ANSWERED);
     },

@@ -47,13 +47,13 @@ export function outageFaultLines({ fault }: Outage): string[] {
 export function clientTable(service: ServiceLevel | undefined, paint: Paint): string[] {
   const { clients = [] } = service ?? {};
   if (clients.length === 0) return [];
-  const shareOf = ({ asked, served }: ServedOperations): number => served / asked;
+  const shareOf = ({ asked: total, served }: ServedOperations): number => served / total;
   const rows = clients
     .toSorted((a, b) => shareOf(a) - shareOf(b))
     .slice(0, MAX_CLIENTS)
-    .map(({ client, asked, served, p50, p99 }): Cell[] => [
+    .map(({ client, asked: total, served, p50, p99 }): Cell[] => [
       client,
-      count(asked),
+      count(total),
       count(served),
       ...[p50, p99].map((time) => (time === undefined ? '' : durationOfMicros(time))),
     ]);
@@ -69,9 +69,9 @@ export function clientTable(service: ServiceLevel | undefined, paint: Paint): st
 }
 
 /** Formats the fraction of served requests, rounded down so that it never wrongly reads 100 %. */
-function formatShare({ asked, served }: ServedOperations): string {
-  if (served === asked) return `${asked === 1 ? '' : 'all '}${formatCount(asked, 'request')} served`;
-  return `${percentage(Math.floor((served * 1000) / asked) / 1000)} of ${formatCount(asked, 'request')} served`;
+function formatShare({ asked: total, served }: ServedOperations): string {
+  if (served === total) return `${total === 1 ? '' : 'all '}${formatCount(total, 'request')} served`;
+  return `${percentage(Math.floor((served * 1000) / total) / 1000)} of ${formatCount(total, 'request')} served`;
 }
 
 /** Formats the median and the p99. With fewer than 100 samples, the p99 is labelled as the maximum. */

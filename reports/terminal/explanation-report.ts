@@ -127,7 +127,7 @@ function formatPart({ at, words, roles = {} }: ExplainedPart): string {
 
 /** Returns a sentence that describes a wait, followed by the evidence for its causes. */
 function sentencesOf(wait: ExplainedWait): string[] {
-  const { because, parts, since, again, left, remedies } = wait;
+  const { because, parts, since, again, left, remedies: hints } = wait;
   const what = formatWait(wait);
   if (because === 'chance')
     return [`${what}: timing-dependent; with other delays the same faults do not cause it`];
@@ -137,7 +137,7 @@ function sentencesOf(wait: ExplainedWait): string[] {
       again.of === 0
         ? 'the same seed has this wait without any fault'
         : `${again.times} of ${again.of} runs without any fault have a wait about as long`,
-      ...formatHints(remedies),
+      ...formatHints(hints),
     ];
   const isOpen = because === 'unknown';
   const open = `${what}: not explained by ${MOST_PARTS} faults or fewer`;
@@ -150,12 +150,12 @@ function sentencesOf(wait: ExplainedWait): string[] {
     isOpen ? `${open}, of which these matter most` : what,
     `with only ${these}${from}, the wait recurs in ${again.times} of ${again.of} reruns`,
     `without ${them}, ${rest} remains`,
-    ...formatHints(remedies),
+    ...formatHints(hints),
   ];
 }
 
-function formatHints(remedies: ExplainedWait['remedies']): string[] {
-  const helps = remedies.map(({ setting, value, isTime, isDefault }) => {
+function formatHints(hints: ExplainedWait['remedies']): string[] {
+  const helps = hints.map(({ setting, value, isTime, isDefault }) => {
     const shown = isTime ? durationOfMicros(Number(value)) : String(value);
     return `\`${setting}\` at ${shown}${isDefault ? ', its default' : ''}`;
   });

@@ -1,6 +1,6 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure, Share, Summary } from '../../sim/index.ts';
-import { ANSWERS_WITH, measureFormatOf } from '../../sim/format/text/measure-name.ts';
+import { RESPONSE_MEASURE_PREFIX, measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
@@ -16,7 +16,7 @@ export function measureTable(measures: Readonly<Record<string, Measure>>, paint:
   for (const name of Object.keys(measures).sort()) {
     const measure = measures[name];
     // The summary already shows the counts of responses.
-    if (measure === undefined || name.startsWith(ANSWERS_WITH)) continue;
+    if (measure === undefined || name.startsWith(RESPONSE_MEASURE_PREFIX)) continue;
     if (isShare(measure)) shares.push(shareRow(name, measure));
     else summaries.push(summaryRow(name, measure));
   }

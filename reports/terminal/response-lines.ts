@@ -1,6 +1,6 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure } from '../../sim/index.ts';
-import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
+import { RESPONSE_MEASURE_PREFIX, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from '../campaign/evidence.ts';
 import { describeNeverSucceeded } from '../campaign/never-succeeded.ts';
@@ -16,8 +16,8 @@ export function responseLines(measures: Readonly<Record<string, Measure>>, evide
     .sort()
     .flatMap((name) => {
       const measure = measures[name];
-      if (measure === undefined || !isShare(measure) || !name.startsWith(ANSWERS_WITH)) return [];
-      return [{ kind: name.slice(ANSWERS_WITH.length), times: measure.n }];
+      if (measure === undefined || !isShare(measure) || !name.startsWith(RESPONSE_MEASURE_PREFIX)) return [];
+      return [{ kind: name.slice(RESPONSE_MEASURE_PREFIX.length), times: measure.n }];
     })
     .sort((a, b) => Number(a.kind === NOT_MADE) - Number(b.kind === NOT_MADE) || b.times - a.times);
   if (kinds.length === 0) return [];

@@ -24,7 +24,7 @@ export type ValueRule =
   | { readonly is: 'decimal' }
   /** A duration, with bounds in nanoseconds. With `text`, it must be a string, so even 0 needs a unit. */
   | { readonly is: 'duration'; readonly from?: number; readonly to?: number; readonly text?: true }
-  | { readonly is: 'word'; readonly words: readonly string[]; readonly anyCase?: true }
+  | { readonly is: 'word'; readonly choices: readonly string[]; readonly anyCase?: true }
   /**
    * A mapping. With `orNothing`, the key may have no value. With `elseIgnored`, any other kind of value is
    * ignored.
@@ -181,13 +181,15 @@ function validateScalar(rule: ScalarRule, { type, text }: GoValue): Problem | nu
       return length > to ? { expected: `at most ${to / 60e9}m` } : null;
     }
     case 'word': {
-      const { words, anyCase } = rule;
+      const { choices, anyCase } = rule;
       const written = anyCase === true ? text.trim().toLowerCase() : text;
-      if (words.includes(written)) return null;
+      if (choices.includes(written)) return null;
       const nearest =
-        closestMatch(written, words) ??
-        words.find((word) => written.startsWith(word) || (written.length > 1 && word.startsWith(written)));
-      const expected = `${words.slice(0, -1).join(', ')} or ${words.at(-1) ?? ''}`;
+        closestMatch(written, choices) ??
+        choices.find(
+          (choice) => written.startsWith(choice) || (written.length > 1 && choice.startsWith(written)),
+        );
+      const expected = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1) ?? ''}`;
       return { expected, ...(nearest === undefined ? {} : { nearest }) };
     }
     case 'address': {

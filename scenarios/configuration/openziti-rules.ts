@@ -74,7 +74,7 @@ const cluster = section(
   ['trailingLogs', number],
   ['snapshotInterval', { is: 'duration', from: 5 * MILLISECOND }],
   ['commitTimeout', { is: 'duration', from: MILLISECOND }],
-  ['logLevel', { is: 'word', words: ['trace', 'debug', 'info', 'warn', 'error', 'off'], anyCase: true }],
+  ['logLevel', { is: 'word', choices: ['trace', 'debug', 'info', 'warn', 'error', 'off'], anyCase: true }],
   ['applyTimeout', duration],
   ['nonMemberGrace', duration],
 );
@@ -149,7 +149,7 @@ const bindPoint = section(
 );
 
 const timeout: ValueRule = { is: 'duration', text: true, from: 1 };
-const tlsVersion: ValueRule = { is: 'word', words: ['TLS1.0', 'TLS1.1', 'TLS1.2', 'TLS1.3'] };
+const tlsVersion: ValueRule = { is: 'word', choices: ['TLS1.0', 'TLS1.1', 'TLS1.2', 'TLS1.3'] };
 
 const listener = section(
   requiredKey('name', text, 'what the listener is called'),

@@ -62,31 +62,31 @@ function absenceDocument({ server, times, length }: Absence): object {
   return { server, times, ms: length / 1000 };
 }
 
-function refusalDocument({ request, code, found, remedy, at, times }: RefusedRequest): object {
-  return { request, reason: code, found, remedy, atMs: at / 1000, times };
+function refusalDocument({ request, code, found, remedy: hint, at, times }: RefusedRequest): object {
+  return { request, reason: code, found, remedy: hint, atMs: at / 1000, times };
 }
 
 /** Returns the findings for the summary. Actionable ones come first, because a long list is truncated. */
 function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly Finding[] {
   const finding = { kind: '', subjects: [] };
   return [
-    ...findings.filter(({ remedy }) => remedy !== undefined),
-    ...groupBy(nonMembers, ({ found, remedy }) => `${found}/${remedy}`).map((group) => {
-      const [{ found, remedy }] = group;
+    ...findings.filter(({ remedy: hint }) => hint !== undefined),
+    ...groupBy(nonMembers, ({ found, remedy: hint }) => `${found}/${hint}`).map((group) => {
+      const [{ found, remedy: hint }] = group;
       const names = group.slice(0, NODES_NAMED).map(({ node }) => node);
       const nodes = andMore(names.join(', '), group.length - names.length);
       const what = group.length === 1 ? 'runs, but is not a member' : 'run, but are not members';
-      return { ...finding, text: `${nodes} ${what}: ${found}`, remedy };
+      return { ...finding, text: `${nodes} ${what}: ${found}`, remedy: hint };
     }),
     ...groupBy(refused, refusalKey)
       .sort((a, b) => timesOf(b) - timesOf(a))
       .map((group) => {
-        const [{ verb, code, found, remedy }] = group;
-        const isSame = group.every((each) => each.found === found && each.remedy === remedy);
+        const [{ verb, code, found, remedy: hint }] = group;
+        const isSame = group.every((each) => each.found === found && each.remedy === hint);
         const text = `${count(timesOf(group))} × ${verb} ${outcomeOf(code)}: ${code}`;
-        return { ...finding, text, reason: isSame ? found : `first: ${found}`, remedy };
+        return { ...finding, text, reason: isSame ? found : `first: ${found}`, remedy: hint };
       }),
-    ...findings.filter(({ remedy }) => remedy === undefined),
+    ...findings.filter(({ remedy: hint }) => hint === undefined),
   ];
 }
 
@@ -103,19 +103,19 @@ function sectionsOf({ refused, nonMembers, findings }: ClusterFindings): readonl
   add(
     'Refused operator requests',
     formatCount(timesOf(refused), 'refused request'),
-    groupBy(refused, ({ code, found, remedy }) => `${code}/${found}/${remedy}`).map((group) => {
-      const [{ code, found, remedy, at }] = group;
+    groupBy(refused, ({ code, found, remedy: hint }) => `${code}/${found}/${hint}`).map((group) => {
+      const [{ code, found, remedy: hint, at }] = group;
       const named = group
         .slice(0, REQUESTS_NAMED)
         .map(({ request, times }) => (times === 1 ? request : `${request} (${count(times)} ×)`));
       const text = `${andMore(named.join(', '), group.length - named.length)}: ${code}`;
-      return [moment(at), { text, reason: found, remedy }];
+      return [moment(at), { text, reason: found, remedy: hint }];
     }),
   );
   add(
     'Nodes that run, but are not members',
     formatCount(nonMembers.length, 'running non-member'),
-    nonMembers.map(({ node, found, remedy }: NonMember) => [node, { text: found, remedy }]),
+    nonMembers.map(({ node, found, remedy: hint }: NonMember) => [node, { text: found, remedy: hint }]),
   );
   return sections;
 }

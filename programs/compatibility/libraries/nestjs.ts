@@ -63,8 +63,8 @@ class Shop {}
 async function callServer(path: string, order?: object): Promise<readonly [number, Record<string, unknown>]> {
   const headers = { 'content-type': 'application/json' };
   const post = order && { method: 'POST', headers, body: JSON.stringify(order) };
-  const answer = await fetch(`http://server/orders${path}`, post);
-  return [answer.status, (await answer.json()) as Record<string, unknown>];
+  const response = await fetch(`http://server/orders${path}`, post);
+  return [response.status, (await response.json()) as Record<string, unknown>];
 }
 
 await exchange({

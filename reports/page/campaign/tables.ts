@@ -1,6 +1,6 @@
 import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { ANSWERS_WITH, measureFormatOf } from '../../../sim/format/text/measure-name.ts';
+import { RESPONSE_MEASURE_PREFIX, measureFormatOf } from '../../../sim/format/text/measure-name.ts';
 import { count, formatCount, exactPercentage } from '../../../sim/format/text/number-format.ts';
 import { formatStates, statesSeenIn } from '../../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
@@ -36,8 +36,8 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
   const [limited, unlimited, shares]: [string[][], string[][], string[][]] = [[], [], []];
   const responses: string[][] = [];
   for (const [name, measure] of Object.entries(summary.measures)) {
-    if (isShare(measure) && name.startsWith(ANSWERS_WITH)) {
-      responses.push([escapeHtml(name.slice(ANSWERS_WITH.length)), count(measure.n)]);
+    if (isShare(measure) && name.startsWith(RESPONSE_MEASURE_PREFIX)) {
+      responses.push([escapeHtml(name.slice(RESPONSE_MEASURE_PREFIX.length)), count(measure.n)]);
       continue;
     }
     const description = descriptionOf(name, properties);

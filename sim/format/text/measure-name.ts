@@ -4,7 +4,7 @@ import { duration, formatApproximate } from './number-format.ts';
  * The name prefix of the measures that count responses to the plan's requests. The rest of the name is the
  * kind of response.
  */
-export const ANSWERS_WITH = 'answers with ';
+export const RESPONSE_MEASURE_PREFIX = 'answers with ';
 
 /**
  * The kind of response that is counted for a request that was not sent, because no earlier response supplied

@@ -4,7 +4,7 @@ import { editDistance, closestMatch } from './nearest-word.ts';
 
 const WORDS = ['isolate', 'partition', 'crash', 'join'];
 
-describe('nearestWord', () => {
+describe('closestMatch', () => {
   it.each([
     ['isolat', 'isolate'],
     ['isolaet', 'isolate'],

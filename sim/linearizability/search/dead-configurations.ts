@@ -42,9 +42,9 @@ export class DeadConfigurations {
       const start = row * rowLength;
       if (rows[start] !== position || rows[start + 1] !== state) continue;
       let isDominated = true;
-      for (let word = 0; word < setLength && isDominated; word += 1) {
-        isDominated = rows[start + 2 + word] === sets[at + word];
-        const more = (sets[at + setLength + word] ?? 0) & ~(rows[start + 2 + setLength + word] ?? 0);
+      for (let offset = 0; offset < setLength && isDominated; offset += 1) {
+        isDominated = rows[start + 2 + offset] === sets[at + offset];
+        const more = (sets[at + setLength + offset] ?? 0) & ~(rows[start + 2 + setLength + offset] ?? 0);
         if (more !== 0) isDominated = false;
       }
       if (isDominated) return true;
@@ -58,8 +58,8 @@ export class DeadConfigurations {
     const start = this.count * this.rowLength;
     this.rows[start] = position;
     this.rows[start + 1] = state;
-    for (let word = 0; word < 2 * this.setLength; word += 1)
-      this.rows[start + 2 + word] = sets[at + word] ?? 0;
+    for (let offset = 0; offset < 2 * this.setLength; offset += 1)
+      this.rows[start + 2 + offset] = sets[at + offset] ?? 0;
     this.link(this.count, hashOf(position, state, sets, at, this.setLength));
     this.count += 1;
   }
@@ -90,8 +90,8 @@ export class DeadConfigurations {
 function hashOf(position: number, state: number, sets: BitSets, at: number, setLength: number): number {
   let hash = Math.imul(position ^ 0x9e3779b9, 0x85ebca6b);
   hash = Math.imul((hash ^ (hash >>> 15)) + state, 0xc2b2ae35);
-  for (let word = 0; word < setLength; word += 1) {
-    hash = Math.imul((hash ^ (hash >>> 13)) + (sets[at + word] ?? 0), 0x27d4eb2f);
+  for (let offset = 0; offset < setLength; offset += 1) {
+    hash = Math.imul((hash ^ (hash >>> 13)) + (sets[at + offset] ?? 0), 0x27d4eb2f);
   }
   return (hash ^ (hash >>> 16)) >>> 0;
 }

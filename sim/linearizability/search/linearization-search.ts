@@ -255,9 +255,9 @@ export class LinearizationSearch<State, Input, Output> {
   private applyAllNoOps(required: number, state: State, budget: StepBudget): boolean {
     const { path, slots } = this;
     let any = false;
-    for (let word = 0; word < path.setLength; word += 1) {
-      for (let left = path.bits[required + word] ?? 0; left !== 0; left &= left - 1) {
-        if (this.applyIfNoOp(required, state, slots.spanOf(word, left), budget)) any = true;
+    for (let offset = 0; offset < path.setLength; offset += 1) {
+      for (let left = path.bits[required + offset] ?? 0; left !== 0; left &= left - 1) {
+        if (this.applyIfNoOp(required, state, slots.spanOf(offset, left), budget)) any = true;
       }
     }
     return any;

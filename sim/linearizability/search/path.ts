@@ -94,10 +94,10 @@ export class Path<State> {
    */
   private isDominated(these: number, those: number): boolean {
     const { bits, setLength } = this;
-    for (let word = 0; word < setLength; word += 1)
-      if (bits[these + word] !== bits[those + word]) return false;
-    for (let word = setLength; word < 2 * setLength; word += 1)
-      if (((bits[these + word] ?? 0) & ~(bits[those + word] ?? 0)) !== 0) return false;
+    for (let offset = 0; offset < setLength; offset += 1)
+      if (bits[these + offset] !== bits[those + offset]) return false;
+    for (let offset = setLength; offset < 2 * setLength; offset += 1)
+      if (((bits[these + offset] ?? 0) & ~(bits[those + offset] ?? 0)) !== 0) return false;
     return true;
   }
 
@@ -106,8 +106,8 @@ export class Path<State> {
     const { bits, setLength: narrow } = this;
     const wide = new Int32Array((bits.length / narrow) * setLength);
     for (let set = 0; set < this.length * SETS; set += 1)
-      for (let word = 0; word < narrow; word += 1)
-        wide[set * setLength + word] = bits[set * narrow + word] ?? 0;
+      for (let offset = 0; offset < narrow; offset += 1)
+        wide[set * setLength + offset] = bits[set * narrow + offset] ?? 0;
     this.bits = wide;
     this.setLength = setLength;
   }
@@ -120,6 +120,7 @@ export class Path<State> {
 
   private copy(from: number, to: number): void {
     const { bits } = this;
-    for (let word = 2 * this.setLength - 1; word >= 0; word -= 1) bits[to + word] = bits[from + word] ?? 0;
+    for (let offset = 2 * this.setLength - 1; offset >= 0; offset -= 1)
+      bits[to + offset] = bits[from + offset] ?? 0;
   }
 }

@@ -33,15 +33,16 @@ export class SlotTable<Input, Output> {
   }
 
   /** Returns the operation for the lowest set bit of a word. */
-  spanOf(word: number, bits: number): OperationSpan<Input, Output> {
-    return this.timeline.spanAt(this.at(word, bits));
+  spanOf(offset: number, bits: number): OperationSpan<Input, Output> {
+    return this.timeline.spanAt(this.at(offset, bits));
   }
 
   /** Returns the indexes of the operations in the set that begins at `start`. */
   operationsIn(bits: BitSets, start: number, setLength: number): number[] {
     const found: number[] = [];
-    for (let word = 0; word < setLength; word += 1)
-      for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1) found.push(this.at(word, left));
+    for (let offset = 0; offset < setLength; offset += 1)
+      for (let left = bits[start + offset] ?? 0; left !== 0; left &= left - 1)
+        found.push(this.at(offset, left));
     return found;
   }
 
@@ -57,9 +58,9 @@ export class SlotTable<Input, Output> {
 
   /** Whether the set contains a total operation (one that is valid in every state) other than `index`. */
   hasOtherTotal(bits: BitSets, start: number, setLength: number, index: number): boolean {
-    for (let word = 0; word < setLength; word += 1)
-      for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1)
-        if (this.at(word, left) !== index && this.spanOf(word, left).isTotal) return true;
+    for (let offset = 0; offset < setLength; offset += 1)
+      for (let left = bits[start + offset] ?? 0; left !== 0; left &= left - 1)
+        if (this.at(offset, left) !== index && this.spanOf(offset, left).isTotal) return true;
     return false;
   }
 
@@ -68,9 +69,9 @@ export class SlotTable<Input, Output> {
    * taken effect just before.
    */
   makeTotalOptional(bits: BitSets, start: number, setLength: number): void {
-    for (let word = 0; word < setLength; word += 1) {
-      for (let left = bits[start + word] ?? 0; left !== 0; left &= left - 1) {
-        const { slot, isTotal } = this.spanOf(word, left);
+    for (let offset = 0; offset < setLength; offset += 1) {
+      for (let left = bits[start + offset] ?? 0; left !== 0; left &= left - 1) {
+        const { slot, isTotal } = this.spanOf(offset, left);
         if (!isTotal) continue;
         clearBit(bits, start, slot);
         setBit(bits, start + setLength, slot);
@@ -78,7 +79,7 @@ export class SlotTable<Input, Output> {
     }
   }
 
-  private at(word: number, bits: number): number {
-    return this.indices[word * 32 + lowestBit(bits)] ?? -1;
+  private at(offset: number, bits: number): number {
+    return this.indices[offset * 32 + lowestBit(bits)] ?? -1;
   }
 }

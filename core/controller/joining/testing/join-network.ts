@@ -444,7 +444,7 @@ export class JoinNetwork {
       unbind: (durable) => effects.push({ kind: 'save', durable, raft: null }),
       respond: (request, body) => effects.push({ kind: 'respond', request, body }),
       note: (note) => effects.push({ kind: 'note', note }),
-      requestChange: (_asker, ticket, change) => effects.push({ kind: 'change', ticket, change }),
+      requestChange: (_requester, ticket, change) => effects.push({ kind: 'change', ticket, change }),
       recordBound: (record) => effects.push({ kind: 'record', record }),
     };
   }

@@ -309,8 +309,8 @@ export class OperatingNetwork {
         this.responded(node, request, body.outcome);
       },
       note: () => undefined,
-      requestChange: (_asker, token, change) => later.push(() => this.change(node, token, change)),
-      requestTransfer: (_asker, token, target) => later.push(() => this.transfer(node, token, target)),
+      requestChange: (_requester, token, change) => later.push(() => this.change(node, token, change)),
+      requestTransfer: (_requester, token, target) => later.push(() => this.transfer(node, token, target)),
     });
     for (const each of later) each();
   }
