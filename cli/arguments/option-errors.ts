@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { SUBCOMMANDS } from './subcommands.ts';
 import { withoutPasswords } from '../../runner/backend/queue-address.ts';

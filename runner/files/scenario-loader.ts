@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import type {
   AnyForm,
   CommonScenario,

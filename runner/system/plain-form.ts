@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
-import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
 import {
   BUILT_IN,

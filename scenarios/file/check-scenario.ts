@@ -2,7 +2,7 @@ import { isNode, isScalar, isMap, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { formatDuration, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
-import { closestMatch } from '../../sim/format/yaml/nearest-word.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { NameReference } from '../../sim/format/yaml/yaml-location.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { FaultPlan, MicrosRange } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import type { ReportFormatters } from '../property/system-words.ts';
+import type { ReportFormatters } from '../property/report-formatters.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
 import type { RunResult, RunSpec } from '../world/spec/run-spec.ts';
 import type { Attempts } from './attempts.ts';

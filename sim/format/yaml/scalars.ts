@@ -1,5 +1,5 @@
 import { isScalar } from 'yaml';
-import { closestMatch } from './nearest-word.ts';
+import { closestMatch } from './closest-match.ts';
 import { writtenText } from './yaml-location.ts';
 import type { Range } from './quantity.ts';
 import { UNREADABLE } from './schema.ts';

@@ -3,7 +3,7 @@ import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
 import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { validateProcessFunction } from '../../world/spec/pure-process.ts';
-import type { ReportFormatters } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/report-formatters.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import { validateBounds, isCount } from '../../search/search-subject.ts';

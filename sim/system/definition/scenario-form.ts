@@ -9,7 +9,7 @@ import type { System } from '../../world/spec/system.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { KnownBugs, NodeConfiguration, Reading, ScenarioChoices } from './system-module.ts';
 import type { RunObserver } from '../../results/system-run.ts';
-import type { ReportFormatters } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Violation } from '../../property/violation.ts';
 
 /** The keys that the scenarios of all systems have. */

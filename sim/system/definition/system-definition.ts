@@ -7,7 +7,7 @@ import type { SettingValues, Settings, StatedSettings } from '../../input/settin
 import type { SystemInput } from '../../input/system-input.ts';
 import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
 import type { Disk, Process, ProcessTypes } from '../../process/process.ts';
-import type { ReportFormatters } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Headline } from '../../property/headline.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import type { WorldView } from '../../property/world-view.ts';

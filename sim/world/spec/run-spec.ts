@@ -2,7 +2,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { EventOrder } from '../../plan/event-order.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
-import type { ReportFormatters } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../property/violation.ts';

@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { Disk, HostOutbox, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { ReportFormatters } from '../../property/system-words.ts';
+import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { PropertyFamily } from '../../property/property.ts';
 
 /**

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { editDistance, closestMatch } from './nearest-word.ts';
+import { editDistance, closestMatch } from './closest-match.ts';
 
 const WORDS = ['isolate', 'partition', 'crash', 'join'];
 
