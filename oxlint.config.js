@@ -26,7 +26,7 @@ const ALLOWED_IMPORTS = {
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
   reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
   live: { modules: ['core', 'sim'], packages: ['prom-client'], node: true },
-  // Before `check/experiment`, whose rules replace these.
+  // This entry must precede `check/experiment`, whose rules override these.
   check: {
     modules: ['sim', 'sim/format', 'programs', 'reports', 'check/experiment', 'runner'],
     packages: ['esbuild', 'yaml'],
@@ -43,7 +43,7 @@ const ALLOWED_IMPORTS = {
     node: true,
   },
   runner: {
-    // `exports`, so that a user's system gets this same code as `lockstep`.
+    // The runner imports `exports` to provide this same code to a user's system as `lockstep`.
     modules: ['sim', 'sim/format', 'programs', 'reports', 'exports'],
     packages: ['bullmq', 'esbuild', 'piscina', 'yaml'],
     node: true,
@@ -66,10 +66,16 @@ const ALLOWED_IMPORTS = {
   examples: { modules: [], packages: ['lockstep'], node: false },
 };
 
-/** The only file outside `scenarios`, `exports` and `dev/bench` that imports a system: it names the one that runs by default. */
+/**
+ * The file that selects the default system. No other file outside `scenarios`, `exports` and `dev/bench` may
+ * import a system.
+ */
 const DEFAULT_SYSTEM = 'runner/built-in/default-system.ts';
 
-/** Tests can import what they need, but reach that system as the command does, or through what it has for tests. */
+/**
+ * The import restriction for tests: they must reach the default system as the CLI does, or through its
+ * `testing` folders.
+ */
 const SYSTEM_IN_TESTS = {
   group: ['../**/scenarios/**', '!../**/testing/**'],
   message: `Import the system from ${DEFAULT_SYSTEM}.`,
@@ -92,15 +98,15 @@ const SIM_LAYERS = [
   ...['system/definition', 'system/generate', 'system'],
 ].map((folder) => `sim/${folder}`);
 
-/** Where every run must follow from its seed alone. */
+/** The files in which every run must be determined by its seed alone. */
 const DETERMINISTIC = [
   ...['core', 'sim', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
   'programs/runtime/generate-service-faults.ts',
-  // In folders of their own there are ordinary programs.
+  // The examples in subfolders are ordinary programs, which are exempt.
   'examples/*.ts',
 ];
 
-/** Restricted everywhere. */
+/** The syntax that is forbidden in all files. */
 const SYNTAX = [
   {
     selector: 'TSAsExpression > TSAsExpression > TSUnknownKeyword',
@@ -114,18 +120,21 @@ const SYNTAX = [
   },
 ];
 
-/** The tool has no word of the system that ships with it: what a system wants to tell of itself is data. */
+/**
+ * Forbids the built-in system's vocabulary (voter, leader, controller) in generic code. A system supplies its
+ * own terms as data.
+ */
 const NO_SYSTEM = [
   { selector: 'Literal[value=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
   { selector: 'TemplateElement[value.raw=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
   { selector: 'Identifier[name=/[Vv]oter|[Ll]eader|^controller|(?<!Abort)Controller/]' },
 ].map((word) => ({ ...word, message: 'This is a word of one system: let the system say it.' }));
 
-/** Where that system is named all the same. */
+/** The files that are exempt from {@link NO_SYSTEM}. */
 const NAMES_SYSTEM = [
   DEFAULT_SYSTEM,
   'runner/replay/recorded-trace.ts',
-  // Commands and options that are about it alone.
+  // These commands and options concern only the built-in system.
   ...[
     'cli/commands/check-config.ts',
     'cli/compare/*.ts',
@@ -170,7 +179,7 @@ export default defineConfig({
   ignorePatterns: [
     'dev/released/**/declarations.d.ts',
     'dev/released/*/project/',
-    // They use packages that the project does not have.
+    // These programs import packages that the project does not install.
     'programs/compatibility/libraries/*.ts',
   ],
   rules: {
@@ -211,7 +220,7 @@ export default defineConfig({
         node: true,
       }),
     },
-    // A type that two files need goes below both.
+    // Forbid type-only cycles too. A type that two files share belongs in a file that both import.
     {
       files: ['cli', 'runner', 'check', 'core', 'live', 'reports', 'scenarios'].map(
         (folder) => `${folder}/**/*.ts`,
@@ -233,12 +242,13 @@ export default defineConfig({
     },
     {
       files: ['reports', 'runner', 'check', 'cli', 'gates'].map((module) => `${module}/**/*.ts`),
-      // The page has colours for what nodes are called in most protocols.
+      // The viewer has colours for the role names that most protocols use.
       excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },
     },
     {
-      // What is written out as an object is listed in the order of the source. Users' names for which that is not so are refused.
+      // These files iterate over object literals, whose order is that of the source. User-supplied names that
+      // would break this order are rejected.
       files: [
         'sim/faults/fault-table.ts',
         'sim/values/as-written.ts',

@@ -3,10 +3,13 @@ import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
 
-/** Files that take more than about a second, or need PostgreSQL, Redis, HAProxy or a C compiler. The gate runs them. */
+/**
+ * Test files that take more than about a second, or need PostgreSQL, Redis, HAProxy or a C compiler. The gate
+ * runs them.
+ */
 const SLOW = '**/*.slow.test.ts';
 
-/** Files that take minutes, install packages, or need Chromium or MariaDB. The long jobs run them. */
+/** Test files that take minutes, install packages, or need Chromium or MariaDB. The long jobs run them. */
 const LONG = '**/*.long.test.ts';
 
 const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -17,7 +20,7 @@ function project(
   exclude: readonly string[] = [],
 ): TestProjectInlineConfiguration {
   return {
-    // What imports the package by its name, as the README's examples do, gets the sources as they are.
+    // Resolve the package's own name to the current sources, because the README's examples import it by name.
     resolve: {
       alias: [
         { find: /^lockstep$/, replacement: source('exports/index.ts') },
@@ -32,13 +35,14 @@ function project(
       include: [include],
       exclude: [...configDefaults.exclude, 'build/**', 'dist/**', 'reports/out/**', ...exclude],
       pool: 'threads',
-      // Modules keep nothing from one run to the next (the lint sees to it), so a worker loads them once for all of its files.
+      // Lint rules ensure that modules keep no state between runs, so a worker can load them once for all of
+      // its files.
       isolate: false,
       // Transforming the sources is most of the start-up time. Later runs and other shards reuse the result.
       experimental: { fsModuleCache: true },
       // The tests of lint rules share one linter process if they run concurrently.
       maxConcurrency: 200,
-      // Only for a test that hangs: the machine may be slow or busy.
+      // The timeouts only catch tests that hang. They are generous, because the machine may be slow or busy.
       testTimeout: include === LONG ? 600_000 : 120_000,
       hookTimeout: 120_000,
     },
@@ -48,7 +52,8 @@ function project(
 export default defineConfig({
   test: {
     projects: [project('quick', '**/*.test.ts', [SLOW, LONG]), project('slow', SLOW), project('long', LONG)],
-    // vitest would leave one core idle. Not in the projects, where it would override `--maxWorkers`.
+    // By default, vitest leaves one core idle. This is set here because a project's setting would override
+    // `--maxWorkers`.
     maxWorkers: availableParallelism(),
   },
 });

@@ -6,15 +6,16 @@ import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
 
 /**
- * `node .ci/applications.mjs NAME` installs a published application of `dev/applications`, and starts it by its `npm start` in two
- * processes. In both, its client must log in, create something and read it back, with the same hash.
+ * `node .ci/applications.mjs NAME` installs a published application from `dev/applications` and simulates its
+ * `npm start` twice, in separate processes. Each time, the client must log in, create a record and read it
+ * back, and both runs must have the same hash.
  */
 const [name = ''] = process.argv.slice(2);
 const INSTALLED = `build/ci/applications/${name}`;
 const cwd = `${INSTALLED}/${name}`;
 const node = nodeOf('22');
 
-// The benchmark of ratios uses the application while this file exists.
+// The ratio benchmark measures the application only if this marker file exists.
 const marker = `${INSTALLED}/installed`;
 rmSync(marker, { force: true });
 for (const path of [name, 'application-system.mjs', 'round-trip.mjs'])

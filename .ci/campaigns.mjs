@@ -3,10 +3,13 @@ import { dirname, join } from 'node:path';
 import { spawnSync } from 'node:child_process';
 import { ROOT, bundled } from '../dev/bundle/bundle.mjs';
 
-/** `node .ci/campaigns.mjs SCENARIO:SEEDS…` bundles `run-campaigns.ts` as the command is bundled, and runs it. */
+/**
+ * `node .ci/campaigns.mjs SCENARIO:SEEDS…` bundles `run-campaigns.ts` in the same way as the CLI, and runs
+ * it.
+ */
 const file = join(ROOT, 'build/campaigns.mjs');
 
-/** The same as those of `npm run sim`. */
+/** The V8 flags that `npm run sim` also uses. */
 const V8_FLAGS = ['--max-semi-space-size=32', '--max-inlined-bytecode-size-cumulative=300'];
 
 mkdirSync(dirname(file), { recursive: true });
@@ -15,7 +18,7 @@ for (const { path, contents } of await bundled('.ci/run-campaigns.ts', {
   mutant: null,
   imported: 'few',
 })) {
-  // Another task may be loading the same bundle.
+  // Write atomically, because another task may be loading the same bundle.
   writeFileSync(`${path}.${process.pid}.tmp`, contents);
   renameSync(`${path}.${process.pid}.tmp`, path);
 }

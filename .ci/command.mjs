@@ -3,15 +3,16 @@ import { readFileSync } from 'node:fs';
 
 /** @type {{ scripts: { sim: string } }} */
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8'));
-/** What `npm run sim` starts Node with. */
+/** The arguments that `npm run sim` passes to Node. */
 export const [, ...COMMAND] = scripts.sim.split(' ');
 
 /**
- * Runs what `npm run -s sim -- … --json` runs, in a process of its own; without npm, which takes as long to start.
+ * Runs the equivalent of `npm run -s sim -- … --json` in a child process. It bypasses npm, which would double
+ * the start-up time.
  *
- * @param {readonly string[]} options
- * @param {string} node the executable
- * @returns {{ status: number | null, document: any, seconds: number }} the exit code and the one document on stdout
+ * @param {string[]} options
+ * @param {string} node the path of the Node executable
+ * @returns {{ status: number | null, document: any, seconds: number }} the exit code and the JSON output
  */
 export function sim(options, node = process.execPath) {
   const started = performance.now();

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** Runs the tests of databases with the servers of conda-forge, which are newer than Debian's. */
+/** Runs the database tests against conda-forge's servers, which are newer than Debian's. */
 const TESTS = [
   'programs/databases/postgres/postgres.slow.test.ts',
   'programs/databases/redis/redis.slow.test.ts',
@@ -16,7 +16,7 @@ if (spawnSync('micromamba', ['--version']).error) {
   /** @param {string[]} args */
   const mamba = (...args) => execFileSync('micromamba', args, { stdio: 'inherit' });
   try {
-    // PostgreSQL runs as a user of its own if Lockstep runs as root.
+    // If Lockstep runs as root, PostgreSQL runs as another user, which must be able to read this folder.
     chmodSync(folder, 0o755);
     mamba('create', '-y', '-q', '-p', folder, '-c', 'conda-forge', 'postgresql', 'valkey-server');
     mamba('run', '-p', folder, 'npx', 'vitest', 'run', '--project', 'slow', ...TESTS);

@@ -4,9 +4,9 @@ import { sim as command } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
 
 /**
- * `node .ci/determinism.mjs NODE…`: a seed decides everything. The same one gives the same hash, number of events and verdict
- * in two processes, alone and after others, with one thread and with two, and with each of those versions of Node;
- * different seeds give different hashes.
+ * `node .ci/determinism.mjs NODE…` checks that the seed alone determines a run. A seed must give the same
+ * hash, event count and verdict in two processes, alone and after other seeds, with one or two threads, and
+ * on each given Node version. Different seeds must give different hashes.
  */
 const versions = process.argv.slice(2).filter((version) => !process.version.startsWith(`v${version}.`));
 const SEEDS = ['1', '42', '9007199254740991', 'a seed of text'];
@@ -30,7 +30,8 @@ assert.match(once.document.hash, /^[0-9a-f]{16}$/);
 assert.equal(again.document.hash, once.document.hash, 'the campaign 1..5 ran differently with two threads');
 process.stdout.write(`seeds 1..5: ${once.document.hash}, with one thread and with two\n`);
 
-// The campaign's hash is over its runs' in order: each of them must be what it is alone, in a process of its own.
+// A campaign's hash chains the hashes of its runs. Recompute it from runs in separate processes, to check
+// that no run affects the next.
 let chain = '';
 for (const seed of ['1', '2', '3', '4', '5']) {
   const alone = seed === SEEDS[0] ? hashes[0] : sim(['--seed', seed]).document.hash;
@@ -40,7 +41,7 @@ const together = chain.slice(0, 16);
 assert.equal(together, once.document.hash, 'a seed ran differently after others than alone');
 process.stdout.write('seeds 1..5: the same alone\n');
 
-// Which properties are checked changes no hash: one is the quickest.
+// The selection of properties does not affect the hash, so check only one, which is fastest.
 const swarm = ['--scenario', 'swarm', '--seeds', '1..20', '--jobs', '1', '--properties', 'no-crash'];
 const here = sim(swarm);
 process.stdout.write(`seeds 1..20: ${here.document.hash} with Node ${process.version}\n`);
@@ -51,7 +52,7 @@ for (const version of versions) {
 }
 
 /**
- * What must be the same, in every detail; only the names of files may differ.
+ * Returns the part of a run's JSON output that must be reproducible: everything except the file names.
  *
  * @param {any} document
  */

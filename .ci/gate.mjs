@@ -12,7 +12,7 @@ import { runQueue } from './queue.mjs';
  * .ci/run --long     installs, and runs the gate and all long jobs
  * .ci/run --list     what each job covers; with --json, for the nightly workflow
  *
- * It must not import a package: nothing is installed yet. The last line, `N passed, N failed`, counts tasks and tests.
+ * This script runs before `npm ci`, so it must not import a package. Its last line of output counts tasks and tests.
  */
 const INSTALL = { name: 'install', covers: 'npm ci, and the Debian packages that the other jobs need' };
 const JOBS = [...GATE, ...LONG];
@@ -62,7 +62,7 @@ function tasksOf(jobs, install) {
     const installed = job.debian === undefined ? [npm.name] : [npm.name, apt.name];
     return job.tasks().map((task) => ({ ...task, after: [...installed, ...(task.after ?? [])] }));
   });
-  // Jobs may have a task in common.
+  // Several jobs can share a task, which must run only once.
   const distinct = new Map(tasks.map((task) => [task.name, task]));
   return [...(install ? [npm] : []), ...(install && debian.size > 0 ? [apt] : []), ...distinct.values()];
 }
@@ -82,13 +82,13 @@ async function run(jobs, install) {
   const abort = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => abort.abort());
   const results = await runQueue(tasks, {
-    // Many tests wait for real servers and timers: one more task uses that time.
+    // Many tests wait for real servers and timers. One extra task uses that idle time.
     concurrency: availableParallelism() + 1,
     logs: 'build/ci/logs',
     signal: abort.signal,
     onFinish: (result) => print(result.status === 0 ? section(result) : `\n== ${outcome(result)}`),
   });
-  // Last, where they are still visible in the tail of a log.
+  // Print the failures last, so that they are visible in the tail of a log.
   const failures = results.filter(({ status }) => status !== 0 && status !== null);
   print(...failures.map(section), '', ...results.map(outcome), `in ${Math.round(process.uptime())} s`);
   const tests = reports.filter((report) => existsSync(report)).map(testCounts);
@@ -116,9 +116,9 @@ function outcome({ task, status, seconds }) {
 }
 
 /**
- * A test file that does not load counts as one failure.
+ * Returns the numbers of passed and failed tests. A test file that does not load counts as one failure.
  *
- * @param {string} report the file of vitest's JSON reporter
+ * @param {string} report the output file of vitest's JSON reporter
  */
 function testCounts(report) {
   /** @type {{ numPassedTests: number, numFailedTests: number, testResults: { status: string, assertionResults: unknown[] }[] }} */

@@ -3,36 +3,44 @@ import { readdirSync } from 'node:fs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `report`: the file of vitest's JSON reporter, whose tests are counted.
+ * A task of a job. `report` is the output file of vitest's JSON reporter, from which the tests are counted.
  *
  * @typedef {import('./queue.mjs').Task & { report?: string }} JobTask
  */
 
 /**
- * What `.ci/run NAME` runs.
+ * A named group of tasks, which `.ci/run NAME` runs.
  *
  * @typedef {object} Job
  * @property {string} name
  * @property {string} covers
- * @property {readonly string[]} [debian] packages that it needs
- * @property {() => readonly JobTask[]} tasks
+ * @property {string[]} [debian] the Debian packages that the job needs
+ * @property {() => JobTask[]} tasks
  */
 
 const NODE_VERSIONS = [20, 22, 24, 26];
 
-/** With these, a program has the same runs, whatever packages and databases it uses. */
+/**
+ * The Node versions on which a program must have identical runs, whichever packages and databases it uses.
+ */
 const LIBRARY_VERSIONS = [20, 22, 24];
 
 const DATABASES = ['postgresql', 'redis-server'];
 const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
 
-/** `iproute2` makes the network namespaces in which tests cut controllers off. */
+/**
+ * The Debian packages for slow tests. `iproute2` creates the network namespaces in which tests isolate
+ * controllers.
+ */
 const SERVERS = [...DATABASES, 'haproxy', 'pgbouncer', 'iproute2'];
 
-/** What long test files need. */
+/** The Debian packages that the long test files need. */
 const LONG_TOOLS = [...SERVERS, ...ALL_DATABASES, 'chromium'];
 
-/** The long test files with a task of their own, by path prefix. `compatibility-rest` runs all others. */
+/**
+ * The groups of long test files that have their own task, by path prefix. `compatibility-rest` runs all other
+ * files.
+ */
 const LONG_TESTS = {
   table: ['programs/compatibility/'],
   found: ['dev/found/', 'programs/databases/sqlite/'],
@@ -49,9 +57,9 @@ const LONG_TESTS = {
 };
 
 /**
- * The gate: at most 12 minutes on two cores.
+ * The jobs of the CI gate, which must take at most 12 minutes in total on two cores.
  *
- * @type {readonly Job[]}
+ * @type {Job[]}
  */
 export const GATE = [
   single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
@@ -246,7 +254,7 @@ function task(name, command, seconds) {
 }
 
 /**
- * A job of one task.
+ * Returns a job that consists of one task.
  *
  * @param {string} name
  * @param {string} covers
@@ -294,7 +302,7 @@ function longTests(name, covers, groups) {
  * @param {readonly string[]} files
  */
 function longTestTask(name, files) {
-  // vitest would run them all.
+  // Without file arguments, vitest would run every long test.
   if (files.length === 0) throw new Error(`${name}: no files`);
   return vitest(name, `npx vitest run --project long ${files.join(' ')}`, 600);
 }
@@ -373,13 +381,15 @@ function knownBugs(eighth) {
 }
 
 /**
- * Two processes that share the scenarios: V8 needs seconds to optimise the simulator in each.
+ * Returns two tasks that split the scenarios between them. There are only two, because V8 needs several
+ * seconds to optimise the simulator in each process.
  *
  * @param {string} name
- * @param {readonly string[]} names of scenarios
- * @param {number} first seed
- * @param {{ seeds: number, stressSeeds: number }} counts clusters of 11 and 25 take by far the longest
- * @param {number} seconds of each process
+ * @param {string[]} names the scenario names
+ * @param {number} first the first seed
+ * @param {{ seeds: number, stressSeeds: number }} counts the stress scenarios (11 and 25 nodes) are far
+ *   slower
+ * @param {number} seconds the estimated duration of each task
  */
 function campaigns(name, names, first, { seeds, stressSeeds }, seconds) {
   const all = names.map((each) => `${each}:${range(first, each.startsWith('stress') ? stressSeeds : seeds)}`);
@@ -406,7 +416,7 @@ function scenarios() {
     .sort();
 }
 
-/** It follows from the commit's hash, so that each commit tries other seeds. */
+/** Derives the first seed from the commit hash, so that each commit tests different seeds. */
 function firstFreshSeed() {
   return Number.parseInt(git('rev-parse', 'HEAD').slice(0, 12), 16);
 }

@@ -5,16 +5,17 @@ import { nodeOf } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/libraries.mjs KIND SHARD NODE…` runs seeds of the programs in `programs/compatibility/libraries/` with each of these versions
- * of Node: all must come to the same, and a library works in every run or in none. KIND: `databases`, for programs that use one, or
- * `others`. `programs/compatibility/install.mjs` must have installed them in `build/ci/libraries`.
+ * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `programs/compatibility/libraries/` on each
+ * given Node version. All versions must give the same hash, and a library must work either in every run or in
+ * none. KIND is `databases` for programs that use a database, or `others`.
+ * `programs/compatibility/install.mjs` must first install the programs in `build/ci/libraries`.
  */
 const [kind, shard = '', ...versions] = process.argv.slice(2);
 const INSTALLED = 'build/ci/libraries';
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
-/** These have other runs from that version of Node on: see docs/determinism.md. */
+/** Programs whose runs change from a certain Node version on, with that version. See docs/determinism.md. */
 const OTHER_RUNS_FROM = new Map([['aws-s3.mjs', 24]]);
 
 const programs = readdirSync(FOLDER).filter((file) => {
@@ -39,18 +40,18 @@ const wrong = [];
 for (const program of shardOf(programs, shard)) {
   process.env['LIBRARY'] = `${FOLDER}/${program}`;
   const outcomes = versions.map((version) => sim(OPTIONS, nodeOf(version)));
-  const told = outcomes.map(({ document }) => document.hash ?? document.error.message);
+  const results = outcomes.map(({ document }) => document.hash ?? document.error.message);
   /** @type {readonly (readonly { readonly violation: { readonly message: string } }[])[]} */
   const failures = outcomes.map(({ document }) => document.failures ?? []);
   const otherFrom = OTHER_RUNS_FROM.get(program) ?? Infinity;
   const groups = versions.map((version) => Number(version) >= otherFrom);
-  const isSame = groups.every((group, at) => told[at] === told[groups.indexOf(group)]);
-  const hashes = [...new Set(told)].join(`, and from Node ${otherFrom} on `);
+  const isSame = groups.every((group, at) => results[at] === results[groups.indexOf(group)]);
+  const hashes = [...new Set(results)].join(`, and from Node ${otherFrom} on `);
   const counts = new Set(failures.map(({ length }) => length));
   if (!isSame || counts.size > 1 || [...counts].some((count) => count > 0 && count < SEEDS))
     wrong.push(program);
   const seconds = outcomes.map((outcome) => outcome.seconds.toFixed(1)).join(' and ');
-  const verdict = isSame ? `${hashes}, the same` : `${told.join(' and ')}, NOT the same`;
+  const verdict = isSame ? `${hashes}, the same` : `${results.join(' and ')}, NOT the same`;
   process.stdout.write(`${program}: ${verdict} with Node ${versions.join(', ')}; ${seconds} s\n`);
   for (const failed of failures)
     if (failed[0] !== undefined)

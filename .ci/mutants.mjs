@@ -3,12 +3,16 @@ import { sim } from './command.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/mutants.mjs [SHARD]` puts known bugs into the code, one after the other, and requires that each is found: a shard of
- * all of them within 200 seeds, or else the sample with seed 1.
+ * `node .ci/mutants.mjs [SHARD]` applies known bugs to the code one at a time, and checks that each is found.
+ * With SHARD, it tests that shard of all known bugs within 200 seeds. Otherwise it tests a small sample with
+ * seed 1.
  */
 const [shard] = process.argv.slice(2);
 
-/** One for replication, and one for each of the four documented properties. */
+/**
+ * The known bugs that the gate tests: one for replication, and one for each of the four documented
+ * properties.
+ */
 const SAMPLE = [
   'no-truncate-on-conflict',
   'vote-twice-same-term',

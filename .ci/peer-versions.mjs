@@ -47,7 +47,7 @@ const PROJECTS = {
   },
 };
 
-/** A counter of requests. The default export violates its limit. */
+/** The source of a system that counts requests. Its default export violates the limit. */
 const SYSTEM = `
 import { always, defineSystem } from 'lockstep';
 export const counter = (limit) =>
@@ -59,7 +59,7 @@ export const counter = (limit) =>
 export default counter(2);
 `;
 
-/** A passing and a failing gate of both kinds. */
+/** The source of a test file with a passing and a failing gate, each for a system and for generated runs. */
 const GATES = `
 import * as fc from 'fast-check';
 import { SECOND } from 'lockstep';
@@ -186,7 +186,7 @@ function checkGates(place, { packages, unsupported = [] }) {
 }
 
 /**
- * A campaign that a worker runs must come out as it does without a queue.
+ * Checks that a campaign run by a queue worker has the same verdict and hash as one run without a queue.
  *
  * @param {Place} place
  * @param {Project} project
@@ -229,7 +229,7 @@ function refusal(name, packages) {
   return new RegExp(`needs ${name} [\\d.]+ to \\d+\\.x, and found ${name} ${packages[name]}`);
 }
 
-/** Starts a Redis on a free port of loopback, and returns its URL. */
+/** Starts a Redis server on a free loopback port, and returns its URL. */
 async function startRedis() {
   const probe = createServer().listen(0, '127.0.0.1');
   await once(probe, 'listening');

@@ -5,12 +5,13 @@ import { nodeOf } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/programs.mjs SHARD NODE…` runs 20 seeds of each example that simulates ordinary programs, and fewer where a real server takes
- * part, with the Node that runs this and with those versions: all must come to the same, and find the example's bug.
+ * `node .ci/programs.mjs SHARD NODE…` runs 20 seeds of each example that simulates ordinary programs, or
+ * fewer if it uses a real server. It uses the current Node and each given version. All must give the same
+ * hash and find the example's bug.
  */
 const [shard = '', ...versions] = process.argv.slice(2);
 const SEEDS = '1..20';
-/** Runs in which a real server takes part cost more. */
+/** The seeds for examples with a real database server, whose runs are slower. */
 const SEEDS_WITH_SERVER = '1..3';
 
 const examples = readdirSync('examples', { withFileTypes: true })
@@ -29,7 +30,7 @@ for (const example of shardOf(examples, shard)) {
     '--out',
     `build/ci/programs-${shard.replace('/', '-')}`,
   ];
-  // Threads cost more than they save in so few runs, and the other versions cover them.
+  // For so few runs, threads cost more than they save. The runs on the other Node versions cover threads.
   const outcomes = [
     sim([...options, '--jobs', '1']),
     ...versions.map((version) => sim(options, nodeOf(version))),

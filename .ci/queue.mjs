@@ -73,7 +73,7 @@ function runTask(task, logs, signal) {
   const started = performance.now();
   const log = join(logs, `${task.name.replace(/\W+/g, '-')}.log`);
   const file = openSync(log, 'w');
-  // Its own process group, so that an abort reaches everything that it has started.
+  // Start a new process group, so that an abort also terminates the task's descendants.
   const child = spawn('bash', ['-c', task.command], { stdio: ['ignore', file, file], detached: true });
   closeSync(file);
   const terminate = () => child.pid !== undefined && process.kill(-child.pid, 'SIGTERM');

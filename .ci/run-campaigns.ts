@@ -5,8 +5,9 @@ import { processHost } from '../cli/process-host.ts';
 import { useNeutralLocale } from '../programs/node/globals/neutral-locale.ts';
 
 /*
- * Runs the command once for each argument SCENARIO:SEEDS, all in this process, so that V8 optimises the simulator only once.
- * A campaign that passes prints one line, any other its whole summary. The exit code is that of the first that does not pass.
+ * Runs one campaign for each argument SCENARIO:SEEDS, all in this process, so that V8 optimises the simulator
+ * only once. A passing campaign prints one line, and any other prints its whole summary. The exit code is
+ * that of the first campaign that does not pass.
  */
 useNeutralLocale();
 const host = processHost(import.meta.url);

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 
 /**
- * Every n-th item, from the i-th on. Never empty: a task without work would pass.
+ * Returns every n-th item, starting with the i-th. Throws if the shard is empty, because a task without work
+ * would pass.
  *
  * @template T
- * @param {readonly T[]} items
+ * @param {T[]} items
  * @param {string} shard `i/n`
  */
 export function shardOf(items, shard) {

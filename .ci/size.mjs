@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-/** `node .ci/size.mjs` prints how many lines and files of source and of tests each part of the repository has. */
+/**
+ * `node .ci/size.mjs` prints the numbers of source and test lines and files for each part of the repository.
+ */
 const PARTS = [
   {
     name: 'the controller cluster',
@@ -29,7 +31,7 @@ const files = names.map((name) => ({
 }));
 
 /** @param {typeof files} some */
-function measured(some) {
+function measure(some) {
   return [false, true].flatMap((isTest) => {
     const chosen = some.filter((file) => file.isTest === isTest);
     return [chosen.reduce((sum, { lines }) => sum + lines, 0), chosen.length];
@@ -46,5 +48,5 @@ function print(name, values) {
 }
 
 print('', ['lines', 'files', 'test lines', 'test files']);
-for (const { name } of PARTS) print(name, measured(files.filter(({ part }) => part === name)));
-print('all', measured(files));
+for (const { name } of PARTS) print(name, measure(files.filter(({ part }) => part === name)));
+print('all', measure(files));

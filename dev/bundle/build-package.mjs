@@ -6,9 +6,9 @@ import { bundleOf } from './build.mjs';
 import { ROOT, bundled, codeDigest, viewerCode } from './bundle.mjs';
 
 /**
- * `npm ci`, `npm pack` and an installation from a git URL run this: it makes dist/, which holds what the package exports as
- * JavaScript with its declarations, and the command as one bundle. It makes the checkout's own bundle as well, so that
- * the first `npm run sim` needs not write anything.
+ * Builds dist/, which holds the package's exports as JavaScript with declarations, and the CLI as one bundle.
+ * `npm ci`, `npm pack` and an installation from a git URL run this script. It also builds the checkout's own
+ * bundle, so that the first `npm run sim` does not need to write anything.
  */
 const DIST = join(ROOT, 'dist');
 
@@ -28,7 +28,8 @@ if (compiler !== undefined) {
   })) {
     writeFileSync(path, contents);
   }
-  // Gates run in the process of a test, from what is compiled file by file.
+  // Gates run in the test's process from the unbundled files, so they need the viewer and the digest as
+  // files.
   writeFileSync(join(DIST, 'viewer.js'), await viewerCode());
   writeFileSync(join(DIST, 'code-digest.txt'), codeDigest());
 } else {
@@ -38,7 +39,7 @@ if (compiler !== undefined) {
 }
 await bundleOf('sim');
 
-/** The compiler is one of the packages for development, which may have been left out. */
+/** Returns the path of `tsc`, or undefined if the development dependencies are not installed. */
 function compilerOrNone() {
   try {
     return join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin/tsc');

@@ -17,19 +17,20 @@ import { ROOT, allSources, bundled, digestOf } from './bundle.mjs';
 import { descriptionOf, mutatedSources } from './mutate.mjs';
 
 /**
- * Bundles an entry of a checkout on its first use and whenever a source has changed. What a bundle was made from is
- * remembered in a stamp, build/<entry>.json: for each file its size and times, so that an unchanged tree costs a stat per
- * file. Where the times differ, the contents decide: a bundle is named for their digest, build/<entry>-<digest>.mjs.
+ * Bundles an entry point of a checkout on first use and whenever a source file has changed. A stamp file,
+ * build/<entry>.json, records a fingerprint of the sources' sizes and timestamps, so an unchanged tree costs
+ * one stat per file. If the fingerprint differs, the contents decide: a bundle is named after their digest,
+ * build/<entry>-<digest>.mjs.
  */
 
-/** The commands that are bundled, by the name of their entry. */
+/** The main source file of each bundled command, by entry name. */
 const ENTRIES = new Map([
   ['sim', 'cli/main.ts'],
   ['bench', 'dev/bench/run-benchmark.ts'],
   ['compare', 'cli/compare/compare-status.ts'],
 ]);
 
-/** What decides the bundle beside the sources. */
+/** The files other than sources that affect a bundle. */
 const SETTINGS = [
   'package.json',
   'package-lock.json',
@@ -38,7 +39,7 @@ const SETTINGS = [
   'dev/bundle/mutate.mjs',
 ];
 
-/** This many bundles of an entry are kept, for other checkouts of the same tree that are running. */
+/** The number of old bundles that are kept for each entry, because running processes may still use them. */
 const BUNDLES_KEPT = 4;
 
 /** A bundle younger than this is never removed: a process may be about to load it. */
@@ -46,17 +47,18 @@ const PRUNE_AGE_MS = 10 * 60 * 1000;
 
 const BUILD = join(ROOT, 'build');
 
-/** What the system says where a folder cannot be written: read-only, or another user's. */
+/** The error codes for a folder that is read-only or belongs to another user. */
 const UNWRITABLE = ['EROFS', 'EACCES', 'EPERM'];
 
 /**
- * The bundle of an entry, as a URL to import; made now if the sources have changed since it was last made. With a mutant
- * it has that known bug in it; where there is none of that name it is an ordinary one, whose command says so.
+ * Returns the URL of an entry's bundle, and rebuilds it first if the sources have changed. With `mutant`, the
+ * bundle contains that known bug. For an unknown id, the ordinary bundle is returned, and its command reports
+ * the error.
  *
  * @param {string} entry
  * @param {string} [mutant]
  * @returns {Promise<string>}
- * @throws {Error} if the sources do not bundle, the mutant does not fit them, or a bundle is needed and cannot be written
+ * @throws {Error} if bundling fails, the mutant does not apply, or a required bundle cannot be written
  */
 export async function bundleOf(entry, mutant) {
   const main = ENTRIES.get(entry);
@@ -81,16 +83,17 @@ export async function bundleOf(entry, mutant) {
       accessSync(BUILD, constants.W_OK);
       const bug = mutated === null ? null : { id: String(mutant), sources: mutated };
       for (const { path, contents } of await bundled(main, { file, mutant: bug, imported: 'few' })) {
-        writeWhole(path, contents);
+        writeAtomically(path, contents);
       }
     }
-    // Should a source have changed meanwhile, the fingerprint taken before no longer fits and the next use builds anew.
-    writeWhole(stampFile, JSON.stringify({ fingerprint, bundle }));
+    // If a source changed during the build, the earlier fingerprint no longer matches, and the next use
+    // rebuilds.
+    writeAtomically(stampFile, JSON.stringify({ fingerprint, bundle }));
     prune(mutated === null ? `${entry}-` : `${entry}+`, bundle);
   } catch (error) {
     const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
     if (!UNWRITABLE.includes(code)) throw error;
-    // The stamp only saves time.
+    // The stamp is only a cache, so an existing bundle is usable without it.
     if (!isThere) throw unwritable(entry, code);
   }
   return url;
@@ -128,26 +131,26 @@ function readStamp(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
   } catch {
-    return undefined; // none yet, or damaged: then it is written anew
+    return undefined; // a missing or damaged stamp is rewritten
   }
 }
 
 /**
- * Writes a file so that nobody ever sees a part of it, also when several processes write it at once.
+ * Writes a file atomically, even if several processes write it concurrently.
  *
  * @param {string} file
  * @param {string | Uint8Array} content
  */
-function writeWhole(file, content) {
+function writeAtomically(file, content) {
   const unfinished = `${file}.${process.pid}.tmp`;
   writeFileSync(unfinished, content);
   renameSync(unfinished, file);
 }
 
 /**
- * Removes the bundles that are no longer needed, and what builds that were killed have left behind.
+ * Removes obsolete bundles, and the temporary files of builds that were killed.
  *
- * @param {string} prefix of the names of those that are looked at
+ * @param {string} prefix only bundles whose names have this prefix are considered
  * @param {string} current
  */
 function prune(prefix, current) {
@@ -158,7 +161,7 @@ function prune(prefix, current) {
   const superfluous = bundles.sort((a, b) => b.mtimeMs - a.mtimeMs).slice(BUNDLES_KEPT);
   const unfinished = old.filter(({ name }) => name.endsWith('.tmp'));
   for (const { name } of [...superfluous, ...unfinished]) {
-    // A bundle has a script, a map and caches beside it.
+    // Also remove the bundle's script, source map and code caches.
     for (const each of files.filter((file) => file.startsWith(name)))
       rmSync(join(BUILD, each), { force: true });
   }

@@ -4,23 +4,29 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { descriptionOf } from './mutate.mjs';
 
-/** The top folder. */
+/** The absolute path of the repository's root folder. */
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** What a run is made of: a change here may change what a seed does. */
+/** The modules that determine a run. A change in one of them can change the run of a seed. */
 const CODE_MODULES = ['core', 'sim', 'programs', 'scenarios', 'check/experiment'];
 
-/** What a bundle may hold besides. */
+/** The other modules that a bundle can contain. */
 const OTHER_MODULES = ['live', 'reports', 'exports', 'runner', 'check', 'cli', 'dev/bench'];
 
-/** What no bundle holds: helpers of tests, but for those that the benchmark uses as well, and what runs have written. */
+/**
+ * Whether a folder is excluded from bundles: run output, and test helpers other than those that the benchmark
+ * uses.
+ */
 const isLeftOut = (/** @type {string} */ folder) =>
   (folder.endsWith('/testing') && folder !== 'live/testing') || folder === 'reports/out';
 
-/** How the viewer is bundled. */
+/** The file with the esbuild options for the HTML viewer. */
 const VIEWER = 'reports/page/viewer-build.json';
 
-/** Packages that a bundle does not hold: they look for files beside themselves, or need not be installed, as BullMQ. */
+/**
+ * Packages that stay external to a bundle, because they load files relative to themselves or, like BullMQ,
+ * are optional.
+ */
 const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
 
 /**
@@ -30,36 +36,36 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
  */
 
 /**
- * What differs between the bundle of a checkout and that of the package.
+ * The settings that differ between a checkout's bundle and the package's bundle.
  *
  * @typedef {object} Setting
- * @property {string} file where the bundle will be, as an absolute path
+ * @property {string} file the absolute path of the bundle
  * @property {Mutant | null} mutant
- * @property {'few' | 'all'} imported packages that it imports when it runs: all, or the few of {@link IMPORTED}
- * @property {string} [command] how the command is called; absent: as in a checkout
+ * @property {'few' | 'all'} imported the packages that stay external: all, or only those in {@link IMPORTED}
+ * @property {string} [command] the command's name in messages. Default: the command of a checkout.
  */
 
-/** All sources that a bundle may hold, as sorted paths from the root. */
+/** Returns all source files that a bundle can contain, as paths from the root. */
 export function allSources() {
   return [...new Set([...CODE_MODULES, ...OTHER_MODULES].flatMap(sourcesOf))];
 }
 
 /**
- * The digest of the code that decides a run. The command and the gates both use it.
+ * Returns the digest of the code that determines a run. Both the CLI and the gates use it.
  *
- * @param {readonly string[]} mutantFiles the description of a known bug in the code, as paths from the root
+ * @param {string[]} mutantFiles the file of the applied known bug, if any, as a path from the root
  */
 export function codeDigest(mutantFiles = []) {
   return digestOf([...CODE_MODULES.flatMap(sourcesOf), ...mutantFiles]);
 }
 
 /**
- * Bundles an entry in memory.
+ * Bundles an entry point in memory.
  *
- * @param {string} main the source file to begin with, as a path from the root
+ * @param {string} main the entry's source file, as a path from the root
  * @param {Setting} setting
- * @returns {Promise<{ path: string, contents: string }[]>} the bundle's map, its script and the bundle, in the order in
- *   which they are to be written: a bundle never appears without the others
+ * @returns {Promise<{ path: string, contents: string }[]>} the source map, the script and the module that
+ *   loads it. Write them in this order, so that the module never exists without the others.
  */
 export async function bundled(main, { file, mutant, imported, command }) {
   const esbuild = await import('esbuild');
@@ -77,7 +83,7 @@ export async function bundled(main, { file, mutant, imported, command }) {
       target: 'node20.19',
       sourcemap: 'external',
       metafile: true,
-      // A script whose compiled code is kept cannot import.
+      // A script with a code cache cannot use dynamic imports.
       supported: { 'dynamic-import': false },
       sourcesContent: false,
       legalComments: 'none',
@@ -97,7 +103,7 @@ export async function bundled(main, { file, mutant, imported, command }) {
     .catch(async (/** @type {import('esbuild').BuildFailure} */ failure) => {
       const messages = await esbuild.formatMessages(failure.errors ?? [], { kind: 'error', color: false });
       const error = new Error(`${main} does not bundle:\n\n${messages.join('') || failure.message}`);
-      error.stack = error.message; // the path into esbuild does not help
+      error.stack = error.message; // the stack trace within esbuild is of no use
       throw error;
     });
   const textOf = (/** @type {string} */ path) =>
@@ -111,21 +117,24 @@ export async function bundled(main, { file, mutant, imported, command }) {
   ];
 }
 
-/** What Node imports. Bundles lie one folder below the root. */
+/**
+ * The source of the small module that Node imports to load a bundle. Bundles are one folder below the root.
+ */
 const MODULE = `import { loadBundle } from '../cli/load-bundle.mjs';
 export default await loadBundle(import.meta);
 `;
 
-/** An import and the export as esbuild writes them. */
+/** Patterns for the import statements and the final export statement in esbuild's output. */
 const IMPORT = /^import (?:(\w+),? )?(?:\* as (\w+) |(\{[\w\s,$]*\}) )?(?:from )?("[^"]+");$/gm;
 const EXPORT = /^export \{\s*(?:(\w+) as default\s*)?\};\n$(?![^])/m;
 
 /**
- * The module as the rest of the function that the banner begins, with every line in its place. Unlike a bundle of CommonJS, it can
- * await at the top level, and keeps the functions of Node that it has imported, whatever users' code puts in their place.
+ * Converts the bundled ES module into the body of the function that the banner opens, preserving line
+ * numbers. Unlike a CommonJS bundle, the result supports top-level await, and keeps the Node functions that
+ * it imported even if user code replaces them.
  *
  * @param {string} module
- * @param {number} statements how many imports it has
+ * @param {number} statements the expected number of import statements
  */
 function asScript(module, statements) {
   let replaced = 0;
@@ -142,7 +151,7 @@ function asScript(module, statements) {
   return `${script.replace(EXPORT, 'return $1;\n')}})\n`;
 }
 
-/** The script that shows runs in a browser, for the pages that the command writes. */
+/** Bundles the viewer, the browser script that is embedded in HTML reports, and returns its code. */
 export async function viewerCode() {
   const { build } = await import('esbuild');
   const options = JSON.parse(readFileSync(join(ROOT, VIEWER), 'utf8'));
@@ -151,9 +160,9 @@ export async function viewerCode() {
 }
 
 /**
- * 16 hexadecimal digits over the paths and contents of files.
+ * Returns a digest of the files' paths and contents, as 16 hexadecimal digits.
  *
- * @param {readonly string[]} paths from the root
+ * @param {string[]} paths from the root
  */
 export function digestOf(paths) {
   const hash = createHash('sha256');
@@ -165,7 +174,7 @@ export function digestOf(paths) {
 }
 
 /**
- * The source files below a module, as sorted paths from the root; without tests and what only they use.
+ * Returns the source files in a folder, without tests and test helpers, as sorted paths from the root.
  *
  * @param {string} folder
  * @returns {string[]}
@@ -182,7 +191,7 @@ function sourcesOf(folder) {
 }
 
 /**
- * Puts the viewer into a bundle that writes pages, as a text.
+ * Returns an esbuild plugin that embeds the viewer's code in the bundle as a string.
  *
  * @returns {import('esbuild').Plugin}
  */
@@ -199,7 +208,7 @@ function withViewer() {
 }
 
 /**
- * Has sources read as a mutant has them.
+ * Returns an esbuild plugin that loads a mutant's patched sources instead of the files on disk.
  *
  * @param {ReadonlyMap<string, string>} sources by path from the root
  * @returns {import('esbuild').Plugin}

@@ -4,18 +4,18 @@ import { fileURLToPath } from 'node:url';
 
 const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
-/** A known bug is a file of this folder of the repository: small changes of core's sources. */
+/** The folder of known bugs. Each is a JSON file with small patches to the sources in `core`. */
 const CATALOGUE = 'scenarios/mutants';
 
 /**
- * The id of the known bug that the arguments ask for; undefined for none. Whether the option is used well is read later,
- * by the command itself: here it only decides what is bundled.
+ * Returns the id that the `--mutant` option selects, or undefined. This only decides what is bundled; the
+ * command validates the option later.
  *
- * @param {readonly string[]} argv
+ * @param {string[]} argv
  * @returns {string | undefined}
  */
 export function mutantAskedFor(argv) {
-  // Then it is a bug of that system.
+  // With `--system`, the id names a known bug of that system, which is not part of the bundle.
   if (argv.some((word) => /^--system(=|$)/.test(word))) return undefined;
   for (const [i, word] of argv.entries()) {
     if (word === '--') return undefined;
@@ -26,7 +26,8 @@ export function mutantAskedFor(argv) {
 }
 
 /**
- * The file that describes a known bug, as a path from the root, in a list: empty if there can be none of that name.
+ * Returns a list with the path of a known bug's file, from the root, or an empty list if there is no such
+ * bug.
  *
  * @param {string} id
  * @returns {string[]}
@@ -37,11 +38,11 @@ export function descriptionOf(id) {
 }
 
 /**
- * The sources with a known bug in them, by path from the root; null if there is no such bug.
+ * Returns the sources that a known bug patches, by path from the root, or null if there is no such bug.
  *
  * @param {string} id
  * @returns {ReadonlyMap<string, string> | null}
- * @throws {Error} if a text that is to be replaced is not found exactly once
+ * @throws {Error} if the search text of a patch does not occur exactly once
  */
 export function mutatedSources(id) {
   const [description] = descriptionOf(id);

@@ -6,7 +6,7 @@ import type { SmallRepository } from '../lint/testing/small-repository.ts';
 
 const CLEAN = '/** One. */\nexport const one = 1;\n';
 
-/** What the gate must never let in. Each is a whole file, with the step that has to refuse it and what it says. */
+/** Files that the gate must reject, each with the job that rejects it and the expected message. */
 const VIOLATIONS: readonly (readonly [
   what: string,
   file: string,
@@ -52,7 +52,7 @@ describe('the gate', () => {
   });
   afterAll(() => repository.remove());
 
-  test('takes all of its steps when none is named', async () => {
+  test('runs all of its jobs if none is named', async () => {
     const { stdout } = await repository.run('.ci/run', '--list', '--json');
     expect(JSON.parse(stdout)).toMatchObject({
       gate: [
@@ -62,7 +62,7 @@ describe('the gate', () => {
     });
   });
 
-  test('lets a clean repository pass', async () => {
+  test('passes for a clean repository', async () => {
     const { status, stdout } = await repository.run('.ci/run', 'types', 'lint', 'format');
     expect(stdout).toMatch(/\n3 passed, 0 failed\n$/);
     expect(status).toBe(0);
@@ -77,17 +77,17 @@ describe('the gate', () => {
     expect([status, stdout]).toEqual([2, '']);
   });
 
-  test.each(VIOLATIONS)('refuses %s', async (_, file, code, step, says) => {
+  test.each(VIOLATIONS)('rejects %s', async (_, file, code, step, says) => {
     repository.write(file, code);
     const { status, stdout } = await repository.run('.ci/run', step);
     repository.write(file, CLEAN);
-    expect(existsSync(join(repository.path, 'core/index.d.ts'))).toBe(false); // a refused import leaves nothing behind
+    expect(existsSync(join(repository.path, 'core/index.d.ts'))).toBe(false); // a rejected import leaves no files behind
     expect(stdout).toContain(says);
     expect(stdout).toMatch(new RegExp(`\\nFAILED  ${step} .*\\n.*\\n0 passed, 1 failed\\n$`));
     expect(status).toBe(1);
   });
 
-  test('counts the tests, and refuses one that fails', async () => {
+  test('counts the tests, and fails if one of them fails', async () => {
     const example = (expected: number): string =>
       `import { expect, test } from 'vitest';\n\ntest('one', () => expect(1).toBe(1));\ntest('two', () => expect(1).toBe(${expected}));\n`;
     repository.write('core/planted.test.ts', example(1));
@@ -101,7 +101,7 @@ describe('the gate', () => {
     expect(bad.status).toBe(1);
   });
 
-  // A command whose hashes are those of its seeds, and of a campaign the chain of its runs' in order.
+  // A fake CLI that derives a run's hash from its seed, and a campaign's hash by chaining those of its runs.
   const command = (alone: string, together: string): string => `import { createHash } from 'node:crypto';
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
 const hash = (text: string): string => digest(text).slice(0, 16);
@@ -112,7 +112,7 @@ const campaign = (): string => ['1', '2', '3', '4', '5'].reduce(link, '').slice(
 const seed = process.argv[at + 1] ?? '';
 process.stdout.write(JSON.stringify({ schema: 1, hash: at < 0 ? campaign() : ${alone}, events: 1, verdict: 'passed' }));\n`;
 
-  test('refuses a run that is not the same twice, after others, or with two threads', async () => {
+  test('fails if a run differs when repeated, after other seeds, or with two threads', async () => {
     repository.write('cli/main.ts', command('hash(seed)', 'hash(seed)'));
     const same = await repository.run('.ci/run', 'determinism');
     repository.write('cli/main.ts', command('hash(String(process.pid))', 'hash(seed)'));
@@ -130,7 +130,7 @@ process.stdout.write(JSON.stringify({ schema: 1, hash: at < 0 ? campaign() : ${a
     expect(threaded.status).toBe(1);
   });
 
-  test('refuses a run that is not the same with another version of Node', async () => {
+  test('fails if a run differs on another Node version', async () => {
     const campaign = "hash(process.argv.includes('1..20') ? process.version : seed)";
     repository.write('cli/main.ts', command('hash(seed)', campaign));
     const { stdout, status } = await repository.run('.ci/run', 'determinism');
@@ -138,7 +138,7 @@ process.stdout.write(JSON.stringify({ schema: 1, hash: at < 0 ? campaign() : ${a
     expect(status).toBe(1);
   });
 
-  test('refuses a known bug that is not found', async () => {
+  test('fails if a known bug is not found', async () => {
     const command = (found: boolean): string =>
       `const mutants = [{ id: 'apply-twice', found: true }, { id: 'no-noop', found: ${found} }];
 process.exitCode = ${found} ? 0 : 1;

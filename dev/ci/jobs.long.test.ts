@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 
-/** The commands of the tasks of a list of jobs in `.ci/jobs.mjs`. */
+/** Returns the task commands of a job list in `.ci/jobs.mjs`. */
 function commandsOf(list: 'GATE' | 'LONG'): string[] {
   const script = `import('./.ci/jobs.mjs').then(({ ${list}: jobs }) =>
     console.log(JSON.stringify(jobs.flatMap((job) => job.tasks().map(({ command }) => command)))))`;
@@ -52,7 +52,7 @@ test('the long jobs run every shard of the known bugs once', () => {
   expect(shards).toEqual(shards.map((_, at) => `${at + 1}/${shards.length}`));
 });
 
-test('campaigns in one process have the hashes that they have alone, and one that does not pass fails the task', () => {
+test('campaigns that share a process keep their hashes, and a failing campaign fails the task', () => {
   const alone = [
     'cli/launch.mjs',
     'sim',

@@ -7,7 +7,7 @@ const PACKAGE = JSON.parse(readFileSync('package.json', 'utf8')) as {
   readonly devDependencies?: Readonly<Record<string, string>>;
 };
 
-/** Whatever a file imports: modules and packages, types and values. */
+/** Returns everything that a file imports: modules and packages, types and values. */
 function importsOf(file: string): readonly string[] {
   const source = readFileSync(file, 'utf8');
   return [...source.matchAll(/(?:from|import)\s*\(?\s*'([^']+)'/g)].map(([, from = '']) => from);
@@ -33,7 +33,7 @@ describe('Raft (C2)', () => {
     .map((file) => join('core', file))
     .filter((file) => file.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(file));
 
-  test('is pure: the core imports nothing but itself, so there is nothing to read, write or wait with', () => {
+  test('is pure: the core imports only its own files, so it has no access to I/O or timers', () => {
     expect(CORE.length).toBeGreaterThan(50);
     const foreign = CORE.flatMap((file) =>
       importsOf(file)

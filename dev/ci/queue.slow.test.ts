@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => repository.remove());
 
-/** A job of one task, which has the job's name. */
+/** Returns a job with a single task of the same name. */
 interface FakeJob {
   readonly name: string;
   readonly command: string;
@@ -43,7 +43,7 @@ const summary = ({ stdout }: Outcome): string[] =>
     ([, outcome, name]) => `${outcome} ${name}`,
   );
 
-/** Puts scripts that only log their arguments in the place of npm and apt. */
+/** Replaces npm and apt with scripts that only log their arguments. */
 function withFakeInstallers(npmStatus: number, ...args: string[]): Promise<Outcome> {
   for (const [file, status] of [
     ['bin/npm', npmStatus],
@@ -55,8 +55,8 @@ function withFakeInstallers(npmStatus: number, ...args: string[]): Promise<Outco
   return repository.run('bash', '-c', 'PATH=$PWD/bin:$PATH .ci/run "$@"', 'bash', ...args);
 }
 
-test('starts the longest tasks first, one more than there are cores', async () => {
-  // Each waits until the queue has been full, and notes how many run.
+test('starts the longest tasks first, and runs one more task than there are cores', async () => {
+  // Each task waits until all slots have been in use, and records the number of running tasks.
   const command = (name: string): string =>
     `echo ${name} >>started; touch running-${name}; until (($(wc -l <started) >= ${CONCURRENCY})); do sleep 0.02; done
     sleep 0.2; ls running-* | wc -l >>counts; rm running-${name}`;
@@ -67,7 +67,7 @@ test('starts the longest tasks first, one more than there are cores', async () =
   expect(Math.max(...read('counts').split('\n').map(Number))).toBe(CONCURRENCY);
 });
 
-test('continues after a failure, except with what depends on it, and prints its output last', async () => {
+test('continues after a failed task, skips its dependants, and prints its output last', async () => {
   define([
     { name: 'bad', command: 'echo out-$((1 + 1)); echo err-$((1 + 2)) >&2; exit 7', seconds: 9 },
     { name: 'dependent', command: 'touch ran', after: ['bad'] },
@@ -83,7 +83,7 @@ test('continues after a failure, except with what depends on it, and prints its 
   expect(outcome.status).toBe(1);
 });
 
-test('counts tests and files that do not load, and never those of an earlier run', async () => {
+test('counts tests and test files that fail to load, and ignores the reports of an earlier run', async () => {
   const report = {
     numPassedTests: 5,
     numFailedTests: 2,
@@ -111,7 +111,7 @@ test('installs what the selected jobs need before they start', async () => {
   expect([summary(failed), failed.status]).toEqual([['FAILED install', 'not run quick'], 1]);
 });
 
-test('lists its jobs, takes a group by its name, and refuses an unknown name', async () => {
+test('lists the jobs, selects a group by name, and rejects an unknown name', async () => {
   define([{ name: 'lint', command: 'true' }], ['fresh-1', 'fresh-2', 'live'].map((name) => ({
     name,
     command: 'true',
@@ -131,7 +131,7 @@ test('lists its jobs, takes a group by its name, and refuses an unknown name', a
   });
 });
 
-test('on SIGTERM ends all that a task has started, and still prints the summary', async () => {
+test('terminates all processes of a task on SIGTERM, and still prints the summary', async () => {
   define([
     { name: 'hangs', command: `(trap 'touch ended; exit' TERM; touch ready; sleep 60 & wait) & wait` },
     { name: 'later', command: 'true', after: ['hangs'] },

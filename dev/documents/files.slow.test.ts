@@ -12,7 +12,10 @@ afterAll(() => {
 const run = (...argv: string[]): Promise<number | null> =>
   sandbox.run(createBackend(sandbox.host()), ...argv);
 
-/** The shrunk failure of a system with the page's counter: its report in one line, and its scenario. It must replay. */
+/**
+ * Returns the one-line report and the scenario of the shrunk failure of a system with the page's counter, and
+ * checks that it replays.
+ */
 async function failureOf(name: string, system: string): Promise<{ report: string; scenario: string }> {
   writeFileSync(join(sandbox.directory, 'counter.ts'), block('counter.ts'));
   writeFileSync(join(sandbox.directory, `${name}.ts`), system);
@@ -36,14 +39,14 @@ async function failureOf(name: string, system: string): Promise<{ report: string
   return { report, scenario: readFileSync(join(sandbox.directory, folder, '../scenario.yaml'), 'utf8') };
 }
 
-it('shows two programs whose race is found, and told with the operations of both', async () => {
+it('finds the race between two programs, and reports the operations of both', async () => {
   const { report } = await failureOf('race', block('two-counters.ts'));
   for (const node of ['ann', 'bob'])
     expect(report).toMatch(new RegExp(` ${node} calls next\\(\\); reads /count`));
   expect(report).toMatch(/\(just before the change by (?:ann|bob)\)/);
 });
 
-it('finds that a kill between two changes empties the file of one of them', async () => {
+it("finds that a kill between two file operations leaves one program's file empty", async () => {
   const alone = block('two-counters.ts')
     .replace(', bob: counter', '')
     .replace(", bob: [{ call: 'next' }]", '')

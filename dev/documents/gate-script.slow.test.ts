@@ -26,7 +26,7 @@ interface Ended {
   readonly stderr: string;
 }
 
-/** Runs the recipe as a CI server would, with these settings. */
+/** Runs the script as a CI server would, with the given settings. */
 function gate(word: string, settings: Readonly<Record<string, string>>): Ended {
   const environment = { ...process.env, RESULTS: join(directory, 'results'), SHRINK_TIME: '1s', ...settings };
   const { status, stdout, stderr } = spawnSync('bash', [GATE, word], {
@@ -37,7 +37,9 @@ function gate(word: string, settings: Readonly<Record<string, string>>): Ended {
   return { code: status, stdout, stderr };
 }
 
-/** A command that writes its arguments down and ends with the exit code that `codes` has for the scenario. */
+/**
+ * Creates a fake command that logs its arguments and exits with the code that `codes` gives for the scenario.
+ */
 function pretended(codes: Readonly<Record<string, number>>): string {
   const file = join(directory, 'sim.sh');
   const cases = Object.entries(codes).map(([scenario, code]) => `  *" ${scenario} "*) exit ${code} ;;`);
@@ -46,7 +48,7 @@ function pretended(codes: Readonly<Record<string, number>>): string {
   return `bash ${file}`;
 }
 
-/** What the pretended command was called with. */
+/** Returns the arguments that the fake command received. */
 function calls(): string[] {
   return readFileSync(join(directory, 'calls'), 'utf8').trimEnd().split('\n');
 }
@@ -57,14 +59,14 @@ function regressions(...lines: readonly string[]): string {
   return file;
 }
 
-describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
-  it('leaves its results where neither git nor a formatter looks', () => {
+describe('the example gate script, docs/examples/gate.sh (C5),', () => {
+  it('writes its results to a folder that git and the formatter ignore', () => {
     const folder = /^results=\$\{RESULTS:-(\w+)\}/m.exec(readFileSync(GATE, 'utf8'))?.[1] ?? 'none';
     expect(readFileSync(join(ROOT, '.gitignore'), 'utf8').split('\n')).toContain(`/${folder}/`);
   });
 
   it(
-    'runs what failed before and fresh seeds, and leaves a valid JUnit file of each',
+    'runs earlier failures and fresh seeds, and writes a valid JUnit file for each',
     { timeout: 120_000 },
     async () => {
       const file = regressions('# why it failed', '', '--seed 17 --scenario calm --duration 5s # and again');
@@ -98,7 +100,7 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
     ['in UTF-16, big end first', marked(Buffer.from(LIST, 'utf16le').swap16(), [0xfe, 0xff])],
     ['in UTF-16 without a mark', Buffer.from(LIST, 'utf16le')],
     ['with tabs and spaces around', Buffer.from(LIST.replaceAll(' --', '\t--').replaceAll('\n', ' \t\n'))],
-  ])('makes the same runs of a list that was saved %s', (_, bytes) => {
+  ])('performs the same runs for a list that was saved %s', (_, bytes) => {
     const file = join(directory, 'list.txt');
     writeFileSync(file, bytes);
     const echo = join(directory, 'echo.sh');
@@ -113,25 +115,29 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
   it.each([
     ['--seed pr#42', '3: put a space before the comment, or quotes around a text with #'],
     ["--seed 'a", '3: a quote is not closed; a # after a space begins a comment'],
-  ])('refuses a line that could be read in two ways, exit code 2: %s', (line, why) => {
+  ])('rejects an ambiguous line with exit code 2: %s', (line, why) => {
     const file = regressions('# why', '', line);
     const settings = { SIM: pretended({}), SCENARIOS: ' ', REGRESSIONS: file, COMMIT: '0123456789ab' };
     expect(gate('commit', settings)).toMatchObject({ code: 2, stderr: `${file}:${why}\n` });
   });
 
-  it('ends with 4 if a campaign was vacuous: green would say too much', { timeout: 120_000 }, () => {
-    const settings = {
-      COMMIT: '0000000000010000',
-      SCENARIOS: 'swarm',
-      SEEDS: '1',
-      REGRESSIONS: regressions(),
-    };
-    const { code, stdout } = gate('commit', settings);
-    expect(code, stdout).toBe(4);
-    expect(stdout).toMatch(/^4 +fresh-swarm +vacuous/m);
-    const document = readFileSync(join(directory, 'results/junit/fresh-swarm.xml'), 'utf8');
-    expect(Object.values(outcomes(document))).toContain('error');
-  });
+  it(
+    'exits with 4 if a campaign was vacuous, because success would be misleading',
+    { timeout: 120_000 },
+    () => {
+      const settings = {
+        COMMIT: '0000000000010000',
+        SCENARIOS: 'swarm',
+        SEEDS: '1',
+        REGRESSIONS: regressions(),
+      };
+      const { code, stdout } = gate('commit', settings);
+      expect(code, stdout).toBe(4);
+      expect(stdout).toMatch(/^4 +fresh-swarm +vacuous/m);
+      const document = readFileSync(join(directory, 'results/junit/fresh-swarm.xml'), 'utf8');
+      expect(Object.values(outcomes(document))).toContain('error');
+    },
+  );
 
   it('derives its seeds from the commit, the same each time', () => {
     const settings = { SIM: pretended({}), SCENARIOS: 'a b', SEEDS: '10', REGRESSIONS: regressions() };
@@ -143,13 +149,13 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
     expect(third).toBe(first);
   });
 
-  it('takes the commit that is checked out, if none is given', () => {
+  it('uses the checked-out commit if none is given', () => {
     const head = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: ROOT, encoding: 'utf8' }).stdout.slice(0, 12);
     gate('commit', { SIM: pretended({}), SCENARIOS: 'a', SEEDS: '1', REGRESSIONS: regressions() });
     expect(calls()[0]).toContain(`--seeds ${parseInt(head, 16)}..${parseInt(head, 16)} `);
   });
 
-  it('gives each night other seeds, and so much time', () => {
+  it('uses different seeds each night, and passes on the time limit', () => {
     const settings = { SIM: pretended({}), SCENARIOS: 'a', NIGHT_TIME: '7m' };
     gate('night', { ...settings, DAY: '20261130' });
     gate('night', { ...settings, DAY: '20261201' });
@@ -177,13 +183,13 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
     expect(calls()).toHaveLength(2);
   });
 
-  it('stops at once where it was interrupted', () => {
+  it('stops immediately when it is interrupted', () => {
     const settings = { SIM: pretended({ a: 130 }), SCENARIOS: 'a b', REGRESSIONS: regressions() };
     expect(gate('commit', settings).code).toBe(130);
     expect(calls()).toHaveLength(1);
   });
 
-  it('refuses what makes no sense, with exit code 2', () => {
+  it('rejects invalid arguments and settings with exit code 2', () => {
     const settings = { SIM: pretended({}), REGRESSIONS: regressions() };
     expect(gate('comit', settings)).toMatchObject({ code: 2, stderr: `usage: ${GATE} commit|night\n` });
     expect(gate('commit', { ...settings, COMMIT: 'main' }).stderr).toMatch(
@@ -195,7 +201,7 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
     });
   });
 
-  it('is described as it is: its settings with their defaults, and every exit code', () => {
+  it('has accurate documentation of its settings, their defaults and every exit code', () => {
     const script = readFileSync(GATE, 'utf8');
     const guide = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8');
     const settings = [...guide.matchAll(/^\| `([A-Z_]+)` +\| (?:`(.*?)`|[^|]*) +\|/gm)];
@@ -210,7 +216,7 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
     expect(codes.toSorted((a, b) => a - b)).toEqual(Object.values(EXIT).toSorted((a, b) => a - b));
   });
 
-  it('has regressions that the command line understands, each with its reason', () => {
+  it('lists regressions that the CLI accepts, each with a reason', () => {
     const lines = readFileSync(join(ROOT, 'docs/examples/regressions.txt'), 'utf8').split('\n');
     const runs = lines.filter((line) => /^[^#]/.test(line));
     expect(runs.length).toBeGreaterThan(0);

@@ -30,7 +30,7 @@ it('shows how a program misses an objective', { timeout: 120_000 }, async () => 
   expect(timeless(sandbox.stdout).join('\n')).toContain(shown);
 });
 
-it('names an objective that all runs keep', { timeout: 120_000 }, async () => {
+it('names an objective that all runs meet', { timeout: 120_000 }, async () => {
   const text = readFileSync(join(sandbox.directory, FILE), 'utf8').replace('outage: 3s', 'outage: 8s');
   writeFileSync(join(sandbox.directory, 'later.yaml'), text);
   expect(await run('--scenario', './later.yaml', '--seeds', '1..5', '--jobs', '1')).toBe(0);

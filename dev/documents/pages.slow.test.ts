@@ -11,8 +11,8 @@ import { Sandbox } from '../../cli/testing/sandbox.ts';
 const PAGES = new Map([['README.md', readme], ...manual]);
 
 /**
- * Commands that start processes of their own, need a run that has failed, or go on until they are stopped, and a system with a
- * database; tests of theirs run them.
+ * Commands that have their own tests, because they start processes, need a failed run, run until they are
+ * stopped, or need a database.
  */
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
@@ -21,7 +21,7 @@ const PARSED_ONLY = new Set([
   'service',
 ]);
 
-/** The anchors of a page's headings, as GitHub makes them. */
+/** Returns the anchors that GitHub generates for a page's headings. */
 function anchorsOf(page: string): readonly string[] {
   const prose = page.replace(/^```[^]*?^```/gm, '');
   return [...prose.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => {
@@ -32,7 +32,7 @@ function anchorsOf(page: string): readonly string[] {
   });
 }
 
-/** The links of a page that lead nowhere. */
+/** Returns the broken links of a page. */
 function brokenLinks(path: string, page: string): readonly string[] {
   return [...page.matchAll(/\]\((?!https?:)([^)\s]*)\)/g)].flatMap(([, link = '']) => {
     const [file = '', anchor] = link.split('#');
@@ -45,7 +45,7 @@ function brokenLinks(path: string, page: string): readonly string[] {
   });
 }
 
-/** The same command with one short run, so that it takes a moment. */
+/** Reduces a command to one short run, so that the test is fast. */
 function shortened(argv: readonly string[]): string[] {
   if (/^(?:list|check-|replay|show|init|--help)/.test(argv[0] ?? '')) return [...argv];
   if (argv[0] === 'explain') return [...argv, '--duration', '1s'];
@@ -66,7 +66,7 @@ function shortened(argv: readonly string[]): string[] {
 /** A file that `init` writes. */
 const starter = (name: string): string | undefined => STARTER_FILES.find(({ path }) => path === name)?.text;
 
-/** What a command reads must be there: the file of a page, or something of its kind. */
+/** Create the command's input files: the page's own file, or a substitute of the same kind. */
 async function provide(sandbox: Sandbox, argv: readonly string[], page: string): Promise<void> {
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(sandbox.directory, path)), { recursive: true });
@@ -92,19 +92,19 @@ async function provide(sandbox: Sandbox, argv: readonly string[], page: string):
     } else {
       const source = [page, ...PAGES.values()].find((each) => hasFile(each, name, argv.includes('--system')));
       if (source === undefined) throw new Error(`no page has ${name}`);
-      // With all files of that page, for it may use them.
+      // Write all files of that page, because the file may import them.
       for (const [, file = ''] of source.matchAll(/<!-- file: (\S+) -->/g)) write(file, block(file, source));
     }
   }
 }
 
-/** Whether a page has a file of this name, which is a system if it has to be. */
+/** Whether a page shows a file of this name and, where required, that file is a system. */
 function hasFile(page: string, name: string, isSystem: boolean): boolean {
   if (!page.includes(`<!-- file: ${name} -->`)) return false;
   return !isSystem || /(?:defineSystem|controllerCluster)\(/.test(block(name, page));
 }
 
-/** What stands for a name of the reader's own. */
+/** Placeholders for a name that the reader chooses. */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
   'replay FILE': 'replay reports/out/calm-1/trace.jsonl',
   'show FILE': 'show reports/out/calm-1/trace.jsonl',
@@ -138,7 +138,7 @@ describe('the README and the manual', () => {
     expect(() => readRequest(argv, { version: '0', colours: false })).not.toThrow();
     if (argv.some((word) => PARSED_ONLY.has(word)) || argv.includes('--queue')) return;
     const sandbox = new Sandbox();
-    // The launcher puts the bug into the code. Here it is enough that there is one of that name.
+    // The launcher applies the bug. This test only checks that a bug of that name exists.
     const mutant = argv[argv.indexOf('--mutant') + 1] ?? '';
     if (argv.includes('--mutant')) {
       expect(existsSync(join(ROOT, `scenarios/mutants/${mutant}.json`))).toBe(true);
@@ -146,7 +146,8 @@ describe('the README and the manual', () => {
     }
     await provide(sandbox, argv, page);
     const code = await sandbox.run(createBackend(sandbox.host()), ...shortened(argv));
-    // A moment's run exercises little. A history that is not linearizable is a page's example, and so is a server with a bug.
+    // A short run can be vacuous. Some pages also deliberately show a non-linearizable history or a server
+    // with a bug.
     const isExample = ['check-history', 'explore'].includes(argv[0] ?? '') || argv.includes('./system.ts');
     expect(isExample ? [0, 1, 4] : [0, 4], sandbox.stderr).toContain(code);
     sandbox.remove();

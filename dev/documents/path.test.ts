@@ -6,7 +6,7 @@ import { createBackend } from '../../runner/create-backend.ts';
 import { ROOT } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-/** The files in the two tables of the section about the way of a seed. */
+/** The files in the two tables of the section that follows a seed through the code. */
 const [CALLED = [], IMPORTED = []] = tablesOf('From `--seed 42` to a message handler');
 
 /** The files that the first column of each table of a section names. */
@@ -20,7 +20,7 @@ function tablesOf(title: string): readonly (readonly string[])[] {
     .map((table) => [...table.matchAll(/^\| `([^`]+)`/gm)].map(([, file = '']) => file));
 }
 
-/** The files that a file imports; of a module's index those that it exports from. */
+/** Returns the files that a file imports or, for a module's index, re-exports from. */
 function importsOf(file: string): readonly string[] {
   const source = readFileSync(join(ROOT, file), 'utf8');
   return [...source.matchAll(/ from '(\.[^']+)'/g)]
@@ -28,7 +28,7 @@ function importsOf(file: string): readonly string[] {
     .flatMap((path) => (path.endsWith('/index.ts') ? importsOf(path) : [path]));
 }
 
-describe('the documented way from a seed to a message handler', () => {
+describe('the documented path from a seed to a message handler', () => {
   const { stackTraceLimit } = Error;
   afterEach(() => {
     Error.stackTraceLimit = stackTraceLimit;
@@ -41,7 +41,7 @@ describe('the documented way from a seed to a message handler', () => {
     let stack = '';
     const add: unknown = Reflect.get(EffectList.prototype, 'add');
     if (typeof add !== 'function') throw new Error('effects are gathered in another way');
-    // The handler sends an answer: at that moment the stack has all who have called it.
+    // Capture the call stack when the handler sends its response, because it then contains all callers.
     vi.spyOn(EffectList.prototype, 'add').mockImplementation(function (this: unknown, ...effect) {
       const now = stack === '' ? (new Error().stack ?? '') : '';
       const at = now.indexOf(`/${handler}:`);
@@ -68,7 +68,7 @@ describe('the documented way from a seed to a message handler', () => {
     expect(CALLED.indexOf('sim/world/world.ts')).toBeLessThanOrEqual(6);
   });
 
-  it('goes to the system from import to import', () => {
+  it('reaches the system through a chain of imports', () => {
     expect(IMPORTED.length).toBeGreaterThan(2);
     expect(importsOf(CALLED[0] ?? '')).toContain(IMPORTED[0]);
     for (const [at, file] of IMPORTED.slice(1).entries())

@@ -11,7 +11,10 @@ import { createBackend } from '../../runner/create-backend.ts';
 import { ROOT, block, manual, pages, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-/** What the compiler says of the README's files where they belong, in the strictness of their modules. */
+/**
+ * Returns the compiler's errors for the README's files, each compiled in its folder with that module's
+ * options.
+ */
 function complaints(files: readonly string[]): string[] {
   const { options } = ts.parseJsonConfigFileContent(
     {
@@ -47,18 +50,18 @@ function complaints(files: readonly string[]): string[] {
 const debugging = manual.get('docs/debugging.md') ?? '';
 const protocolTutorial = manual.get('docs/test-a-protocol.md') ?? '';
 
-/** The property that the failure violates which is to be debugged, and the seed that it is shown for. */
+/** The property that the debugging example violates, and the seed that the page shows. */
 const [, violated = '', shownSeed = ''] = /^VIOLATED {2}(\S+) {2}\S+, seed (\d+)$/m.exec(debugging) ?? [];
 
 describe('the README and the manual', () => {
-  it('show a run as it is', async () => {
+  it('show the actual output of a run', async () => {
     const sandbox = new Sandbox();
     expect(await sandbox.run(createBackend(sandbox.host()), '--seed', '42')).toBe(0);
     expect(transcript('npm run sim -- --seed 42')).toEqual(timeless(sandbox.stdout));
     sandbox.remove();
   });
 
-  it('show why clients waited as it is told', async () => {
+  it('show the actual explanation of why clients waited', async () => {
     const sandbox = new Sandbox();
     sandbox.tickMs = 0;
     expect(
@@ -68,7 +71,7 @@ describe('the README and the manual', () => {
     sandbox.remove();
   });
 
-  it('have examples that compile where they belong', () => {
+  it('have examples that compile in their intended folders', () => {
     const files = [
       ...['ring.ts', 'ring-seeds.ts', 'ring.test.ts', 'history.ts'],
       ...['lockstep/tickets.ts', 'lockstep/tickets.test.ts', 'unique-tickets.ts'],
@@ -77,20 +80,20 @@ describe('the README and the manual', () => {
     expect(complaints(files)).toEqual([]);
   });
 
-  it('have examples that pass the lint where they are to be saved', async () => {
+  it('have examples that pass lint in their intended folders', async () => {
     const files = ['ring.ts', 'ring-seeds.ts', 'ring.test.ts'];
     const broken = await Promise.all(files.map((file) => brokenTypedRules(file, block(file))));
     expect(broken).toEqual([[], [], []]);
   });
 
-  it('break something in a line that is there once, and the failure is found and reported as shown', async () => {
+  it('introduce a bug in a unique line, whose failure is found and reported as shown', async () => {
     const [, file = '', before = '', after = ''] =
       /<!-- change: (\S+) -->\n\n```diff\n-(.*)\n\+(.*)\n```/.exec(debugging) ?? [];
     const whole = readFileSync(join(ROOT, file), 'utf8');
     expect(whole.split(`${before}\n`)).toHaveLength(2);
     const sandbox = new Sandbox();
     const bundle = join(sandbox.directory, 'build/broken.mjs');
-    // The command reads its scenarios from the package that it lies in.
+    // The command reads its scenarios from the package that contains it.
     for (const part of ['package.json', 'scenarios']) {
       symlinkSync(join(ROOT, part), join(sandbox.directory, part));
     }
@@ -107,7 +110,7 @@ describe('the README and the manual', () => {
         {
           name: 'break',
           setup(broken) {
-            // Outside of the checkout there are no sources to make the viewer from.
+            // Outside the checkout, there are no sources from which to build the viewer.
             broken.onLoad({ filter: /viewer-code\.ts$/ }, () => {
               return { contents: "export const viewerCode = async () => '';", loader: 'ts' };
             });
@@ -118,7 +121,7 @@ describe('the README and the manual', () => {
         },
       ],
     });
-    // Threads need packages beside the bundle, and there are none.
+    // Worker threads need packages next to the bundle, and none are installed there.
     const argv = [
       bundle,
       ...['--scenario', 'swarm'],

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { commandsOf } from './testing/page-commands.ts';
 import { ROOT, pages } from './testing/readme.ts';
 
-/** Scripts of the project that measure for minutes, and what makes them short. */
+/** The project's scripts that measure for minutes, with the options that shorten them. */
 const SHORT = [
   ['npm run bench', ['--quick', '--rounds', '1'], / {2}|: /],
   ['npm run -s compare', ['--seeds', '1..1'], /^\| as built /m],

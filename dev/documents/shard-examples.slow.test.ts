@@ -16,7 +16,7 @@ let folder: string;
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-shards-'));
-  // In the place of npx: it says what it was called with.
+  // A fake npx that prints its arguments.
   writeFileSync(
     join(folder, 'npx'),
     '#!/usr/bin/env node\nconsole.log(JSON.stringify(process.argv.slice(2)));\n',
@@ -27,7 +27,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** What the command understands of a script that a machine runs. */
+/** Returns the CLI's interpretation of a script that a CI machine runs. */
 function requestIn(script: string, environment: Readonly<Record<string, string>>): unknown {
   const { stdout, stderr } = spawnSync('sh', ['-ec', script], {
     encoding: 'utf8',
@@ -53,7 +53,7 @@ describe('docs/examples/github-shards.yml', () => {
     })
     .parse(parse(example('github-shards.yml')));
 
-  it('has the machines make all parts, and one of them add the parts up', () => {
+  it('runs every shard on some machine, and merges the shards on one', () => {
     const { matrix } = jobs.part.strategy;
     expect(matrix.part).toEqual(Array.from({ length: 16 }, (_, at) => at + 1));
     const script = jobs.part.steps.find(({ run }) => run?.includes('--shard'))?.run ?? '';
@@ -67,10 +67,12 @@ describe('docs/examples/github-shards.yml', () => {
 describe('docs/examples/gitlab-shards.yml', () => {
   const text = example('gitlab-shards.yml');
 
-  /** What a program that runs pipelines on one's own machine says; it holds them to GitLab's schema first. */
+  /**
+   * Returns the output of a local pipeline runner, which first validates the file against GitLab's schema.
+   */
   function listed(pipeline: string): { jobs: string[]; error: string } {
     writeFileSync(join(folder, '.gitlab-ci.yml'), pipeline);
-    // It needs a method that Node 20 has not.
+    // The runner needs a method that Node 20 lacks.
     const union = 'Set.prototype.union ??= function (other) { return new Set([...this, ...other]); };';
     const program = createRequire(import.meta.url).resolve('gitlab-ci-local');
     const { stdout, stderr, status } = spawnSync(
@@ -83,14 +85,14 @@ describe('docs/examples/gitlab-shards.yml', () => {
     return { jobs: jobs.map(({ name }) => name), error: '' };
   }
 
-  it('is valid by the published schema, and would not be with a mistake', () => {
+  it('conforms to the published schema, which rejects a broken copy', () => {
     const parts = Array.from({ length: 16 }, (_, at) => `lockstep-part: [${at + 1}/16]`);
     expect(listed(text)).toEqual({ jobs: [...parts, 'lockstep'], error: '' });
     expect(text).toContain('exit_codes: 1');
     expect(listed(text.replace('exit_codes: 1', 'exit_code: 1')).error).toContain('allow_failure');
   });
 
-  it('has the machines make all parts, and one of them add the parts up', () => {
+  it('runs every shard on some machine, and merges the shards on one', () => {
     const job = z.looseObject({ script: z.array(z.string()) });
     const jobs = z.object({ 'lockstep-part': job, lockstep: job }).parse(parse(text));
     const environment = { CI_PIPELINE_IID: '7', CI_NODE_INDEX: '1', CI_NODE_TOTAL: '16' };
@@ -107,7 +109,7 @@ describe('docs/examples/kubernetes-shards.yaml', () => {
   const jobsIn = (documents: string): unknown[] =>
     parseAllDocuments(documents).map((each) => z.unknown().parse(each.toJS()));
 
-  /** What the compiler says of the documents as jobs; the types are made from Kubernetes' own description of its API. */
+  /** Type-checks the documents as Jobs, with types generated from Kubernetes' own API description. */
   const errorsIn = (documents: string): string[] =>
     compilerErrors(
       'core/planted.ts',
@@ -117,7 +119,7 @@ describe('docs/examples/kubernetes-shards.yaml', () => {
       ].join('\n'),
     );
 
-  it('has jobs as the API has them, and would not with a mistake', () => {
+  it('has Jobs that match the Kubernetes API types, which reject a broken copy', () => {
     expect(errorsIn(text)).toEqual([]);
     for (const [right, mistake] of [
       ['completions: 16', 'completion: 16'],
@@ -129,7 +131,7 @@ describe('docs/examples/kubernetes-shards.yaml', () => {
     }
   });
 
-  it('has the pods make all parts, and one of them add the parts up', () => {
+  it('runs every shard in some pod, and merges the shards in one', () => {
     const container = z.looseObject({
       command: z.tuple([z.literal('sh'), z.literal('-c')]),
       args: z.array(z.string()),

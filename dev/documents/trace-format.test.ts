@@ -7,7 +7,7 @@ import { noInterrupt } from '../../cli/testing/no-interrupt.ts';
 
 const document = readFileSync(new URL('../../reports/trace-format.md', import.meta.url), 'utf8');
 
-/** The words in backticks, by the word in the first column, of the table under a heading. */
+/** Returns the backticked names in each row of the table under a heading, keyed by the row's first column. */
 function tableAfter(heading: string): Map<string, Set<string>> {
   const lines = document.slice(document.indexOf(heading)).split('\n');
   const start = lines.findIndex((line) => line.startsWith('| ---'));
@@ -25,7 +25,7 @@ const sandbox = new Sandbox();
 sandbox.remove();
 const bench = createBackend(sandbox.host());
 
-/** Every line of a few runs that have about everything. */
+/** All trace lines of a few runs that together cover nearly every kind of event. */
 async function linesOfRuns(): Promise<string[]> {
   const lines: string[] = [];
   const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: null };

@@ -15,12 +15,12 @@ import { parse } from 'yaml';
 import { ROOT, manual, timeless } from './testing/readme.ts';
 
 /**
- * Follows the tutorials block by block, as a new user does: with the tarball of what `npm ci` has built, installed into an empty
- * project. The first tutorial has the installation, so they run in order.
+ * Follows the tutorials block by block, as a new user would, in an empty project with the tarball of the `npm
+ * ci` build. The first tutorial performs the installation, so they run in order.
  */
 const TUTORIALS = ['docs/getting-started.md', 'docs/test-a-service.md', 'docs/test-a-protocol.md'];
 
-/** What the installation leaves for the next tutorial. */
+/** The files that the installation leaves for the next tutorial. */
 const INSTALLED = new Set(['package.json', 'package-lock.json', 'node_modules']);
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-tutorial-'));

@@ -17,7 +17,10 @@ const example = readFileSync(new URL('docs/examples/github-actions.yml', ROOT), 
 const own = readFileSync(new URL('.github/workflows/ci.yml', ROOT), 'utf8');
 const shards = readFileSync(new URL('docs/examples/github-shards.yml', ROOT), 'utf8');
 
-/** Reads workflows with the parser of GitHub's own editors, and says what it has against each: keys, values, expressions. */
+/**
+ * Parses workflows with the parser of GitHub's own editors, and returns its errors in keys, values and
+ * expressions.
+ */
 const PROGRAM = `
   import { readFileSync } from 'node:fs';
   import { NoOperationTraceWriter, convertWorkflowTemplate, parseWorkflow } from '@actions/workflow-parser';
@@ -31,7 +34,10 @@ const PROGRAM = `
   process.stdout.write(JSON.stringify(await Promise.all(complaints)));
 `;
 
-/** The parser imports JSON in a way that Node 20 has given up: it is bundled for that, and run in a process of its own. */
+/**
+ * The parser uses a JSON import syntax that Node 20 no longer supports, so bundle it and run it in a child
+ * process.
+ */
 async function complaints(...workflows: readonly string[]): Promise<string[][]> {
   const { outputFiles } = await build({
     stdin: { contents: PROGRAM, resolveDir: fileURLToPath(ROOT) },
@@ -69,7 +75,7 @@ const WORKFLOWS = [
 ] as const;
 
 describe.each(WORKFLOWS)('%s', (_name, text) => {
-  it('is valid by the published schema, and would not be with a mistake', () => {
+  it('conforms to the published schema, which rejects a broken copy', () => {
     const validate = new Ajv({ strict: false, validateFormats: false }).compile(
       z.looseObject({}).parse(JSON.parse(schema)),
     );
@@ -84,10 +90,10 @@ describe.each(WORKFLOWS)('%s', (_name, text) => {
     }
   });
 
-  it('uses actions whose runtime GitHub still has', () => {
+  it('uses only actions whose runtime GitHub still supports', () => {
     const { jobs } = workflow.parse(parse(text));
     const used = Object.values(jobs).flatMap((job) => job.steps.flatMap(({ uses }) => uses ?? []));
-    // Node 24; the versions before them run on Node 20 and older.
+    // These versions run on Node 24. Earlier ones run on Node 20 or older.
     const current = ['actions/checkout@v7', 'actions/setup-node@v7', 'actions/upload-artifact@v7'];
     const others = ['actions/download-artifact@v8', 'mikepenz/action-junit-report@v6'];
     expect([...current, ...others]).toEqual(expect.arrayContaining(used));
@@ -102,7 +108,7 @@ it("GitHub's parser accepts the project's own workflow, and checks its expressio
 });
 
 describe('docs/examples/github-actions.yml', () => {
-  it('is a workflow in the eyes of GitHub, and would not be one with a mistake', async () => {
+  it("is accepted by GitHub's parser, which rejects a broken copy", async () => {
     const mistakes = [
       ['runs-on:', 'run-on:'],
       ['timeout-minutes: 240', 'timeout-minutes: soon'],
@@ -120,7 +126,7 @@ describe('docs/examples/github-actions.yml', () => {
     expect(others.map((each) => each.length > 0)).toEqual(mistakes.map(() => true));
   });
 
-  it('runs scripts that there are', () => {
+  it('runs only scripts that exist', () => {
     const { jobs } = workflow.parse(parse(example));
     const steps = Object.values(jobs).flatMap((job) => job.steps);
     const scripts = steps.flatMap(({ run }) => /^(\S+\.sh) /.exec(run ?? '')?.[1] ?? []);

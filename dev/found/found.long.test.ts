@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { FOUND, foundBugs } from './testing/bugs.ts';
 
-/** The executable of that version of Node. */
+/** Returns the executable of a Node version. */
 function nodeOf(version: number | undefined): string {
   if (version === undefined) return process.execPath;
   const script = `import('./.ci/node-version.mjs').then(({ nodeOf }) => console.log(nodeOf('${version}')))`;
@@ -22,7 +22,7 @@ describe.each(foundBugs())('$folder', { timeout: 600_000 }, (bug) => {
     node = nodeOf(bug.node);
   }, 600_000);
 
-  it('is found', () => {
+  it('has a bug that Lockstep finds', () => {
     const options = ['--seeds', bug.seeds, '--until-failure', '--no-shrink', '--jobs', '1', '--json'];
     const command = [resolve('cli/launch.mjs'), 'sim', '--system', './system.ts', ...options];
     const { status, stdout } = spawnSync(node, command, { cwd, encoding: 'utf8' });
@@ -30,8 +30,11 @@ describe.each(foundBugs())('$folder', { timeout: 600_000 }, (bug) => {
     expect(status).toBe(1);
   });
 
-  it.runIf(existsSync(join(FOUND, bug.folder, 'plain.mjs')))('shows without Lockstep', () => {
-    const { status, stderr } = spawnSync(node, ['plain.mjs'], { cwd, encoding: 'utf8', timeout: 300_000 });
-    expect(status, stderr).toBe(0);
-  });
+  it.runIf(existsSync(join(FOUND, bug.folder, 'plain.mjs')))(
+    'has a bug that reproduces without Lockstep',
+    () => {
+      const { status, stderr } = spawnSync(node, ['plain.mjs'], { cwd, encoding: 'utf8', timeout: 300_000 });
+      expect(status, stderr).toBe(0);
+    },
+  );
 });

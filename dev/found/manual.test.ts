@@ -19,7 +19,7 @@ function rowOf({ folder, package: name, version, summary, downloads, report }: F
   return `| ${cells.join(' | ')} |`;
 }
 
-it('the manual lists each bug; `-u` renews its table', async () => {
+it('the manual lists each bug; `-u` updates its table', async () => {
   const page = readFileSync(PAGE, 'utf8');
   const rows = bugs.toSorted((a, b) => (b.downloads ?? 0) - (a.downloads ?? 0)).map(rowOf);
   const table = ['| package | bug | downloads a month | earlier report |', '| - | - | -: | - |', ...rows];
@@ -27,7 +27,7 @@ it('the manual lists each bug; `-u` renews its table', async () => {
   await expect(await formatted(PAGE, renewed)).toMatchFileSnapshot(PAGE);
 });
 
-it.each(['README.md', 'docs/found.md'])('%s has their number', (page) => {
+it.each(['README.md', 'docs/found.md'])('%s states the correct number of bugs', (page) => {
   expect(readFileSync(join(FOUND, '../..', page), 'utf8')).toContain(counted);
 });
 

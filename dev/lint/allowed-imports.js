@@ -4,8 +4,8 @@ import { pathInRepository } from './path-in-repository.js';
 /** @import { ESTree, Rule } from '@oxlint/plugins' */
 
 /**
- * Imports run one way through the repository. The options say what a module may import besides itself: other modules (folders
- * at the top of the repository), packages by name, and Node's own modules.
+ * The options of the rule that keeps imports one-directional. They list what a module may import besides its
+ * own files: other modules (top-level folders), packages by name, and Node's built-in modules.
  *
  * @typedef {{ modules: string[], packages: string[], node: boolean }} AllowedImports
  */
@@ -90,7 +90,8 @@ function findViolation(specifier, file, module, allowed) {
 }
 
 /**
- * The module of a path: a nested one, or its top folder; '.' for the top itself, '..' for what is outside.
+ * Returns the module of a path: a nested module or its top-level folder. The root is '.', and a path outside
+ * it is '..'.
  *
  * @param {string} path
  */

@@ -27,7 +27,7 @@ describe.each(PURE)('in %s, the compiler', (module) => {
     ['a type of the DOM', 'export const f = (x: HTMLElement): unknown => x;', "'HTMLElement'"],
     ['the network', "export const x: unknown = fetch('');", "'fetch'"],
     ['a worker', "export const x: unknown = new Worker('');", "'Worker'"],
-  ])('knows no %s', (_, code, name) => {
+  ])('does not know %s', (_, code, name) => {
     const errors = compilerErrors(`${module}/planted.ts`, code);
     expect(errors.join('\n')).toMatch(/^TS(2304|2307|2580|2584|2591) /);
     expect(errors.join('\n')).toContain(name);
@@ -60,7 +60,7 @@ describe('the compiler', () => {
     ['scenarios', 'live/index.ts'],
     ['live', 'scenarios/planted-target.ts'],
     ['live', 'cli/main.ts'],
-  ])('keeps out of %s what stands in %s', (module, target) => {
+  ])('hides from %s the declarations of %s', (module, target) => {
     const errors = compilerErrors(
       `${module}/planted.ts`,
       `import * as it from './${relative(module, target)}';\nexport const x: unknown = it;`,
@@ -84,7 +84,7 @@ describe('the compiler', () => {
     expect(compilerErrors(`${module}/planted.ts`, code)).toEqual([]);
   });
 
-  test('does not learn of Node or the DOM through the package that scenarios uses', () => {
+  test('gets no Node or DOM types through the package that scenarios uses', () => {
     const packages = "import * as yaml from 'yaml';\nexport const p: unknown[] = [yaml];\n";
     expect(compilerErrors('scenarios/planted.ts', packages)).toEqual([]);
     expect(
@@ -92,7 +92,7 @@ describe('the compiler', () => {
     ).toEqual([expect.stringContaining("'process'"), expect.stringContaining("'document'")]);
   });
 
-  test('does not learn of Node through seedrandom', () => {
+  test('gets no Node types through seedrandom', () => {
     const code = "import seedrandom from 'seedrandom';\nexport const x: number = seedrandom.alea('1')();\n";
     expect(compilerErrors('sim/planted.ts', code)).toEqual([]);
     expect(compilerErrors('sim/planted.ts', `${code}export const y: unknown = process;`)).toHaveLength(1);
@@ -144,7 +144,7 @@ describe('the compiler', () => {
       1484,
       "import { Micros } from './clock/micros.ts';\nexport const x: Micros = 1;",
     ],
-  ])('refuses %s', (_, code, source) => {
+  ])('rejects %s', (_, code, source) => {
     expect(compilerErrors('sim/planted.ts', source)).toEqual([expect.stringContaining(`TS${code} `)]);
   });
 });

@@ -1,7 +1,7 @@
 /** @import { Context, ESTree } from '@oxlint/plugins' */
 
 /**
- * The declarator of the `const` in this file that an identifier refers to, if there is one.
+ * Returns the declarator of the `const` in this file that an identifier refers to, or undefined.
  *
  * @param {Context} context
  * @param {ESTree.Node} node

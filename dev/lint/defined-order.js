@@ -2,7 +2,7 @@ import { constDeclarator } from './const-declarator.js';
 
 /** @import { Context, ESTree, Rule } from '@oxlint/plugins' */
 
-/** Functions that list an object's keys in its own order. */
+/** Functions that list an object's properties in the object's internal order. */
 const LISTINGS = new Set([
   'Object.keys',
   'Object.values',
@@ -11,19 +11,23 @@ const LISTINGS = new Set([
   'Reflect.ownKeys',
 ]);
 
-/** What may be done at once with such a list, because its order does not show in the result. */
+/**
+ * Array members that can be applied directly to such a list, because their result does not depend on its
+ * order.
+ */
 const ORDER_FREE = new Set(['sort', 'toSorted', 'length', 'includes', 'every', 'some']);
 
 /**
- * Nothing goes by an order that the code does not define. An object lists its integer-like keys first, ascending, and
- * the others in the order in which they were added; so an object that was built by another path (read back from JSON,
- * merged, drawn) lists itself differently although it is equal. Therefore no `for…in`, and the listings of Object only
+ * Forbids iteration in an order that the code does not define. An object lists its integer-like keys first,
+ * ascending, and the others in insertion order. Two equal objects can therefore list their keys differently
+ * if they were built differently (parsed from JSON, merged, generated). The rule forbids `for…in`, and allows
+ * `Object.keys` and similar functions only in these cases:
  *
- * - sorted on the spot: `Object.keys(byName).sort()`;
- * - where the order cannot show: `.length`, `.includes(…)`, `.every(…)`, `.some(…)`;
- * - of a table that stands in the same file as `const TABLE = { a: …, b: … }`, whose order is that of the source.
+ * - The result is sorted immediately: `Object.keys(byName).sort()`.
+ * - The order cannot matter: `.length`, `.includes(…)`, `.every(…)`, `.some(…)`.
+ * - The argument is a literal in the same file, `const TABLE = { a: …, b: … }`, so it has the source's order.
  *
- * Map and Set go by insertion and are free to use.
+ * Map and Set iterate in insertion order, and are unrestricted.
  *
  * @type {Rule}
  */
@@ -81,8 +85,8 @@ function isTableOfThisFile(context, listed) {
 }
 
 /**
- * An object literal, perhaps behind `as const` or `satisfies`, in which every key is written out and none looks like
- * an integer.
+ * Whether an expression is an object literal, optionally with `as const` or `satisfies`, whose keys are all
+ * static and not integer-like.
  *
  * @param {any} init the initialiser, an ESTree or TypeScript node
  * @returns {boolean}

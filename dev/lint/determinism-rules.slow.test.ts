@@ -6,7 +6,7 @@ vi.setConfig({ maxConcurrency: 1000 });
 
 const MODULES = ['core', 'sim', 'sim/format', 'scenarios'];
 
-/** Each stands for one thing that would let a run depend on more than its seed. */
+/** Each snippet shows one way in which a run could depend on more than its seed. */
 const FORBIDDEN: readonly (readonly [what: string, rule: string, code: string])[] = [
   ['the wall clock', 'no-restricted-globals', 'const at = Date.now();'],
   ['a date', 'no-restricted-globals', 'const at = new Date(0);'],
@@ -87,7 +87,7 @@ const FORBIDDEN: readonly (readonly [what: string, rule: string, code: string])[
   ],
 ];
 
-/** Names by which the world gets in; whatever is done with them. */
+/** Globals that give access to the environment. Any use of them is forbidden. */
 const FORBIDDEN_NAMES = [
   ...['Atomics', 'Buffer', 'Bun', 'Crypto', 'Date', 'Deno', 'FinalizationRegistry', 'Function', 'Intl'],
   ...['MessageChannel', 'Promise', 'SharedArrayBuffer', 'Temporal', 'WeakRef', 'WebAssembly', 'WebSocket'],
@@ -103,7 +103,7 @@ const FORBIDDEN_METHODS = [
   ...['toLocaleUpperCase'],
 ];
 
-/** What looks alike and depends on nothing. */
+/** Snippets that resemble the forbidden ones but are deterministic. */
 const ALLOWED: readonly (readonly [what: string, code: string])[] = [
   ['exact functions of Math', 'const x = Math.floor(Math.sqrt(9)) + Math.imul(3, 5) + Math.max(1, 2);'],
   ['powers of literal integers', 'const x = 2 ** 53;'],
@@ -144,7 +144,7 @@ describe.concurrent.each(MODULES)('in %s, lint', (module) => {
     expect(broken.filter((rule) => !unrelated.has(rule))).toEqual([]);
   });
 
-  test('leaves the tests of the module alone', async () => {
+  test("exempts the module's tests", async () => {
     const code = 'export const at = Date.now();';
     expect(await brokenRules(`${module}/planted.test.ts`, code)).toEqual([]);
     expect(await brokenRules(`${module}/testing/planted.ts`, code)).toEqual([]);
@@ -154,7 +154,7 @@ describe.concurrent.each(MODULES)('in %s, lint', (module) => {
 describe.concurrent('with types, lint', () => {
   const inSim = (code: string): Promise<string[]> => brokenTypedRules('sim/planted.ts', code);
 
-  test('forbids to sort numbers as if they were text', async () => {
+  test('forbids sorting numbers as strings', async () => {
     const rule = 'typescript/require-array-sort-compare';
     expect(await inSim('const sorted = [10, 9].sort();')).toContain(rule);
     expect(await inSim('const sorted = [10, 9].toSorted();')).toContain(rule);
@@ -164,7 +164,7 @@ describe.concurrent('with types, lint', () => {
 });
 
 describe.concurrent('in cli, lint', () => {
-  test('lets the world in', async () => {
+  test('allows access to the environment', async () => {
     expect(await brokenRules('cli/planted.ts', 'export default Date.now() + Math.random();')).toEqual([
       'lockstep/exported-doc',
     ]);

@@ -1,6 +1,6 @@
 /**
- * What a module must not know whose every run has to follow from its seed alone: clocks, chance, the machine, other
- * threads, the user's language, and whatever runs later of its own accord.
+ * The lint message for each source of nondeterminism that deterministic modules must avoid: clocks,
+ * randomness, asynchrony, the host machine, the locale, garbage collection and generated code.
  */
 const WHY = {
   clock: 'Real time is unknown here: take the virtual clock.',
@@ -82,10 +82,10 @@ const SYNTAX = [
 ];
 
 /**
- * The determinism rules, for core, sim and scenarios. `syntax` is what else the caller restricts: `no-restricted-syntax`
- * is one rule with one list.
+ * Returns the determinism rules for core, sim and scenarios. `syntax` holds the caller's other syntax
+ * restrictions, because `no-restricted-syntax` takes a single list.
  *
- * @param {readonly { selector: string, message: string }[]} syntax
+ * @param {{ selector: string, message: string }[]} syntax
  * @returns {import('oxlint').DummyRuleMap}
  */
 export function determinismRules(syntax) {

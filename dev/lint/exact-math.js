@@ -3,8 +3,8 @@ import { constDeclarator } from './const-declarator.js';
 /** @import { Context, ESTree, Rule } from '@oxlint/plugins' */
 
 /**
- * The functions whose result IEEE 754 and ECMAScript fix to the last bit. All others (exp, log, pow, the trigonometry,
- * cbrt, hypot, …) may differ between engines and versions.
+ * The Math functions whose results IEEE 754 and ECMAScript specify exactly. All others (exp, log, pow,
+ * trigonometric functions, cbrt, hypot, …) may differ between engines and versions.
  */
 const EXACT = new Set([
   'abs',
@@ -22,8 +22,9 @@ const EXACT = new Set([
 ]);
 
 /**
- * Only arithmetic with one possible result: no inexact function of Math, no random one, and `**` only between
- * constant integers of the same file, with a power of at most 2 ** 53.
+ * Allows only arithmetic that has one possible result. It forbids the inexact Math functions and
+ * `Math.random`, and allows `**` only between integer constants of the same file, with a result of at most 2
+ * ** 53.
  *
  * @type {Rule}
  */
@@ -66,7 +67,7 @@ export const exactMath = {
 };
 
 /**
- * Is this name a reference to the global, and neither a local variable nor the name of a property?
+ * Whether an identifier refers to a global, rather than to a local variable or a property.
  *
  * @param {Context} context
  * @param {ESTree.Node} node
@@ -78,8 +79,8 @@ function isGlobal(context, node) {
 }
 
 /**
- * The value of an expression of literal integers and constants of the same file; undefined if it is not one, or if
- * some part of it is no exact number.
+ * Evaluates an expression of integer literals and constants of the same file. Returns undefined for any other
+ * expression, or if an intermediate result is not exact.
  *
  * @param {Context} context
  * @param {ESTree.Node | null | undefined} node
@@ -92,7 +93,7 @@ function constantOf(context, node) {
     const declarator = constDeclarator(context, node);
     if (declarator === undefined) return undefined;
     const { id, init, range } = declarator;
-    // Only what stands above: a constant that refers to itself is none, and must not lead round in circles.
+    // Follow only earlier declarations, so that a self-referential constant cannot cause infinite recursion.
     const isAbove = range[1] <= node.range[0];
     return isAbove && id.type === 'Identifier' ? constantOf(context, init) : undefined;
   }
@@ -113,6 +114,6 @@ function combined(operator, left, right) {
   if (operator === '+') return left + right;
   if (operator === '-') return left - right;
   if (operator === '*') return left * right;
-  // A larger exponent leaves the safe integers anyhow, unless the base is 0 or 1.
+  // A larger exponent exceeds the safe integers anyway, unless the base is 0 or 1.
   return operator === '**' && right >= 0n && right <= 64n ? left ** right : undefined;
 }

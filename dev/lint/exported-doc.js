@@ -1,9 +1,8 @@
 /** @import { ESTree, Rule } from '@oxlint/plugins' */
 
 /**
- * What a file exports says what it is: every exported declaration follows a doc comment. Re-exports need none (the
- * declaration has it); of overloads the first one carries it, and so it is with constants line by line beneath each
- * other.
+ * Requires a doc comment on every exported declaration. Re-exports need none. For overloads, and for
+ * constants on consecutive lines, only the first needs one.
  *
  * @type {Rule}
  */
@@ -26,7 +25,7 @@ export const exportedDoc = {
       if (!declaration) return;
       const name = nameOf(declaration);
       if (documented.has(name)) return;
-      const { start, end } = placeOf(node);
+      const { start, end } = lineRangeOf(node);
       const isConstant = declaration.type === 'VariableDeclaration';
       if (isConstant && constantsUntil + 1 === start) {
         constantsUntil = end;
@@ -46,11 +45,11 @@ export const exportedDoc = {
 };
 
 /**
- * The first and the last line of a node.
+ * Returns the first and last line numbers of a node.
  *
  * @param {ESTree.Node} node
  */
-function placeOf({ loc }) {
+function lineRangeOf({ loc }) {
   return { start: loc?.start.line ?? 0, end: loc?.end.line ?? 0 };
 }
 

@@ -2,11 +2,11 @@ import { pathInRepository } from './path-in-repository.js';
 
 /** @import { Rule } from '@oxlint/plugins' */
 
-/** Names that say nothing about what is inside. */
+/** File and folder names that do not describe their contents. */
 const EMPTY_NAMES = new Set(['util', 'utils', 'helper', 'helpers', 'common', 'misc']);
 
 /**
- * A file or folder is named for its concept, in kebab-case: the list of files shows the structure.
+ * Requires descriptive kebab-case names for files and folders, so that the file list shows the structure.
  *
  * @type {Rule}
  */

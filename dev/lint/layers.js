@@ -32,7 +32,7 @@ export const layers = {
     const check = (source) => {
       if (layer === undefined || source === null || !source.value.startsWith('.')) return;
       const path = posix.join(posix.dirname(file), source.value);
-      // Other modules are a matter for `allowed-imports`.
+      // Imports from other modules are checked by `allowed-imports`.
       if (path.split('/')[0] !== file.split('/')[0]) return;
       const target = layerOf(path);
       if (target === undefined || folders.indexOf(target) > folders.indexOf(layer))

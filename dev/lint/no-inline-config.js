@@ -1,7 +1,8 @@
 /** @import { Rule } from '@oxlint/plugins' */
 
 /**
- * No comment disables a rule: a rule that is wrong is changed in the configuration, for all files and with a reason.
+ * Forbids comments that disable a lint rule. An unsuitable rule is changed in the configuration instead, for
+ * all files and with a reason.
  *
  * @type {Rule}
  */
@@ -17,7 +18,8 @@ export const noInlineConfig = {
       Program() {
         for (const { value, loc } of context.sourceCode.getAllComments()) {
           if (!/^[\s*/]*oxlint-disable/.test(value)) continue;
-          // The directive disables this rule too, so the report goes just outside of what it covers.
+          // The directive also disables this rule, so report at a position just outside the directive's
+          // range.
           const at = value.includes('disable-line') ? loc.end : loc.start;
           context.report({ loc: { start: at, end: at }, messageId: 'directive' });
         }

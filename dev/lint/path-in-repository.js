@@ -3,7 +3,7 @@ import { relative, sep } from 'node:path';
 /** @import { Context } from '@oxlint/plugins' */
 
 /**
- * Where the linted file lies in the repository, with forward slashes: `sim/world/run.ts`.
+ * Returns the linted file's path from the repository's root, with forward slashes: `sim/world/run.ts`.
  *
  * @param {Context} context
  */

@@ -4,7 +4,7 @@ import { brokenRules, brokenTypedRules } from './testing/lint.ts';
 // Concurrent tests share one oxlint process.
 vi.setConfig({ maxConcurrency: 1000 });
 
-describe.concurrent('imports run one way', () => {
+describe.concurrent('imports between modules', () => {
   test.each([
     ['core/raft/planted.ts', 'node:fs'],
     ['core/raft/planted.ts', 'fs'],
@@ -91,14 +91,14 @@ describe.concurrent('imports run one way', () => {
     );
   });
 
-  test('a module must be named where it is imported', async () => {
+  test('an import must name its module with a string literal', async () => {
     expect(await brokenRules('cli/planted.ts', 'const f = (name: string) => import(name);\nf;')).toContain(
       'lockstep/allowed-imports',
     );
   });
 });
 
-describe.concurrent('the subfolders of sim have a direction', () => {
+describe.concurrent('the layers of sim', () => {
   test.each([
     ['sim/world/state/planted.ts', '../../plan/fault-plan.ts', []],
     ['sim/world/state/planted.ts', './link.ts', []],
@@ -120,7 +120,7 @@ describe.concurrent('files and folders are named for their concept', () => {
     'core/log-util.ts',
     'sim/testing/helper.ts',
     'core/LogIndex.ts',
-  ])('%s is not a name', async (file) => {
+  ])('%s is rejected', async (file) => {
     expect(await brokenRules(file, 'const x = 1;\nx.toFixed();')).toEqual(['lockstep/file-names']);
   });
 
@@ -130,12 +130,12 @@ describe.concurrent('files and folders are named for their concept', () => {
     '.ci/determinism.mjs',
     'sim/commonality.ts',
     'sim/x.test.ts',
-  ])('%s is a name', async (file) => {
+  ])('%s is accepted', async (file) => {
     expect(await brokenRules(file, 'const x = 1;\nx.toFixed();')).toEqual([]);
   });
 });
 
-describe.concurrent('what is exported says what it is', () => {
+describe.concurrent('doc comments on exports', () => {
   test.each([
     'export function f(): void {}',
     'export const x = 1;',
@@ -161,12 +161,12 @@ describe.concurrent('what is exported says what it is', () => {
     "export * from './log.ts';",
     '/** The kinds. */\nexport const a = 1;\nexport const b = 2;\nexport const c = 3;',
     '/** Of either. */\nexport function f(x: 1): 1;\nexport function f(x: 2): 2;\nexport function f(x: 1 | 2): 1 | 2 {\n  return x;\n}',
-  ])('%s needs no more', async (code) => {
+  ])('%s needs no further comment', async (code) => {
     expect(await brokenRules('core/planted.ts', code)).not.toContain('lockstep/exported-doc');
   });
 });
 
-describe.concurrent('everywhere', () => {
+describe.concurrent('in all files', () => {
   test.each([
     ['any', 'typescript/no-explicit-any', 'const f = (x: any) => x;\nf;'],
     [
@@ -265,7 +265,7 @@ describe.concurrent('everywhere', () => {
   });
 });
 
-describe.concurrent('the tool has no word of the system that ships with it', () => {
+describe.concurrent('generic code must not use the vocabulary of the built-in system', () => {
   test.each([
     ['sim/planted.ts', "const text = 'the leader is down';\nString(text);"],
     ['reports/planted.ts', 'const ofVoters = 1;\nString(ofVoters);'],
@@ -275,7 +275,7 @@ describe.concurrent('the tool has no word of the system that ships with it', () 
     expect(new Set(await brokenRules(file, source))).toEqual(new Set(['no-restricted-syntax']));
   });
 
-  test('but for commands that are about it alone', async () => {
+  test('except in commands that concern only that system', async () => {
     expect(
       await brokenRules('cli/commands/live/planted.ts', "const text = 'the leader';\nString(text);"),
     ).toEqual([]);
@@ -283,7 +283,10 @@ describe.concurrent('the tool has no word of the system that ships with it', () 
 });
 
 describe.concurrent('imports form no cycle', () => {
-  /** The rules that the first of two files breaks, which import a value or a type from each other. */
+  /**
+   * Returns the rules that are broken by the first of two files that import a value or a type from each
+   * other.
+   */
   async function brokenByCycle(folder: string, kind: 'value' | 'type'): Promise<string[]> {
     const source = (other: string): string =>
       kind === 'value' ? `export { x } from './${other}.ts';` : `export type { X } from './${other}.ts';`;
@@ -298,7 +301,7 @@ describe.concurrent('imports form no cycle', () => {
     expect(await brokenByCycle(folder, 'value')).toEqual(['import/no-cycle']);
   });
 
-  test('of types in core, while programs may have one', async () => {
+  test('of types in core, although type cycles are allowed in programs', async () => {
     const broken = await Promise.all(['core', 'programs'].map((folder) => brokenByCycle(folder, 'type')));
     expect(broken).toEqual([['import/no-cycle'], []]);
   });

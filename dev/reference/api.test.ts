@@ -3,7 +3,7 @@ import { ENTRY_POINTS, apiReference, exportsOf, introductionOf } from './testing
 import { commentOf } from './testing/declarations.ts';
 
 describe.each(ENTRY_POINTS)('$specifier', (entry) => {
-  it('has a current reference; --update renews it', async () => {
+  it('has an up-to-date reference page; --update regenerates it', async () => {
     await expect(apiReference(entry)).toMatchFileSnapshot(`../../docs/${entry.page}`);
   });
 

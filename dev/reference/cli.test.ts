@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { cliReference } from './testing/cli-reference.ts';
 
-it('the command has a current reference; --update renews it', async () => {
+it('the CLI has an up-to-date reference page; --update regenerates it', async () => {
   await expect(cliReference()).toMatchFileSnapshot('../../docs/cli.md');
 });

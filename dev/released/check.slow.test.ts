@@ -37,7 +37,7 @@ it('without check.yaml, the finding has its id and every field', async () => {
   expect(code).toBe(1);
 });
 
-it('the kept experiment fails until the race is fixed', async () => {
+it('the stored experiment fails until the race is fixed', async () => {
   const options = ['--system', `lockstep/experiments/${NAME}.mjs`, '--seed', '1', '--no-shrink', '--json'];
   const run = async (): Promise<unknown> => JSON.parse((await lockstep(service, ...options)).stdout);
   expect(await run()).toMatchObject({ violation: { property: 'no-race' } });

@@ -14,7 +14,7 @@ afterAll(() => {
   sandbox.remove();
 });
 
-/** A command in a process of its own, as known bugs need it: the code is bundled with them. */
+/** Runs a command in a child process. Known bugs need this, because they are applied during bundling. */
 function launched(argv: readonly string[]): { code: number | null; stdout: string; stderr: string } {
   const [program, ...rest] = commandLine(...argv);
   const { status, stdout, stderr } = spawnSync(program, rest, { cwd: sandbox.directory, encoding: 'utf8' });
@@ -39,7 +39,7 @@ it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
   if (file !== undefined) expect(missingOutput(file, found.stdout)).toEqual([]);
 });
 
-it('the exit code is 130 after Ctrl-C, and 5 for a fault in Lockstep itself', async () => {
+it('the exit code is 130 after Ctrl-C, and 5 for an internal error', async () => {
   const { onYield } = sandbox;
   sandbox.onYield = () => sandbox.pressCtrlC();
   expect((await typed(['--seeds', '1..9', '--scenario', './raft.yaml', '--jobs', '1'])).code).toBe(130);
@@ -54,7 +54,7 @@ it('the exit code is 130 after Ctrl-C, and 5 for a fault in Lockstep itself', as
   expect(await command(['--scenario', './raft.yaml'], host, createBackend(host))).toBe(5);
 });
 
-it('has every option of each command', async () => {
+it('each command still has every released option', async () => {
   const missing: string[] = [];
   for (const line of linesOf('../options.txt')) {
     const [, name = '', option = ''] = /^([a-z-]* ?)(--.*)$/.exec(line) ?? [];
@@ -69,7 +69,7 @@ it('the package has every entry point, and the command', () => {
     readonly exports: Readonly<Record<string, unknown>>;
     readonly bin: object;
   };
-  // What these modules export is compared in `api.ts` and `types.ts`.
+  // `api.ts` and `types.ts` check the exports of these modules.
   const modules = {
     '.': 'exports/index',
     './vitest': 'gates/index',

@@ -73,7 +73,7 @@ it.each([
   expect(await expectKeys(settings, stored.machine, 7)).toEqual(['a']);
 });
 
-it('controllers go on from their folders with all of their data', async () => {
+it('controllers restart from their stored folders with all of their data', async () => {
   const ids = ['ctrl1', 'ctrl2', 'ctrl3'];
   const ports = await availablePorts(ids.flatMap(() => [0, 0]));
   const controllers = ids.map((id, at) => {

@@ -27,4 +27,4 @@ it('the shrunk scenario still finds the bug, and the document has every field', 
 
 it('the trace is replayed to its violation', () => expectReplayed(sandbox, TRACE));
 
-it('the trace is shown whole', () => expectShownWhole(sandbox, TRACE));
+it('the trace is shown in full', () => expectShownWhole(sandbox, TRACE));

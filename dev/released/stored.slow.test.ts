@@ -31,7 +31,7 @@ describe('a scenario file', () => {
     ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
   ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
 
-  it('of a search takes the same steps to the same violation', async () => {
+  it('from a search takes the same steps to the same violation', async () => {
     const [, ...events] = linesOf(sandbox, 'stored/explored/trace.jsonl.gz');
     expect(await documentOf('--scenario', './stored/explored/scenario.yaml')).toMatchObject({
       events: events.length - 1,
@@ -48,14 +48,14 @@ it.each([
     'check-history',
     ['verdict', 'window'],
   ],
-] as const)('%s means the same', async (_what, argv, name, fields) => {
+] as const)('%s keeps its meaning', async (_what, argv, name, fields) => {
   const then = JSON.parse(releasedText(`documents/${name}.json`)) as Record<string, unknown>;
   const meaning = Object.fromEntries(fields.map((field) => [field, then[field]]));
   expect(Object.values(meaning)).not.toContain(undefined);
   expect(await documentOf(...argv)).toMatchObject(meaning);
 });
 
-/** Of each kind that can be run again. */
+/** One trace of each kind that can be replayed. */
 const TRACES = [
   'stored/controllers.jsonl.gz',
   'stored/chaos/trace.jsonl',
@@ -70,7 +70,9 @@ describe('a trace', () => {
     expectReplayed(sandbox, name, name.includes('chaos')),
   );
 
-  it.each([...TRACES, 'stored/script.jsonl'])('%s is shown whole', (name) => expectShownWhole(sandbox, name));
+  it.each([...TRACES, 'stored/script.jsonl'])('%s is shown in full', (name) =>
+    expectShownWhole(sandbox, name),
+  );
 
   it('of a script names the script that repeats it', async () => {
     expect(await run('replay', 'stored/script.jsonl')).toBe(2);
@@ -78,7 +80,7 @@ describe('a trace', () => {
   });
 });
 
-it('a campaign goes on where Ctrl-C has stopped it', async () => {
+it('a campaign that was interrupted by Ctrl-C resumes', async () => {
   const name = readdirSync(join(sandbox.directory, 'stored')).find((each) => each.endsWith('.record')) ?? '';
   const [, content] = linesOf(sandbox, `stored/${name}`);
   const { code, state } = content as { readonly code: string; readonly state: { readonly done: number } };
@@ -104,7 +106,7 @@ it('a campaign goes on where Ctrl-C has stopped it', async () => {
   });
 });
 
-it('the parts of a campaign are added up', async () => {
+it('the shards of a campaign are merged', async () => {
   const { hash, seeds, properties, failures, distinct } = JSON.parse(
     releasedText('documents/merge.json'),
   ) as Record<string, unknown>;
@@ -113,27 +115,27 @@ it('the parts of a campaign are added up', async () => {
   });
 });
 
-/** What a step has done: a message has its fields. */
+/** An effect of a step. A sent message includes its fields. */
 interface Effect {
   readonly message?: { readonly kind: string };
 }
 
-/** A step as the release has recorded it. */
+/** A step in the release's recording format. */
 interface Recorded {
   readonly did: readonly Effect[];
 }
 
-/** What kind of message was sent, and its fields. */
+/** Returns the kind and the fields of a sent message. */
 const outlineOf = ({ message }: Effect): string[] =>
   message === undefined ? [] : [`${message.kind}: ${Object.keys(message).join(' ')}`];
 
-/** What a trace calls such a step. */
+/** The name of each kind of step in a trace. */
 function kindOf(step: Recorded): string {
   if ('receive' in step) return 'deliver';
   return ['start', 'request', 'timer'].find((kind) => kind in step) ?? 'unknown';
 }
 
-it('a recording of a controller is read whole', async () => {
+it("a controller's recording is read in full", async () => {
   const path = unpacked(sandbox, 'stored/recording.jsonl.gz');
   const recorded = linesOf(sandbox, path) as Recorded[];
   const sent = recorded.flatMap(({ did }) => did.flatMap(outlineOf));
@@ -146,7 +148,8 @@ it('a recording of a controller is read whole', async () => {
   expect(found).toEqual({ kinds: recorded.map(kindOf), sent });
 
   const code = await run('replay-recording', path, '--trace', '--json');
-  // A controller may do something else today: then the command says that other code has recorded it.
+  // The current controller may behave differently. The command then reports that different code made the
+  // recording.
   if (code === 3) expect(sandbox.stdout).toContain('It was recorded with other code');
   else
     expect(JSON.parse(sandbox.stdout)).toMatchObject({

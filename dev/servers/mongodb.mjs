@@ -1,7 +1,9 @@
 import { mongodb, program } from 'lockstep';
 import { systemOf } from './system-of.mjs';
 
-/** `mongodb.long.test.ts` installs the client. */
+/**
+ * Returns a system with a MongoDB replica set and two clients. `mongodb.long.test.ts` installs the client.
+ */
 export function replicaSet(members) {
   const member = mongodb({ members });
   const client = program('../../build/mongodb/client.mjs', {

@@ -1,18 +1,21 @@
-/** What begins a command in a sentence. In a block for a shell, every line is one. */
+/** Matches the start of a command in prose. In a shell code block, every line is a command. */
 const TYPED = /^(?:(?:npx|npm|lockstep|--scenario|docs\/examples\/\S+\.sh) |\.ci\/run(?: |$))/;
 
-/** Lockstep, however it is called, with its arguments; in a sentence about a scenario, these may stand alone. */
+/**
+ * Matches any invocation of Lockstep and captures its arguments. Prose may show `--scenario …` without the
+ * command.
+ */
 const LOCKSTEP = /^(?:(?:npx lockstep|lockstep|npm run (?:-s )?sim(?: --)?)(?: |$)|(?=--scenario ))(.+)?$/;
 
-/** What a page has a reader type. */
+/** The commands that a page of the manual tells the reader to type. */
 interface PageCommands {
-  /** The arguments of each command of Lockstep. */
+  /** The arguments of each Lockstep command. */
   readonly lockstep: readonly string[];
   /** Commands of other programs, and of the project's own scripts. */
   readonly others: readonly string[];
 }
 
-/** Each command that a page shows, in a block or in a sentence, without the remark beside it. */
+/** Returns the commands that a page shows in code blocks or in prose, without trailing comments. */
 export function commandsOf(page: string): PageCommands {
   const blocks = [...page.matchAll(/^```(\w*)\n([^]*?)^```/gm)].flatMap(([, language, text = '']) => {
     const lines = text.split('\n').filter((line) => line !== '');
@@ -26,7 +29,7 @@ export function commandsOf(page: string): PageCommands {
     (line.split(/ {2,}| #/)[0]?.trim() ?? '').split(' && '),
   );
   return {
-    // Without arguments it is only the name of the command.
+    // A mention without arguments is only the command's name, so skip it.
     lockstep: all.flatMap((line) => LOCKSTEP.exec(line)?.[1] ?? []),
     others: all.filter((line) => !LOCKSTEP.test(line)),
   };

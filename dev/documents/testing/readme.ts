@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { IN_CHECKOUT } from '../../../reports/command-name.ts';
 
-/** The top folder. */
+/** The absolute path of the repository's root folder. */
 export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 
-/** The README as it is. */
+/** The text of README.md. */
 export const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
 
 /**
- * The pages of the manual by their path, with the guide for contributors. The page about tests comes first, because another one
- * also has a file `ring.ts`.
+ * The text of each manual page and of CONTRIBUTING.md, by path. docs/testing.md comes first, because another
+ * page also shows a file `ring.ts`.
  */
 export const manual: ReadonlyMap<string, string> = new Map(
   ['docs/testing.md', ...readdirSync(join(ROOT, 'docs')).map((file) => `docs/${file}`), 'CONTRIBUTING.md']
@@ -19,10 +19,13 @@ export const manual: ReadonlyMap<string, string> = new Map(
     .map((path) => [path, readFileSync(join(ROOT, path), 'utf8')]),
 );
 
-/** The README and all pages in one. */
+/** The README and all manual pages, concatenated. */
 export const pages = [readme, ...manual.values()].join('\n');
 
-/** The block of code below the name of its file, in the README, the manual, or the text of one page. */
+/**
+ * Returns the code block that follows the marker `<!-- file: NAME -->`, in one page or, by default, in all
+ * pages.
+ */
 export function block(file: string, page = pages): string {
   const match = new RegExp(`<!-- file: ${file.replaceAll('.', '\\.')} -->\n\n\`\`\`\\w+\n([^]*?)\`\`\``).exec(
     page,
@@ -31,14 +34,16 @@ export function block(file: string, page = pages): string {
   return match[1];
 }
 
-/** What a page shows of the output of a command, without the time that it took. */
+/** Returns the lines of a named command transcript in the manual, without elapsed times. */
 export function transcript(name: string): string[] {
   const match = new RegExp(`<!-- transcript: ${name} -->\n\n\`\`\`text\n([^]*?)\n\`\`\``).exec(pages);
   if (match?.[1] === undefined) throw new Error(`no page has a transcript of ${name}`);
   return timeless(match[1]);
 }
 
-/** The lines of a report without the time that it took, and with the commands as an installed package has them. */
+/**
+ * Returns a report's lines without elapsed times, and with the checkout's command replaced by `npx lockstep`.
+ */
 export function timeless(text: string): string[] {
   return text
     .trim()

@@ -1,17 +1,20 @@
-/** One requirement, as docs/requirements.md has it. */
+/** One requirement from docs/requirements.md. */
 interface Requirement {
   readonly id: string;
-  /** Files and folders, from the top of the repository. */
+  /** The files and folders that implement the requirement, as paths from the repository's root. */
   readonly built: readonly string[];
-  /** Ids of properties. */
+  /** The ids of the properties that check the requirement. */
   readonly properties: readonly string[];
-  /** Paths of tests, from the top of the repository. */
+  /** The tests that check the requirement, as paths from the repository's root. */
   readonly tests: readonly string[];
 }
 
 const ID = /^(?:S\d\.\d|C\d)$/;
 
-/** Reads the tables of docs/requirements.md: a row for each id, with where it is built and where asserted. */
+/**
+ * Parses the tables of docs/requirements.md. Each row has an id, the implementing files, and the properties
+ * and tests that check it.
+ */
 export function readRequirements(text: string): readonly Requirement[] {
   const requirements: Requirement[] = [];
   for (const line of text.split('\n')) {

@@ -3,13 +3,13 @@ import ts from 'typescript6';
 
 const root = new URL('../../..', import.meta.url).pathname;
 
-/** Parsed files of the library, of packages and of the repository, shared between programs and never changed. */
+/** A cache of parsed library, package and repository files, which all compiler programs share read-only. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
 /**
- * What the compiler finds wrong with a file that would stand in a module of the repository, under the module's own
- * `tsconfig.json`: `TS2307 Cannot find module …`. The file exists in memory only; the module's other files and the
- * projects that it refers to are the real ones, read from their sources.
+ * Type-checks an in-memory file as if it were in a module of the repository, with that module's
+ * `tsconfig.json`, and returns errors such as `TS2307 Cannot find module …`. The module's other files and its
+ * referenced projects are read from their real sources.
  */
 export function compilerErrors(filePath: string, code: string): string[] {
   const module = dirname(filePath);
@@ -26,7 +26,8 @@ export function compilerErrors(filePath: string, code: string): string[] {
       if (!parsed.has(name)) parsed.set(name, disk.getSourceFile(name, version));
       return parsed.get(name);
     },
-    // As the editor does: the projects referred to need not have been built. (Known to the compiler, not to its types.)
+    // As in an editor, referenced projects need not be built. The compiler supports this method, but its
+    // types omit it.
     useSourceOfProjectReferenceRedirect: () => true,
   };
   const program = ts.createProgram({

@@ -9,18 +9,27 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 interface Diagnostic {
   readonly filename: string;
-  /** `plugin(rule)`; a syntax error has none. */
+  /** The rule's id, in the form `plugin(rule)`. A syntax error has none. */
   readonly code?: string;
   readonly message: string;
 }
 
-/** The ids of the rules that a file of this path and content breaks, without the type-aware ones. A syntax error throws. */
+/**
+ * Returns the ids of the rules that a file with this path and content breaks, without the type-aware rules.
+ * Rejects on a syntax error.
+ */
 export const brokenRules = batchedLint(false);
 
-/** The same with the type-aware rules. Files that are linted concurrently can import each other. */
+/**
+ * Like {@link brokenRules}, but includes the type-aware rules. Files that are linted concurrently can import
+ * each other.
+ */
 export const brokenTypedRules = batchedLint(true);
 
-/** oxlint reads files only, and is slow to start: concurrent calls share a process. Each `planted` in a path is made unique. */
+/**
+ * Returns a lint function whose concurrent calls share one oxlint process, because oxlint reads only files
+ * and starts slowly. The word `planted` in a path gets a unique suffix.
+ */
 function batchedLint(typeAware: boolean): (path: string, code: string) => Promise<string[]> {
   let batch: { files: Map<string, string>; diagnostics: Promise<readonly Diagnostic[]> } | undefined;
   return async (path, code) => {
@@ -75,7 +84,7 @@ function lint(files: ReadonlyMap<string, string>, typeAware: boolean): readonly 
   }
 }
 
-/** `lockstep/exact-math`; ESLint's core rules have no prefix. */
+/** Returns a diagnostic's rule id, such as `lockstep/exact-math`. ESLint's core rules have no prefix. */
 function ruleOf({ filename, code, message }: Diagnostic): string {
   const [, plugin, rule] = /^(.+)\((.+)\)$/.exec(code ?? '') ?? [];
   if (rule === undefined || plugin === 'TS') throw new Error(`${filename}: ${message}`);

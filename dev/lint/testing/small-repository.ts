@@ -24,7 +24,7 @@ const MODULES = [
   'live/testing',
 ];
 
-/** The project's own tooling, as it is. */
+/** The tooling files that are copied unchanged into the small repository. */
 const TOOLING = [
   ...['.ci', '.gitignore', '.oxfmtrc.json', 'oxlint.config.js', 'package.json', 'package-lock.json'],
   ...['tsconfig.json', 'dev/tsconfig', 'vitest.config.ts'],
@@ -39,7 +39,7 @@ const TOOLING = [
   ],
 ];
 
-/** How a process ended. */
+/** The exit status and output of a process. */
 export interface Outcome {
   readonly status: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -47,16 +47,18 @@ export interface Outcome {
   readonly stderr: string;
 }
 
-/** A temporary copy of the project with all of its tooling and next to nothing in its modules, for tests of the tooling. */
+/**
+ * A temporary copy of the project with all of its tooling but nearly empty modules, for tests of the tooling.
+ */
 export interface SmallRepository {
   readonly path: string;
   write(file: string, content: string): void;
-  /** Runs a program in the repository; without a terminal, and with no input. */
+  /** Runs a program in the repository, without a terminal or standard input. */
   run(program: string, ...args: string[]): Promise<Outcome>;
   remove(): void;
 }
 
-/** Builds one in the folder for temporary files. The caller removes it. */
+/** Creates a small repository in the system's temporary folder. The caller must remove it. */
 export function createSmallRepository(): SmallRepository {
   const path = mkdtempSync(join(tmpdir(), 'small-repository-'));
   const write = (file: string, content: string): void => {
@@ -69,7 +71,7 @@ export function createSmallRepository(): SmallRepository {
     filter: (source) => !source.endsWith('.ts') && !source.endsWith('testing'),
   });
   symlinkSync(join(root, 'node_modules'), join(path, 'node_modules'));
-  // The versions of Node that the gate takes are not installed once more.
+  // Share the Node versions that the gate has installed, instead of installing them again.
   const versions = 'build/ci/node';
   for (const folder of [join(root, versions), dirname(join(path, versions))]) {
     mkdirSync(folder, { recursive: true });

@@ -19,16 +19,16 @@ export const ENTRY_POINTS: readonly EntryPoint[] = [
   { specifier: 'lockstep/controllers', source: 'exports/controllers.ts', page: 'api-controllers.md' },
 ];
 
-/** Types that users only pass on: their members are the simulator's. */
+/** Types whose members the reference omits, because they are internal and users only pass the values on. */
 const OPAQUE = new Set(['ProgramNode']);
 
-/** One exported name. */
+/** One exported name of an entry point. */
 export interface Export {
   readonly name: string;
   readonly kind: 'function' | 'class' | 'interface' | 'type' | 'constant';
-  /** The last `//` comment above its export statement. */
+  /** The title of the export's section, taken from the last `//` comment above its export statement. */
   readonly section: string;
-  /** Its declaration, or its overloads without their implementation. */
+  /** The export's declaration, or its overloads without their implementation. */
   readonly declarations: readonly ts.Statement[];
 }
 
@@ -134,7 +134,7 @@ function entryOf({ name, kind, declarations }: Export, link: Linker): readonly s
   ];
 }
 
-/** A declaration without its body. A constant keeps a value that is plain data. */
+/** Returns a declaration's text without its body. A constant keeps its value if that is plain data. */
 function signatureOf(declaration: ts.Statement): string {
   let end = declaration.end;
   if (ts.isFunctionDeclaration(declaration)) end = declaration.body?.pos ?? end;
@@ -172,7 +172,7 @@ function memberSignature({ node, isPartial }: Member): string {
   return isPartial ? text.replace(/^(\w+)\??/, '$1?') : text;
 }
 
-/** The members of each named variant of a union, which has no entry of its own. */
+/** Returns the Markdown for the members of each named union variant that has no entry of its own. */
 function variantsOf(declaration: ts.Statement, link: Linker): readonly string[] {
   if (!ts.isTypeAliasDeclaration(declaration) || !ts.isUnionTypeNode(declaration.type)) return [];
   return declaration.type.types.flatMap((variant) => {
@@ -193,7 +193,7 @@ function parameterTypes(declaration: ts.Statement, link: Linker): string {
 
 const code = (text: string): string => (text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``);
 
-/** A doc comment as Markdown, with one line for each paragraph. */
+/** Converts a doc comment to Markdown, with one line for each paragraph. */
 function prose(comment: string, link: Linker): string {
   return comment
     .split(/(^```[^]*?^```)/m)

@@ -25,7 +25,7 @@ function helpOf(command: readonly string[]): string {
   return `\`\`\`text\n${asInstalled(reading.text).trimEnd()}\n\`\`\``;
 }
 
-/** Replaces a checkout's command by the installed one, and keeps the column of a remark beside it. */
+/** Replaces the checkout's command with `npx lockstep`, and keeps trailing descriptions aligned. */
 function asInstalled(help: string): string {
   return help.replace(/npm run (?:-s )?sim --(.*?)($| {2,})/gm, (shown: string, words: string, gap: string) =>
     `npx lockstep${words}`.padEnd(gap === '' ? 0 : shown.length),

@@ -33,7 +33,10 @@ export function declarationsOf(name: string, source: ts.SourceFile): readonly ts
   return [];
 }
 
-/** The name that the other module has for `name`; undefined if the statement cannot provide it. */
+/**
+ * Returns the name under which the imported module exports `name`, or undefined if the statement cannot
+ * provide it.
+ */
 function originalName(
   name: string,
   statement: ts.ImportDeclaration | ts.ExportDeclaration,
@@ -75,9 +78,9 @@ export function undelimited(comment: string): string {
 export interface Member {
   readonly name: string;
   readonly node: ts.TypeElement | ts.ClassElement;
-  /** Its doc comment, or that of the member that it overrides. */
+  /** The member's doc comment, or that of the member that it overrides. */
   readonly comment: string;
-  /** Whether `Partial` has made it optional. */
+  /** Whether the member is optional because of `Partial`. */
   readonly isPartial: boolean;
 }
 
@@ -118,7 +121,7 @@ function ownMembers(nodes: readonly Member['node'][]): readonly Member[] {
     .filter(({ name }) => !name.startsWith('#'));
 }
 
-/** A later member replaces an earlier one of its name, in that one's position. */
+/** Merges members by name. A later member replaces an earlier one and takes its position. */
 function merged(members: readonly Member[]): readonly Member[] {
   const byName = new Map<string, Member>();
   for (const member of members) {

@@ -1,6 +1,6 @@
 import { releasedTexts } from './released-project.ts';
 
-/** The path and the type of every value of a JSON document, list items taken together. */
+/** Returns the path and type of every value in a JSON document. All items of an array share one path. */
 function shapeOf(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return value.flatMap((item) => shapeOf(item, `${path}[]`));
   if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];

@@ -9,7 +9,7 @@ const PROJECTS = ['../project', '../ac490a1c/project', '../77f6d5b6/project'].ma
   fileURLToPath(new URL(path, import.meta.url)),
 );
 
-/** A copy of the project that the releases have worked in. */
+/** Returns a sandbox with a copy of the project folder in which the releases stored their files. */
 export function releasedProject(): Sandbox {
   const sandbox = new Sandbox();
   for (const project of PROJECTS) cpSync(project, sandbox.directory, { recursive: true });

@@ -50,7 +50,7 @@ export async function expectReplayed(sandbox: Sandbox, trace: string, isFixed = 
   });
 }
 
-/** As text shows it: `1:02.500000`. */
+/** Formats a time as the text output does: `1:02.500000`. */
 function shownTime(micros: number): string {
   const minutes = Math.floor(micros / 60_000_000);
   return `${minutes}:${(micros / 1_000_000 - 60 * minutes).toFixed(6).padStart(9, '0')}`;
