@@ -19,11 +19,11 @@ const DEFAULTS = {
 };
 
 describe('the options of the benchmark', () => {
-  it('are a full measurement as a table when nothing is given', () => {
+  it('default to a full measurement that is printed as a table', () => {
     expect(parseOptions([])).toEqual({ kind: 'options', options: DEFAULTS });
   });
 
-  it('ask for fewer rounds with --quick, unless --rounds says how many', () => {
+  it('select fewer rounds with --quick, unless --rounds is given', () => {
     expect(parseOptions(['--quick', '--json'])).toEqual({
       kind: 'options',
       options: { ...DEFAULTS, json: true, quick: true, rounds: 4 },
@@ -31,12 +31,12 @@ describe('the options of the benchmark', () => {
     expect(parseOptions(['--quick', '--rounds', '5'])).toMatchObject({ options: { rounds: 5 } });
   });
 
-  it('ask for failovers', () => {
+  it('select the failover benchmark', () => {
     expect(parseOptions(['--failovers'])).toMatchObject({ options: { failovers: true, rounds: 50 } });
     expect(parseOptions(['--failovers', '--quick'])).toMatchObject({ options: { rounds: 10 } });
   });
 
-  it('ask for searches for known bugs, or for one of them', () => {
+  it('select the search for all known bugs, or for one', () => {
     expect(parseOptions(['--bugs'])).toMatchObject({ options: { bugs: true, mutant: null, rounds: 10 } });
     expect(parseOptions(['--bugs', '--mutant', 'no-noop', '--quick'])).toMatchObject({
       options: { bugs: true, mutant: 'no-noop', rounds: 2 },
@@ -44,7 +44,7 @@ describe('the options of the benchmark', () => {
     expect(parseOptions(['--mutant', 'no-noop'])).toMatchObject({ kind: 'bad' });
   });
 
-  it('take any number of rounds from 1 to 1000 and no other', () => {
+  it('accept only a number of rounds from 1 to 1000', () => {
     fc.assert(
       fc.property(fc.integer({ min: -10, max: 2000 }), (rounds) => {
         const parsed = parseOptions([`--rounds=${String(rounds)}`]);
@@ -62,7 +62,7 @@ describe('the options of the benchmark', () => {
     [['--quik'], '--quick'],
     [['fast'], 'argument'],
     [['--json=yes'], 'json'],
-  ])('refuse %j with a message that helps', (args, part) => {
+  ])('reject %j with a helpful message', (args, part) => {
     const parsed = parseOptions(args);
     expect(parsed.kind).toBe('bad');
     expect(parsed).toHaveProperty('message', expect.stringContaining(part));

@@ -1,34 +1,37 @@
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 
-/** What the command line asks for. */
+/** The benchmark's command-line options. */
 export interface BenchOptions {
-  /** One JSON document on stdout and nothing else. */
+  /** Whether to print only one JSON document on stdout. */
   readonly json: boolean;
-  /** Measure how fast histories are checked, and nothing else. */
+  /** Whether to measure only the speed of linearizability checks. */
   readonly history: boolean;
-  /** Measure how fast ordinary programs run, and nothing else. */
+  /** Whether to measure only the speed of simulated ordinary programs. */
   readonly programs: boolean;
-  /** Measure the ratios that users notice, and nothing else. */
+  /**
+   * Whether to measure only the cost of requests, start-up, threads and worker fleets relative to their
+   * baselines.
+   */
   readonly ratios: boolean;
-  /** Measure how fast the pages of runs open and move, and nothing else. */
+  /** Whether to measure only how fast HTML reports open and scroll. */
   readonly pages: boolean;
-  /** Measure how long clients are without service when a real leader fails, and nothing else. */
+  /** Whether to measure only how long clients are without service when a real leader fails. */
   readonly failovers: boolean;
-  /** Measure how fast members on this machine acknowledge writes, and nothing else. */
+  /** Whether to measure only the write throughput and latency of real members on this machine. */
   readonly live: boolean;
-  /** Measure how a large state reaches a new member, and nothing else. */
+  /** Whether to measure only the transfer of a large state to a new member. */
   readonly largeState: boolean;
-  /** Measure how soon known bugs are found, and nothing else. */
+  /** Whether to measure only how quickly known bugs are found. */
   readonly bugs: boolean;
-  /** Only this one of them, which the code of this process has; null for all. */
+  /** The one known bug to measure, which is bundled into this process, or null to measure all. */
   readonly mutant: string | null;
-  /** Fewer and shorter rounds: a look, not a measurement. */
+  /** Whether to run fewer and shorter rounds, which gives only a rough estimate. */
   readonly quick: boolean;
-  /** How often everything is measured, in turns; at least 1. */
+  /** The number of rounds, at least 1. Each round takes every measurement once. */
   readonly rounds: number;
 }
 
-/** What becomes of the arguments: options, or a text to print and the exit code. */
+/** The result of parsing the arguments: options, a help text, or an error message. */
 type ParsedOptions =
   | { readonly kind: 'options'; readonly options: BenchOptions }
   | { readonly kind: 'help'; readonly text: string }
@@ -38,18 +41,20 @@ const FULL_ROUNDS = 20;
 const QUICK_ROUNDS = 4;
 const MAX_ROUNDS = 1000;
 
-/** A search for a bug takes a while, and each begins at another seed. */
+/** The default number of searches for each bug. Each search is slow and starts at a different seed. */
 const FULL_SEARCHES = 10;
 const QUICK_SEARCHES = 2;
 
-/** A leader that fails takes some seconds. */
+/** The default number of failovers. Each takes several seconds. */
 const FULL_FAILOVERS = 50;
 const QUICK_FAILOVERS = 10;
 
-/** A round with whole processes takes many seconds. */
+/**
+ * The default number of rounds for benchmarks that start real processes, where a round takes many seconds.
+ */
 const FULL_PROCESS_ROUNDS = 5;
 
-/** Reads the arguments after the command's name. */
+/** Parses the arguments that follow the command's name. */
 export function parseOptions(args: readonly string[]): ParsedOptions {
   let text = '';
   const command = new Command('npm run bench --')

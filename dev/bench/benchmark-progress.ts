@@ -1,12 +1,15 @@
-/** Shows how far a benchmark is, on one line that is rewritten; silent where stderr is no terminal. */
+/**
+ * A progress indicator on one terminal line, which is rewritten. It prints nothing if stderr is not a
+ * terminal.
+ */
 export interface Progress {
-  /** Something is about to be measured. */
+  /** Reports that the named measurement is about to start. */
   step(what: string): void;
   /** Clears the line. */
   done(): void;
 }
 
-/** Progress on a terminal, of `total` steps; none when `terminal` is not one. */
+/** Returns a progress indicator for `total` steps. It prints nothing if `terminal` is not a TTY. */
 export function progressOn(
   terminal: { readonly isTTY: boolean; write(text: string): unknown },
   total: number,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { budgetOf, grouped } from './performance-budget.ts';
+import { budgetOf, formatInteger } from './performance-budget.ts';
 import type { Samples } from './samples.ts';
 import { tableOf } from './benchmark-table.ts';
 import { samplesArbitrary } from './testing/samples-arbitrary.ts';
@@ -8,7 +8,7 @@ import { samplesArbitrary } from './testing/samples-arbitrary.ts';
 const speed = { messagesPerSecond: 2_500_000, eventsPerSecond: 3_000_000, virtualPerReal: 45_000 };
 const load = { bare: [speed], checked: [speed], nullBeside: [15_000_000] };
 
-/** Measured on a machine as fast as the one the budget was agreed on, and within the budget everywhere. */
+/** Samples that meet the whole budget, on a machine as fast as the budget's reference machine. */
 const good: Samples = {
   nullEventsPerSecond: [15_000_000],
   otherNulls: [{ queue: 'event objects in a binary heap', pending: 200, eventsPerSecond: [9_400_000] }],
@@ -37,15 +37,15 @@ function missed(samples: Samples): string[] {
 }
 
 describe('the budget', () => {
-  it('is met where every figure is', () => {
+  it('is met if every figure meets its target', () => {
     expect(missed(good)).toEqual([]);
   });
 
-  it('asks for more on a faster machine', () => {
+  it('has higher targets on a faster machine', () => {
     expect(missed({ ...good, nullEventsPerSecond: [46_000_000] })).toContain('checked, rest: events/s');
   });
 
-  it('compares with the null protocol that was measured beside it, by the median of the rounds', () => {
+  it('uses the median ratio to the null protocol measured in the same round', () => {
     const rounds = (nullBeside: readonly number[]): Samples => ({
       ...good,
       loads: [{ name: '1/s', bare: [speed, speed, speed], checked: [speed, speed, speed], nullBeside }],
@@ -67,7 +67,7 @@ describe('the budget', () => {
     ]);
   });
 
-  it('asks for five controllers to go fast, whatever larger clusters do', () => {
+  it('sets a speed target only for five controllers, not for larger clusters', () => {
     const crawling = { messagesPerSecond: 100, eventsPerSecond: 100, virtualPerReal: 4_999 };
     const going = { ...crawling, virtualPerReal: 5_000 };
     const measured = (nodes: number): Samples => ({
@@ -143,13 +143,13 @@ describe('the table', () => {
     `);
   });
 
-  it('names what is missed', () => {
+  it('names the missed targets', () => {
     const table = tableOf({ ...good, nullEventsPerSecond: [450_000_000] });
     expect(table).toMatch(/MISSED +checked, 10\/s: events\/s +at least 30,000,000 +3,000,000/);
     expect(table).not.toContain('Every line');
   });
 
-  it('can be printed for all samples, without a figure that is not a number', () => {
+  it('prints no NaN for any samples', () => {
     fc.assert(
       fc.property(samplesArbitrary, (samples) => {
         expect(tableOf(samples)).not.toMatch(/NaN|undefined|Infinity/);
@@ -160,12 +160,12 @@ describe('the table', () => {
 });
 
 describe('a grouped number', () => {
-  it('has a comma between thousands and is the number without them', () => {
-    expect(grouped(1234567.4)).toBe('1,234,567');
+  it('has commas as thousands separators, and otherwise equals the number', () => {
+    expect(formatInteger(1234567.4)).toBe('1,234,567');
     fc.assert(
       fc.property(fc.nat(), (value) => {
-        expect(grouped(value)).toMatch(/^\d{1,3}(,\d{3})*$/);
-        expect(Number(grouped(value).replaceAll(',', ''))).toBe(value);
+        expect(formatInteger(value)).toMatch(/^\d{1,3}(,\d{3})*$/);
+        expect(Number(formatInteger(value).replaceAll(',', ''))).toBe(value);
       }),
       { seed: 1 },
     );

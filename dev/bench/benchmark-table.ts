@@ -1,9 +1,9 @@
 import type { Speed } from './benchmark-report.ts';
-import { budgetOf, grouped, machineScale, sharesOfNull } from './performance-budget.ts';
+import { budgetOf, formatInteger, machineScale, sharesOfNull } from './performance-budget.ts';
 import type { Samples } from './samples.ts';
 import { best, median } from './statistics.ts';
 
-/** The samples as people read them: what was measured, and the budget line by line. */
+/** Formats the samples as text tables: the measurements, and then each line of the performance budget. */
 export function tableOf(samples: Samples): string {
   return [
     ...heading(samples),
@@ -102,10 +102,10 @@ function budgetTable(samples: Samples): string[] {
 }
 
 function withBest(values: readonly number[]): string {
-  return `${grouped(median(values))} (${grouped(best(values))})`;
+  return `${formatInteger(median(values))} (${formatInteger(best(values))})`;
 }
 
-/** A title and rows whose columns are lined up: numbers to the right, words to the left. */
+/** Formats a title and a table, with numeric columns aligned right and text columns aligned left. */
 function section(title: string, rows: readonly (readonly string[])[]): string[] {
   const widths: number[] = [];
   for (const row of rows) {

@@ -4,31 +4,35 @@ import type { Speed } from './benchmark-report.ts';
 import type { ControllerLoad } from './controller-load.ts';
 import { timeControllers } from './stopwatch.ts';
 
-/** What is to be measured, once. */
-interface Order {
+/** A request for one measurement, sent to the benchmark thread. */
+interface MeasurementRequest {
   readonly load: ControllerLoad;
   readonly millis: number;
 }
 
 /**
- * Measures controllers in a thread of their own. Compiled code is a thread's own: in one with plain Raft members each would
- * make the other slower, by a sixth, for the engine compiles the world for all states and messages that it has seen. What
- * people run is one or the other, `swarm` apart. Nothing else is measured meanwhile.
+ * Measures controllers in a separate thread, because each thread has its own JIT-compiled code. If
+ * controllers and plain Raft members shared a thread, each would slow the other by a sixth, since V8
+ * specialises the simulator for all state and message shapes that it has seen. Except in `swarm`, users run
+ * only one of the two. No other measurement runs at the same time.
  */
 export class BenchmarkThread {
   private readonly worker: Worker;
 
-  /** `entry` is a module that calls {@link serveOrders} when it runs in a thread. */
+  /**
+   * Starts the thread. `entry` is a module that calls {@link serveMeasurements} when it runs in a worker
+   * thread.
+   */
   constructor(entry: URL) {
     this.worker = new Worker(entry);
   }
 
-  /** Rejects with what went wrong in the thread. */
+  /** Measures a load for about `millis` milliseconds. Rejects if the thread throws. */
   async measure(load: ControllerLoad, millis: number): Promise<Speed> {
-    const order: Order = { load, millis };
-    const answered = once(this.worker, 'message');
-    this.worker.postMessage(order);
-    const [speed] = (await answered) as [Speed];
+    const request: MeasurementRequest = { load, millis };
+    const response = once(this.worker, 'message');
+    this.worker.postMessage(request);
+    const [speed] = (await response) as [Speed];
     return speed;
   }
 
@@ -37,9 +41,9 @@ export class BenchmarkThread {
   }
 }
 
-/** In such a thread: measures what it is asked to, until it is closed. */
-export function serveOrders(): void {
-  parentPort?.on('message', ({ load, millis }: Order) => {
+/** Handles measurement requests in the benchmark thread until the thread is terminated. */
+export function serveMeasurements(): void {
+  parentPort?.on('message', ({ load, millis }: MeasurementRequest) => {
     parentPort?.postMessage(timeControllers(load, millis));
   });
 }

@@ -13,14 +13,16 @@ import type { Progress } from './benchmark-progress.ts';
 import type { Samples } from './samples.ts';
 import { runUntil, timeCluster, timeNull } from './stopwatch.ts';
 
-/** How much is measured. */
+/** The number and length of the benchmark's rounds. */
 export interface BenchmarkSize {
   readonly rounds: number;
   /** Real time of one measurement, in milliseconds. */
   readonly millis: number;
 }
 
-/** Events on their way in the reference: about as many as the cluster of five has. */
+/**
+ * The number of pending events in the reference null protocol, which is about that of a five-node cluster.
+ */
 const REFERENCE_PENDING = 20;
 
 const OTHER_NULLS: readonly { readonly protocol: NullProtocol; readonly pending: number }[] = [
@@ -37,28 +39,37 @@ const LOADS: readonly { readonly name: LoadName; readonly proposeEvery: Micros }
   { name: '10/s', proposeEvery: SECOND / 10 },
 ];
 
-/** Length of one run: of the order of those that people make. A measurement strings many together. */
+/** The virtual duration of one run, similar to that of users' runs. A measurement consists of many runs. */
 const RUN: Micros = 15 * MINUTE;
 
-/** The same where clusters of a hundred are measured, whose runs take longer. */
+/**
+ * The virtual duration of one run in the scaling measurement. It is shorter, because 101-node clusters are
+ * slow.
+ */
 const SCALING_RUN: Micros = 3 * MINUTE;
 
-/** The runs of larger clusters are shorter, for a measurement is at least one of them. */
+/**
+ * The controller clusters to measure. Larger ones have shorter runs, because a measurement takes at least one
+ * run.
+ */
 const CONTROLLERS: readonly ControllerLoad[] = [
   { nodes: 5, duration: RUN },
   { nodes: 11, duration: 4 * MINUTE },
   { nodes: 25, duration: 2 * MINUTE },
 ];
 
-/** Real time that controllers of each number run before they are measured. */
+/** The real time for which each controller cluster runs before it is measured, in milliseconds. */
 const CONTROLLERS_WARM_UP_MILLIS = 2_000;
 
 const LOAD_NODES = 5;
 const SCALING_NODES = [3, 5, 11, 25, 51, 101];
-/** Below 36 minutes, where times in microseconds outgrow 31 bits, which makes every run of the process some 15 % slower. */
+/**
+ * The virtual minutes at which the heap is sampled. They stay below 36, where microsecond times exceed 31
+ * bits, which slows all runs in the process by about 15 %.
+ */
 const MEMORY_MINUTES = [5, 10, 20, 30];
 
-/** Number of steps that {@link benchmark} reports as its progress. */
+/** Returns the number of progress steps that {@link benchmark} reports. */
 export function stepsOf(size: BenchmarkSize): number {
   return (
     (1 + size.rounds) * (1 + LOADS.length + CONTROLLERS.length + SCALING_NODES.length) + MEMORY_MINUTES.length
@@ -66,19 +77,23 @@ export function stepsOf(size: BenchmarkSize): number {
 }
 
 /**
- * Measures everything, in turns: each round measures each thing once, so that what else the machine is doing meanwhile
- * touches all alike. A first round, in which the engine still compiles, does not count. `entry`: see {@link BenchmarkThread}.
+ * Runs all measurements. Each round takes every measurement once, so that background load affects all of them
+ * equally. An initial warm-up round is discarded. For `entry`, see {@link BenchmarkThread}.
  */
 export async function benchmark(size: BenchmarkSize, progress: Progress, entry: URL): Promise<Samples> {
   const thread = new BenchmarkThread(entry);
   try {
-    return await measured(size, progress, thread);
+    return await measureAll(size, progress, thread);
   } finally {
     await thread.close();
   }
 }
 
-async function measured(size: BenchmarkSize, progress: Progress, thread: BenchmarkThread): Promise<Samples> {
+async function measureAll(
+  size: BenchmarkSize,
+  progress: Progress,
+  thread: BenchmarkThread,
+): Promise<Samples> {
   const reference: number[] = [];
   const otherNulls = OTHER_NULLS.map(() => new Array<number>());
   const bare = LOADS.map(() => new Array<Speed>());
@@ -102,7 +117,7 @@ async function measured(size: BenchmarkSize, progress: Progress, thread: Benchma
     });
     for (const [i, load] of CONTROLLERS.entries()) {
       progress.step(`${String(load.nodes)} controllers`);
-      // Their thread has compiled nothing yet, and there is much to compile.
+      // The controllers' thread starts cold and has much code to compile, so it warms up for longer.
       const millis = round === 0 ? CONTROLLERS_WARM_UP_MILLIS : size.millis;
       controllers[i]?.push(await thread.measure(load, millis));
     }
@@ -116,29 +131,29 @@ async function measured(size: BenchmarkSize, progress: Progress, thread: Benchma
   const memory = memorySamples(progress);
   progress.done();
   return {
-    nullEventsPerSecond: counted(reference),
+    nullEventsPerSecond: withoutWarmUp(reference),
     otherNulls: OTHER_NULLS.map(({ protocol, pending }, i) => ({
       queue: protocol.queue,
       pending,
-      eventsPerSecond: counted(otherNulls[i]),
+      eventsPerSecond: withoutWarmUp(otherNulls[i]),
     })),
     loads: LOADS.map(({ name }, i) => ({
       name,
-      bare: counted(bare[i]),
-      checked: counted(checked[i]),
-      nullBeside: counted(nullBeside[i]),
+      bare: withoutWarmUp(bare[i]),
+      checked: withoutWarmUp(checked[i]),
+      nullBeside: withoutWarmUp(nullBeside[i]),
     })),
-    controllers: CONTROLLERS.map(({ nodes }, i) => ({ nodes, checked: counted(controllers[i]) })),
-    scaling: SCALING_NODES.map((nodes, i) => ({ nodes, nsPerEvent: counted(scaling[i]) })),
+    controllers: CONTROLLERS.map(({ nodes }, i) => ({ nodes, checked: withoutWarmUp(controllers[i]) })),
+    scaling: SCALING_NODES.map((nodes, i) => ({ nodes, nsPerEvent: withoutWarmUp(scaling[i]) })),
     memory,
   };
 }
 
-function counted<A>(rounds: readonly A[] = []): readonly A[] {
+function withoutWarmUp<A>(rounds: readonly A[] = []): readonly A[] {
   return rounds.slice(1);
 }
 
-/** One long run under the heaviest load. */
+/** Samples the heap during one long run under the heaviest load. */
 function memorySamples(progress: Progress): Samples['memory'] {
   const last = MEMORY_MINUTES[MEMORY_MINUTES.length - 1] ?? 0;
   const load = {

@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { bugTable, meanSeconds } from './bug-benchmark.ts';
 import { MEASURED_BUGS } from './known-bugs.ts';
 
-it('the bugs that are measured are thirty known ones', () => {
+it('the benchmark measures thirty known bugs', () => {
   expect(new Set(MEASURED_BUGS).size).toBe(30);
   for (const id of MEASURED_BUGS)
     expect(existsSync(new URL(`../../scenarios/mutants/${id}.json`, import.meta.url))).toBe(true);
 });
 
-it('the mean of several bugs is that of their ratios, and leaves out the code as it is', () => {
+it('the mean over several bugs is geometric, and excludes the sample without a bug', () => {
   const samples = [
     { bug: null, seconds: [60], seeds: [100], found: 0 },
     { bug: 'no-noop', seconds: [1, 3], seeds: [2, 4], found: 2 },

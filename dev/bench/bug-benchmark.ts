@@ -10,27 +10,35 @@ import { MEASURED_BUGS } from './known-bugs.ts';
 /** The scenario that a campaign runs if none is named. */
 const SCENARIO = 'swarm';
 
-/** The searches begin at different thousands, and each gives up after so many seeds: it then counts with the time of all. */
-const APART = 1_000;
+/**
+ * The distance between the first seeds of two searches. A search gives up after `SEEDS` seeds, and its whole
+ * time counts.
+ */
+const SEED_SPACING = 1_000;
 const SEEDS = 100;
 
-/** Seeds that run first, so that the engine has compiled most of the code, as in a campaign. */
+/**
+ * The number of unmeasured seeds that run first, so that V8 has optimised most of the code, as in a campaign.
+ */
 const WARM_UP = 3;
 
-/** Searches in code with a bug in it, or the time of whole runs of the code as it is. */
+/** The measurements of the searches for one known bug, or of complete runs without a bug. */
 export interface BugSample {
-  /** Null: the code as it is. */
+  /** The id of the known bug, or null for the unmodified code. */
   readonly bug: string | null;
   /** CPU time of each search, in seconds. */
   readonly seconds: readonly number[];
-  /** How many seeds each took. */
+  /** The number of seeds that each search ran. */
   readonly seeds: readonly number[];
-  /** How many searches found it. */
+  /** The number of searches that found the bug. */
   readonly found: number;
 }
 
-/** Searches, in this very process, for the bug that its code has, from as many starting seeds as there are rounds. */
-export function searched(bug: string | null, rounds: number, cpuMs: () => number): BugSample {
+/**
+ * Searches for the known bug that is bundled into this process, once per round, each time from a different
+ * seed.
+ */
+export function measureBug(bug: string | null, rounds: number, cpuMs: () => number): BugSample {
   const text = readFileSync(new URL(`../scenarios/${SCENARIO}.yaml`, import.meta.url), 'utf8');
   const reading = scenarioForm.read(SCENARIO, text);
   if (!('value' in reading)) throw new Error(`${SCENARIO} cannot be read`);
@@ -49,7 +57,7 @@ export function searched(bug: string | null, rounds: number, cpuMs: () => number
   for (let seed = 1; seed <= WARM_UP; seed += 1) fails(seed);
   const samples = Array.from({ length: rounds }, (_, round) => {
     const start = cpuMs();
-    const first = (round + 1) * APART;
+    const first = (round + 1) * SEED_SPACING;
     let seed = first;
     let isFound = fails(seed);
     while (!isFound && seed + 1 < first + SEEDS) {
@@ -71,14 +79,17 @@ const LAUNCHER = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));
 /** The value of `--mutant` for a process that runs the code without a bug. */
 export const NO_BUG = 'none';
 
-/** All of them, each in a process of its own, because the bug is in its code; and the code as it is. */
-export async function allSearched(
+/**
+ * Measures the unmodified code and every bug in {@link MEASURED_BUGS}. Each needs its own process, because a
+ * bug is applied during bundling.
+ */
+export async function measureAllBugs(
   rounds: number,
-  told: (bug: string) => void,
+  log: (bug: string) => void,
 ): Promise<readonly BugSample[]> {
   const samples: BugSample[] = [];
   for (const bug of [NO_BUG, ...MEASURED_BUGS]) {
-    told(bug);
+    log(bug);
     const options = ['--bugs', '--mutant', bug, '--rounds', String(bug === NO_BUG ? 1 : rounds), '--json'];
     const command = [...process.execArgv, LAUNCHER, 'bench', ...options];
     const { stdout } = await promisify(execFile)(process.execPath, command);
@@ -88,14 +99,14 @@ export async function allSearched(
   return samples;
 }
 
-/** What a campaign is worth: the geometric mean over all bugs of the CPU time until one is found. */
+/** Returns the geometric mean, over all bugs, of the CPU time to find a bug, in seconds. */
 export function meanSeconds(samples: readonly BugSample[]): number {
   const bugs = samples.filter(({ bug }) => bug !== null);
   const logarithms = bugs.map(({ seconds }) => Math.log(mean(seconds)));
   return Math.exp(mean(logarithms));
 }
 
-/** The same for people. */
+/** Formats the bug samples as a text table. */
 export function bugTable(samples: readonly BugSample[]): string {
   const width = Math.max(...samples.map(({ bug }) => bug?.length ?? 0));
   const rows = samples.flatMap(({ bug, seconds, seeds, found }) =>

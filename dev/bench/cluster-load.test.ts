@@ -17,7 +17,7 @@ describe('the load that is measured', () => {
     expect(new Set(before).size).toBe(1);
   });
 
-  it('has every proposal but the last few committed and answered, and exercises the properties', () => {
+  it('commits and acknowledges all but the last few proposals, and exercises the properties', () => {
     const { counts, properties, violation } = run(specOf(calm, 2));
     expect(violation).toBeNull();
     expect(counts.requests).toBe(1 + (calm.duration - WARM_UP) / calm.proposeEvery);
@@ -25,7 +25,7 @@ describe('the load that is measured', () => {
     expect(properties.filter((property) => property.exercised > 0).length).toBeGreaterThan(10);
   });
 
-  it('sends 8 messages for every 150 ms at rest, with and without checks', () => {
+  it('sends 8 messages every 150 ms when idle, with and without checks', () => {
     for (const checked of [false, true]) {
       const { counts } = run(specOf({ ...calm, proposeEvery: 0, checked }, 3));
       expect(counts.delivered / ((calm.duration / (150 * 1000)) * 8)).toBeCloseTo(1, 1);

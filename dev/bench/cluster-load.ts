@@ -6,24 +6,27 @@ import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, RunSpec, System, TimedRequest, WorldProfile } from '../../sim/index.ts';
 
-/** One load on a Raft cluster in fair weather. */
+/** A load of proposals on a Raft cluster without faults. */
 export interface ClusterLoad {
   readonly nodes: number;
   /** Microseconds between proposals, from the end of the warm-up on; 0 for none. */
   readonly proposeEvery: Micros;
   /** Whether every property is checked after every event. */
   readonly checked: boolean;
-  /** For how long the load is offered; what is measured lies within. */
+  /** The duration of the load, which includes the measured period. */
   readonly duration: Micros;
 }
 
-/** By then a leader has been elected, and it has been steady for a while. */
+/** The virtual time before measuring starts. By then, a leader has been elected and is stable. */
 export const WARM_UP: Micros = 30 * SECOND;
 
-/** Keys that the proposals write to, in turn: few, for it is Raft that is measured and not the store on top of it. */
+/**
+ * The number of keys that the proposals write in rotation. It is small, so that the store adds little to
+ * Raft's cost.
+ */
 const KEYS = 4;
 
-/** What a proposal says in the plan. */
+/** The body of a proposal request in the plan. */
 interface Proposal {
   /** The command's number in its session; 0 opens the session. */
   readonly sequence: number;
@@ -31,7 +34,8 @@ interface Proposal {
 
 const options: RaftOptions = {
   heartbeatInterval: 150 * MILLISECOND,
-  // With 200 ms at most each way and nothing lost, no follower ever waits for more than 350 ms: leaders stay.
+  // With at most 200 ms of latency and no loss, no follower waits more than 350 ms, so the leader never
+  // changes.
   heartbeatTimeout: SECOND,
   electionTimeout: SECOND,
   leaderLeaseTimeout: SECOND,
@@ -53,7 +57,7 @@ const profile: WorldProfile = {
   clocks: { driftPpm: 0 },
 };
 
-/** The run that carries the load. */
+/** Returns the specification of a run with the given load. */
 export function specOf(load: ClusterLoad, seed: number): RunSpec<ClusterTypes> {
   return {
     seed,
@@ -73,7 +77,10 @@ export function specOf(load: ClusterLoad, seed: number): RunSpec<ClusterTypes> {
   };
 }
 
-/** The session is opened while the cluster warms up; then come the proposals, at even distances. */
+/**
+ * Returns the load's requests: one that opens the session during the warm-up, and then evenly spaced
+ * proposals.
+ */
 function proposals(load: ClusterLoad): TimedRequest[] {
   if (load.proposeEvery === 0) return [];
   const requests: TimedRequest[] = [proposal(WARM_UP / 2, 0)];
@@ -87,14 +94,14 @@ function proposal(at: Micros, sequence: number): TimedRequest {
   return { at, node: '@leader', body };
 }
 
-/** The cluster, where a proposal is made to the leader itself and not over a client's network. */
+/** Wraps a cluster so that proposals go directly to the leader, without a client or its network. */
 function proposingTo(cluster: System<ClusterTypes>): System<ClusterTypes> {
   let leader: number | undefined;
   return {
     ...cluster,
     translate(node, body, view) {
       const { sequence } = body as Proposal;
-      // Looked for once: what is measured is the cluster, not the search for its leader.
+      // Cache the leader, so that searching for it is not part of the measurement.
       if (leader === undefined || asMember(view.state(leader))?.role.kind !== 'leader') {
         leader = cluster.resolve(node, view)[0];
       }

@@ -4,7 +4,7 @@ import { createWorld, MINUTE } from '../../sim/index.ts';
 import { controllerSpecOf } from './controller-load.ts';
 
 describe('the controllers that are measured', () => {
-  it('have the settings of the articles, lose no leader once they have one, and are held to every property', () => {
+  it("use the articles' settings, keep their first leader, and are checked against every property", () => {
     const spec = controllerSpecOf({ nodes: 5, duration: 2 * MINUTE }, 1);
     expect(spec.properties).toBeUndefined();
     expect(spec.profile.network).toMatchObject({ latency: [50_000, 200_000], loss: 0, duplicate: 0 });
@@ -24,7 +24,7 @@ describe('the controllers that are measured', () => {
     const { properties, violation, virtualMicros, counts } = world.result();
     expect(violation).toBeNull();
     expect(properties.filter(({ exercised }) => exercised > 0).length).toBeGreaterThan(20);
-    // Four heartbeats a second on each of twenty links, and everything else on top of that.
+    // Each of the twenty links carries four heartbeats per second, in addition to all other messages.
     expect(counts.delivered).toBeGreaterThan((virtualMicros / 1_000_000) * 80);
   });
 });

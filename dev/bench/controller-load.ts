@@ -5,14 +5,17 @@ import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Micros, RunSpec } from '../../sim/index.ts';
 
-/** Controllers with the articles' settings in fair weather. */
+/** A cluster of controllers with the OpenZiti articles' settings and no faults. */
 export interface ControllerLoad {
   readonly nodes: number;
-  /** Of one run, before its recovery. */
+  /** The virtual duration of one run, without its recovery phase. */
   readonly duration: Micros;
 }
 
-/** One client that hardly asks for anything: what is measured is the watch that controllers keep on each other. */
+/**
+ * Returns the scenario's YAML. Its one client is nearly idle, so the controllers' monitoring of each other
+ * dominates.
+ */
 function scenarioOf({ nodes, duration }: ControllerLoad): string {
   return [
     'name: controllers-at-rest',
@@ -25,7 +28,7 @@ function scenarioOf({ nodes, duration }: ControllerLoad): string {
   ].join('\n');
 }
 
-/** The run, with every property that there is and the hash on. */
+/** Returns the specification of a run with all properties and hashing enabled. */
 export function controllerSpecOf(load: ControllerLoad, seed: number): RunSpec<ClusterTypes> {
   const parsed = parseScenario('controllers-at-rest', scenarioOf(load), { properties: [] });
   if (!parsed.ok) throw new Error('the scenario of the benchmark cannot be read');

@@ -1,17 +1,17 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-/** In bytes. */
+/** The number of bytes in a megabyte. */
 export const MEGABYTE = 1024 * 1024;
 
-/** Megabytes of heap in use once everything that is no longer reachable has been collected. */
+/** Runs a full garbage collection and returns the heap in use, in megabytes. */
 export function heapInUse(): number {
   collectGarbage();
   return process.memoryUsage().heapUsed / MEGABYTE;
 }
 
 function collectGarbage(): void {
-  // Node shows its collector only to contexts that are made after the flag is set.
+  // Node exposes `gc` only to contexts that are created after the flag is set.
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
 }

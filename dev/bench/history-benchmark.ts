@@ -13,7 +13,7 @@ const LOADS: readonly HistoryLoad[] = [
   { ...JEPSEN, name: '2,000 operations on 10 keys, one read wrong', keys: 10, unknown: 3, broken: true },
 ];
 
-/** How long the check of a load takes, and its verdicts. */
+/** The duration and the verdicts of the linearizability checks for one load. */
 interface HistorySample {
   readonly load: string;
   readonly medianMs: number;
@@ -21,7 +21,10 @@ interface HistorySample {
   readonly verdicts: readonly string[];
 }
 
-/** Checks each load this many times, by the CPU time of this process, which other work disturbs less. */
+/**
+ * Checks each load once per round. It measures this process's CPU time, which background load affects less
+ * than real time.
+ */
 export function historySamples(rounds: number, cpuMs: () => number): HistorySample[] {
   return LOADS.map((load) => {
     const verdicts = new Set<string>();
@@ -36,7 +39,7 @@ export function historySamples(rounds: number, cpuMs: () => number): HistorySamp
   });
 }
 
-/** The same for people. */
+/** Formats the history samples as a text table. */
 export function historyTable(samples: readonly HistorySample[]): string {
   const width = Math.max(...samples.map(({ load }) => load.length));
   const lines = samples.map(({ load, medianMs, maxMs, verdicts }) =>

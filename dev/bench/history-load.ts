@@ -1,21 +1,23 @@
 import { compareAndSetRegister, streams } from '../../sim/index.ts';
 import type { CompareAndSetInput, History, HistoryEvent, Scalar } from '../../sim/index.ts';
 
-/** A history in the style of Jepsen's: reads, writes and comparisons of small numbers. */
+/**
+ * The parameters of a Jepsen-style history of reads, writes and compare-and-set operations on small integers.
+ */
 export interface HistoryLoad {
   readonly name: string;
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** How many values there are; the fewer, the more orders seem possible. */
+  /** The number of distinct values. With fewer values, the checker must consider more orders. */
   readonly values: number;
-  /** Of a hundred operations, how many have an unknown outcome. */
+  /** The percentage of operations with an unknown outcome. */
   readonly unknown: number;
-  /** The last read returns a value that was never written. */
+  /** Whether the last read returns a value that was never written. */
   readonly broken: boolean;
 }
 
-/** What clients would have seen who share a perfect register for each key. */
+/** Generates the history of clients that share a linearizable register for each key. */
 export function historyOf(load: HistoryLoad, seed: number): History<CompareAndSetInput, Scalar> {
   const stream = streams(seed).stream('history');
   const events: HistoryEvent<CompareAndSetInput, Scalar>[] = [];
@@ -35,13 +37,13 @@ export function historyOf(load: HistoryLoad, seed: number): History<CompareAndSe
         return { kind: 'compare-and-set', key, from: value(), to: value() };
     }
   };
-  const effect = (asked: CompareAndSetInput): Scalar => {
-    const key = Number(asked.key);
+  const effect = (operation: CompareAndSetInput): Scalar => {
+    const key = Number(operation.key);
     const before = values.get(key) ?? null;
-    if (asked.kind === 'read') return before;
-    const matches = asked.kind === 'write' || asked.from === before;
-    if (matches) values.set(key, asked.kind === 'write' ? asked.value : asked.to);
-    return asked.kind === 'write' ? null : matches;
+    if (operation.kind === 'read') return before;
+    const matches = operation.kind === 'write' || operation.from === before;
+    if (matches) values.set(key, operation.kind === 'write' ? operation.value : operation.to);
+    return operation.kind === 'write' ? null : matches;
   };
   let next = load.clients;
   for (let left = load.operations; left > 0 || clients.some((client) => client.input !== null);) {
@@ -69,5 +71,5 @@ export function historyOf(load: HistoryLoad, seed: number): History<CompareAndSe
   return events;
 }
 
-/** What such histories are checked against. */
+/** The sequential model against which the generated histories are checked. */
 export const HISTORY_MODEL = compareAndSetRegister;

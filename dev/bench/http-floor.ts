@@ -1,12 +1,12 @@
 import { createServer } from 'node:http';
 import { Duplex } from 'node:stream';
-import { answer } from './programs/lock.ts';
+import { handleRequest } from './programs/lock.ts';
 
-/** So many requests are measured together, after as many that are not. */
+/** The number of measured requests. The same number is sent first as a warm-up. */
 const REQUESTS = 40_000;
 
-/** What `fetch` sends. */
-const SENT = ['acquire', 'release'].map((path) =>
+/** The bytes that `fetch` sends for the two requests. */
+const REQUEST_BYTES = ['acquire', 'release'].map((path) =>
   Buffer.from(
     `POST /${path} HTTP/1.1\r\nhost: server:8080\r\nconnection: keep-alive\r\naccept: */*\r\nuser-agent: node\r\n` +
       'accept-encoding: gzip, deflate\r\ncontent-type: text/plain;charset=UTF-8\r\ncontent-length: 3\r\n\r\nann',
@@ -14,17 +14,17 @@ const SENT = ['acquire', 'release'].map((path) =>
 );
 
 /**
- * The floor for simulated programs: the microseconds of CPU time in which Node's http server answers a request to the lock service, on
- * one stream in memory, without a client, a network or faults.
+ * Returns the baseline for simulated programs: the CPU time, in microseconds, in which Node's HTTP server
+ * handles one request to the lock service on an in-memory stream, without a client, network or faults.
  */
 export async function floorMicros(cpuMs: () => number): Promise<number> {
-  await answered(REQUESTS);
+  await serveRequests(REQUESTS);
   const start = cpuMs();
-  await answered(REQUESTS);
+  await serveRequests(REQUESTS);
   return ((cpuMs() - start) * 1000) / REQUESTS;
 }
 
-function answered(requests: number): Promise<void> {
+function serveRequests(requests: number): Promise<void> {
   return new Promise((resolve) => {
     let left = requests;
     const stream = new Duplex({
@@ -33,19 +33,19 @@ function answered(requests: number): Promise<void> {
       write: (_chunk, _encoding, done) => done(),
       writev: (_chunks, done) => done(),
     });
-    const ask = (): void => {
+    const sendNext = (): void => {
       left -= 1;
-      if (left >= 0) stream.push(SENT[left % 2]);
+      if (left >= 0) stream.push(REQUEST_BYTES[left % 2]);
       else {
         stream.destroy();
         resolve();
       }
     };
     const server = createServer((request, response) => {
-      answer(request, response);
-      response.on('close', ask);
+      handleRequest(request, response);
+      response.on('close', sendNext);
     });
     server.emit('connection', stream);
-    ask();
+    sendNext();
   });
 }

@@ -1,6 +1,6 @@
 /**
- * The known bugs by which `npm run bench -- --bugs` judges a campaign: the documented ones that `swarm` finds, without the six that
- * almost every seed finds. The list stays as it is, so that figures of different commits can be compared.
+ * The known bugs that `npm run bench -- --bugs` measures: the documented ones that `swarm` finds, except six
+ * that almost every seed finds. The list is fixed, so that figures from different commits are comparable.
  */
 export const MEASURED_BUGS = [
   'accept-lower-term-append',

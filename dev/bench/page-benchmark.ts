@@ -9,13 +9,13 @@ import { MEGABYTE } from './heap.ts';
 
 const CHROMIUM = '/usr/bin/chromium';
 
-/** Durations of seed 42 of `swarm`: about 50,000 and 200,000 events. */
+/** The run durations at which seed 42 of `swarm` has about 50,000 and 200,000 events. */
 const DURATIONS = ['397s', '29m'];
 
-/** Frames that the timeline is moved by, on each opened page. */
+/** The number of frames for which the timeline is scrolled on each page. */
 const FRAMES = 60;
 
-/** When the frame was over in which the page first had its headline. */
+/** A browser script that records the end of the first frame in which the page has its headline. */
 const PAINTED = `
 window.painted = new Promise((resolve) => {
   new MutationObserver((changes, observer) => {
@@ -26,36 +26,42 @@ window.painted = new Promise((resolve) => {
 });
 `;
 
-/** Moves the timeline, and waits for the frame that shows it. The page draws in the frame after the event. */
-const moving = (pixels: number): string => `new Promise((resolve) => {
+/**
+ * Returns a browser script that scrolls the timeline and waits until it is drawn, which happens in the frame
+ * after the event.
+ */
+const scrollScript = (pixels: number): string => `new Promise((resolve) => {
   const canvas = document.querySelector('.timeline canvas');
   canvas.dispatchEvent(new WheelEvent('wheel', { deltaX: ${pixels}, bubbles: true, cancelable: true }));
   requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)));
 })`;
-/** The same without moving: what the measurement takes itself. */
+/** A browser script that waits for a frame without scrolling. It measures the overhead of the measurement. */
 const STILL = `new Promise((resolve) => {
   requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)));
 })`;
-const MOVED_RIGHT = moving(7);
-const MOVED_LEFT = moving(-7);
+const MOVED_RIGHT = scrollScript(7);
+const MOVED_LEFT = scrollScript(-7);
 
-/** How fast the page of a run is. */
+/** The size and speed of a run's HTML report. */
 export interface PageSample {
   readonly events: number;
   readonly megabytes: number;
-  /** From the request to the first frame that shows the run; median, in milliseconds. */
+  /** The median time from navigation to the first frame that shows the run, in milliseconds. */
   readonly openMs: number;
-  /** What the page's thread does for a frame while the timeline moves: scripts, layout and paint; median, in milliseconds. */
+  /**
+   * The median main-thread time (scripts, layout and paint) per frame while the timeline scrolls, in
+   * milliseconds.
+   */
   readonly frameMs: number;
 }
 
-/** What the command prints of a run, as far as it is used here. */
+/** The fields of a run's JSON output that this benchmark uses. */
 interface RunDocument {
   readonly events: number;
   readonly files: { readonly page: string };
 }
 
-/** Opens the pages of a short and a long run again and again, as often as there are rounds. */
+/** Measures the HTML reports of a short and a long run, opening each once per round. */
 export async function pageSamples(rounds: number): Promise<readonly PageSample[]> {
   const directory = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
@@ -75,7 +81,7 @@ async function sampleOf(
   duration: string,
   rounds: number,
 ): Promise<PageSample> {
-  // The benchmark is bundled into a folder beside the command's.
+  // The benchmark's bundle is in `build/`, a sibling of `cli/`.
   const launcher = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));
   const options = [
     '--scenario',
@@ -98,25 +104,25 @@ async function sampleOf(
   const opened: number[] = [];
   const frames: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    const shown = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-    opened.push(await timeOpening(shown, page));
-    frames.push(...(await timeFrames(shown)));
-    await shown.close();
+    const tab = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+    opened.push(await timeOpening(tab, page));
+    frames.push(...(await timeFrames(tab)));
+    await tab.close();
   }
   const megabytes = statSync(page).size / MEGABYTE;
   return { events, megabytes, openMs: median(opened), frameMs: median(frames) };
 }
 
-/** Opens a page, and waits until it has painted its run. */
-async function timeOpening(shown: Page, file: string): Promise<number> {
-  await shown.addInitScript(PAINTED);
-  await shown.goto(pathToFileURL(file).href);
-  return shown.evaluate<number>('window.painted');
+/** Opens a page, and returns the time until it has painted its run, in milliseconds. */
+async function timeOpening(tab: Page, file: string): Promise<number> {
+  await tab.addInitScript(PAINTED);
+  await tab.goto(pathToFileURL(file).href);
+  return tab.evaluate<number>('window.painted');
 }
 
-/** Drags the timeline by the wheel, a little for each frame. */
-async function timeFrames(shown: Page): Promise<readonly number[]> {
-  const session = await shown.context().newCDPSession(shown);
+/** Scrolls the timeline a little in each frame, and returns each frame's main-thread time in milliseconds. */
+async function timeFrames(tab: Page): Promise<readonly number[]> {
+  const session = await tab.context().newCDPSession(tab);
   await session.send('Performance.enable');
   const busy = async (): Promise<number> => {
     const { metrics } = await session.send('Performance.getMetrics');
@@ -124,7 +130,7 @@ async function timeFrames(shown: Page): Promise<readonly number[]> {
   };
   const timed = async (action: string): Promise<number> => {
     const before = await busy();
-    await shown.evaluate(action);
+    await tab.evaluate(action);
     return (await busy()) - before;
   };
   const still: number[] = [];
@@ -140,7 +146,7 @@ function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 }
 
-/** The same for people. */
+/** Formats the page samples as a text table. */
 export function pageTable(samples: readonly PageSample[]): string {
   const lines = samples.map(({ events, megabytes, openMs, frameMs }) =>
     [

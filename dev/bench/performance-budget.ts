@@ -2,19 +2,22 @@ import type { LoadName, Speed } from './benchmark-report.ts';
 import type { ControllerSamples, LoadSamples, Samples } from './samples.ts';
 import { best, growthAgainstLog, median } from './statistics.ts';
 
-/** One line of the budget: what was to be reached, what was, and whether that is enough. */
+/** One line of the performance budget: its target, the measured value, and whether the target is met. */
 interface BudgetLine {
   readonly what: string;
-  /** In words: `at least …` or `at most …`. */
+  /** The target as text: `at least …` or `at most …`. */
   readonly wanted: string;
   readonly seen: string;
   readonly met: boolean;
 }
 
-/** Null-protocol events a second on the machine that the absolute figures were agreed on: others scale by it. */
+/**
+ * The null protocol's events per second on the budget's reference machine. Targets on other machines are
+ * scaled by the ratio to it.
+ */
 const AGREED_NULL_EVENTS_PER_SECOND = 15_000_000;
 
-/** What etcd/raft reached, with no property checked, in messages a second on the agreed machine. */
+/** The messages per second that etcd/raft reached on the reference machine, without property checks. */
 const ETCD_MESSAGES_PER_SECOND: Readonly<Record<LoadName, number>> = {
   rest: 790_000,
   '1/s': 730_000,
@@ -28,19 +31,22 @@ const CHECKED_VIRTUAL_PER_REAL = 20_000;
 const CONTROLLERS = 5;
 const CONTROLLERS_VIRTUAL_PER_REAL = 5_000;
 const NULL_SHARE = 1 / 12;
-/** Growth of the cost per event against log n, and of the heap against its first sample; noise allowed for. */
+/**
+ * The limit for the growth of the cost per event relative to log n. Like the limit for heap growth below, it
+ * allows for noise.
+ */
 const MAX_GROWTH = 1.1;
 const MAX_HEAP_GROWTH = 1.1;
 
 /**
- * How much faster this machine is just now than the one the budget was agreed on. The budget speaks of the best of
- * several rounds, so the best round of the null protocol sets the scale.
+ * Returns this machine's current speed relative to the reference machine. The budget applies to the best
+ * round, so the null protocol's best round sets the scale.
  */
 export function machineScale(samples: Samples): number {
   return best(samples.nullEventsPerSecond) / AGREED_NULL_EVENTS_PER_SECOND;
 }
 
-/** The budget, line by line, absolute figures scaled to this machine. */
+/** Returns the lines of the performance budget, with absolute targets scaled to this machine. */
 export function budgetOf(samples: Samples): readonly BudgetLine[] {
   const scale = machineScale(samples);
   return [
@@ -87,7 +93,7 @@ function controllerLines({ nodes, checked }: ControllerSamples, scale: number): 
   return [atLeast(what, CONTROLLERS_VIRTUAL_PER_REAL * scale, seen)];
 }
 
-/** Events a second as shares of the null protocol's, each of what was measured beside it. */
+/** Returns each round's events per second as a fraction of the null protocol's in the same round. */
 export function sharesOfNull(rounds: readonly Speed[], nullBeside: readonly number[]): number[] {
   return rounds.map((round, i) => round.eventsPerSecond / (nullBeside[i] ?? NaN));
 }
@@ -116,10 +122,15 @@ function memoryLine(samples: Samples): BudgetLine {
 }
 
 function atLeast(what: string, wanted: number, seen: number): BudgetLine {
-  return { what, wanted: `at least ${grouped(wanted)}`, seen: grouped(seen), met: seen >= wanted };
+  return {
+    what,
+    wanted: `at least ${formatInteger(wanted)}`,
+    seen: formatInteger(seen),
+    met: seen >= wanted,
+  };
 }
 
-/** A whole number with commas between thousands. */
-export function grouped(value: number): string {
+/** Formats a number as an integer with commas as thousands separators. */
+export function formatInteger(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -4,40 +4,44 @@ import type { DefinedSystem, ProcessTypes, PropertyFamily } from '../../sim/inde
 import { MEGABYTE, heapInUse } from './heap.ts';
 import { floorMicros } from './http-floor.ts';
 
-/** So many runs are measured together. */
+/** The number of runs in a round. */
 const RUNS = 50;
 
-/** So many are the first ones, in which Node still compiles. */
+/** The number of initial runs that count as cold, because V8 is still compiling. */
 const FIRST_RUNS = 40;
 
-/** How quickly ordinary programs run, and what is left of them in memory. */
+/** The speed and memory use of simulated ordinary programs. */
 export interface ProgramSample {
   readonly runs: number;
-  /** Runs of 30 virtual seconds in a second of CPU time: the median of the rounds, and the best. */
+  /**
+   * Runs of 30 virtual seconds per second of CPU time, in the median round. `best` is that of the best round.
+   */
   readonly perSecond: number;
   readonly best: number;
-  /** Milliseconds of CPU time for one of the first runs, with its share of loading the programs. */
+  /** The mean CPU time of a cold run in milliseconds, including its share of loading the programs. */
   readonly firstRunMs: number;
-  /** The time of the median round, divided by the requests that its servers have answered. */
+  /** The time per served request in the median round. */
   readonly request: { readonly cpuMicros: number; readonly realMicros: number };
-  /** CPU time for a request to Node's http server in memory. */
+  /** The CPU time of an in-memory request to Node's HTTP server, in microseconds. */
   readonly floorMicros: number;
   /** Megabytes of heap in use after the first round, and after the last. */
   readonly heapAfterFirst: number;
   readonly heapAfterLast: number;
-  /** Megabytes of memory that the process has, then: also what Node keeps outside of the heap. */
+  /**
+   * The process's resident memory after the first round, in megabytes. It includes memory outside the heap.
+   */
   readonly residentAfterFirst: number;
   readonly residentAfterLast: number;
-  /** The same on the way there, by the number of runs. */
+  /** Samples of the resident memory in megabytes, each with the number of runs so far. */
   readonly residentAfter: readonly (readonly [runs: number, megabytes: number])[];
 }
 
-/** How often the memory is looked at on the way. */
-const LOOKS = 4;
+/** The number of resident memory samples during the benchmark. */
+const MEMORY_SAMPLES = 4;
 
-/** A lock service with two clients, each of which asks it for something every 150 ms. */
+/** Returns a lock service with two clients, each of which sends a request every 150 ms. */
 function lockService(...properties: PropertyFamily<ProcessTypes>[]): DefinedSystem {
-  // The benchmark is bundled into a folder beside this one.
+  // The path is relative to the benchmark's bundle in `build/`.
   const file = (name: string): string => new URL(`../dev/bench/programs/${name}`, import.meta.url).href;
   return defineSystem({
     nodes: {
@@ -51,9 +55,12 @@ function lockService(...properties: PropertyFamily<ProcessTypes>[]): DefinedSyst
   });
 }
 
-/** How many requests are answered in the runs of a round. They are made once more for that, so that counting is not measured. */
-async function answersIn(round: number): Promise<number> {
-  const answers = new Set<string>();
+/**
+ * Returns the number of responses in a round's runs. It repeats the runs, so that counting does not affect
+ * the timing.
+ */
+async function countResponses(round: number): Promise<number> {
+  const responses = new Set<string>();
   let seed = 0;
   const onSend = (_from: number, _to: number, segment: unknown): void => {
     const {
@@ -61,8 +68,8 @@ async function answersIn(round: number): Promise<number> {
       at = 0,
       data = '',
     } = segment as { connection?: string; at?: number; data?: string };
-    // One that is sent again counts once.
-    if (data.startsWith('HTTP/')) answers.add(`${seed} ${connection} ${at}`);
+    // A retransmitted response counts once.
+    if (data.startsWith('HTTP/')) responses.add(`${seed} ${connection} ${at}`);
   };
   const system = lockService({
     name: 'answers',
@@ -70,10 +77,10 @@ async function answersIn(round: number): Promise<number> {
     monitor: () => ({ onSend }),
   });
   for (seed = round * RUNS + 1; seed <= (round + 1) * RUNS; seed += 1) await runSystem(system, seed);
-  return answers.size;
+  return responses.size;
 }
 
-/** Runs the service with ever new seeds, in rounds, by the CPU time of this process. */
+/** Runs the lock service in rounds with new seeds, and measures this process's CPU time and memory. */
 export async function programSample(rounds: number, cpuMs: () => number): Promise<ProgramSample> {
   const system = lockService();
   const rates: number[] = [];
@@ -90,10 +97,11 @@ export async function programSample(rounds: number, cpuMs: () => number): Promis
     }
     realMs.push(performance.now() - realStart);
     rates.push((RUNS * 1000) / (cpuMs() - start));
-    const quarter = Math.ceil(rounds / LOOKS);
+    const quarter = Math.ceil(rounds / MEMORY_SAMPLES);
     if ((round + 1) % quarter === 0)
       residentAfter.push([(round + 1) * RUNS, process.memoryUsage.rss() / MEGABYTE]);
-    // To collect all garbage between two runs makes V8 forget what it has compiled for them, as no real campaign does.
+    // A full garbage collection discards V8's optimised code, which does not happen in a real campaign.
+    // Collect only after the first and last rounds.
     if (round > 0 && round < rounds - 1) continue;
     heaps.push(heapInUse());
     resident.push(process.memoryUsage.rss() / MEGABYTE);
@@ -101,14 +109,14 @@ export async function programSample(rounds: number, cpuMs: () => number): Promis
   const sorted = rates.toSorted((a, b) => a - b);
   const perSecond = sorted[rounds >> 1] ?? 0;
   const middle = rates.indexOf(perSecond);
-  const answers = await answersIn(middle);
+  const responses = await countResponses(middle);
   return {
     runs: rounds * RUNS,
     perSecond,
     firstRunMs,
     request: {
-      cpuMicros: (RUNS * 1e6) / perSecond / answers,
-      realMicros: ((realMs[middle] ?? 0) * 1000) / answers,
+      cpuMicros: (RUNS * 1e6) / perSecond / responses,
+      realMicros: ((realMs[middle] ?? 0) * 1000) / responses,
     },
     floorMicros: await floorMicros(cpuMs),
     best: sorted.at(-1) ?? 0,
@@ -120,7 +128,7 @@ export async function programSample(rounds: number, cpuMs: () => number): Promis
   };
 }
 
-/** The same for people. */
+/** Formats the program sample as a text table. */
 export function programTable(sample: ProgramSample): string {
   const { runs, perSecond, best, firstRunMs, request, floorMicros: floor } = sample;
   const afterFirst = `after the first ${RUNS} runs`;

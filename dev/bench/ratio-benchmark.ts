@@ -7,14 +7,20 @@ import { APPLICATIONS, APPLICATIONS_FOLDER, APPLICATIONS_NODE } from './applicat
 import type { ProgramSample } from './program-benchmark.ts';
 import { median } from './statistics.ts';
 
-/** The benchmark is bundled into a folder below it. */
+/** The repository's root folder, relative to the benchmark's bundle in `build/`. */
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-/** Where an installed package is imitated. It finds its dependencies above itself. */
+/**
+ * The project in which an installed package is imitated. Its dependencies resolve from the repository's
+ * node_modules.
+ */
 const PROJECT = join(ROOT, 'build/bench-project');
 const PACKAGE = join(PROJECT, 'node_modules/lockstep');
 
-/** Two things that are measured one after the other, in processes of their own. Each figure is the median of the rounds. */
+/**
+ * A comparison of two measurements that are taken one after the other in separate processes. Each figure is
+ * the median of the rounds.
+ */
 export interface Ratio {
   readonly name: string;
   readonly ratio: number;
@@ -24,14 +30,14 @@ export interface Ratio {
   readonly goal: number;
 }
 
-/** What a request to the lock service costs in a test, in microseconds. */
+/** The cost of one request to the lock service in a test, in microseconds. */
 export interface RequestCost {
   readonly name: string;
   readonly cpuMicros: number;
   readonly realMicros: number;
 }
 
-/** What users notice of Lockstep's speed. */
+/** The results of the ratio benchmark, which measures the overheads that users notice. */
 export interface RatioSamples {
   readonly rounds: number;
   readonly ratios: readonly Ratio[];
@@ -41,35 +47,38 @@ export interface RatioSamples {
 type Pair = readonly [first: number, second: number];
 type Cost = Omit<RequestCost, 'name'>;
 
-/** As the scripts of a checkout start. */
+/** The Node arguments with which a checkout's npm scripts start. */
 const CHECKOUT = ['--max-semi-space-size=32', 'cli/launch.mjs'];
 
-/** Has a process tell its CPU time, with that of all its threads. */
-const TELLING_CPU = [
+/** Node arguments that make a process print its CPU time, including all threads, when it exits. */
+const PRINT_CPU_TIME = [
   '--import',
   "data:text/javascript,import { isMainThread } from 'node:worker_threads';" +
     "if (isMainThread) process.on('exit', () => console.error(process.cpuUsage().user + process.cpuUsage().system));",
 ];
 
-/** A start is short, and so varies more than the rest: each round has so many. */
+/** The number of start-ups per round. A start-up is short, so it varies more than the other measurements. */
 const STARTS = 3;
 
 const FLEET = { workers: 1_000, seeds: 1_000_000, lost: { workers: 20, from: 5_000, to: 50_000 } };
 
-/** Measures all of it so many times. `tell`: says what is measured now. */
-export async function ratioSamples(rounds: number, tell: (what: string) => void): Promise<RatioSamples> {
-  const repeated = async <R>(
+/**
+ * Measures all ratios for the given number of rounds. `log` receives the name of each measurement as it
+ * starts.
+ */
+export async function ratioSamples(rounds: number, log: (what: string) => void): Promise<RatioSamples> {
+  const repeat = async <R>(
     what: string,
     measure: (round: number) => Promise<R>,
     times = rounds,
   ): Promise<R[]> => {
-    tell(what);
+    log(what);
     const results: R[] = [];
     for (let round = 1; round <= times; round += 1) results.push(await measure(round));
     return results;
   };
-  const programs = await repeated('programs', async () => {
-    const printed = await printedBy<{ programs: ProgramSample }>(
+  const programs = await repeat('programs', async () => {
+    const printed = await jsonOutputOf<{ programs: ProgramSample }>(
       ...CHECKOUT,
       'bench',
       '--programs',
@@ -83,26 +92,26 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
       await realMs(...command, '--seed', '42'),
       await realMs('-e', '0'),
     ];
-    // The first one compiles.
+    // Discard the first start, which fills the code cache.
     await start();
     return ratioOf(
       `--seed 42 / an empty Node, ${name}`,
-      await repeated(`starts, ${name}`, start, STARTS * rounds),
+      await repeat(`starts, ${name}`, start, STARTS * rounds),
       'ms',
       5,
     );
   };
   const started = [await starts('in a checkout', [...CHECKOUT, 'sim'])];
-  if (existsSync(join(ROOT, 'dist/command.mjs.js'))) started.push(await starts('installed', [installed()]));
-  else tell('the installed package is left out: npm run prepare makes it');
+  if (existsSync(join(ROOT, 'dist/command.mjs.js'))) started.push(await starts('installed', [copyPackage()]));
+  else log('the installed package is left out: npm run prepare makes it');
   rmSync(PROJECT, { recursive: true, force: true });
-  // Threads have a cache of their own.
+  // Warm up the worker threads' separate code cache.
   await campaignSeconds(2, 20);
-  const jobs = await repeated('jobs', async (): Promise<Pair> => [
+  const jobs = await repeat('jobs', async (): Promise<Pair> => [
     await campaignSeconds(2),
     await campaignSeconds(1),
   ]);
-  const fleets = await repeated('fleets', async (seed): Promise<Pair> => {
+  const fleets = await repeat('fleets', async (seed): Promise<Pair> => {
     const { busyShare } = await fromSource<{ busyShare: number }>(
       'runner/campaign/queue/testing/print-fleet.ts',
       JSON.stringify({ ...FLEET, seed }),
@@ -110,7 +119,7 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
     return [busyShare * FLEET.workers, FLEET.workers];
   });
   const real = async (name: string, role: string): Promise<RequestCost> =>
-    costOf(name, await repeated(name, () => fromSource<Cost>('dev/bench/programs/real-lock.ts', role)));
+    costOf(name, await repeat(name, () => fromSource<Cost>('dev/bench/programs/real-lock.ts', role)));
   const requests = programs.map(({ request, floorMicros }): Pair => [request.cpuMicros, floorMicros]);
   const runs = programs.map(({ firstRunMs, perSecond }): Pair => [firstRunMs, 1000 / perSecond]);
   return {
@@ -118,7 +127,7 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
     ratios: [
       ratioOf("a request of a program / Node's http server in memory", requests, 'µs', 5),
       ratioOf('one of the first 40 runs of programs / a later one', runs, 'ms', 1.7),
-      ...(await applicationRatios(rounds, tell)),
+      ...(await applicationRatios(rounds, log)),
       ...started,
       ratioOf('CPU time of two jobs / one, 200 seeds', jobs, 's', 1.15),
       ratioOf('busy threads / threads, a million seeds (simulated)', fleets, 'threads', 0.9),
@@ -134,11 +143,11 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
   };
 }
 
-async function applicationRatios(rounds: number, tell: (what: string) => void): Promise<Ratio[]> {
+async function applicationRatios(rounds: number, log: (what: string) => void): Promise<Ratio[]> {
   const ratios: Ratio[] = [];
   for (const name of Object.keys(APPLICATIONS)) {
     const isInstalled = existsSync(join(ROOT, APPLICATIONS_FOLDER, name, 'installed'));
-    tell(isInstalled ? name : `${name} is left out: .ci/run applications installs it`);
+    log(isInstalled ? name : `${name} is left out: .ci/run applications installs it`);
     if (!isInstalled) continue;
     const args = [
       '--max-semi-space-size=32',
@@ -179,12 +188,12 @@ function node(...args: string[]): Promise<{ stdout: string; stderr: string }> {
   return promisify(execFile)(process.execPath, args, { cwd: ROOT });
 }
 
-async function printedBy<R>(...args: string[]): Promise<R> {
+async function jsonOutputOf<R>(...args: string[]): Promise<R> {
   return JSON.parse((await node(...args)).stdout) as R;
 }
 
 function fromSource<R>(file: string, argument: string): Promise<R> {
-  return printedBy('--import', 'tsx', file, argument);
+  return jsonOutputOf('--import', 'tsx', file, argument);
 }
 
 async function realMs(...args: string[]): Promise<number> {
@@ -193,7 +202,10 @@ async function realMs(...args: string[]): Promise<number> {
   return performance.now() - start;
 }
 
-/** The CPU time of a campaign of `swarm`. As a part of a larger one, it need not see everything. */
+/**
+ * Returns the CPU time of a `swarm` campaign in seconds. It runs as a shard, so it need not exercise every
+ * property.
+ */
 async function campaignSeconds(jobs: number, seeds = 200): Promise<number> {
   const campaign = [
     '--scenario',
@@ -207,12 +219,14 @@ async function campaignSeconds(jobs: number, seeds = 200): Promise<number> {
     '--out',
     'build/bench-out',
   ];
-  const { stderr } = await node(...TELLING_CPU, ...CHECKOUT, 'sim', ...campaign, '--quiet');
+  const { stderr } = await node(...PRINT_CPU_TIME, ...CHECKOUT, 'sim', ...campaign, '--quiet');
   return Number(stderr.trim().split('\n').at(-1)) / 1e6;
 }
 
-/** Copies what the command of the package needs. Returns its path. */
-function installed(): string {
+/**
+ * Imitates an installation by copying the files that the CLI needs, and returns the path of its executable.
+ */
+function copyPackage(): string {
   const { files, bin } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
     readonly files: readonly string[];
     readonly bin: { readonly lockstep: string };
@@ -231,7 +245,7 @@ function installed(): string {
   return join(PACKAGE, bin.lockstep);
 }
 
-/** The same for people. */
+/** Formats the ratios as a text table. */
 export function ratioTable({ rounds, ratios, requests }: RatioSamples): string {
   const short = (value: number): string => Number(value.toPrecision(3)).toLocaleString('en-US');
   const row = (name: string, ...cells: string[]): string =>

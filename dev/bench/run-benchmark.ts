@@ -1,7 +1,7 @@
 import { isMainThread } from 'node:worker_threads';
 import { benchmark, stepsOf } from './benchmark.ts';
 import type { BenchmarkSize } from './benchmark.ts';
-import { NO_BUG, allSearched, bugTable, meanSeconds, searched } from './bug-benchmark.ts';
+import { NO_BUG, measureAllBugs, bugTable, meanSeconds, measureBug } from './bug-benchmark.ts';
 import type { BugSample } from './bug-benchmark.ts';
 import { failoverTable } from './failovers/failover-table.ts';
 import { failoverSamples } from './failovers/live-failovers.ts';
@@ -10,7 +10,7 @@ import { parseOptions } from './benchmark-options.ts';
 import type { BenchOptions } from './benchmark-options.ts';
 import { FULL_VALUES, QUICK_VALUES, largeStateSample, largeStateTable } from './live/large-state.ts';
 import { FULL_LIVE, QUICK_LIVE, liveSamples, liveTable } from './live/live-benchmark.ts';
-import { serveOrders } from './benchmark-thread.ts';
+import { serveMeasurements } from './benchmark-thread.ts';
 import { progressOn } from './benchmark-progress.ts';
 import { pageSamples, pageTable } from './page-benchmark.ts';
 import { programSample, programTable } from './program-benchmark.ts';
@@ -18,7 +18,10 @@ import { ratioSamples, ratioTable } from './ratio-benchmark.ts';
 import { reportOf } from './samples.ts';
 import { tableOf } from './benchmark-table.ts';
 
-/** Many short rounds rather than a few long ones: on a busy machine one of them finds a quiet moment. */
+/**
+ * The length of one measurement in milliseconds. With many short rounds, some will be undisturbed even on a
+ * busy machine.
+ */
 const FULL_MILLIS = 100;
 const QUICK_MILLIS = 50;
 
@@ -57,7 +60,7 @@ async function print(options: BenchOptions): Promise<void> {
     return;
   }
   if (options.ratios) {
-    const ratios = await ratioSamples(options.rounds, tell);
+    const ratios = await ratioSamples(options.rounds, log);
     if (options.json) printJson({ schema: 1, ...ratios });
     else process.stdout.write(`${ratioTable(ratios)}\n`);
     return;
@@ -69,19 +72,19 @@ async function print(options: BenchOptions): Promise<void> {
     return;
   }
   if (options.failovers) {
-    const failovers = await failoverSamples(options.rounds, tell);
+    const failovers = await failoverSamples(options.rounds, log);
     if (options.json) printJson({ schema: 1, failovers });
     else process.stdout.write(`${failoverTable(failovers)}\n`);
     return;
   }
   if (options.live) {
-    const live = await liveSamples(options.rounds, options.quick ? QUICK_LIVE : FULL_LIVE, tell);
+    const live = await liveSamples(options.rounds, options.quick ? QUICK_LIVE : FULL_LIVE, log);
     if (options.json) printJson({ schema: 1, live });
     else process.stdout.write(`${liveTable(live)}\n`);
     return;
   }
   if (options.largeState) {
-    const largeState = await largeStateSample(options.quick ? QUICK_VALUES : FULL_VALUES, tell);
+    const largeState = await largeStateSample(options.quick ? QUICK_VALUES : FULL_VALUES, log);
     if (options.json) printJson({ schema: 1, largeState });
     else process.stdout.write(`${largeStateTable(largeState)}\n`);
     return;
@@ -101,13 +104,13 @@ async function print(options: BenchOptions): Promise<void> {
 
 function bugSamples({ mutant, rounds }: BenchOptions): Promise<readonly BugSample[]> {
   if (mutant === null) {
-    return allSearched(rounds, tell);
+    return measureAllBugs(rounds, log);
   }
   const cpuMs = (): number => process.cpuUsage().user / 1000;
-  return Promise.resolve([searched(mutant === NO_BUG ? null : mutant, rounds, cpuMs)]);
+  return Promise.resolve([measureBug(mutant === NO_BUG ? null : mutant, rounds, cpuMs)]);
 }
 
-function tell(what: string): void {
+function log(what: string): void {
   process.stderr.write(`${what}\n`);
 }
 
@@ -116,4 +119,4 @@ function printJson(document: object): void {
 }
 
 if (isMainThread) process.exitCode = await main(process.argv.slice(2));
-else serveOrders();
+else serveMeasurements();

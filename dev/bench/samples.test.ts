@@ -24,7 +24,7 @@ const reportSchema = z.strictObject({
 });
 
 describe('the JSON report', () => {
-  it('has the promised form and nothing besides, also after a journey through JSON', () => {
+  it('has exactly the documented shape, also after a JSON round trip', () => {
     fc.assert(
       fc.property(samplesArbitrary, (samples) => {
         const report = reportOf(samples);
@@ -34,7 +34,7 @@ describe('the JSON report', () => {
     );
   });
 
-  it('holds the medians of the rounds, each figure for itself', () => {
+  it('holds the median of each figure over the rounds', () => {
     const slow = { messagesPerSecond: 1000, eventsPerSecond: 5000, virtualPerReal: 10 };
     const usual = { messagesPerSecond: 3000, eventsPerSecond: 4000, virtualPerReal: 30 };
     const fast = { messagesPerSecond: 9000, eventsPerSecond: 9000, virtualPerReal: 20 };

@@ -1,11 +1,11 @@
 import type { BenchmarkReport, LoadName, Speed } from './benchmark-report.ts';
 import { median } from './statistics.ts';
 
-/** Everything that was measured, round by round. */
+/** All measurements of the benchmark, with one value per round. */
 export interface Samples {
-  /** Deliveries a second of the null protocol that is the reference. */
+  /** Deliveries per second of the reference null protocol. */
   readonly nullEventsPerSecond: readonly number[];
-  /** The null protocol on other queues and with more events pending, for the reader. */
+  /** The null protocol with other queues and more pending events, for information only. */
   readonly otherNulls: readonly NullSamples[];
   readonly loads: readonly LoadSamples[];
   readonly controllers: readonly ControllerSamples[];
@@ -13,29 +13,32 @@ export interface Samples {
   readonly memory: readonly { readonly virtualMinutes: number; readonly heapMb: number }[];
 }
 
-/** The null protocol on one queue with this many events pending. */
+/** The samples of the null protocol for one queue and one number of pending events. */
 interface NullSamples {
   readonly queue: string;
   readonly pending: number;
   readonly eventsPerSecond: readonly number[];
 }
 
-/** The number of controllers. */
+/** The samples of a cluster with a given number of controllers. */
 export interface ControllerSamples {
   readonly nodes: number;
   readonly checked: readonly Speed[];
 }
 
-/** One load. */
+/** The samples of one load, without properties (`bare`) and with all of them (`checked`). */
 export interface LoadSamples {
   readonly name: LoadName;
   readonly bare: readonly Speed[];
   readonly checked: readonly Speed[];
-  /** Deliveries a second of the null protocol between the two: what else the machine did then touched all three. */
+  /**
+   * Deliveries per second of the null protocol, measured between `bare` and `checked`, so under the same
+   * background load.
+   */
   readonly nullBeside: readonly number[];
 }
 
-/** The medians, in the form of `--json`. */
+/** Returns the medians of the samples in the format of `--json`. */
 export function reportOf(samples: Samples): BenchmarkReport {
   return {
     schema: 1,

@@ -22,17 +22,17 @@ describe('the median', () => {
     );
   });
 
-  it('leaves the list alone', () => {
+  it('does not modify the list', () => {
     const values = Object.freeze([3, 1, 2]);
     expect(median(values)).toBe(2);
   });
 
-  it('of nothing is an error', () => {
+  it('throws for an empty list', () => {
     expect(() => median([])).toThrow('median of nothing');
   });
 });
 
-describe('the best', () => {
+describe('the best value', () => {
   it('is one of the values, and none is larger', () => {
     fc.assert(
       fc.property(numbers, (values) => {
@@ -43,7 +43,7 @@ describe('the best', () => {
     );
   });
 
-  it('of nothing is an error', () => {
+  it('throws for an empty list', () => {
     expect(() => best([])).toThrow('best of nothing');
   });
 });
@@ -59,7 +59,7 @@ describe('growth against log n', () => {
     expect(growthAgainstLog([3, 101].map((size) => ({ size, cost: size })))).toBeGreaterThan(1);
   });
 
-  it('of nothing is an error', () => {
+  it('throws for an empty list', () => {
     expect(() => growthAgainstLog([])).toThrow('growth of nothing');
   });
 });

@@ -1,4 +1,4 @@
-/** Middle value; the mean of the two middle ones when there is an even number. The list must not be empty. */
+/** Returns the median of a non-empty list. For an even count, it is the mean of the two middle values. */
 export function median(values: readonly number[]): number {
   const sorted = values.slice().sort((a, b) => a - b);
   const upper = sorted[sorted.length >> 1];
@@ -15,8 +15,8 @@ export function best(values: readonly number[]): number {
 }
 
 /**
- * How fast a cost grows from the first point to the last, against the logarithm of the size: 1 means exactly like
- * log n, less means slower. The points are sorted by size, which is at least 2.
+ * Returns the growth of a cost from the first point to the last, relative to the logarithm of the size: 1
+ * means proportional to log n, and less means slower. The points must be sorted by size, which is at least 2.
  */
 export function growthAgainstLog(
   points: readonly { readonly size: number; readonly cost: number }[],

@@ -8,23 +8,28 @@ import { controllerSpecOf } from './controller-load.ts';
 import type { ControllerLoad } from './controller-load.ts';
 import type { NullProtocol } from './null-protocol/null-protocol.ts';
 
-/** Null events between two looks at the clock: some ten milliseconds. */
-const NULL_EVENTS_A_LOOK = 250_000;
+/** The number of null-protocol events between two clock readings, which take about ten milliseconds. */
+const NULL_BATCH_EVENTS = 250_000;
 
-/** Deliveries a second of the null protocol, over about `millis` of real time. */
+/**
+ * Returns the null protocol's deliveries per second, measured for about `millis` milliseconds of real time.
+ */
 export function timeNull(protocol: NullProtocol, pending: number, millis: number): number {
   let delivered = 0;
   let elapsed = 0;
   const begun = performance.now();
   while (elapsed < millis) {
-    protocol.run(NULL_EVENTS_A_LOOK, pending);
-    delivered += NULL_EVENTS_A_LOOK;
+    protocol.run(NULL_BATCH_EVENTS, pending);
+    delivered += NULL_BATCH_EVENTS;
     elapsed = performance.now() - begun;
   }
   return (delivered / elapsed) * 1000;
 }
 
-/** How fast a cluster under load goes once it has warmed up, over about `millis` of real time in runs of many seeds. */
+/**
+ * Returns the speed of a cluster under load after its warm-up, measured over many seeds for about `millis`
+ * milliseconds.
+ */
 export function timeCluster(load: ClusterLoad, millis: number): Speed {
   return timeRuns(
     (seed) => specOf(load, seed),
@@ -35,14 +40,17 @@ export function timeCluster(load: ClusterLoad, millis: number): Speed {
   );
 }
 
-/** The same of controllers, with every property checked. */
+/**
+ * Returns the speed of a controller cluster with all properties checked, measured for about `millis`
+ * milliseconds.
+ */
 export function timeControllers(load: ControllerLoad, millis: number): Speed {
-  return timeRuns((seed) => controllerSpecOf(load, seed), unviolated, millis);
+  return timeRuns((seed) => controllerSpecOf(load, seed), assertNoViolation, millis);
 }
 
 function timeRuns(
   specOfSeed: (seed: number) => RunSpec<ClusterTypes>,
-  judge: (result: RunResult) => void,
+  validate: (result: RunResult) => void,
   millis: number,
 ): Speed {
   let elapsed = 0;
@@ -57,7 +65,7 @@ function timeRuns(
     while (world.step());
     elapsed += performance.now() - begun;
     const after = world.result();
-    judge(after);
+    validate(after);
     messages += after.counts.delivered - before.counts.delivered;
     events += after.events - before.events;
     virtualMicros += after.virtualMicros - before.virtualMicros;
@@ -70,21 +78,24 @@ function timeRuns(
   };
 }
 
-/** Lets a run go on until that virtual time. */
+/** Advances a run to the given virtual time. */
 export function runUntil(world: World<ClusterTypes>, at: Micros): void {
   while (world.view.now < at && world.step());
 }
 
-/** A cluster that misbehaves, or commits nothing, says nothing about speed. */
+/**
+ * Throws if the run violates a property or acknowledges under 99 % of its proposals, because its speed would
+ * be meaningless.
+ */
 function check(load: ClusterLoad, result: RunResult): void {
-  unviolated(result);
+  assertNoViolation(result);
   const { counts } = result;
   if (load.proposeEvery > 0 && counts.responses < counts.requests * 0.99) {
     throw new Error(`the cluster under load answered ${counts.responses} of ${counts.requests} proposals`);
   }
 }
 
-function unviolated({ violation }: RunResult): void {
+function assertNoViolation({ violation }: RunResult): void {
   if (violation === null) return;
   throw new Error(`the cluster under load violates ${violation.property}: ${violation.message}`);
 }

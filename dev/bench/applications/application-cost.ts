@@ -14,14 +14,17 @@ import { descendantsCpuMs } from './tree-cpu.ts';
  * application, and its start with the same requests in plain Node.
  */
 
-/** An ordinary PostgreSQL with the node's schema, as `check` starts it for a project's tests. */
+/**
+ * A database node that can start a plain PostgreSQL server with its schema, as `check` does for a project's
+ * tests.
+ */
 interface Database {
   testServer(): Promise<{ accept(client: Socket): void; close(): void }>;
 }
 
-/** These compile the application's modules. */
+/** The number of unmeasured runs that compile the application's modules first. */
 const WARM_UP_RUNS = 2;
-/** A server ends after its run. */
+/** The time that a server is given to exit after its run, in milliseconds. */
 const SHUTDOWN_MS = 500;
 const PORT = 8080;
 const NO_TELEMETRY = { NEXT_TELEMETRY_DISABLED: '1', VENDURE_DISABLE_TELEMETRY: 'true' };
@@ -53,7 +56,10 @@ async function simulatedMs(seed: number): Promise<number> {
   return totalCpuMs() - before;
 }
 
-/** PostgreSQL is already running. This process only forwards its connections, and is not counted. */
+/**
+ * Returns the CPU time of the application and its client in plain Node, in milliseconds. PostgreSQL's
+ * start-up and this process, which only forwards connections, are not counted.
+ */
 async function plainMs(): Promise<number> {
   const database = await db.testServer?.();
   if (database === undefined) throw new Error('PostgreSQL has no test server');
@@ -84,7 +90,7 @@ async function plainMs(): Promise<number> {
   }
 }
 
-/** Rejects if another server has the port, which would get the client's requests. */
+/** Rejects if the port is in use, because the other server would receive the client's requests. */
 async function expectFreePort(): Promise<void> {
   const server = createServer().listen(PORT, '127.0.0.1');
   await once(server, 'listening');

@@ -1,9 +1,12 @@
 import { readFileSync, readdirSync } from 'node:fs';
 
-/** `USER_HZ` is 100 on every Linux. */
+/** The length of a clock tick in milliseconds. `USER_HZ` is 100 on Linux. */
 const TICK_MS = 10;
 
-/** The CPU time of all processes below this one, including those that have ended and were waited for. Linux only. */
+/**
+ * Returns the CPU time of all descendant processes in milliseconds, including those that have exited and been
+ * reaped. Linux only.
+ */
 export function descendantsCpuMs(): number {
   const all = readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? (statOf(name) ?? []) : []));
   const below = (pid: number): number =>
@@ -13,11 +16,11 @@ export function descendantsCpuMs(): number {
   return TICK_MS * ((all.find(({ pid }) => pid === process.pid)?.ended ?? 0) + below(process.pid));
 }
 
-/** The times are in ticks. Null: the process has gone. */
+/** Returns a process's parent and CPU times in ticks, or null if the process no longer exists. */
 function statOf(pid: string): { pid: number; parent: number; own: number; ended: number } | null {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The numbers are those of proc_pid_stat(5); the second field may contain spaces.
+    // Fields are numbered as in proc_pid_stat(5). The second field may contain spaces.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
     const field = (number: number): number => Number(fields[number - 3]);
     return { pid: Number(pid), parent: field(4), own: field(14) + field(15), ended: field(16) + field(17) };

@@ -1,7 +1,10 @@
 import type { ClusterTypes } from '../../../scenarios/raft-cluster/types.ts';
 import type { Fault, Micros, Monitor, WorldView } from '../../../sim/index.ts';
 
-/** Measures how long after each crash of a leader each simulated client has an answer to something that it has asked since. */
+/**
+ * Measures, for each leader crash and each simulated client, the time until a request sent after the crash is
+ * served.
+ */
 export class ClientWaits implements Monitor<ClusterTypes> {
   readonly sendsOf = ['command', 'read', 'open-session'];
   readonly all: Micros[] = [];

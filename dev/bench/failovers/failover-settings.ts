@@ -1,18 +1,24 @@
-/** What is the same for real controllers and for simulated ones: the timeouts of Raft, and HAProxy's checks. */
+/**
+ * The Raft timeout. It and the health-check settings below are shared by the real and the simulated
+ * controllers.
+ */
 const TIMEOUT = '1s';
 const INTER = '500ms';
 const FALL = 2;
 const RISE = 1;
 
-/** Settings of Raft, as lines of YAML. */
+/** The Raft settings, as lines of YAML. */
 export const RAFT: readonly string[] = ['electionTimeout', 'heartbeatTimeout', 'leaderLeaseTimeout'].map(
   (name) => `${name}: ${TIMEOUT}`,
 );
 
-/** The settings of the simulated balancer. */
+/** The health-check settings of the simulated balancer, as YAML. */
 export const CHECKS = `inter: ${INTER}, fall: ${FALL}, rise: ${RISE}`;
 
-/** The same for HAProxy. Without `redispatch`, it tries a server that refuses connections four times, with a second between. */
+/**
+ * The equivalent health-check settings for HAProxy. Without `redispatch`, it tries a server that refuses
+ * connections four times, one second apart.
+ */
 export const HAPROXY_LINES: readonly string[] = [
   'option redispatch 1',
   `default-server inter ${INTER} fall ${FALL} rise ${RISE} on-marked-down shutdown-sessions`,

@@ -3,7 +3,7 @@ import type { WaitSummary } from './wait-summary.ts';
 
 const FAULTS = { kill: 'killed', stop: 'stopped' } as const;
 
-/** What was measured, for people. */
+/** Formats the failover samples as a text table. */
 export function failoverTable(samples: readonly FailoverSample[]): string {
   const rows = samples.map(({ fault, mode, live, simulated }) =>
     [FAULTS[fault].padEnd(9), mode.padEnd(6), cells(live), '   ', cells(simulated)].join(''),

@@ -7,7 +7,8 @@ it('simulated clients are served again after each of fifty crashes, and sooner w
   const killed = simulatedFailovers('kill', 'tcp', 1);
   const stopped = simulatedFailovers('stop', 'tcp', 1);
   expect([killed.length, stopped.length]).toEqual([150, 150]);
-  // A leader is missed after 1 s at the earliest. HAProxy misses one that answers nothing after 1.5 s.
+  // A leader's failure is detected after 1 s at the earliest. HAProxy detects an unresponsive server after
+  // 1.5 s.
   expect(Math.min(...killed)).toBeGreaterThan(1_000);
   expect(Math.min(...killed)).toBeLessThan(1_500);
   expect(Math.min(...stopped)).toBeGreaterThan(1_500);

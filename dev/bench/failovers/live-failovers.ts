@@ -9,39 +9,42 @@ import { simulatedFailovers } from './simulated-failovers.ts';
 import { summaryOf } from './wait-summary.ts';
 import type { WaitSummary } from './wait-summary.ts';
 
-/** What real clients saw, and what the simulator predicts, for one fault and one mode of HAProxy. */
+/** The waits of real clients and the simulator's prediction, for one fault and one HAProxy mode. */
 export interface FailoverSample {
   readonly fault: ProcessFault;
   readonly mode: (typeof MODES)[number];
-  /** How often the fault struck real leaders. */
+  /** The number of times that the fault was injected into a real leader. */
   readonly times: number;
   readonly live: WaitSummary;
   readonly simulated: WaitSummary;
 }
 
-/** Keys that each load has for itself. */
+/** The keys of each fault's load. The two loads share none. */
 const KEYS = { kill: [1, 2, 3], stop: [4, 5, 6] } as const;
 
-/** Between two faults there is up to this time, beyond what the cluster needs. */
+/** The maximum pause between two faults, in addition to the cluster's recovery time, in milliseconds. */
 const REST_MS = 1_000;
 
-/** Kills real leaders under load so many times, then stops as many for a while. */
+/**
+ * Kills the leader of a real cluster under load `times` times, then suspends it equally often, and measures
+ * the clients' waits.
+ */
 export async function failoverSamples(
   times: number,
-  told: (what: string) => void,
+  log: (what: string) => void,
 ): Promise<readonly FailoverSample[]> {
   const cluster = await BalancedCluster.start({ settings: RAFT, lines: HAPROXY_LINES });
   try {
     const samples: FailoverSample[] = [];
     for (const fault of ['kill', 'stop'] as const) {
-      told(`${times} × ${fault}`);
+      log(`${times} × ${fault}`);
       const load = new RecordedLoad(cluster, KEYS[fault]);
-      const falls = await measureFailovers(cluster, load, fault, times, REST_MS);
+      const failovers = await measureFailovers(cluster, load, fault, times, REST_MS);
       await load.stop();
       const { verdict } = checkLinearizability(compareAndSetRegister, load.history);
       if (verdict !== 'linearizable') throw new Error(`the history of the clients is ${verdict}`);
       for (const mode of MODES) {
-        const waits = falls.flatMap(({ servedAfter }) =>
+        const waits = failovers.flatMap(({ servedAfter }) =>
           [...servedAfter].flatMap(([client, wait]) => (client.startsWith(mode) ? [wait] : [])),
         );
         const simulated = summaryOf(simulatedFailovers(fault, mode));

@@ -7,24 +7,27 @@ import type { ProcessFault } from '../../../live/testing/failover.ts';
 import { ClientWaits } from './client-waits.ts';
 import { CHECKS, RAFT } from './failover-settings.ts';
 
-/** So many runs make the prediction, with so many crashes in each. */
+/** The number of simulated runs for a prediction. Each has `CRASHES` crashes. */
 const RUNS = 5;
 const CRASHES = 50;
 
-/** From one crash to the next, in seconds: by then the old leader is back, and all is well. */
+/**
+ * The interval between crashes, in seconds. It is long enough for the old leader to restart and the cluster
+ * to recover.
+ */
 const EVERY = 15;
 const DOWN = 8;
 
 /**
- * The simulated machine of a crashed leader answers nothing, as a stopped process. That of a process that was killed refuses
- * connections: here, a check that cannot connect fails at once.
+ * Balancer settings that model a killed process, which refuses connections: a health check that cannot
+ * connect fails almost immediately. Without them, a crashed leader is silent, like a suspended process.
  */
 const REFUSING = ', connectTimeout: 20ms, timeout: 500ms';
 
-/** This costs the least of what can be checked. */
+/** The only property that is checked, chosen because it is the cheapest. */
 const PROPERTY = 'one-answer-200';
 
-/** Network, disks and clients as on one machine. */
+/** Returns the scenario's YAML, with network, disk and client settings that resemble a single machine. */
 function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
   const crashes = Array.from({ length: CRASHES }, (_, count) => {
     return `  - { at: ${(count + 1) * EVERY}s, crash: '@leader', for: ${DOWN}s }`;
@@ -45,7 +48,7 @@ function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
   ].join('\n');
 }
 
-/** How long clients are not served after each of many faults of the leader, in milliseconds, as the simulator has it. */
+/** Returns the simulated clients' waits after each of many leader faults, in milliseconds. */
 export function simulatedFailovers(fault: ProcessFault, mode: BalancerMode, runs = RUNS): readonly number[] {
   const parsed = parseScenario('failovers', scenarioOf(fault, mode), { properties: [PROPERTY] });
   if (!parsed.ok) throw new Error('the scenario of the benchmark cannot be read');

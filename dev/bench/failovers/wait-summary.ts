@@ -1,11 +1,11 @@
-/** How many milliseconds clients waited. */
+/** Statistics of the clients' waits, in milliseconds. */
 export interface WaitSummary {
   readonly median: number;
   readonly p90: number;
   readonly most: number;
 }
 
-/** The list must not be empty. */
+/** Returns the median, 90th percentile and maximum of a non-empty list of waits. */
 export function summaryOf(waits: readonly number[]): WaitSummary {
   const sorted = waits.toSorted((a, b) => a - b);
   const at = (share: number): number => Math.round(sorted[Math.ceil(share * sorted.length) - 1] ?? NaN);

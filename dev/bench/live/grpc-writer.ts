@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import type { Writer } from './write-load.ts';
 
-/** Bytes are kept as latin1 text here: joining short strings is cheaper than joining buffers. */
+/** Builds a latin1 string from bytes. Concatenating short strings is cheaper than concatenating buffers. */
 const bytes = String.fromCharCode;
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
@@ -10,7 +10,7 @@ const FRAME_HEAD = 9;
 const FRAME = { data: 0, headers: 1, reset: 3, settings: 4, ping: 6, goAway: 7, windowUpdate: 8 } as const;
 const FLAG = { endStream: 1, ack: 1, endHeaders: 4 } as const;
 
-/** Room for the responses of some twenty million writes on one connection. */
+/** The HTTP/2 receive window in bytes, enough for the responses to about twenty million writes. */
 const RECEIVE_WINDOW = 2 ** 30;
 
 /** HPACK: `:method POST` and `:scheme http` from the static table. */
@@ -19,37 +19,44 @@ const POST = bytes(0x83, 0x86);
 /** The first request puts `:path`, `:authority`, `content-type` and `te` into the dynamic table. */
 const FIRST_HEADERS = [
   POST,
-  bytes(0x44) + sized('/etcdserverpb.KV/Put'),
-  bytes(0x41) + sized('localhost'),
-  bytes(0x5f) + sized('application/grpc'),
-  bytes(0x40) + sized('te') + sized('trailers'),
+  bytes(0x44) + withLengthPrefix('/etcdserverpb.KV/Put'),
+  bytes(0x41) + withLengthPrefix('localhost'),
+  bytes(0x5f) + withLengthPrefix('application/grpc'),
+  bytes(0x40) + withLengthPrefix('te') + withLengthPrefix('trailers'),
 ].join('');
 
-/** The others name them by their places there. */
+/** Later requests refer to these headers by their indexes in the dynamic table. */
 const LATER_HEADERS = POST + bytes(0xc1, 0xc0, 0xbf, 0xbe);
 
 interface Call {
   hasMessage: boolean;
-  readonly answered: (isAcknowledged: boolean) => void;
-  readonly failed: (error: Error) => void;
+  readonly resolve: (isAcknowledged: boolean) => void;
+  readonly reject: (error: Error) => void;
 }
 
-/** So many clients of etcd at a port. They share one connection, with which etcd is faster than with one for each. */
+/**
+ * Returns writers for the given number of etcd clients. They share one connection, because etcd is faster
+ * that way.
+ */
 export function grpcWriters(port: number, clients: number): readonly Writer[] {
   return new Array<Writer>(clients).fill(new GrpcWriter(port));
 }
 
 /**
- * etcd's `KV.Put` as HTTP/2 frames on a socket: `node:http2` would take processor time from etcd. Keys and values have less
- * than 128 bytes, so the writes of some hundred clients always fit into the window of the server.
+ * Sends etcd's `KV.Put` as raw HTTP/2 frames, because `node:http2` would take CPU time from etcd. Keys and
+ * values are shorter than 128 bytes, so the writes of a few hundred clients always fit into the server's
+ * flow-control window.
  */
 class GrpcWriter implements Writer {
   private readonly socket: Socket;
-  /** By stream. */
+  /** The pending calls, by stream id. */
   private readonly calls = new Map<number, Call>();
   private nextStream = 1;
   private received = Buffer.alloc(0);
-  /** Acknowledgements wait here for the next request, and requests of one moment for each other. */
+  /**
+   * The send buffer. Acknowledgements wait in it for the next request, and requests of the same tick are sent
+   * together.
+   */
   private unsent =
     PREFACE + frame(FRAME.settings, 0, 0, '') + frame(FRAME.windowUpdate, 0, 0, uint32(RECEIVE_WINDOW));
   private isSending = false;
@@ -71,13 +78,13 @@ class GrpcWriter implements Writer {
     const stream = this.nextStream;
     this.nextStream += 2;
     // A PutRequest has the key as field 1 and the value as field 2. gRPC puts "not compressed" and the length before it.
-    const request = bytes(0x0a) + sized(key) + bytes(0x12) + sized(value);
+    const request = bytes(0x0a) + withLengthPrefix(key) + bytes(0x12) + withLengthPrefix(value);
     this.unsent +=
       frame(FRAME.headers, FLAG.endHeaders, stream, stream === 1 ? FIRST_HEADERS : LATER_HEADERS) +
       frame(FRAME.data, FLAG.endStream, stream, bytes(0) + uint32(request.length) + request);
     if (!this.isSending) process.nextTick(this.send);
     this.isSending = true;
-    return new Promise((answered, failed) => this.calls.set(stream, { hasMessage: false, answered, failed }));
+    return new Promise((resolve, reject) => this.calls.set(stream, { hasMessage: false, resolve, reject }));
   }
 
   close(): void {
@@ -111,7 +118,7 @@ class GrpcWriter implements Writer {
       if (type === FRAME.reset || (type === FRAME.headers && (flags & FLAG.endStream) !== 0)) {
         this.calls.delete(stream);
         // A call that fails ends without a message.
-        call.answered(call.hasMessage);
+        call.resolve(call.hasMessage);
       }
     } else if (type === FRAME.goAway) {
       this.fail(new Error(`etcd has ended a connection with error ${String(data.readUInt32BE(at + 13))}`));
@@ -122,7 +129,7 @@ class GrpcWriter implements Writer {
   }
 
   private fail(error: Error): void {
-    for (const { failed } of this.calls.values()) failed(error);
+    for (const { reject } of this.calls.values()) reject(error);
     this.calls.clear();
   }
 }
@@ -135,8 +142,8 @@ function uint32(value: number): string {
   return bytes(value >>> 24, (value >> 16) & 0xff, (value >> 8) & 0xff, value & 0xff);
 }
 
-/** A short text after its length, as both HPACK and Protocol Buffers write it. */
-function sized(text: string): string {
+/** Prefixes a short string with its length, as both HPACK and Protocol Buffers do. */
+function withLengthPrefix(text: string): string {
   if (text.length >= 127) throw new RangeError('the length of a text has to fit into one byte');
   return bytes(text.length) + text;
 }

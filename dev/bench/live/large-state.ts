@@ -2,77 +2,84 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { INITIAL_MEMBERS, NEW_MEMBER, StoreCluster } from '../../../live/testing/store-cluster.ts';
-import { grouped } from '../performance-budget.ts';
+import { formatInteger } from '../performance-budget.ts';
 import { httpWriters } from './http-writer.ts';
-import { FEW_KEYS, figuresOf, fill, keyOf, servedBy } from './write-load.ts';
-import type { Served, WriteFigures } from './write-load.ts';
+import { FEW_KEYS, figuresOf, fill, keyOf, runWriteLoad } from './write-load.ts';
+import type { LoadResult, WriteFigures } from './write-load.ts';
 
-/** How many values the state has. */
+/** The number of values in the large state. */
 export const FULL_VALUES = 100_000;
 
-/** The same for a look. */
+/** The number of values with `--quick`. */
 export const QUICK_VALUES = 2_000;
 
 const VALUE_BYTES = 10_000;
 const CLIENTS = 16;
 const MB = 1_000_000;
 
-/** The clients write for so long before the new member starts, after a second that does not count. */
+/** The time for which clients write before the new member starts, in seconds, after a one-second warm-up. */
 const BEFORE_SECONDS = 2;
 
-const LOOK_MS = 50;
+const POLL_INTERVAL_MS = 50;
 
-/** A new member that has not caught up by then never will. */
-const LATEST_SECONDS = 600;
+/** The time limit for the new member to catch up, in seconds. */
+const TIMEOUT_SECONDS = 600;
 
-/** What it costs to bring a large state to a new member. Memory is resident memory. */
+/** The cost of transferring a large state to a new member. All memory figures are resident memory. */
 export interface LargeStateSample extends Joining {
-  /** The keys and values that the store was filled with. */
+  /** The total size of the store's keys and values, in megabytes. */
   readonly stateMb: number;
-  /** What clients saw before the new member started, and from then until it had caught up. */
+  /**
+   * The clients' write statistics before the new member started. `meanwhile` has those while it caught up.
+   */
   readonly before: WriteFigures;
   readonly meanwhile: WriteFigures;
   readonly newMemberAboveStateMb: number;
 }
 
 interface Joining {
-  /** From the start of the new member's process until the leader counts it as a voter. */
+  /** The time from the start of the new member's process until the leader counts it as a voter. */
   readonly voterSeconds: number;
-  /** Until it has also applied all that was committed by then. */
+  /**
+   * The time until the new member has also applied all entries that were committed when it became a voter.
+   */
   readonly appliedSeconds: number;
   readonly termBefore: number;
-  /** The highest of any member. */
+  /** The highest term of any member after the join. */
   readonly termAfter: number;
   readonly newMemberPeakMb: number;
   readonly leaderBeforeMb: number;
-  /** The highest sample, less `leaderBeforeMb`. */
+  /** The leader's highest sampled memory minus `leaderBeforeMb`. */
   readonly leaderGrowthMb: number;
 }
 
-/** Fills three members on this machine, and starts a fourth while clients write. Needs Linux, whose `/proc` has the memory. */
+/**
+ * Fills a three-member store on this machine, and starts a fourth member while clients write. It needs Linux,
+ * because it reads memory usage from `/proc`.
+ */
 export async function largeStateSample(
   values: number,
-  tell: (what: string) => void,
+  log: (what: string) => void,
 ): Promise<LargeStateSample> {
   const stateMb = (values * (keyOf(0).length + VALUE_BYTES)) / MB;
   const cluster = await StoreCluster.start();
   try {
     const leaderPort = async (): Promise<number> => cluster.port(await cluster.leader());
-    const load = async (warmUpMs: number, isOver: (seconds: number) => boolean): Promise<Served> =>
-      servedBy(
+    const load = async (warmUpMs: number, isOver: (seconds: number) => boolean): Promise<LoadResult> =>
+      runWriteLoad(
         httpWriters(await leaderPort(), CLIENTS),
         { first: values, count: FEW_KEYS },
         warmUpMs,
         isOver,
       );
 
-    tell(`filling three members with ${grouped(stateMb)} MB`);
-    // Random values: nothing can share or compress them.
+    log(`filling three members with ${formatInteger(stateMb)} MB`);
+    // Use random values, so that they cannot be deduplicated or compressed.
     const value = (): string => randomBytes((VALUE_BYTES * 3) / 4).toString('base64');
     await fill(httpWriters(await leaderPort(), CLIENTS), values, value);
     const before = await load(1000, (seconds) => seconds >= BEFORE_SECONDS);
 
-    tell('starting a fourth member');
+    log('starting a fourth member');
     let isOver = false;
     const [meanwhile, joining] = await Promise.all([
       load(0, () => isOver),
@@ -86,8 +93,8 @@ export async function largeStateSample(
       meanwhile: figuresOf([meanwhile]),
     };
   } catch (error) {
-    // A member that has ended says more than the connection that was lost with it.
-    await sleep(LOOK_MS);
+    // If a member has exited, report that instead of the lost connection, because it is more informative.
+    await sleep(POLL_INTERVAL_MS);
     cluster.assertRunning();
     throw error;
   } finally {
@@ -95,17 +102,17 @@ export async function largeStateSample(
   }
 }
 
-/** Starts the new member, and watches until it votes and has the state. */
+/** Starts the new member, and polls until it is a voter and has applied the state. */
 async function join(cluster: StoreCluster): Promise<Joining> {
   const leader = await cluster.leader();
   const termBefore = (await cluster.status(leader)).metrics.term;
   const leaderPid = cluster.pid(leader);
   const leaderBeforeMb = memoryMb(leaderPid, 'VmRSS');
   let leaderPeakMb = leaderBeforeMb;
-  // A timer of its own: a leader that is busy answers late, and just then its memory may be highest.
+  // Sample on a separate timer, because a busy leader responds late, and its memory may peak just then.
   const sampling = setInterval(() => {
     leaderPeakMb = Math.max(leaderPeakMb, memoryMb(leaderPid, 'VmRSS'));
-  }, LOOK_MS);
+  }, POLL_INTERVAL_MS);
   const started = performance.now();
   const secondsUntil = async (isMet: () => Promise<boolean>, what: string): Promise<number> => {
     for (;;) {
@@ -113,11 +120,11 @@ async function join(cluster: StoreCluster): Promise<Joining> {
       const isDone = await isMet();
       const seconds = (performance.now() - started) / 1000;
       if (isDone) return seconds;
-      if (seconds > LATEST_SECONDS)
+      if (seconds > TIMEOUT_SECONDS)
         throw new Error(
-          `the new member ${what} after ${String(LATEST_SECONDS)} s\n${cluster.log(NEW_MEMBER)}`,
+          `the new member ${what} after ${String(TIMEOUT_SECONDS)} s\n${cluster.log(NEW_MEMBER)}`,
         );
-      await sleep(LOOK_MS);
+      await sleep(POLL_INTERVAL_MS);
     }
   };
   try {
@@ -144,7 +151,10 @@ async function join(cluster: StoreCluster): Promise<Joining> {
   }
 }
 
-/** The resident memory of a process: now (`VmRSS`), or its peak (`VmHWM`). NaN if it has ended. */
+/**
+ * Returns a process's current (`VmRSS`) or peak (`VmHWM`) resident memory in megabytes, or NaN if it has
+ * exited.
+ */
 function memoryMb(pid: number | undefined, field: 'VmRSS' | 'VmHWM'): number {
   try {
     const status = readFileSync(`/proc/${String(pid)}/status`, 'utf8');
@@ -154,19 +164,22 @@ function memoryMb(pid: number | undefined, field: 'VmRSS' | 'VmHWM'): number {
   }
 }
 
-/** The same for people. */
+/** Formats the large-state sample as a text table. */
 export function largeStateTable(sample: LargeStateSample): string {
   const { before, meanwhile, termBefore, termAfter } = sample;
-  const mb = (value: number): string => `${value < 0 ? '-' : ''}${grouped(Math.abs(value))} MB`;
+  const mb = (value: number): string => `${value < 0 ? '-' : ''}${formatInteger(Math.abs(value))} MB`;
   const rows: readonly (readonly [string, string])[] = [
     ['among the voters after', `${sample.voterSeconds.toFixed(1)} s`],
     ['has applied the log after', `${sample.appliedSeconds.toFixed(1)} s`],
-    ['writes/s meanwhile', `${grouped(meanwhile.perSecond)} (before: ${grouped(before.perSecond)})`],
+    [
+      'writes/s meanwhile',
+      `${formatInteger(meanwhile.perSecond)} (before: ${formatInteger(before.perSecond)})`,
+    ],
     [
       'longest wait meanwhile',
-      `${grouped(meanwhile.longestMs)} ms (before: ${grouped(before.longestMs)} ms)`,
+      `${formatInteger(meanwhile.longestMs)} ms (before: ${formatInteger(before.longestMs)} ms)`,
     ],
-    ['writes refused meanwhile', grouped(meanwhile.refused)],
+    ['writes refused meanwhile', formatInteger(meanwhile.refused)],
     [
       'term',
       termAfter === termBefore ? 'unchanged' : `CHANGED from ${String(termBefore)} to ${String(termAfter)}`,

@@ -1,31 +1,31 @@
 import { spawnSync } from 'node:child_process';
-import { grouped } from '../performance-budget.ts';
+import { formatInteger } from '../performance-budget.ts';
 import { startEtcd, startStore } from './service.ts';
 import type { Service } from './service.ts';
-import { FEW_KEYS, SMALL_VALUE, figuresOf, fill, servedBy } from './write-load.ts';
-import type { Served, WriteFigures } from './write-load.ts';
+import { FEW_KEYS, SMALL_VALUE, figuresOf, fill, runWriteLoad } from './write-load.ts';
+import type { LoadResult, WriteFigures } from './write-load.ts';
 
 const MAX_CLIENTS = 128;
 const CLIENTS = [1, 16, MAX_CLIENTS];
 
-/** How much is measured. */
+/** The store sizes and the measurement length of the live benchmark. */
 export interface LiveSize {
-  /** The keys of the filled stores. etcd gets only the first size. */
+  /** The number of keys in each pre-filled store. etcd is measured only with the first size. */
   readonly keys: readonly number[];
-  /** Of one turn. A quarter of that goes before it, and does not count. */
+  /** The length of one measurement in seconds. A warm-up of a quarter of that precedes it. */
   readonly seconds: number;
 }
 
-/** A measurement: four to five minutes with five rounds. */
+/** The size of a full benchmark, which takes four to five minutes with five rounds. */
 export const FULL_LIVE: LiveSize = { keys: [100_000, 1_000_000], seconds: 2 };
 
-/** A look. */
+/** The size of a benchmark with `--quick`. */
 export const QUICK_LIVE: LiveSize = { keys: [1_000, 10_000], seconds: 0.5 };
 
-/** How many writes a service acknowledges, and how long they take. */
+/** The write throughput and latency of one service, for one store size and number of clients. */
 export interface LiveSample extends WriteFigures {
   readonly service: string;
-  /** How many the store was filled with. */
+  /** The number of keys with which the store was filled. */
   readonly keys: number;
   readonly clients: number;
   /** `perSecond` divided by that of the same service with an empty store. */
@@ -36,35 +36,35 @@ interface Store {
   readonly service: string;
   readonly keys: number;
   readonly running: Service;
-  readonly turns: (Served & { readonly clients: number })[];
+  readonly turns: (LoadResult & { readonly clients: number })[];
 }
 
 /**
- * Fills stores of three members on this machine, and those of etcd if that is installed. Then clients write to them in turns,
- * so that what else the machine does touches all alike. The figures are those of all rounds together.
+ * Fills three-member stores on this machine, and etcd clusters if etcd is installed. Clients then write to
+ * the stores in rotation, so that background load affects all equally. The figures combine all rounds.
  */
 export async function liveSamples(
   rounds: number,
   { keys: sizes, seconds }: LiveSize,
-  tell: (what: string) => void,
+  log: (what: string) => void,
 ): Promise<readonly LiveSample[]> {
   const wanted = [0, ...sizes].map((keys) => ({ service: 'lockstep/raft', keys, start: startStore }));
   if (spawnSync('etcd', ['--version']).status === 0)
     wanted.push(...[0, ...sizes.slice(0, 1)].map((keys) => ({ service: 'etcd', keys, start: startEtcd })));
-  else tell('etcd is not on PATH, and is left out');
+  else log('etcd is not on PATH, and is left out');
   const stores: Store[] = [];
   try {
     for (const { service, keys, start } of wanted) {
-      tell(`${service} with ${grouped(keys)} keys`);
+      log(`${service} with ${formatInteger(keys)} keys`);
       const store = { service, keys, running: await start(), turns: [] };
       stores.push(store);
-      // Either way, the engine has compiled the code of a write before the first turn.
+      // Both branches warm up the write path before the first measurement.
       if (keys === 0) await turn(store, MAX_CLIENTS, seconds);
       else await fill(await store.running.connect(MAX_CLIENTS), keys, () => SMALL_VALUE);
     }
     for (let round = 0; round < rounds; round += 1) {
-      tell(`round ${String(round + 1)} of ${String(rounds)}`);
-      // What a store still does after its turn does not always slow the same other one.
+      log(`round ${String(round + 1)} of ${String(rounds)}`);
+      // Alternate the order, so that a store's background work does not always slow the same neighbour.
       const order = round % 2 === 0 ? stores : [...stores].reverse();
       for (const clients of CLIENTS)
         for (const store of order) store.turns.push({ clients, ...(await turn(store, clients, seconds)) });
@@ -75,9 +75,9 @@ export async function liveSamples(
   return stores.flatMap((store) => CLIENTS.map((clients) => sampleOf(stores, store, clients)));
 }
 
-async function turn({ running, keys }: Store, clients: number, seconds: number): Promise<Served> {
+async function turn({ running, keys }: Store, clients: number, seconds: number): Promise<LoadResult> {
   const among = { first: 0, count: keys === 0 ? FEW_KEYS : keys };
-  return servedBy(await running.connect(clients), among, 250 * seconds, (passed) => passed >= seconds);
+  return runWriteLoad(await running.connect(clients), among, 250 * seconds, (passed) => passed >= seconds);
 }
 
 function sampleOf(stores: readonly Store[], store: Store, clients: number): LiveSample {
@@ -88,7 +88,7 @@ function sampleOf(stores: readonly Store[], store: Store, clients: number): Live
   return { service, keys, clients, ...figures, shareOfEmpty: figures.perSecond / of(empty).perSecond };
 }
 
-/** The same for people: the stores side by side for each number of clients. */
+/** Formats the live samples as a text table, grouped by the number of clients. */
 export function liveTable(samples: readonly LiveSample[]): string {
   const line = (service: string, ...cells: readonly string[]): string =>
     service.padEnd(13) + cells.map((cell) => cell.padStart(11)).join('');
@@ -98,10 +98,10 @@ export function liveTable(samples: readonly LiveSample[]): string {
       .map((sample) =>
         line(
           sample.service,
-          ...[clients, sample.keys, sample.perSecond].map(grouped),
+          ...[clients, sample.keys, sample.perSecond].map(formatInteger),
           `${(100 * sample.shareOfEmpty).toFixed(0)} %`,
           ...[sample.medianMs, sample.p99Ms, sample.longestMs].map((ms) => `${ms.toFixed(1)} ms`),
-          grouped(sample.refused),
+          formatInteger(sample.refused),
         ),
       )
       .join('\n'),

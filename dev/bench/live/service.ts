@@ -11,16 +11,16 @@ import type { Writer } from './write-load.ts';
 
 /** A key-value store of three processes on this machine. */
 export interface Service {
-  /** Connects so many clients with the member that leads now. */
+  /** Connects the given number of clients to the current leader. */
   connect(clients: number): Promise<readonly Writer[]>;
   /** Ends the processes, and removes their files. */
   stop(): Promise<void>;
 }
 
-/** Three for the members of etcd and three for their clients, far from what other programs use. */
+/** The candidate ports for etcd: three peer ports and three client ports, in a rarely used range. */
 const ETCD_PORTS = [25_001, 25_002, 25_003, 25_101, 25_102, 25_103];
 
-/** The store of `docs/raft.md`. */
+/** Starts the key-value store of `docs/raft.md`. */
 export async function startStore(): Promise<Service> {
   const cluster = await StoreCluster.start();
   return {
@@ -32,7 +32,7 @@ export async function startStore(): Promise<Service> {
   };
 }
 
-/** etcd, with TLS between its members, written to through gRPC. */
+/** Starts an etcd cluster with TLS between its members. Clients write to it over gRPC. */
 export async function startEtcd(): Promise<Service> {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'));
   const ports = await availablePorts(ETCD_PORTS);
@@ -68,14 +68,14 @@ export async function startEtcd(): Promise<Service> {
   };
 }
 
-/** What a member of etcd says of itself. */
+/** The response of an etcd member's status endpoint. */
 interface EtcdStatus {
   readonly header?: { readonly member_id: string };
   readonly leader?: string;
 }
 
 async function isLeader(client: string): Promise<boolean> {
-  const answer = await fetch(`${client}/v3/maintenance/status`, { method: 'POST', body: '{}' });
-  const { header, leader } = (await answer.json()) as EtcdStatus;
+  const response = await fetch(`${client}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+  const { header, leader } = (await response.json()) as EtcdStatus;
   return leader !== undefined && leader === header?.member_id;
 }

@@ -1,26 +1,35 @@
-/** What a client writes through. It does no more than it must, for it shares the processors with the service. */
+/**
+ * A client's connection for writes. Implementations are minimal, because they share the CPUs with the
+ * service.
+ */
 export interface Writer {
-  /** Resolves with whether the write was acknowledged, and rejects if the connection is lost. Both texts are ASCII. */
+  /**
+   * Resolves with whether the write was acknowledged, and rejects if the connection is lost. The key and
+   * value must be ASCII.
+   */
   write(key: string, value: string): Promise<boolean>;
   close(): void;
 }
 
-/** What clients have seen of a service. */
-export interface Served {
+/** The results that clients observed during one period of load. */
+export interface LoadResult {
   readonly seconds: number;
   /** How long each write took, in milliseconds. */
   readonly waits: readonly number[];
-  /** How many of them were not acknowledged. */
+  /** The number of writes that were not acknowledged. */
   readonly refused: number;
 }
 
 /** The value of a small write. */
 export const SMALL_VALUE = 'a value of thirty-two characters';
 
-/** Clients write to so many keys where they need no more. */
+/** The number of keys that clients write when the store's size does not matter. */
 export const FEW_KEYS = 128;
 
-/** Keys have one length, so that a write has the same size in every store. */
+/**
+ * Returns the key with the given number. All keys have the same length, so a write has the same size in every
+ * store.
+ */
 export function keyOf(number: number): string {
   return `/key${String(number).padStart(7, '0')}`;
 }
@@ -37,34 +46,35 @@ export async function fill(writers: readonly Writer[], keys: number, value: () =
 }
 
 /**
- * Has each writer write small values to random keys among `keys`, one after the other, and closes the writers. What ends
- * within `warmUpMs` does not count. The load ends with `isOver`, which is given the seconds that have counted so far.
+ * Makes each writer write small values to random keys in the given range, one at a time, and then closes the
+ * writers. Writes that finish within `warmUpMs` are not counted. The load ends when `isOver` returns true for
+ * the seconds measured so far.
  */
-export async function servedBy(
+export async function runWriteLoad(
   writers: readonly Writer[],
   keys: { readonly first: number; readonly count: number },
   warmUpMs: number,
   isOver: (seconds: number) => boolean,
-): Promise<Served> {
+): Promise<LoadResult> {
   const started = performance.now() + warmUpMs;
   const waits: number[] = [];
   let refused = 0;
   await withAll(writers, async (writer) => {
-    for (let asked = performance.now(); !isOver((asked - started) / 1000);) {
+    for (let sentAt = performance.now(); !isOver((sentAt - started) / 1000);) {
       const key = keyOf(keys.first + Math.floor(Math.random() * keys.count));
       const isAcknowledged = await writer.write(key, SMALL_VALUE);
       const now = performance.now();
       if (now >= started) {
-        waits.push(now - asked);
+        waits.push(now - sentAt);
         if (!isAcknowledged) refused += 1;
       }
-      asked = now;
+      sentAt = now;
     }
   });
   return { seconds: (performance.now() - started) / 1000, waits, refused };
 }
 
-/** Acknowledged writes a second, and how long writes take. */
+/** The throughput and latency of writes. */
 export interface WriteFigures {
   readonly perSecond: number;
   readonly medianMs: number;
@@ -73,8 +83,11 @@ export interface WriteFigures {
   readonly refused: number;
 }
 
-/** The figures of several loads taken as one. A median of loads would hide what happens rarely, such as a snapshot. */
-export function figuresOf(loads: readonly Served[]): WriteFigures {
+/**
+ * Returns the statistics of several loads combined. A median over loads would hide rare events, such as a
+ * snapshot.
+ */
+export function figuresOf(loads: readonly LoadResult[]): WriteFigures {
   const waits = Float64Array.from(loads.flatMap((load) => load.waits)).sort();
   const sum = (field: 'seconds' | 'refused'): number => loads.reduce((all, load) => all + load[field], 0);
   const at = (part: number): number => waits[Math.floor(part * waits.length)] ?? NaN;

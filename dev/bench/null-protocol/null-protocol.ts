@@ -4,9 +4,9 @@
  * that a ratio to it compares machines, Node versions and Lockstep's own history.
  */
 export interface NullProtocol {
-  /** How its events are queued, in words. */
+  /** A description of the event queue's data structure. */
   readonly queue: string;
-  /** Delivers `events` messages and sends as many, with `pending` of them always on their way. Returns a check sum. */
+  /** Delivers and sends `events` messages, keeping `pending` of them in flight. Returns a checksum. */
   run(events: number, pending: number): number;
 }
 
@@ -16,5 +16,5 @@ export const DELAY_MIN_TICKS = 50;
 /** Number of different delays: 50, 51, … 200. */
 export const DELAY_CHOICES = 151;
 
-/** Nodes that the messages go to and fro between. */
+/** The number of nodes that exchange messages. */
 export const NULL_NODES = 5;

@@ -48,7 +48,7 @@ function pop(heap: HeapEvent[]): HeapEvent | undefined {
   return first;
 }
 
-/** The same on a binary heap of event objects: what most simulators do, for comparison. */
+/** The null protocol on a binary heap of event objects, which is the design of most simulators. */
 export const objectHeap: NullProtocol = {
   queue: 'event objects in a binary heap',
   run(events: number, pending: number): number {

@@ -9,10 +9,13 @@ interface WheelEvent {
   next: WheelEvent | null;
 }
 
-/** A power of two above the longest delay. */
+/** The number of slots in the wheel: a power of two above the longest delay. */
 const SLOTS = 256;
 
-/** Event objects in a timing wheel keyed by tick, first in, first out within a slot: the reference of every ratio. */
+/**
+ * The null protocol on a timing wheel with a FIFO list of event objects for each tick. It is the reference
+ * for all ratios.
+ */
 export const timingWheel: NullProtocol = {
   queue: 'event objects in a timing wheel',
   run(events: number, pending: number): number {

@@ -2,10 +2,15 @@ import seedrandom from 'seedrandom';
 import { DELAY_CHOICES, DELAY_MIN_TICKS, NULL_NODES } from './null-protocol.ts';
 import type { NullProtocol } from './null-protocol.ts';
 
-/** Room for sequence numbers below a tick in one exact number: 2^22 ticks × 2^31 sequence numbers. */
+/**
+ * The range of sequence numbers in a heap key. A key is an exact integer: 2^22 ticks × 2^31 sequence numbers.
+ */
 const SEQUENCES = 2 ** 31;
 
-/** The same on a binary heap over typed arrays: keys (tick and sequence in one number) apart from what is delivered. */
+/**
+ * The null protocol on a binary heap over typed arrays, with the keys (tick and sequence number) stored apart
+ * from the messages.
+ */
 export const typedHeap: NullProtocol = {
   queue: 'a binary heap over typed arrays',
   run(events: number, pending: number): number {

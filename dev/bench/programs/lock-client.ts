@@ -1,7 +1,7 @@
 import { INTERVAL_MS, clientOf } from './lock.ts';
 
-const ask = clientOf('server:8080', process.argv[2] ?? '');
+const sendRequest = clientOf('server:8080', process.argv[2] ?? '');
 
 setInterval(() => {
-  ask().catch(() => {});
+  sendRequest().catch(() => {});
 }, INTERVAL_MS);

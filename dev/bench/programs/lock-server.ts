@@ -1,4 +1,4 @@
 import { createServer } from 'node:http';
-import { answer } from './lock.ts';
+import { handleRequest } from './lock.ts';
 
-createServer(answer).listen(8080);
+createServer(handleRequest).listen(8080);

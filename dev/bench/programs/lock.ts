@@ -1,30 +1,30 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** A lock with leases, as small as a service can be. */
+/** A minimal lock service with leases. */
 
 const LEASE_MS = 2000;
 
-/** A client asks so often. */
+/** The interval between a client's requests, in milliseconds. */
 export const INTERVAL_MS = 150;
 
 let holder = '';
 let until = 0;
 
-function acquires(client: string): boolean {
+function tryAcquire(client: string): boolean {
   if (holder !== client && until > Date.now()) return false;
   holder = client;
   until = Date.now() + LEASE_MS;
   return true;
 }
 
-/** Answers a request to the service. */
-export function answer(request: IncomingMessage, response: ServerResponse): void {
+/** Handles a request to the lock service. */
+export function handleRequest(request: IncomingMessage, response: ServerResponse): void {
   let client = '';
   request.on('data', (chunk: Buffer) => {
     client += chunk.toString();
   });
   request.on('end', () => {
-    if (request.url === '/acquire') response.end(String(acquires(client)));
+    if (request.url === '/acquire') response.end(String(tryAcquire(client)));
     else {
       if (holder === client) until = 0;
       response.end();
@@ -32,7 +32,7 @@ export function answer(request: IncomingMessage, response: ServerResponse): void
   });
 }
 
-/** A client, which acquires and releases the lock in turn: each call makes a request. */
+/** Returns a client function. Each call sends one request, alternately to acquire and to release the lock. */
 export function clientOf(server: string, name: string): () => Promise<string> {
   let wantsLock = true;
   return () => {

@@ -23,7 +23,7 @@ function load<Name extends LoadSamples['name']>(name: Name): fc.Arbitrary<LoadSa
   });
 }
 
-/** Samples such as a benchmark could have taken. */
+/** Generates plausible benchmark samples. */
 export const samplesArbitrary: fc.Arbitrary<Samples> = fc.record({
   nullEventsPerSecond: rounds(rate),
   otherNulls: fc.array(
