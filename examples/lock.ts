@@ -7,23 +7,23 @@ import type { DefinedSystem, Micros, NodeDefinition, Process } from 'lockstep';
  *
  *   npm run sim -- --system examples/lock.ts --seeds 1..50
  *
- * Give `lockSystem` at the end of this file `{ saves: true }`, and all is well.
+ * To fix the bug, pass `{ saves: true }` to `lockSystem` at the end of this file.
  */
 
-/** A client asks for the lock, and says what its own clock shows. */
+/** A client's request for the lock, with the time on the client's clock. */
 interface Ask {
   readonly kind: 'ask';
   readonly client: string;
   readonly askedAt: Micros;
 }
 
-/** The keeper's answer, with the client's own time, from which the lease counts. */
+/** The keeper's response. It echoes the client's time, at which the lease starts. */
 interface Answer {
   readonly kind: 'granted' | 'refused';
   readonly askedAt: Micros;
 }
 
-/** The client that holds the lock, and until when by the keeper's clock. */
+/** The client that holds the lock, and the lease's expiry time on the keeper's clock. */
 interface Lease {
   readonly client: string;
   readonly until: Micros;
@@ -39,7 +39,7 @@ interface Keeper {
 }
 
 interface Client {
-  /** It holds the lock until its own clock shows this. */
+  /** `heldUntil` is the lease's expiry time on the client's own clock. */
   readonly State: { readonly heldUntil: Micros };
   readonly Durable: never;
   readonly Message: Ask | Answer;
@@ -49,10 +49,10 @@ interface Client {
 }
 
 const LEASE = 2 * SECOND;
-/** The keeper waits a little longer than the client, for its clock may be the faster one. */
+/** The extra time that the keeper adds to a lease, because its clock may be faster than the client's. */
 const MARGIN = 20 * MILLISECOND;
 
-/** The keeper's position among the nodes. */
+/** The keeper's node index. */
 const KEEPER = 0;
 const CLIENTS = ['client1', 'client2', 'client3'];
 
@@ -69,7 +69,7 @@ function keeper(saves: boolean): Process<Keeper> {
         return state;
       }
       const granted = { client, until: now + LEASE + MARGIN };
-      // What follows a save leaves the node only once the save is durable.
+      // Messages that follow a save leave the node only once the save is durable.
       if (saves) out.save(granted);
       out.respond(input.id, { kind: 'granted', askedAt });
       return { lease: granted };
@@ -98,7 +98,7 @@ function client(name: string): NodeDefinition {
   return { process, group: 'client' };
 }
 
-/** The lock, with its bug or without. */
+/** Returns the lock system. It has the bug unless `saves` is true. */
 export function lockSystem({ saves }: { readonly saves: boolean }): DefinedSystem {
   return defineSystem({
     nodes: { keeper: keeper(saves), ...Object.fromEntries(CLIENTS.map((name) => [name, client(name)])) },
@@ -111,5 +111,5 @@ export function lockSystem({ saves }: { readonly saves: boolean }): DefinedSyste
   });
 }
 
-/** What `--system examples/lock.ts` runs. */
+/** The system that `--system examples/lock.ts` runs. */
 export default lockSystem({ saves: false });

@@ -7,7 +7,7 @@ function runs(system: DefinedSystem): RunResult[] {
   return Array.from({ length: 100 }, (_, seed) => run(system.build(system.generate(seed))));
 }
 
-it('keeps every answered write, whatever happens', () => {
+it('keeps every acknowledged write under faults', () => {
   const results = runs(primaryBackup({ savesFirst: true }));
   expect(results.flatMap(({ violation }) => violation ?? [])).toEqual([]);
   expect(results.some(({ counts }) => counts.restarts > 0)).toBe(true);

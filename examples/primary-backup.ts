@@ -2,12 +2,12 @@ import { MILLISECOND, SECOND, always, defineSystem } from 'lockstep';
 import type { DefinedSystem, Micros, NodeIndex, Process } from 'lockstep';
 
 /*
- * A register on a primary and two backups. A write is answered once all three have it on disk, so an answered write
+ * A register on a primary and two backups. A write is acknowledged once all three have it on disk, so it
  * survives a crash of any of them. It has a bug: a backup confirms a write before it has saved it.
  *
  *   npm run sim -- --system examples/primary-backup.ts --seeds 1..50
  *
- * Give `primaryBackup` at the end of this file `{ savesFirst: true }`, and no write is lost.
+ * To fix the bug, pass `{ savesFirst: true }` to `primaryBackup` at the end of this file.
  */
 
 /** The client writes 1, 2, 3, …, so a higher value is a later one. */
@@ -47,7 +47,7 @@ interface Backup {
 }
 
 interface Client {
-  /** The value of the last write that was answered. */
+  /** `value` is the last write that was acknowledged. */
   readonly State: { readonly value: number };
   readonly Durable: never;
   readonly Message: Write | Written;
@@ -77,7 +77,7 @@ const primary: Process<Primary> = {
       const write = input.body;
       if (write.value < value) return state;
       if (write.value === value) {
-        // The client has asked again.
+        // This is a retry of the current write.
         if (copied.length < BACKUPS.length) return { ...state, request: input.id };
         out.respond(input.id, { kind: 'written', value });
         return state;
@@ -106,7 +106,7 @@ function backup(savesFirst: boolean): Process<Backup> {
         if (value === state.value) out.send(input.from, copied);
         return state;
       }
-      // What follows a save leaves the node only once the save is durable.
+      // Messages that follow a save leave the node only once the save is durable.
       if (savesFirst) out.save({ value });
       out.send(input.from, copied);
       if (!savesFirst) out.save({ value });
@@ -133,7 +133,7 @@ const client: Process<Client> = {
   },
 };
 
-/** The register, with its bug or without. */
+/** Returns the replicated register. It has the bug unless `savesFirst` is true. */
 export function primaryBackup({ savesFirst }: { readonly savesFirst: boolean }): DefinedSystem {
   const copy = backup(savesFirst);
   return defineSystem({
@@ -152,5 +152,5 @@ export function primaryBackup({ savesFirst }: { readonly savesFirst: boolean }):
   });
 }
 
-/** What `--system examples/primary-backup.ts` runs. */
+/** The system that `--system examples/primary-backup.ts` runs. */
 export default primaryBackup({ savesFirst: false });

@@ -8,11 +8,11 @@ import type { DefinedSystem, NodeIndex, Process } from 'lockstep';
  *
  *   npm run sim -- --system examples/two-phase-commit.ts --seeds 1..50
  *
- * Give `twoPhaseCommit` at the end of this file `{ impatient: false }`, and all nodes agree.
+ * To fix the bug, pass `{ impatient: false }` to `twoPhaseCommit` at the end of this file.
  */
 
 type Outcome = 'committed' | 'aborted';
-/** What a node knows of each transaction: its position in the list is its number. */
+/** The outcome of each transaction as known to one node, indexed by transaction number. */
 type Outcomes = readonly (Outcome | 'unknown')[];
 
 function withOutcome(outcomes: Outcomes, transaction: number, outcome: Outcome): Outcomes {
@@ -27,7 +27,7 @@ type Message =
   | { readonly kind: 'vote'; readonly transaction: number; readonly yes: boolean }
   | { readonly kind: 'outcome'; readonly transaction: number; readonly outcome: Outcome };
 
-/** The answer to a client. */
+/** The coordinator's response to a client. */
 interface Answer {
   readonly kind: 'answer';
   readonly transaction: number;
@@ -50,7 +50,7 @@ interface Coordinator {
 }
 
 interface Participant {
-  /** `prepared`: the transaction that it has voted yes for, and does not know the outcome of. */
+  /** `prepared` is the transaction that this node voted yes for and whose outcome it does not know. */
   readonly State: { readonly outcomes: Outcomes; readonly prepared: number | null };
   readonly Durable: Participant['State'];
   readonly Message: Message;
@@ -75,7 +75,7 @@ const coordinator: Process<Coordinator> = {
   timers: ['give-up'],
   start(_self, disk, _incarnation, _now, out) {
     if (disk.kind !== 'durable') return { next: 0, outcomes: [], voting: null };
-    // The votes for a transaction are lost with the memory, so the one that was being voted on is aborted.
+    // Votes are not durable, so abort the transaction that was in progress before the restart.
     const { next, outcomes } = disk.durable;
     const aborted = { next: next + 1, outcomes: withOutcome(outcomes, next, 'aborted') };
     out.save(aborted);
@@ -129,7 +129,7 @@ function participant(impatient: boolean): Process<Participant> {
       };
       if (input.kind === 'timer') {
         if (prepared === null) return state;
-        // The bug: only the coordinator knows the outcome of what this node has voted yes for.
+        // The bug: after voting yes, a participant must not decide the outcome without the coordinator.
         if (impatient) return keep({ outcomes: withOutcome(outcomes, prepared, 'aborted'), prepared: null });
         out.send(COORDINATOR, { kind: 'ask-outcome', transaction: prepared });
         out.setTimer('outcome-missing', SECOND, 2 * SECOND);
@@ -144,7 +144,7 @@ function participant(impatient: boolean): Process<Participant> {
         return keep({ outcomes: known, prepared: prepared === transaction ? null : prepared });
       }
       if (message.kind !== 'prepare') return state;
-      // One transaction at a time: another one is refused, and with a no it is decided here.
+      // Prepare one transaction at a time. Vote no on any other, which aborts it locally.
       const yes = prepared === null || prepared === transaction;
       const next = yes
         ? keep({ outcomes, prepared: transaction })
@@ -173,7 +173,7 @@ const client: Process<Client> = {
   },
 };
 
-/** Two-phase commit, with its bug or without. */
+/** Returns the two-phase commit system. It has the bug if `impatient` is true. */
 export function twoPhaseCommit({ impatient }: { readonly impatient: boolean }): DefinedSystem {
   const shop = participant(impatient);
   return defineSystem({
@@ -209,5 +209,5 @@ export function twoPhaseCommit({ impatient }: { readonly impatient: boolean }): 
   });
 }
 
-/** What `--system examples/two-phase-commit.ts` runs. */
+/** The system that `--system examples/two-phase-commit.ts` runs. */
 export default twoPhaseCommit({ impatient: true });

@@ -3,11 +3,11 @@ import { createServer } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A shop that has a card charged for each order, and sends the parcel when a webhook says that it is paid. */
+/** A shop that charges a card for each order, and ships the parcel when a webhook confirms the payment. */
 
 const bug = process.env['BUG'];
 
-/** The orders for which a parcel has left. */
+/** The orders that have been shipped. */
 export const parcels: string[] = [];
 const handledEvents = new Set<string>();
 
@@ -17,12 +17,12 @@ interface PaymentEvent {
   readonly data: { readonly object: { readonly metadata: { readonly order: string } } };
 }
 
-/** Tries three times. Returns whether the card is known to be charged. */
+/** Charges the card, with up to three attempts. Returns whether the charge is known to have succeeded. */
 async function charge(order: string): Promise<boolean> {
   for (let attempt = 1; attempt <= 3; attempt += 1) {
     const response = await fetch('https://api.stripe.com/v1/charges', {
       method: 'POST',
-      // With the key, a repeated request gets the first answer again, and has no effect.
+      // With the key, a repeated request returns the first response and has no further effect.
       headers: bug === 'no-key' ? {} : { 'Idempotency-Key': order },
       body: new URLSearchParams({
         amount: '1900',

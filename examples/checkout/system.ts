@@ -8,7 +8,7 @@ interface Shop {
 const repeatedIn = (orders: readonly (string | undefined)[]): string | undefined =>
   orders.find((order, at) => orders.indexOf(order) < at);
 
-/** `bug`: what the shop gets wrong. */
+/** Returns the shop with a payment service and one client. `bug` selects the shop's bug. */
 export function checkout(bug: 'no-key' | 'repeated-webhook' | 'none'): DefinedSystem {
   return defineSystem({
     nodes: {
@@ -17,7 +17,7 @@ export function checkout(bug: 'no-key' | 'repeated-webhook' | 'none'): DefinedSy
       ann: httpClient(),
     },
     requests: { ann: [{ url: 'http://shop:8080/orders', json: { item: 'lamp' }, timeout: 20_000 }] },
-    // This shop keeps all in its memory, so it is spared crashes.
+    // The shop keeps its state only in memory, so crashes are excluded.
     faults: ['partition', 'pause'],
     chaos: 15 * SECOND,
     properties: [
@@ -35,5 +35,5 @@ export function checkout(bug: 'no-key' | 'repeated-webhook' | 'none'): DefinedSy
   });
 }
 
-/** It repeats a charge whose answer it has not got, without an idempotency key. */
+/** The shop that retries a charge without an idempotency key when it gets no response. */
 export default checkout('no-key');

@@ -1,7 +1,7 @@
-/** How many increments this client knows to have been counted. */
+/** The number of increments that the server has confirmed to this client. */
 export let counted = 0;
 
-/** Asks for an increment. Where no answer comes, it may have been counted or not. */
+/** Requests an increment. Without a response, the increment may or may not have been applied. */
 export async function increment(): Promise<void> {
   const signal = AbortSignal.timeout(5000);
   const answer = await fetch('http://server:8080/increment', { method: 'POST', signal });

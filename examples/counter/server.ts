@@ -1,6 +1,6 @@
 import express from 'express';
 
-/** Counts for clients. The number is kept by another service, which knows nothing of counting. */
+/** A counter service. It keeps the value in a separate store, which only supports reads and writes. */
 
 const STORE = 'http://store:8080/value';
 const { ONE_AT_A_TIME = 'no' } = process.env;
@@ -13,10 +13,10 @@ async function increment(): Promise<number> {
   return next;
 }
 
-/** The last increment that was begun, whether it succeeds or not. */
+/** A promise that resolves when the most recently queued increment has succeeded or failed. */
 let last: Promise<unknown> = Promise.resolve();
 
-/** Two increments at a time would read the same number, and one of them would be lost. */
+/** Serialises increments. Concurrent ones would read the same value, and one would be lost. */
 function incrementInTurn(): Promise<number> {
   const next = last.then(increment);
   last = next.catch(() => {});

@@ -1,6 +1,6 @@
 import express from 'express';
 
-/** Keeps a number. */
+/** The stored number. */
 export let value = 0;
 
 const app = express();

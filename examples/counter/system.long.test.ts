@@ -12,11 +12,11 @@ async function violations(system: DefinedSystem, from: number, to: number): Prom
   return found;
 }
 
-it('loses no increment if it carries out one after the other', async () => {
+it('loses no increment if it serialises requests', async () => {
   expect(await violations(counter({ inTurn: true }), 1, 20)).toEqual([]);
 });
 
-it('loses some if two requests overlap', async () => {
+it('loses increments if two requests overlap', async () => {
   const found = await violations(counter({ inTurn: false }), 1, 20);
   expect(found.map(({ property }) => property)).toContain('every-confirmed-increment-is-counted');
 });

@@ -2,12 +2,12 @@ import { always, defineSystem, program } from 'lockstep';
 import type { DefinedSystem, ProgramNode } from 'lockstep';
 
 /*
- * A counter over express, with a bug: it reads the number, waits, and writes the next one. Two requests at once count as one.
+ * An Express counter with a lost-update bug: two concurrent requests read the same value, and count as one.
  *
  *   npm run sim -- --system examples/counter/system.ts --seeds 1..20
  */
 
-/** What the invariant sees: of the store its number, of a client the increments that were confirmed. */
+/** The state that the invariant reads: the store's value, and each client's confirmed increments. */
 interface Seen {
   readonly value?: number;
   readonly counted?: number;
@@ -16,7 +16,7 @@ interface Seen {
 const client = (): ProgramNode =>
   program('./client.ts', { state: ({ counted = 0 }: Seen): Seen => ({ counted }) });
 
-/** The counter with two clients. `inTurn`: whether it carries out one request after the other. */
+/** Returns the counter with two clients. `inTurn` makes the server handle one request at a time. */
 export function counter({ inTurn }: { inTurn: boolean }): DefinedSystem {
   return defineSystem({
     nodes: {
@@ -26,7 +26,7 @@ export function counter({ inTurn }: { inTurn: boolean }): DefinedSystem {
       bob: client(),
     },
     requests: { ann: [{ call: 'increment' }], bob: [{ call: 'increment' }] },
-    // The store keeps its number in memory: a crash is not among what it promises to bear.
+    // The store keeps its value only in memory, so crashes are excluded.
     faults: ['isolate', 'partition', 'cut', 'slow', 'lossy', 'pause'],
     properties: [
       always<Seen>('every confirmed increment is counted', (world) => {
@@ -41,5 +41,5 @@ export function counter({ inTurn }: { inTurn: boolean }): DefinedSystem {
   });
 }
 
-/** The one with the bug. */
+/** The counter with the bug. */
 export default counter({ inTurn: false });

@@ -2,15 +2,15 @@ import { MILLISECOND, SECOND, always, defineSystem } from 'lockstep';
 import type { Micros, Process, RunFinder, WorldView } from 'lockstep';
 
 /*
- * Nodes elect a leader by majority: each has one vote in a term. Scenario files say how many nodes there are and how patient they
- * are, and the known bugs show that the property finds what it should.
+ * Nodes elect a leader by majority, with one vote each per term. Scenario files set the number of nodes and the
+ * election timeout, and the known bugs show that the property detects real violations.
  *
  *   npm run sim -- --system examples/election/election.ts --seeds 1..50
  *   npm run sim -- --scenario examples/election/scenarios/five.yaml
  *   npm run sim -- mutants --system examples/election/election.ts --seeds 1..50
  */
 
-/** What a node must not forget: whom it has voted for in its term. */
+/** A node's durable state: its current term, and the candidate that it voted for in that term. */
 interface Vote {
   readonly term: number;
   readonly choice: number | null;
@@ -20,7 +20,7 @@ interface Member {
   readonly State: Vote & {
     readonly self: number;
     readonly role: 'follower' | 'candidate' | 'leader';
-    /** Those that have voted for it in this term. */
+    /** The nodes that have voted for this node in the current term. */
     readonly voters: readonly number[];
   };
   readonly Durable: Vote;
@@ -30,7 +30,7 @@ interface Member {
   readonly Note: never;
 }
 
-/** A leader is heard of this often at least while others wait for one. */
+/** The number of heartbeats that a leader sends per election timeout. */
 const BEATS = 4;
 
 function member(members: number, patience: Micros): Process<Member> {
@@ -108,7 +108,7 @@ function leaderless(view: WorldView<Member>, longEnough: Micros): RunFinder {
   };
 }
 
-/** What `--system examples/election/election.ts` runs. */
+/** The system that `--system examples/election/election.ts` runs. */
 export default defineSystem({
   settings: {
     members: { kind: 'count', from: 1, to: 9, default: [3, 5], summary: 'How many nodes vote.' },

@@ -38,5 +38,5 @@ export function replicatedShop({ synchronous }: { readonly synchronous: boolean 
   });
 }
 
-/** Replication is asynchronous, as by default. */
+/** The shop with asynchronous replication, which is PostgreSQL's default. */
 export default replicatedShop({ synchronous: false });

@@ -6,7 +6,7 @@ export const acknowledged: string[] = [];
 const [, , name = ''] = process.argv;
 let submitted = 0;
 
-/** Submits a job over a connection of its own. Where no answer comes, it may be in the queue or not. */
+/** Submits a job over a new connection. Without a response, the job may or may not be in the queue. */
 export function submit(): Promise<string> {
   submitted += 1;
   const job = `${name}-${submitted}`;

@@ -6,13 +6,13 @@ import { WebSocketServer } from 'ws';
 const FILE = 'jobs.log';
 const { SYNCS_FIRST = 'no' } = process.env;
 
-/** The jobs that wait. */
+/** The queued jobs. */
 export const jobs = (await readFile(FILE, 'utf8')).split('\n').filter((line) => line !== '');
 
 const file = await open(FILE, 'a');
 
 async function add(job: string, acknowledge: () => void): Promise<void> {
-  // A crash may have left a part of the last line, which must not become a part of this one.
+  // Start with a newline, because a crash may have left the last line incomplete.
   await file.write(`\n${job}\n`);
   jobs.push(job);
   if (SYNCS_FIRST !== 'yes') acknowledge();
@@ -26,7 +26,7 @@ server.on('connection', (socket) => {
   socket.on('error', () => socket.terminate());
   socket.on('message', (data: Buffer) => {
     const job = data.toString();
-    // On a full disk, for instance: the client has no answer then, and comes again.
+    // If the write fails, for example on a full disk, the client gets no acknowledgement.
     add(job, () => socket.send(job)).catch(() => socket.terminate());
   });
 });

@@ -12,11 +12,11 @@ async function violations(system: DefinedSystem, from: number, to: number): Prom
   return found;
 }
 
-it('loses no job that it has acknowledged, if that is on the disk before', async () => {
+it('loses no acknowledged job if it syncs before acknowledging', async () => {
   expect(await violations(jobQueue({ syncsFirst: true }), 1, 30)).toEqual([]);
 });
 
-it('loses some in a crash, if it acknowledges them before', async () => {
+it('loses jobs in a crash if it acknowledges before syncing', async () => {
   const found = await violations(jobQueue({ syncsFirst: false }), 1, 30);
   expect(found.map(({ property }) => property)).toContain('every-acknowledged-job-is-in-the-queue');
 });

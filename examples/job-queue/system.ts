@@ -2,19 +2,19 @@ import { always, defineSystem, program } from 'lockstep';
 import type { DefinedSystem, NodeDefinition } from 'lockstep';
 
 /*
- * A queue of jobs over WebSockets, with a bug: it acknowledges a job that is written, and not yet on the disk. A crash then
- * loses it.
+ * A job queue over WebSockets, with a bug: it acknowledges a job before syncing it to disk, so a crash
+ * can lose the job.
  *
  *   npm run sim -- --system examples/job-queue/system.ts --seeds 1..50
  */
 
-/** What the invariant sees: of the server its jobs, of a client those that were acknowledged. */
+/** The state that the invariant reads: the server's jobs, and each client's acknowledged jobs. */
 interface Seen {
   readonly jobs?: readonly string[];
   readonly acknowledged?: readonly string[];
 }
 
-/** It stands outside of what is tested, so that more of the faults strike the server. */
+/** Returns a client. It is outside the system under test, so that more faults target the server. */
 const client = (name: string): NodeDefinition => ({
   group: 'service',
   process: program('./client.ts', {
@@ -23,7 +23,7 @@ const client = (name: string): NodeDefinition => ({
   }),
 });
 
-/** The queue with two clients. `syncsFirst`: whether a job is on the disk before it is acknowledged. */
+/** Returns the queue with two clients. `syncsFirst` syncs each job to disk before acknowledging it. */
 export function jobQueue({ syncsFirst }: { syncsFirst: boolean }): DefinedSystem {
   return defineSystem({
     nodes: {
@@ -39,7 +39,7 @@ export function jobQueue({ syncsFirst }: { syncsFirst: boolean }): DefinedSystem
     properties: [
       always<Seen>('every acknowledged job is in the queue', (world) => {
         const jobs = world.state('server')?.jobs;
-        // While it is down or reads its file, nobody can tell.
+        // The queue's contents are unknown while the server is down or reading its file.
         if (jobs === undefined) return null;
         const known = new Set(jobs);
         const lost = world.nodes
@@ -51,5 +51,5 @@ export function jobQueue({ syncsFirst }: { syncsFirst: boolean }): DefinedSystem
   });
 }
 
-/** The one with the bug. */
+/** The queue with the bug. */
 export default jobQueue({ syncsFirst: false });

@@ -1,6 +1,6 @@
 import { operation } from 'lockstep/assert';
 
-/** Writes and reads two keys, through any of the members, and records what it is answered. */
+/** Writes and reads two keys through random members, and records the results as a history. */
 
 const [name = ''] = process.argv.slice(2);
 let count = 0;
@@ -12,18 +12,18 @@ async function ask(key: string, options: RequestInit): Promise<Response | null> 
   return fetch(url, { ...options, signal: AbortSignal.timeout(5000) }).catch(() => null);
 }
 
-/** Writes one of them. */
+/** Writes a new value to a random key. */
 export async function put(): Promise<void> {
   const key = oneOf('x', 'y');
   count += 1;
   const value = `${name} ${count}`;
   const write = operation({ kind: 'put', key, value });
   const answer = await ask(key, { method: 'PUT', body: value });
-  // Without an answer, it may have been written.
+  // Without a response, the outcome stays unknown: the write may have been applied.
   if (answer?.ok === true) write.ok();
 }
 
-/** Reads one of them. */
+/** Reads a random key. */
 export async function get(): Promise<void> {
   const key = oneOf('x', 'y');
   const read = operation({ kind: 'get', key });

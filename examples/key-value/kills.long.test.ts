@@ -10,15 +10,15 @@ import { INITIAL_MEMBERS, StoreCluster } from '../../live/testing/store-cluster.
 
 const KILLS = 100;
 
-/** Each member acknowledges at least so many writes between two faults. */
+/** The minimum number of writes that each member acknowledges between two faults. */
 const WRITES = 15;
 
-/** Connections that rest on a removed authority are closed after five seconds. */
+/** Connections that depend on a removed certificate authority are closed after five seconds. */
 const REPLACEMENT_MS = 6_000;
 
 const DAY_MS = 24 * 60 * 60_000;
 
-/** Only for a test that hangs: it takes two to three minutes. */
+/** The timeout only catches a hang. The test takes two to three minutes. */
 const TIMEOUT_MS = 20 * 60_000;
 
 let cluster: StoreCluster;

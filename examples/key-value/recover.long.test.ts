@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { LocalMembers } from '../../live/member/testing/local-members.ts';
 
-it('asks, and recovers the one member that is left', async () => {
+it('recovers the last member after a confirmation', async () => {
   const local = await LocalMembers.named('a', 'b');
   const folder = local.path('data/a');
   const [a, b] = await Promise.all([local.start('a', { folder }), local.start('b')]);

@@ -30,7 +30,7 @@ const store = defineSystem({
   faults: ['crash', 'partition', 'isolate', 'pause', 'suspend', 'diskSlow'],
 });
 
-it('answers as a single copy of the data would, whatever happens', async () => {
+it('is linearizable under all injected faults', async () => {
   let answered = 0;
   for (let seed = 1; seed <= 20; seed += 1) {
     const { violation, properties } = await runSystem(store, seed);

@@ -39,13 +39,13 @@ async function end(name: string, signal: NodeJS.Signals): Promise<void> {
   if (child?.kill(signal) === true) await once(child, 'exit');
 }
 
-/** Asks a member that runs. */
+/** Sends a request to a running member. */
 async function ask(name: string, key: string, value?: string): Promise<Response> {
   const url = `http://localhost:${FIRST_PORT + 1000 + NAMES.indexOf(name)}/${key}`;
   return fetch(url, value === undefined ? {} : { method: 'PUT', body: value });
 }
 
-it('loses no acknowledged write when the leader is killed, which goes on after a restart', async () => {
+it('loses no acknowledged write when the leader is killed and then restarted', async () => {
   expect(await once(run('keys.ts'), 'exit')).toEqual([0, null]);
   let leader = '';
   const start = (name: string): void => {

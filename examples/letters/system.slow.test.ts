@@ -2,7 +2,7 @@ import { runSystem } from 'lockstep';
 import { expect, it } from 'vitest';
 import { office } from './system.ts';
 
-/** What the run of a seed violates, and its hash. */
+/** Returns the property that a seed's run violates, and the run's hash. */
 async function outcome(appendOnly: 'always' | false): Promise<readonly unknown[]> {
   const { violation, hash } = await runSystem(office(appendOnly), 1);
   return [violation?.property, hash];
@@ -14,6 +14,6 @@ it('loses accepted letters if Redis writes nothing to its disk, and does so in e
   expect(await outcome(false)).toEqual(first);
 });
 
-it('keeps them if Redis syncs each before it answers', async () => {
+it('keeps accepted letters if Redis syncs each write', async () => {
   expect((await outcome('always'))[0]).toBeUndefined();
 });

@@ -3,12 +3,12 @@ import type { DefinedSystem, HttpResponse, ProgramRequest } from 'lockstep';
 
 const bring: ProgramRequest[] = [{ url: 'http://office:8080/letters', json: { to: 'cem' } }];
 
-/** What properties see of the queue: BullMQ counts its jobs. */
+/** The state that properties read from Redis: BullMQ's job counter. */
 interface Letters {
   readonly accepted?: string | null;
 }
 
-/** `appendOnly`: when Redis makes durable what it writes. */
+/** Returns the post office system. `appendOnly` sets when Redis makes its writes durable. */
 export function office(appendOnly: 'always' | false): DefinedSystem {
   return defineSystem({
     nodes: {
@@ -32,5 +32,5 @@ export function office(appendOnly: 'always' | false): DefinedSystem {
   });
 }
 
-/** As a server does that has no append-only file. */
+/** The post office with a Redis server that has no append-only file. */
 export default office(false);

@@ -12,11 +12,11 @@ async function violations(system: DefinedSystem, from: number, to: number): Prom
   return found;
 }
 
-it('has one client with the lock at a time, whatever happens', async () => {
+it('grants the lock to one client at a time under faults', async () => {
   expect(await violations(lockService({ rechecks: true }), 1, 60)).toEqual([]);
 });
 
-it('grants it twice, if the lease is over once the ledger has answered', async () => {
+it('grants the lock twice if the lease expires during the ledger write', async () => {
   const found = await violations(lockService({ rechecks: false }), 1, 60);
   expect(found.map(({ property }) => property)).toContain('at-most-one-client-has-the-lock');
 });

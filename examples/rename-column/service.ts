@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { Pool } from 'pg';
 
-/** What both versions of the server have in common: all but their statements. */
+/** The code that both versions of the server share: everything except their SQL statements. */
 
 export interface Customer {
   readonly id: number;
@@ -14,7 +14,7 @@ const pool = new Pool({ connectionString: process.env['DATABASE_URL'], connectio
 pool.on('connect', (client) => client.on('error', () => {}));
 pool.on('error', () => {});
 
-/** The first row of a statement. */
+/** Executes a statement and returns its first row. */
 export async function query(statement: string, values: readonly string[]): Promise<Customer | undefined> {
   const client = await pool.connect();
   try {
@@ -35,7 +35,7 @@ export function serve({ add, find }: { readonly add: Statement; readonly find: S
     };
     (method === 'POST' ? add : find)(url.replace('/customers/', '')).then(
       (customer) => answer(customer === undefined ? 404 : 200, customer ?? {}),
-      // Errors of the classes 23 and 42 say that the statement does not fit the schema. Others pass.
+      // SQLSTATE classes 23 and 42 mean that the statement does not fit the schema. Others are transient.
       ({ code = '', message }: Error & { code?: string }) =>
         answer(/^(23|42)/.test(code) ? 500 : 503, { error: message }),
     );

@@ -2,7 +2,7 @@ import { runSystem } from 'lockstep';
 import { expect, it } from 'vitest';
 import wrongOrder, { RIGHT_ORDER, renaming } from './system.ts';
 
-it('finds an old server on the new schema if the old column goes too soon', async () => {
+it('finds an old server on the new schema if the column is dropped early', async () => {
   const { violation } = await runSystem(wrongOrder, 1);
   expect(violation).toMatchObject({
     property: 'each-statement-fits-the-schema',
@@ -11,7 +11,7 @@ it('finds an old server on the new schema if the old column goes too soon', asyn
   expect(violation?.message).toMatch(/http:\/\/a:8080.* column "name"/);
 });
 
-it('serves throughout if the old column goes last', async () => {
+it('serves throughout if the old column is dropped last', async () => {
   const { violation, counts } = await runSystem(renaming(RIGHT_ORDER), 1);
   expect(violation).toBeNull();
   expect(counts.faults['upgrade']).toBeGreaterThanOrEqual(4);

@@ -11,7 +11,7 @@ const requests = (name: string): ProgramRequest[] =>
     { url: `http://${server}:8080/customers/{id}` },
   ]);
 
-/** Two servers go from the column `name` to `full_name` while they serve. */
+/** Returns two servers that migrate from the column `name` to `full_name` while serving requests. */
 export function renaming(deployment: DeploymentSteps): DefinedSystem {
   return defineSystem({
     nodes: {
@@ -37,8 +37,8 @@ export function renaming(deployment: DeploymentSteps): DefinedSystem {
   });
 }
 
-/** The old column goes when no server needs it any more. */
+/** The correct order, which drops the old column only after both servers are upgraded. */
 export const RIGHT_ORDER: DeploymentSteps = ['expand', ['a', 'b'], 'contract'];
 
-/** As it was deployed first: all migrations, then the servers. */
+/** The faulty deployment, which runs all migrations before it upgrades the servers. */
 export default renaming(['expand', 'contract', ['a', 'b']]);

@@ -1,4 +1,4 @@
-/** What the shop uses of `pg`. The package `@types/pg` has all of it. */
+/** The part of `pg` that the shop uses. The package `@types/pg` has the complete types. */
 declare module 'pg' {
   interface Result<Row> {
     readonly rows: readonly Row[];
@@ -6,12 +6,12 @@ declare module 'pg' {
 
   interface Client {
     query<Row>(statement: string, values?: readonly unknown[]): Promise<Result<Row>>;
-    /** Gives it back to the pool; `true`: it is closed. */
+    /** Returns the client to the pool, or closes it if `isBroken` is true. */
     release(isBroken?: boolean): void;
     on(event: 'error', listener: (error: Error) => void): this;
   }
 
-  /** Connections that are used again and again. */
+  /** A pool of reusable connections. */
   export class Pool {
     constructor(options: {
       readonly connectionString: string | undefined;

@@ -5,7 +5,7 @@ import { Pool } from 'pg';
 /** A shop that sells what it has in stock. */
 
 const pool = new Pool({ connectionString: process.env['DATABASE_URL'], connectionTimeoutMillis: 2000 });
-// A connection can break at any time, also between two statements. The next one fails then.
+// A connection can break at any time, even between statements. The next statement then fails.
 pool.on('connect', (client) => client.on('error', () => {}));
 pool.on('error', () => {});
 
@@ -17,7 +17,7 @@ interface Order {
   readonly customer: string;
 }
 
-/** Sells an item. Returns the number of the order; null: there is none left. */
+/** Sells an item. Returns the order's id, or null if the item is out of stock. */
 async function sell({ item, customer }: Order): Promise<string | null> {
   const client = await pool.connect();
   try {
@@ -39,7 +39,7 @@ async function sell({ item, customer }: Order): Promise<string | null> {
     client.release();
     return made.rows[0]?.id ?? null;
   } catch (error) {
-    // Whatever the transaction has done is rolled back with its connection.
+    // Closing the connection rolls back the transaction.
     client.release(true);
     throw error;
   }

@@ -1,13 +1,13 @@
 import { always, defineSystem, httpClient, postgres, program } from 'lockstep';
 import type { DefinedSystem, HttpResponse, ProgramRequest } from 'lockstep';
 
-/** What there is of each item at first: see `schema.sql`. */
+/** The initial stock of each item, as in `schema.sql`. */
 const STOCK = { lamp: 1, chair: 3 };
 
 const order = (customer: string): ProgramRequest[] =>
   Object.keys(STOCK).map((item) => ({ url: 'http://shop:8080/orders', json: { item, customer } }));
 
-/** `locks`: whether the shop locks an item before it looks how many there are. */
+/** Returns the shop with three clients. `locks` sets whether it locks an item's row to read the stock. */
 export function shop(locks: 'yes' | 'no'): DefinedSystem {
   return defineSystem({
     nodes: {
@@ -33,5 +33,5 @@ export function shop(locks: 'yes' | 'no'): DefinedSystem {
   });
 }
 
-/** As the shop was written first. */
+/** The shop with the bug: it does not lock the row. */
 export default shop('no');

@@ -3,7 +3,7 @@ import type { NodeIndex, Outbox, Process } from 'lockstep';
 import { REPLICAS } from './replica.ts';
 import type { Operation, Reply } from './replica.ts';
 
-/** A client has one request under way at a time. */
+/** The state of a client, which has at most one outstanding request. */
 export interface Client {
   readonly self: NodeIndex;
   readonly request: number;
@@ -19,7 +19,7 @@ interface Types {
   readonly Note: never;
 }
 
-/** It asks all replicas: only the primary takes notice. */
+/** Sends the current request to all replicas. Only the primary handles it. */
 function ask(state: Client, out: Outbox<Types>): Client {
   for (let to = 0; to < REPLICAS; to += 1)
     out.send(to, { kind: 'request', client: state.self, request: state.request });

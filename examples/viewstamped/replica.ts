@@ -8,11 +8,11 @@ import type { NodeIndex, Outbox, Process } from 'lockstep';
  * and Szekeres, 2017). And a replica that has fallen behind gets the whole log.
  */
 
-/** The replicas are the first nodes of the system. */
+/** The number of replicas. They are the first nodes of the system. */
 export const REPLICAS = 3;
 const QUORUM = 2;
 
-/** What a client has asked for: its `request`-th operation. */
+/** A client's operation, identified by the client and its request number. */
 export interface Operation {
   readonly client: NodeIndex;
   readonly request: number;
@@ -20,7 +20,7 @@ export interface Operation {
 
 type Log = readonly Operation[];
 
-/** What a replica knows of the operations. `normalView`: the last view in which it took part. */
+/** A replica's log and commit number. `normalView` is the last view in which its status was normal. */
 interface Knowledge {
   readonly log: Log;
   readonly commit: number;
@@ -45,7 +45,7 @@ type Message = { readonly view: number } & (
 
 type RecoveryResponse = Extract<Message, { kind: 'recovery-response' }>;
 
-/** What a replica is doing. The lists have an item for each replica. */
+/** A replica's status with its data. `acknowledged` and `responses` are indexed by replica. */
 type Phase =
   | {
       readonly status: 'normal';
@@ -60,7 +60,7 @@ interface Waiting {
   readonly position: number;
 }
 
-/** All that a replica knows. `starts` serves as the nonce of its recovery. */
+/** The state of a replica. `starts` counts its starts, and is the nonce of its recovery requests. */
 export interface Replica extends Knowledge {
   readonly self: NodeIndex;
   readonly starts: number;
@@ -68,7 +68,7 @@ export interface Replica extends Knowledge {
   readonly phase: Phase;
 }
 
-/** The answer to a client. */
+/** The primary's response to a client. */
 export interface Reply {
   readonly kind: 'reply';
   readonly request: number;
@@ -86,7 +86,7 @@ interface Types {
 
 type Out = Outbox<Types>;
 
-/** The replicas take turns. */
+/** Returns the primary of a view. The role rotates among the replicas. */
 export const primaryOf = (view: number): NodeIndex => view % REPLICAS;
 
 /** Whether a replica is the primary of a view that has begun. */
@@ -99,7 +99,7 @@ function broadcast({ self }: Replica, message: Message, out: Out): void {
   for (let to = 0; to < REPLICAS; to += 1) if (to !== self) out.send(to, message);
 }
 
-/** A primary tells the others that it is there, and they wait for that. */
+/** Sets the heartbeat timer on the primary, or the failure-detection timer on any other replica. */
 function withTimer(state: Replica, out: Out): Replica {
   out.clearTimer(leads(state) ? 'silence' : 'heartbeat');
   if (leads(state)) out.setTimer('heartbeat', 100 * MILLISECOND, 100 * MILLISECOND);
@@ -128,7 +128,7 @@ function onRequest(state: Replica, id: number, { client, request }: Operation, o
   return withReplies({ ...state, log }, { ...phase, waiting }, out);
 }
 
-/** Commits what a backup has as well, and answers the clients that have waited for it. */
+/** Commits the operations that a backup has acknowledged, and responds to the waiting clients. */
 function withReplies(state: Replica, phase: Phase & { status: 'normal' }, out: Out): Replica {
   const commit = Math.max(state.commit, ...phase.acknowledged);
   for (const { id, position } of phase.waiting) {
@@ -162,7 +162,7 @@ function onPrepareOk(state: Replica, from: NodeIndex, position: number, out: Out
   return withReplies(state, { ...phase, acknowledged: phase.acknowledged.with(from, position) }, out);
 }
 
-/** Goes on in a view with the log that its primary has. */
+/** Enters normal status in a view, with the log of that view's primary. */
 function inNormalView(
   state: Replica,
   view: number,
@@ -189,7 +189,7 @@ function startViewChange(state: Replica, view: number, out: Out): Replica {
   return next;
 }
 
-/** With the sender, a quorum wants the view. */
+/** Sends this replica's log to the new primary, since it and the sender form a quorum for the view. */
 function onStartViewChange(state: Replica, out: Out): Replica {
   const { phase, view, self } = state;
   if (phase.status !== 'view-change' || primaryOf(view) === self) return state;
@@ -197,7 +197,7 @@ function onStartViewChange(state: Replica, out: Out): Replica {
   return state;
 }
 
-/** With its own, the new primary has the logs of a quorum. */
+/** Starts the view with the more recent log. The new primary's log and the sender's form a quorum. */
 function onDoViewChange(state: Replica, other: Knowledge, out: Out): Replica {
   if (state.phase.status !== 'view-change') return state;
   const lead = other.normalView - state.normalView || other.log.length - state.log.length;
@@ -226,7 +226,7 @@ function onRecoveryResponse(state: Replica, from: NodeIndex, response: RecoveryR
   const view = Math.max(...given.map((each) => each.view));
   const known = given.find((each) => each.view === view && each.known !== null)?.known ?? null;
   if (given.length < QUORUM || known === null) return { ...state, phase: { ...phase, responses } };
-  // It may have agreed to a later view than the others know of.
+  // This replica may have agreed to a later view than the others know of.
   return view < state.view
     ? startViewChange({ ...state, ...known }, state.view, out)
     : inNormalView(state, view, known, out);

@@ -51,7 +51,7 @@ export default defineSystem({
   },
   requests: { client1: ['write'], client2: ['write'] },
   chaos: 20 * SECOND,
-  // The protocol bears one failure at a time, and a replica has failed until it has its log again.
+  // The protocol tolerates one failure at a time. A replica counts as failed until it has recovered.
   atMost: { down: 1 },
   isRecovering: (state: Replica) => state.phase.status === 'recovering',
   explore: { requests: 1, crashes: 1, timers: 1 },
