@@ -10,7 +10,7 @@ export const [, ...COMMAND] = scripts.sim.split(' ');
  * Runs the equivalent of `npm run -s sim -- … --json` in a child process. It bypasses npm, which would double
  * the start-up time.
  *
- * @param {string[]} options
+ * @param {readonly string[]} options
  * @param {string} node the path of the Node executable
  * @returns {{ status: number | null, document: any, seconds: number }} the exit code and the JSON output
  */

@@ -14,8 +14,8 @@ import { shardOf } from './shard.mjs';
  * @typedef {object} Job
  * @property {string} name
  * @property {string} covers
- * @property {string[]} [debian] the Debian packages that the job needs
- * @property {() => JobTask[]} tasks
+ * @property {readonly string[]} [debian] the Debian packages that the job needs
+ * @property {() => readonly JobTask[]} tasks
  */
 
 const NODE_VERSIONS = [20, 22, 24, 26];
@@ -59,7 +59,7 @@ const LONG_TESTS = {
 /**
  * The jobs of the CI gate, which must take at most 12 minutes in total on two cores.
  *
- * @type {Job[]}
+ * @type {readonly Job[]}
  */
 export const GATE = [
   single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
@@ -385,7 +385,7 @@ function knownBugs(eighth) {
  * seconds to optimise the simulator in each process.
  *
  * @param {string} name
- * @param {string[]} names the scenario names
+ * @param {readonly string[]} names the scenario names
  * @param {number} first the first seed
  * @param {{ seeds: number, stressSeeds: number }} counts the stress scenarios (11 and 25 nodes) are far
  *   slower

@@ -169,7 +169,7 @@ function pathWith(node) {
  * one.
  *
  * @param {string} program
- * @param {string[]} args
+ * @param {readonly string[]} args
  * @param {NodeJS.ProcessEnv} env
  */
 function run(program, args, env, expected = 0, cwd = project) {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
  * would pass.
  *
  * @template T
- * @param {T[]} items
+ * @param {readonly T[]} items
  * @param {string} shard `i/n`
  */
 export function shardOf(items, shard) {

@@ -53,7 +53,7 @@ export function allSources() {
 /**
  * Returns the digest of the code that determines a run. Both the CLI and the gates use it.
  *
- * @param {string[]} mutantFiles the file of the applied known bug, if any, as a path from the root
+ * @param {readonly string[]} mutantFiles the file of the applied known bug, if any, as a path from the root
  */
 export function codeDigest(mutantFiles = []) {
   return digestOf([...CODE_MODULES.flatMap(sourcesOf), ...mutantFiles]);
@@ -162,7 +162,7 @@ export async function viewerCode() {
 /**
  * Returns a digest of the files' paths and contents, as 16 hexadecimal digits.
  *
- * @param {string[]} paths from the root
+ * @param {readonly string[]} paths from the root
  */
 export function digestOf(paths) {
   const hash = createHash('sha256');

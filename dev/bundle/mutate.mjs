@@ -11,7 +11,7 @@ const CATALOGUE = 'scenarios/mutants';
  * Returns the id that the `--mutant` option selects, or undefined. This only decides what is bundled; the
  * command validates the option later.
  *
- * @param {string[]} argv
+ * @param {readonly string[]} argv
  * @returns {string | undefined}
  */
 export function mutantAskedFor(argv) {

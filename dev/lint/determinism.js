@@ -85,7 +85,7 @@ const SYNTAX = [
  * Returns the determinism rules for core, sim and scenarios. `syntax` holds the caller's other syntax
  * restrictions, because `no-restricted-syntax` takes a single list.
  *
- * @param {{ selector: string, message: string }[]} syntax
+ * @param {readonly { selector: string, message: string }[]} syntax
  * @returns {import('oxlint').DummyRuleMap}
  */
 export function determinismRules(syntax) {

@@ -1,4 +1,4 @@
-import type { ErrorDocument, ErrorKind, FileDiagnostic } from '../../reports/index.ts';
+import type { ErrorDocument, ErrorKind, FileErrorDocument } from '../../reports/index.ts';
 
 /** The position of an error in a file. Lines and columns are counted from 1. */
 export interface FilePosition {
@@ -14,7 +14,7 @@ export class CommandError extends Error {
   /** Further lines that help the user, each a sentence. */
   readonly notes: readonly string[];
   /** All errors of an invalid input file, as data. `notes` has them as text. */
-  readonly mistakes: readonly FileDiagnostic[];
+  readonly mistakes: readonly FileErrorDocument[];
 
   constructor(
     kind: ErrorKind,
@@ -22,7 +22,7 @@ export class CommandError extends Error {
     more: {
       position?: FilePosition;
       notes?: readonly string[];
-      mistakes?: readonly FileDiagnostic[];
+      mistakes?: readonly FileErrorDocument[];
       cause?: unknown;
     } = {},
   ) {

@@ -1,4 +1,4 @@
-import type { ErrorKind, FileDiagnostic } from '../../reports/index.ts';
+import type { ErrorKind, FileErrorDocument } from '../../reports/index.ts';
 import type { FilePosition } from '../host/command-error.ts';
 import { CommandError } from '../host/command-error.ts';
 
@@ -10,7 +10,7 @@ export interface SerializedError {
   readonly message: string;
   readonly position: FilePosition | null;
   readonly notes: readonly string[];
-  readonly mistakes: readonly FileDiagnostic[];
+  readonly mistakes: readonly FileErrorDocument[];
   /** The stack trace of the error's cause, if it has one. */
   readonly stack: string | null;
 }

@@ -67,5 +67,5 @@ export interface CompletedRequest {
    * needs.
    */
   readonly request: unknown;
-  readonly result: RequestResult;
+  readonly answer: RequestResult;
 }

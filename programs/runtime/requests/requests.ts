@@ -23,23 +23,23 @@ export function handlePlanRequest(own: RunningProgram, id: number, request: unkn
   own.wasCalled ||= own.hasLoaded && !own.hasTerminated;
   void executeRequest(request, earlierResponsesOf(own.kernel.nodes, own.name)).then((done) => {
     if (done.request !== null) own.lastCompletedRequest = done;
-    own.kernel.respond(id, done.result);
+    own.kernel.respond(id, done.answer);
   });
 }
 
 /** Executes a request of the plan. */
 export async function executeRequest(planned: unknown, earlier: EarlierResponses): Promise<CompletedRequest> {
-  if (!isFetch(planned)) return { request: planned, result: await dispatchRequest(planned) };
+  if (!isFetch(planned)) return { request: planned, answer: await dispatchRequest(planned) };
   const given = earlier.valuesFor(planned);
   let request: HttpRequest;
   try {
     request = earlier.fill(planned);
   } catch (error) {
-    return { request: null, result: { error: reasonOf(error) } };
+    return { request: null, answer: { error: reasonOf(error) } };
   }
   const outcome = await dispatchRequest(request);
   if ('body' in outcome) earlier.add(outcome.body, { ...request, given });
-  return { request, result: { ...outcome, method: methodOf(request), url: request.url } };
+  return { request, answer: { ...outcome, method: methodOf(request), url: request.url } };
 }
 
 /** The valid keys of a call. */

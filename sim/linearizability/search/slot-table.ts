@@ -32,7 +32,7 @@ export class SlotTable<Input, Output> {
     }
   }
 
-  /** Returns the operation for the lowest set bit of a word. */
+  /** Returns the operation for the lowest set bit of `bits`, the 32-bit word at `offset` in its set. */
   spanOf(offset: number, bits: number): OperationSpan<Input, Output> {
     return this.timeline.spanAt(this.at(offset, bits));
   }
