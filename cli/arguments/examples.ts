@@ -1,14 +1,21 @@
 import { withActualCommand } from '../../reports/index.ts';
 
-/** The examples and exit codes that follow the options in `--help`. */
-export const EXAMPLES = withActualCommand(`Examples:
+/** The commands for the main uses, with which `--help` begins. */
+export const MAIN_USES = withActualCommand(`Test the built-in controller cluster (docs/getting-started.md):
+  npm run sim -- --seed 42                         one run with faults, and its verdict
+Test your Node service (docs/test-a-service.md):
+  npm run sim -- check -- npm run test:e2e         find races, with the requests of your tests
   npm run sim -- init postgres                     create an example service with PostgreSQL
-  npm run sim -- --system ./lock.ts --seeds 1..200 test your own protocol (see docs/systems.md) or
-                                                   Node service (see docs/programs.md)
-  npm run sim -- --seed 42                         one run of the built-in controller cluster: a
-                                                   verdict on its four documented properties
-  npm run sim -- --seed 42 --scenario isolation    another scenario
-  npm run sim -- --scenario ./mine.yaml --trace    your own, with a random seed and a trace
+Test your protocol (docs/test-a-protocol.md):
+  npm run sim -- init                              create an example, lockstep/tickets.ts
+  npm run sim -- --system FILE --seeds 1..200      run it, or your own system, with 200 seeds
+After a failure (docs/debugging.md):
+  npm run sim -- replay FILE                       repeat the run from its trace, event by event`);
+
+/** The examples and exit codes that follow the options in `--help`. */
+export const EXAMPLES = withActualCommand(`More examples:
+  npm run sim -- --seed 42 --scenario isolation    another scenario of the controller cluster
+  npm run sim -- --scenario ./mine.yaml --trace    your own scenario, with a random seed and a trace
   npm run sim -- --seeds 1..2000                   a campaign over two thousand fault plans, on all
                                                    cores; the result is the same with --jobs 1
   npm run sim -- --seeds 1..2000 --resume          resume after Ctrl-C
@@ -26,8 +33,8 @@ export const EXAMPLES = withActualCommand(`Examples:
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
                                                    replay a failure, event by event
 
-When a property is violated, the run is repeated with tracing. The expected and actual values, the
-events that led to the violation and the replay command are printed, and saved in reports/out.
+When a property is violated, Lockstep prints the expected and actual values, the events that led to
+the violation and the replay command, and saves the report and the trace in reports/out.
 
 Exit codes:
   0  nothing was violated

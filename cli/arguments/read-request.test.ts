@@ -266,6 +266,13 @@ describe('help and version', () => {
     await expect(reading.kind === 'help' ? reading.text : '').toMatchFileSnapshot(`../golden/${name}.txt`);
   });
 
+  it('shows the main uses and their options in the first 25 lines', () => {
+    const reading = read('--help');
+    const firstScreen = reading.kind === 'help' ? reading.text.split('\n').slice(0, 25).join('\n') : '';
+    for (const text of ['--seed 42', 'check -- ', ' init ', 'replay FILE', '--seeds <A..B>', '--system <FILE>'])
+      expect(firstScreen).toContain(text);
+  });
+
   it('fits into 100 columns', () => {
     const reading = read('--help');
     const lines = reading.kind === 'help' ? reading.text.split('\n') : [];
@@ -340,7 +347,7 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
     [
       ['42'],
-      /^unknown command '42': commands are check, replay, show, why, explain, explore, merge, worker, check-config, .*, list, mutants; .* --seed 42/,
+      /^unknown command '42': commands are init, check, list, explore, try, check-history, mutants, replay, .*, ctl, replay-recording; .* --seed 42/,
     ],
     [['./x.yaml', '--seed', '1'], /^unknown command '.\/x.yaml': .*did you mean --scenario .\/x.yaml\?$/],
     [['x.yml'], /did you mean --scenario x.yml\?$/],

@@ -4,8 +4,8 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { CAMPAIGN } from '../commands/campaign/campaign-command.ts';
 import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
-import { SUBCOMMANDS } from './subcommands.ts';
-import { EXAMPLES } from './examples.ts';
+import { SUBCOMMANDS_BY_HEADING } from './subcommands.ts';
+import { EXAMPLES, MAIN_USES } from './examples.ts';
 import {
   rejectOtherOptions,
   rejectRepeatedOptions,
@@ -14,7 +14,8 @@ import {
 } from './option-errors.ts';
 import { showOptionsOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
-import { runOptions, runOrCampaign } from '../options/run-or-campaign.ts';
+import { runOptions } from '../options/run-options.ts';
+import { runOrCampaign } from '../options/run-or-campaign.ts';
 
 /**
  * The result of parsing the arguments: a request to execute, or the help or version text. `json` says whether
@@ -77,16 +78,19 @@ function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) =
   const program = new Command(COMMAND)
     .description(
       'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +
-        'injects faults, and checks every property after every event. The same seed gives the same run.',
+        'injects faults, and checks every property after every event. The same seed gives the same run.\n\n' +
+ MAIN_USES,
     )
     .usage('[options] | COMMAND [FILE]')
-    .version(version, '-V, --version', 'print the version')
-    .helpOption('-h, --help', 'print this help')
     .helpCommand(false)
     .argument('[word...]')
     .configureHelp({ visibleArguments: () => [], styleTitle: bold, subcommandTerm: nameAndArguments })
     .addHelpText('after', `\n${EXAMPLES}`);
   for (const option of runOptions()) program.addOption(option);
+  program
+    .optionsGroup('Other options:')
+    .version(version, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'print this help');
   rejectRepeatedOptions(program);
   program.action((args: string[]) => {
     const raw = program.opts<RawOptions>();
@@ -99,7 +103,10 @@ function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) =
     take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
   });
 
-  for (const subcommand of SUBCOMMANDS) addSubcommand(subcommand, program, take);
+  for (const [heading, subcommands] of Object.entries(SUBCOMMANDS_BY_HEADING)) {
+    program.commandsGroup(heading);
+    for (const subcommand of subcommands) addSubcommand(subcommand, program, take);
+  }
   return program;
 }
 

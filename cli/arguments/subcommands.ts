@@ -18,24 +18,13 @@ import { WHY } from '../commands/replay/why-command.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { TRY } from '../commands/try/try-package.ts';
 
+/** The subcommands under their headings in the help, with the most common ones first. */
+export const SUBCOMMANDS_BY_HEADING: Readonly<Record<string, readonly Subcommand[]>> = {
+  'Commands that set up and run tests:': [INIT, CHECK, LIST, EXPLORE, TRY, CHECK_HISTORY, MUTANTS],
+  'Commands that examine a failure:': [REPLAY, SHOW, WHY, EXPLAIN],
+  'Commands for campaigns on several machines:': [MERGE, WORKER],
+  'Commands for controllers on real machines:': [CHECK_CONFIG, CLUSTER, CONTROLLER, CTL, REPLAY_RECORDING],
+};
+
 /** All subcommands, in the order of the help. */
-export const SUBCOMMANDS: readonly Subcommand[] = [
-  CHECK,
-  REPLAY,
-  SHOW,
-  WHY,
-  EXPLAIN,
-  EXPLORE,
-  MERGE,
-  WORKER,
-  CHECK_CONFIG,
-  CONTROLLER,
-  REPLAY_RECORDING,
-  CLUSTER,
-  CTL,
-  CHECK_HISTORY,
-  INIT,
-  TRY,
-  LIST,
-  MUTANTS,
-];
+export const SUBCOMMANDS: readonly Subcommand[] = Object.values(SUBCOMMANDS_BY_HEADING).flat();
