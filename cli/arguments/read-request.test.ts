@@ -269,7 +269,14 @@ describe('help and version', () => {
   it('shows the main uses and their options in the first 25 lines', () => {
     const reading = read('--help');
     const firstScreen = reading.kind === 'help' ? reading.text.split('\n').slice(0, 25).join('\n') : '';
-    for (const text of ['--seed 42', 'check -- ', ' init ', 'replay FILE', '--seeds <A..B>', '--system <FILE>'])
+    for (const text of [
+      '--seed 42',
+      'check -- ',
+      ' init ',
+      'replay FILE',
+      '--seeds <A..B>',
+      '--system <FILE>',
+    ])
       expect(firstScreen).toContain(text);
   });
 

@@ -79,7 +79,7 @@ function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) =
     .description(
       'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +
         'injects faults, and checks every property after every event. The same seed gives the same run.\n\n' +
- MAIN_USES,
+        MAIN_USES,
     )
     .usage('[options] | COMMAND [FILE]')
     .helpCommand(false)

@@ -13,71 +13,71 @@ export function runOptions(): Option[] {
 function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
   return {
     'Common options:': [
-new Option(
-      '--seed [SEED]',
-      "one run; an integer from 0 to 2^53−1 or any string (default: the scenario's seed, or random)",
-    ),
-new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
-new Option(
-      '--system <FILE>',
-      'your own system: a module such as ./lock.ts (see docs/systems.md; docs/programs.md for a Node service)',
-    ),
-new Option(
-      '--scenario <NAME>',
-      `a name from list scenarios, or the path of a YAML file (default: ${DEFAULT_SYSTEM.catalogue.standard})`,
-    ),
-new Option(
-      '--report',
-      'write the HTML report and trace even if the run passes; or the HTML report of a campaign',
-    ),
-new Option('--verbose', 'print detailed tables before the summary'),
-],
+      new Option(
+        '--seed [SEED]',
+        "one run; an integer from 0 to 2^53−1 or any string (default: the scenario's seed, or random)",
+      ),
+      new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
+      new Option(
+        '--system <FILE>',
+        'your own system: a module such as ./lock.ts (see docs/systems.md; docs/programs.md for a Node service)',
+      ),
+      new Option(
+        '--scenario <NAME>',
+        `a name from list scenarios, or the path of a YAML file (default: ${DEFAULT_SYSTEM.catalogue.standard})`,
+      ),
+      new Option(
+        '--report',
+        'write the HTML report and trace even if the run passes; or the HTML report of a campaign',
+      ),
+      new Option('--verbose', 'print detailed tables before the summary'),
+    ],
     'Options that change a run:': [
-new Option('--nodes <N>', 'cluster size (overrides the scenario)'),
-new Option(
-      '--duration <TIME>',
-      'virtual time before the recovery phase, such as 5m (overrides the scenario)',
-    ),
-new Option('--config <FILE>', 'controller configuration (YAML) for all nodes (overrides the scenario)'),
-new Option('--properties <ID,ID>', 'check only these (see list properties)'),
-new Option(
-      '--upgrade-from <REF>',
-      "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",
-    ),
-new Option('--mutant <ID>', 'inject a known bug into the code (see list mutants)'),
-],
+      new Option('--nodes <N>', 'cluster size (overrides the scenario)'),
+      new Option(
+        '--duration <TIME>',
+        'virtual time before the recovery phase, such as 5m (overrides the scenario)',
+      ),
+      new Option('--config <FILE>', 'controller configuration (YAML) for all nodes (overrides the scenario)'),
+      new Option('--properties <ID,ID>', 'check only these (see list properties)'),
+      new Option(
+        '--upgrade-from <REF>',
+        "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",
+      ),
+      new Option('--mutant <ID>', 'inject a known bug into the code (see list mutants)'),
+    ],
     'Options for campaigns:': [
-new Option('--for <TIME>', 'a campaign that ends after this wall-clock time, such as 10m'),
-new Option(
-      '--until-failure',
-      `a campaign that ends at the first failure (default: --seeds ${DEFAULT_SEEDS})`,
-    ),
-new Option(
-      '--until-covered',
-      `a campaign that ends once every coverage state is seen (default: --seeds ${DEFAULT_SEEDS})`,
-    ),
-new Option(
-      '--until-sure <K/N>',
-      'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',
-    ),
-new Option('--jobs <N>', 'parallel runs of a campaign (default: number of processors)'),
-new Option('--resume', 'resume an interrupted campaign with the same options'),
-new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge), or of a check'),
-new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/campaigns.md)'),
-],
+      new Option('--for <TIME>', 'a campaign that ends after this wall-clock time, such as 10m'),
+      new Option(
+        '--until-failure',
+        `a campaign that ends at the first failure (default: --seeds ${DEFAULT_SEEDS})`,
+      ),
+      new Option(
+        '--until-covered',
+        `a campaign that ends once every coverage state is seen (default: --seeds ${DEFAULT_SEEDS})`,
+      ),
+      new Option(
+        '--until-sure <K/N>',
+        'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',
+      ),
+      new Option('--jobs <N>', 'parallel runs of a campaign (default: number of processors)'),
+      new Option('--resume', 'resume an interrupted campaign with the same options'),
+      new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge), or of a check'),
+      new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/campaigns.md)'),
+    ],
     'Options for failures and outages:': [
-new Option('--no-shrink', 'do not shrink failures to a minimal run'),
-new Option('--shrink-for <TIME>', 'time limit for shrinking each failure (default: 60s)'),
-new Option('--keep', 'store each shrunk failure as a regression test that your test runner finds'),
-new Option('--explain', 'find the faults that made clients wait (see explain)'),
-new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)'),
-],
+      new Option('--no-shrink', 'do not shrink failures to a minimal run'),
+      new Option('--shrink-for <TIME>', 'time limit for shrinking each failure (default: 60s)'),
+      new Option('--keep', 'store each shrunk failure as a regression test that your test runner finds'),
+      new Option('--explain', 'find the faults that made clients wait (see explain)'),
+      new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)'),
+    ],
     'Options for output:': [
-new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),
-new Option('--trace', 'write the trace even if the run passes'),
-new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
-new Option('--json', 'print only one JSON document on stdout (with npm run -s)'),
-new Option('--quiet', 'print only the verdict'),
-],
+      new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),
+      new Option('--trace', 'write the trace even if the run passes'),
+      new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
+      new Option('--json', 'print only one JSON document on stdout (with npm run -s)'),
+      new Option('--quiet', 'print only the verdict'),
+    ],
   };
 }
