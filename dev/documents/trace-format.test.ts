@@ -53,7 +53,7 @@ describe('the documented trace format', () => {
   const records = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
   const events = records.filter((record): record is TraceEvent => 'e' in record);
   const kinds = tableAfter('## Events');
-  const effects = tableAfter('What an event led to');
+  const effects = tableAfter('The field `effects` lists');
 
   it('has every kind of event with all its fields', () => {
     const common = ['n', 't', 'e', 'effects'];
