@@ -141,7 +141,7 @@ const NAMES_SYSTEM = [
     'cli/commands/live/*.ts',
     'cli/arguments/subcommands.ts',
   ],
-  ...['cli/arguments/examples.ts', 'cli/options/run-or-campaign.ts', 'cli/commands/replay/show-trace.ts'],
+  ...['cli/arguments/examples.ts', 'cli/options/run-options.ts', 'cli/commands/replay/show-trace.ts'],
 ];
 
 /**

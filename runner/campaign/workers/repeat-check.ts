@@ -7,7 +7,7 @@ import type { CompletedRun, WorkerPool } from './worker-pool.ts';
 
 /**
  * Reruns a sample of a campaign's passing seeds to check determinism, without which seeds are meaningless.
- * Failing runs are repeated anyway.
+ * A failing run that gets a report is repeated for its trace instead.
  *
  * For a user's processes, the sample is the first, tenth, hundredth run and so on, because data kept outside
  * a process's state may only show after many runs.
