@@ -12,7 +12,7 @@ const DOCUMENT = resolve('docs/compatibility.md');
 
 const HEAD = `# Compatibility
 
-Each npm package below is tested in [Node programs](programs.md): a server and a client exchange data in two runs of one seed, which must have the same hash. \`npx vitest run --project long programs/compatibility --update\` renews the table from \`programs/compatibility/libraries/\`.
+Each npm package below is tested in [Node programs](programs.md): a server and a client exchange data in two runs of one seed, which must have the same hash. \`npx vitest run --project long programs/compatibility --update\` regenerates the table from \`programs/compatibility/libraries/\`.
 
 Calling something that is not simulated ends the run, with its name, the source line and a hint. Importing it is harmless.
 
