@@ -16,6 +16,7 @@ import type { Symmetry } from './symmetry.ts';
 /** An upper bound on the number of distinct node conditions, which is more than fit into memory. */
 const MAX_LOCAL_STATES = 2 ** 22;
 
+/** A shared empty array, which saves an allocation for each empty list. */
 const NONE: readonly never[] = [];
 
 /** The origin of an external request, which no node has sent. */
@@ -23,11 +24,26 @@ const EXTERNAL = -1;
 
 /**
  * Executes and memoizes the steps of single nodes. Each step is executed once, however many system states it
- * occurs in.
+ * occurs in. A step is a triple of a node's condition (`LocalState`), an event (`Stimulus`) and a clock reading.
+ * Four mechanisms meet here:
+ *
+ * - Memoization. `localOf`, `stimulusOf` and `momentAt` intern their results, so equal values are the same
+ *   object and must not be created elsewhere. The outcomes of a step are stored in `Stimulus.steps`, under a key
+ *   that combines the ids of the clock reading and the condition. Only `execute` runs the user's process.
+ * - Symmetry. The images of a condition or stimulus are its counterparts under each permutation of
+ *   interchangeable nodes, with the identity first. Everything that a public method returns has its images
+ *   recorded: `withImages` does this for initial conditions and external stimuli, and `executeWithImages` for
+ *   the results of a step. `execute` and the methods that it calls know nothing about images.
+ * - Placeholders. Until the system is known to use the time, its incarnation or request ids, a process receives
+ *   a trap instead of the number, so that states do not differ by it. Using a trap throws a
+ *   `WrongAssumptionError`, as does a broken symmetry, and the search restarts with corrected assumptions.
+ * - Memory accounting. Whatever is retained adds an estimate of its heap size to `bytes`. The estimates serve
+ *   only the search's memory limit.
  */
 export class NodeSteps {
   /** The approximate size of the memoized steps, in bytes. */
   bytes = 0;
+  /** The clock reading of the initial state. */
   readonly firstMoment: ClockReading;
   private readonly subject: SearchSubject;
   private readonly digests: DigestCache;
@@ -37,10 +53,13 @@ export class NodeSteps {
   private readonly locals = new DigestMap<LocalState>();
   private readonly stimuli = new DigestMap<Stimulus>();
   private readonly moments = new Map<Micros, ClockReading>();
-  /** The origin of each request, keyed by its id. */
+  /** The client that sent each request, or `EXTERNAL`, keyed by the request's id. Responses are routed by it. */
   private readonly origins = new Map<number, NodeIndex>();
+  /** The trap that a process receives for each input, or null if it receives the real number. */
   private readonly placeholders: Readonly<Record<'now' | 'incarnation' | 'id', number | null>>;
+  /** Whether a process or property reads a clock. Otherwise all timer delays are stored as 0, and time stands still. */
   private readonly hasTime: boolean;
+  /** The number of interned conditions, which is also the id of the latest one. */
   private count = 0;
 
   constructor(subject: SearchSubject, digests: DigestCache, needs: NeedWatch, symmetry: Symmetry) {
@@ -81,6 +100,7 @@ export class NodeSteps {
   /** Returns the possible outcomes of a stimulus at a node. */
   outcomes(local: LocalState, stimulus: Stimulus, moment: ClockReading): readonly StepOutcome[] {
     const key = moment.id * MAX_LOCAL_STATES + local.id;
+    // A one-entry cache in front of the map: consecutive system states share most node conditions.
     if (stimulus.lastKey !== key) {
       stimulus.lastOutcomes = stimulus.steps.get(key) ?? this.executeWithImages(local, stimulus, moment);
       stimulus.lastKey = key;
@@ -88,6 +108,7 @@ export class NodeSteps {
     return stimulus.lastOutcomes;
   }
 
+  /** Creates a condition or stimulus for `node` and for each image of the node, and records them as images of each other. */
   private withImages<P extends LocalState | Stimulus>(node: NodeIndex, partOf: (node: NodeIndex) => P): P {
     const images = this.symmetry.permutations.map((_, at) => partOf(this.symmetry.imageOf(at, node)));
     this.symmetry.relate(images as readonly LocalState[]);
@@ -101,6 +122,7 @@ export class NodeSteps {
     moment: ClockReading,
   ): readonly StepOutcome[] {
     const { symmetry } = this;
+    // `steps[at]` holds the outcomes under permutation `at`. Each image's step is memoized too.
     const steps = local.images.map((image, at) => {
       const { steps: known } = stimulus.images[at] ?? stimulus;
       const key = moment.id * MAX_LOCAL_STATES + image.id;
@@ -115,6 +137,8 @@ export class NodeSteps {
       const images = steps.map((step) => step[variant] ?? outcome);
       symmetry.expectSame(images, (image) => isEquivalent(image, outcome));
       symmetry.relate(images.map((image) => image.local));
+      // Symmetric nodes may send in different orders. The image of the nth message to a node is therefore the
+      // nth message to that node's image, not the message at the same position.
       for (const [position, message] of outcome.sent.entries()) {
         const earlier = outcome.sent.slice(0, position).filter(({ node }) => node === message.node).length;
         const copies = images.map(
@@ -127,9 +151,12 @@ export class NodeSteps {
     return own;
   }
 
+  /** Executes one step, without memoizing it. Returns the normal outcome, followed by those of crashes at saves. */
   private execute(local: LocalState, stimulus: Stimulus, before: ClockReading): readonly StepOutcome[] {
+    // For a timer, `from` is not a sender but the timer's index. Firing it advances the clock by its delay.
     const { kind, node, from: which, payload } = stimulus;
     const moment = kind === 'timer' ? this.momentAt(before.time + (local.timers[which] ?? 0)) : before;
+    // Builds the result of a step that has a single outcome and sends nothing.
     const silent = (after: LocalState, hasThrown: boolean): readonly StepOutcome[] => [
       { local: after, moment, sent: NONE, exchanges: NONE, crashAtSave: 0, hasThrown, isCovered: false },
     ];
@@ -142,6 +169,7 @@ export class NodeSteps {
       starts,
       requestCount,
     };
+    // The estimated size of the step's outcomes and of their entry in `Stimulus.steps`.
     this.bytes += 200;
     if (kind === 'crash') return silent(this.localOf(afterCrash(condition)), false);
     const { process } = this.node(node);
@@ -163,7 +191,9 @@ export class NodeSteps {
       this.needs.expect('now', 'incarnation', 'id');
       return silent(local, true);
     }
+    // The process may have caught the error that a placeholder threw.
     this.needs.check();
+    // Fast path for an ignored message, which needs no hashing.
     if (kind === 'deliver' && condition.state === state && outbox.list.length === 0)
       return silent(local, false);
     const externalRequest =
@@ -173,6 +203,10 @@ export class NodeSteps {
     );
   }
 
+  /**
+   * Converts a timer, request or delivery to the process's input. A message from a client to a member becomes a
+   * request. `from` is the timer's index for a timer, and the sender for a delivery.
+   */
   private inputOf(
     { kind, node, from, payload, low }: Stimulus,
     { requestCount }: LocalState,
@@ -183,7 +217,8 @@ export class NodeSteps {
     if (!isExternal && !(this.node(from).group === 'client' && this.node(node).group === 'member'))
       return { kind: 'receive', from, message: payload };
     // The id of a client's request is derived from its content, so that a duplicate does not create a new
-    // state by its id alone.
+    // state by its id alone. Such ids start at 2^32, above those of external requests, which are unique by
+    // node and count.
     const id = isExternal
       ? (this.placeholders.id ?? 1 + requestCount * nodes.length + node)
       : 2 ** 32 + (low >>> 0);
@@ -191,6 +226,7 @@ export class NodeSteps {
     return { kind: 'request', id, body: payload };
   }
 
+  /** Interns the condition and the messages of one ending of a step. A response to a client becomes a message. */
   private outcomeOf(
     before: LocalState,
     ending: Ending,
@@ -227,6 +263,7 @@ export class NodeSteps {
     };
   }
 
+  /** Returns the interned object for a node's condition. The fault model and `explore.within` are evaluated once, when it is new. */
   private localOf({ node, state, disk, timers, starts, requestCount }: NodeCondition): LocalState {
     const { digests } = this;
     const seen = combineDigests(node, digests.of(state));
@@ -243,6 +280,8 @@ export class NodeSteps {
       throw new SearchError(
         `explore.within must return true or false, and returned ${typeof isWithin} for ${name}`,
       );
+    // The estimated size of the object, plus one image and its digest for each permutation. `commit` has
+    // already counted the user's state and disk.
     this.bytes += 400 + 24 * this.symmetry.permutations.length;
     this.count += 1;
     const id = this.count;
@@ -266,12 +305,14 @@ export class NodeSteps {
     return this.symmetry.introduce(this.locals.add(local));
   }
 
+  /** Returns the interned stimulus. `from` is the sender of a message, or the index of a timer or request. */
   private stimulusOf(kind: Stimulus['kind'], node: NodeIndex, from: number, payload: unknown): Stimulus {
     const { digests } = this;
     const { low, high } = combineDigests(digests.of(kind), node, from, digests.of(payload));
     const known = this.stimuli.get(low, high);
     this.bytes += digests.commit(known === null);
     if (known !== null) return known;
+    // The estimated size of the object and its empty map. `commit` has already counted the payload.
     this.bytes += 600;
     const steps = new Map<number, readonly StepOutcome[]>();
     const stimulus = {
@@ -293,6 +334,7 @@ export class NodeSteps {
     return this.symmetry.introduce(this.stimuli.add(stimulus));
   }
 
+  /** Returns the interned clock reading for a time. */
   private momentAt(time: Micros): ClockReading {
     const { low, high } = combineDigests(-1, this.digests.of(time));
     const moment = this.moments.get(time) ?? { low, high, id: this.moments.size, time };

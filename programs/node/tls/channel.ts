@@ -7,6 +7,7 @@ import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
 /** The client's or server's side of a handshake. */
 export interface Negotiator {
+  /** Handles one complete handshake message from the peer. */
   receive(message: Handshake, channel: TlsChannel): void;
   /** Called with data from a peer that does not speak TLS. */
   handleNonTlsData(data: Buffer, channel: TlsChannel): void;
@@ -14,25 +15,45 @@ export interface Negotiator {
 
 const EMPTY_BUFFER = Buffer.alloc(0);
 
-/** Simulated TLS over a stream: handshake messages first, then the application data unencrypted. */
+/**
+ * Simulated TLS over a stream: handshake messages first, then the application data unencrypted.
+ *
+ * The two directions change from handshake to application data independently, and never change back:
+ *
+ * - Incoming bytes are buffered until `begin`, go to the negotiator as handshake messages until `open`, and
+ *   then go to the user, which is the TLS socket.
+ * - Outgoing application data is held back until `secure`, and then goes directly to the stream.
+ *
+ * The TLS socket calls `use` and then `begin`. The negotiator calls `send` for its messages, and completes the
+ * handshake with `deferFinished`, the socket's `onSecure` callback and `secure`, in this order. If the program
+ * destroys the socket in that callback, `secure` is skipped and the peer never gets the Finished message. If it
+ * writes or ends there, `secure` runs early, so that the Finished message precedes the data.
+ *
+ * The negotiator calls `open` once the peer's last handshake message has arrived. That is before `secure` on a
+ * server and on a client before TLS 1.3, and after `secure` on a TLS 1.3 client.
+ *
+ * `write`, `end` and `close` may be called at any stage. After `close`, the user is not notified of anything.
+ */
 export class TlsChannel implements Transport {
   private readonly stream: Duplex;
   /** This end's side of the handshake, or null until the handshake starts. */
   private negotiator: Negotiator | null = null;
+  /** The receiver of application data and stream events. Null before `use` and after `close`. */
   private user: ConnectionUser | null = null;
-  /** A partially received handshake message. */
+  /** The received bytes that have not been decoded as handshake messages. Unused once the channel is open. */
   private partialMessage: Buffer = EMPTY_BUFFER;
   /** Whether incoming bytes are application data rather than handshake messages. */
   private isOpen = false;
   /** Whether application data may be sent. */
   private isSecure = false;
+  /** Whether `end` has been called. Before the channel is secure, ending the stream is left to `secure`. */
   private isEnding = false;
   /**
    * The deferred function that sends this end's last handshake message. It runs before the first write at the
    * latest.
    */
   private deferredFinished: (() => void) | null = null;
-  /** Data written before the handshake completed. */
+  /** The data of the single write that may precede `secure`, or null. See {@link TlsChannel.write}. */
   private pendingWrite: Buffer | null = null;
 
   /** @param onLost called if the stream fails, or closes without having ended */
@@ -77,17 +98,18 @@ export class TlsChannel implements Transport {
     this.user = user;
   }
 
-  /** Starts the handshake. */
+  /** Passes incoming handshake messages to `negotiator` from now on. Bytes that came earlier follow in the next tick. */
   begin(negotiator: Negotiator): void {
     this.negotiator = negotiator;
     if (this.partialMessage.length > 0) process.nextTick(() => this.isOpen || this.receive(EMPTY_BUFFER));
   }
 
+  /** Sends a handshake message or an alert immediately, whether or not the channel is secure. */
   send(message: Handshake): void {
     this.stream.write(encodeHandshake(message));
   }
 
-  /** Defers the last handshake message. It is not sent if this end closes first. */
+  /** Stores the function that sends this end's Finished message, for `secure` to call. It is not called if this end closes first. */
   deferFinished(sendFinished: () => void): void {
     this.deferredFinished = sendFinished;
   }
@@ -109,6 +131,11 @@ export class TlsChannel implements Transport {
     this.isOpen = true;
   }
 
+  /**
+   * Sends application data, and returns whether there is room for more. Before the channel is secure, it stores
+   * the data and returns false. The caller must then not write again until `drained` is called, because a second
+   * write would replace the first. A socket obeys this rule, since a Writable has one `_write` in progress at most.
+   */
   write(given: Bytes): boolean {
     const data = typeof given === 'string' ? Buffer.from(given, 'latin1') : given;
     if (this.deferredFinished !== null) this.secure();

@@ -17,7 +17,21 @@ import { Timeline } from './timeline.tsx';
 
 const RUN_NAMES = { found: 'original run', shrunk: 'shrunk run' } as const;
 
-/** The root component of the HTML report. It holds the selected event, which all other components show. */
+/**
+ * The root component of the HTML report. It holds the selected event, which all other components show.
+ *
+ * `runs` is keyed by role: `found` is the original run, and `shrunk` is its minimized version, if there is one.
+ * Three variables each hold a role, and they can differ only if the report has both runs:
+ *
+ * - `main` is the run in the sequence diagram: the shrunk run if there is one. It never changes.
+ * - `selection.role` is the run of the selected event. The event details, the node table, the state tree, the
+ *   keyboard and the URL fragment all refer to this run.
+ * - `shown` is the run in the timeline and the search box. It equals `selection.role`, except on a page that
+ *   was opened without a selection in its URL, and after a click in the diagram.
+ *
+ * An event number is valid only within its own run, so the diagram and the timeline highlight the selected
+ * event only if their role equals `selection.role`. `waits` belong to the original run.
+ */
 export function App({
   runs,
   waits,
@@ -33,7 +47,9 @@ export function App({
   const [shown, setShown] = useState(() =>
     selectionIn(location.hash, runs) === null && runs.has('found') ? 'found' : selection.role,
   );
+  // The path of the field that is chosen in the state tree, or null.
   const [field, setField] = useState<readonly string[] | null>(null);
+  // The node that is chosen in the node table. Null stands for the node of the selected event.
   const [node, setNode] = useState<number | null>(null);
   const run = runs.get(selection.role);
   const timelineRun = runs.get(shown) ?? run;
@@ -42,6 +58,9 @@ export function App({
     return explained === undefined ? null : storyOf(explained);
   }, [runs, main]);
 
+  // Every change of the selection goes through this function, which clamps the event number and updates the
+  // URL. `follows` specifies whether the timeline switches to the event's run. Only the diagram passes false,
+  // so that a click there leaves the timeline as it is.
   const select = useCallback(
     (event: number, role = selection.role, follows = true) => {
       const last = runs.get(role)?.eventCount ?? 1;
@@ -75,6 +94,7 @@ export function App({
   );
 
   if (run === undefined || timelineRun === undefined) return <p>This report contains no run.</p>;
+  // The headline always gets the original run, whichever run is selected.
   const found = runs.get('found') ?? run;
   const runName = runs.size > 1 ? RUN_NAMES[run.run.role] : null;
   const details = <EventDetails run={run} runName={runName} event={selection.event} select={select} />;

@@ -11,14 +11,30 @@ import { sourceMapOf } from '../../../runtime/modules/source-maps.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import type { SandboxLaunch } from './sandbox.ts';
 
-/** A script may mix ESM and CommonJS, so each file gets the location variables of both. */
+/*
+ * Prepares a user's migration script to run in a real Node process, outside the simulation. Its code is
+ * compiled at two times:
+ *
+ * 1. Before the process starts, `bundleScript` bundles the script and the modules that it imports statically.
+ * 2. While the process runs, it may load further TypeScript files by computed names, which no bundler can
+ *    follow. `HOOKS` (in that process) requests each such file, and `serve` (in Lockstep's process) compiles it.
+ *
+ * `scriptLaunch` returns the command line that connects the two sides.
+ */
+
+/** The properties of `import.meta` that hold a file's location. */
 const LOCATION = ['url', 'filename', 'dirname'] as const;
+/**
+ * Replaces the location variables of ESM and CommonJS, which a script may mix, with constants that `sources`
+ * declares in each file. Otherwise every bundled file would see the location of the bundle.
+ */
 const DEFINED = {
   ...Object.fromEntries(LOCATION.map((name) => [`import.meta.${name}`, `lockstep_${name}`])),
   __filename: 'lockstep_filename',
   __dirname: 'lockstep_dirname',
 };
 
+/** The first line of ESM output. It defines `require`, which bundled CommonJS code needs. */
 const REQUIRE =
   "import { createRequire as lockstep_r } from 'node:module'; const require = lockstep_r(import.meta.url);";
 
@@ -58,6 +74,7 @@ function sources(): Plugin {
   };
 }
 
+/** Marks the calls of `build.resolve` that `separateFiles` makes itself, which would otherwise recurse. */
 const RESOLVING = Symbol('resolving');
 
 /** An esbuild plugin that keeps imported modules external, under paths that Node can resolve. */
@@ -73,6 +90,10 @@ const separateFiles: Plugin = {
   },
 };
 
+/**
+ * Compiles a file with esbuild, and returns the code with an inline source map. Imported files are bundled
+ * unless a plugin keeps them external. Nothing is written to disk.
+ */
 async function compile(file: string, format: 'esm' | 'cjs', plugins: readonly Plugin[]): Promise<string> {
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
@@ -111,8 +132,15 @@ export function bundleScript(file: string): Promise<string> {
 }
 
 /**
- * Runs in the script's process, as a preload and as ESM hooks: TypeScript that is loaded by a computed name, as with TypeORM's globs, is
- * compiled by Lockstep. Each of the two threads has a channel, with one line of JSON per request and response.
+ * The source of a module that runs in the script's process. It has Lockstep compile the TypeScript files that
+ * are loaded by computed names, as with TypeORM's globs.
+ *
+ * Node loads the module twice: on the main thread, where `install` handles `require`, and on the thread for ESM
+ * hooks, where `load` handles `import`. Each thread has its own pipe to Lockstep, so that neither reads the
+ * other's response: file descriptor 3 for `require`, and 4 for `import`. The sandbox opens both.
+ *
+ * A request is one line of JSON, `{ file, format }`. The thread then blocks until it has read the response,
+ * `{ code }` or `{ error }`, up to its newline (byte 10).
  */
 const HOOKS = `
 import { readSync, writeSync } from 'node:fs';
@@ -146,7 +174,9 @@ export function install() {
 }
 `;
 
+/** Responds to the compile requests that `HOOKS` sends over one of its two pipes. */
 function serve(channel: Duplex): void {
+  // The script's process may exit or be killed at any time, which breaks the pipe.
   channel.on('error', () => {});
   createInterface({ input: channel })
     .on('error', () => {})
@@ -167,7 +197,8 @@ function serve(channel: Duplex): void {
 export function scriptLaunch(bundle: string, folder: string): Pick<SandboxLaunch, 'argv' | 'serve'> {
   const [hooks, start] = [join(folder, 'hooks.mjs'), join(folder, 'start.mjs')];
   writeFileSync(hooks, HOOKS);
-  // Child processes have no channel, so they must not inherit the preload.
+  // `child_process.fork` passes `process.execArgv` on, but not descriptors 3 and 4, so the hooks would fail in
+  // a child. `execArgv.pop()` removes the `--import` flag, which must therefore be the last flag in `argv`.
   writeFileSync(start, "import { install } from './hooks.mjs'; process.execArgv.pop(); install();");
   return {
     argv: [process.execPath, '--enable-source-maps', `--import=${pathToFileURL(start).href}`, bundle],
