@@ -35,28 +35,31 @@ describe('the stored differences between persistent states', () => {
     ['dynamic-membership', 'compacted'],
     ['lost-disks', 'wiped'],
     ['contested-logs', 'truncated'],
-  ] as const)('reproduce every persistent state of a run of %s', (scenario, least) => {
-    const read = new Map<number, ControllerDurable>();
-    const seen = { wiped: 0, truncated: 0, compacted: 0, images: 0 };
-    watch(scenario, 1, {
-      onDurable(node, before, durable) {
-        const after = asController(durable);
-        const known = read.get(node);
-        if (known !== undefined && before === undefined) seen.wiped += 1;
-        const last = known === undefined || before === undefined ? null : asController(before);
-        const change = fromExactJson(toExactJson(durableChanges.between(last, after)));
-        const image = durableChanges.applyChange(last === null ? null : (known ?? null), change);
-        read.set(node, image);
-        expect(image).toEqual(withoutRest(after));
-        seen.images += 1;
-        if (last === null) return;
-        if (lastIndexOf(after) < lastIndexOf(last)) seen.truncated += 1;
-        if (after.raft.log.baseIndex > last.raft.log.baseIndex) seen.compacted += 1;
-      },
-    });
-    expect(seen.images).toBeGreaterThan(50);
-    expect(seen[least]).toBeGreaterThan(0);
-  });
+  ] as const)(
+    'reproduce every state that controllers save during a run of the scenario %s',
+    (scenario, least) => {
+      const read = new Map<number, ControllerDurable>();
+      const seen = { wiped: 0, truncated: 0, compacted: 0, images: 0 };
+      watch(scenario, 1, {
+        onDurable(node, before, durable) {
+          const after = asController(durable);
+          const known = read.get(node);
+          if (known !== undefined && before === undefined) seen.wiped += 1;
+          const last = known === undefined || before === undefined ? null : asController(before);
+          const change = fromExactJson(toExactJson(durableChanges.between(last, after)));
+          const image = durableChanges.applyChange(last === null ? null : (known ?? null), change);
+          read.set(node, image);
+          expect(image).toEqual(withoutRest(after));
+          seen.images += 1;
+          if (last === null) return;
+          if (lastIndexOf(after) < lastIndexOf(last)) seen.truncated += 1;
+          if (after.raft.log.baseIndex > last.raft.log.baseIndex) seen.compacted += 1;
+        },
+      });
+      expect(seen.images).toBeGreaterThan(50);
+      expect(seen[least]).toBeGreaterThan(0);
+    },
+  );
 });
 
 describe('exact JSON', () => {

@@ -66,8 +66,8 @@ export async function recoverController(
 }
 
 /**
- * Returns the replicated state after the whole log. It runs the node as the only voter, which applies its log
- * when its election timer fires.
+ * Returns the replicated state that results from applying every entry of a recovered node's log. To get it,
+ * this starts Raft in memory with the node as the only voter, and fires its election timer.
  */
 function replicaOf(durable: Durable<Replicated>, self: NodeIndex, options: RaftOptions): Replica<Replicated> {
   const process = raft({ ...options, applyDelay: 0 }, replicatedMachine);

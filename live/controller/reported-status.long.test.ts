@@ -81,7 +81,7 @@ it.each([
   [-TWO_YEARS, 'across a restart'],
   [-TWO_YEARS, 'across a restart without the file of its clock'],
 ] as const)(
-  'a controller whose wall clock jumps by %i days %s still detects dead members',
+  'a controller still detects dead members after its wall clock has jumped by %i days %s',
   async (days, when) => {
     await simulate(1, async (world) => {
       const { leader, follower, other } = await found(world);

@@ -78,8 +78,8 @@ const SEARCH_EVERY_MS = 100;
 const BACKUP_MS = 10_000;
 
 /**
- * The node id of a virtual lookup service, which gives discovery the controllers that are connected to this
- * machine. No real controller has this id.
+ * The node id to which the controller's discovery sends its lookups of other controllers. No real controller
+ * has this id: the lookups are answered locally, with the peers that are currently connected.
  */
 const DIRECTORY: NodeIndex = 0;
 
@@ -336,7 +336,10 @@ export class RunningController {
     return this.known.has(id) || members.some((member) => member.id === nodeNumber(id));
   }
 
-  /** Passes connected peers to the controller's discovery, as the result of a lookup. */
+  /**
+   * Reports the connected peers to the controller's discovery protocol, in a message that looks like the
+   * response to a lookup of other controllers.
+   */
   private announcePeers(peers: readonly ConnectedPeer[]): void {
     const { trustDomain: deployment } = this.identity;
     const contacts = peers.map(({ node, address }): Hint => ({ node, address, deployment }));

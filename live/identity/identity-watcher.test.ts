@@ -61,15 +61,18 @@ it.each<[string, Parameters<typeof write>[0], RegExp]>([
   ['a certificate of tomorrow', issued(first, days(1, 90)), /is only valid from/],
   ['a certificate of an unknown authority', issued(second), /no authority in/],
   ['another authority of the same name', { ca: authorityOf('first').cert }, /no authority in/],
-])('keeps the old identity and logs one warning when the files have %s', async (_, texts, reason) => {
-  await write(texts);
-  await watched.read();
-  expect(renewals).toEqual([]);
-  expect(lines).toEqual([expect.stringMatching(/^WARNING the previous certificates stay in use/)]);
-  expect(lines[0]).toMatch(reason);
-});
+])(
+  'the identity watcher keeps the old certificates and logs one warning when the new files have %s',
+  async (_, texts, reason) => {
+    await write(texts);
+    await watched.read();
+    expect(renewals).toEqual([]);
+    expect(lines).toEqual([expect.stringMatching(/^WARNING the previous certificates stay in use/)]);
+    expect(lines[0]).toMatch(reason);
+  },
+);
 
-it('follows the three steps of a CA rotation', async () => {
+it('the identity watcher follows a CA rotation: the new CA is added, the certificate is replaced, and the old CA is removed', async () => {
   const next = issued(second);
   await watched.read();
   await write({ ca: `${first.cert}--- from next year on ---\n${second.cert}` });

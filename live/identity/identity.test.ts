@@ -29,17 +29,20 @@ it.each([
   ['controller/ctrl2', true],
   ['client', false],
   ['operator/eva/1', false],
-])('the certificate of %s counts as an operator’s: %s', (name, is) => {
+])('isOperator, given a certificate with the SPIFFE path %s, returns %s', (name, is) => {
   const certificate = { subjectAltName: `DNS:localhost, URI:spiffe://example.org/${name}` };
   expect(isOperator(certificate, 'example.org')).toBe(is);
   expect(isOperator(certificate, 'example.com')).toBe(false);
 });
 
 describe("the node id derived from a controller's name", () => {
-  it.each(['ctrl', 'controller-', 'eu-west-1-ctrl'])('is different for %s1 to %s99', (name) => {
-    const numbers = new Set(Array.from({ length: 99 }, (_, id) => nodeNumber(`${name}${id + 1}`)));
-    expect(numbers.size).toBe(99);
-    expect(Math.min(...numbers)).toBeGreaterThan(0);
-    expect(Math.max(...numbers)).toBeLessThanOrEqual(4093);
-  });
+  it.each(['ctrl', 'controller-', 'eu-west-1-ctrl'])(
+    'differs for all 99 names that consist of the prefix %s and a number from 1 to 99',
+    (name) => {
+      const numbers = new Set(Array.from({ length: 99 }, (_, id) => nodeNumber(`${name}${id + 1}`)));
+      expect(numbers.size).toBe(99);
+      expect(Math.min(...numbers)).toBeGreaterThan(0);
+      expect(Math.max(...numbers)).toBeLessThanOrEqual(4093);
+    },
+  );
 });

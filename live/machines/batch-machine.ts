@@ -12,7 +12,8 @@ export interface Batched<M extends MachineTypes> {
   readonly State: unknown;
   readonly Command: readonly M['Command'][];
   /**
-   * One outcome per command, or null if the commands were applied during a catch-up, which keeps no results.
+   * One outcome per command of the batch. It is null if the member had already fetched these commands from
+   * the leader and applied them ahead of Raft, in which case their results were not kept.
    */
   readonly Result: readonly Outcome<M['Result']>[] | null;
   readonly Query: readonly M['Query'][];

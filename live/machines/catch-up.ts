@@ -4,9 +4,9 @@ import type { NodeIndex } from '../../sim/index.ts';
 import type { HostPort, SnapshotOffer } from './machine-host.ts';
 
 /**
- * Fetches part of the state that a snapshot offer refers to. Resolves with null while the state is
- * incomplete, and then with a function that returns the state for Raft. It stops early when `isOver` returns
- * true.
+ * Fetches one part of the state that a leader's snapshot offer (an InstallSnapshot request) refers to.
+ * Resolves with null while the state is incomplete, and then with a function that returns the state for Raft.
+ * It stops early when `isOver` returns true.
  */
 export type CatchUpStep<M extends MachineTypes> = (
   from: NodeIndex,
@@ -80,8 +80,9 @@ export class CatchUp<M extends MachineTypes> {
   }
 
   /**
-   * Returns whether Raft would install the offered snapshot. Other offers need no response, because the
-   * leader learns enough from heartbeat responses.
+   * Returns whether Raft would install the snapshot of an InstallSnapshot request: the request is current and
+   * addressed to this member, and the snapshot is ahead of its commit index. Other requests need no response,
+   * because the leader learns enough from heartbeat responses.
    */
   private isNeeded({ term, to, snapshot }: SnapshotOffer<M>): boolean {
     const { durable, commit } = this.port.raft();

@@ -19,10 +19,11 @@ export interface MachineHost<M extends MachineTypes> {
   /** The size of the applied log entries, in bytes, above which the log is compacted. */
   readonly logBytes: number;
   /**
-   * Opens the machine's state, and must be called first. `saved` holds the state in the member's last saved
-   * snapshot, or is null if it has saved none.
+   * Opens the state machine's stored state, and must be called before any other method. `saved` holds the
+   * state in the member's last saved snapshot, or is null if it has saved none.
    *
-   * @throws {StateFileError} if the saved state is damaged, or belongs to the other kind of machine
+   * @throws {StateFileError} if the saved state is damaged, or was written by a streaming machine while this
+   *   one is plain, or vice versa
    */
   open(folder: string, saved: { readonly state: unknown } | null): Promise<void>;
   /**
@@ -39,7 +40,8 @@ export interface MachineHost<M extends MachineTypes> {
   /** Responds to another member's fetch request. */
   serve(from: NodeIndex, request: unknown): Promise<unknown>;
   /**
-   * Returns the content of a backup. `head` holds Raft's persistent state, whose snapshot contains `state`.
+   * Returns the content of a backup file. `head` is the beginning of that file, already encoded, with Raft's
+   * snapshot and log. `state` is the machine state in that snapshot; any data that it refers to is appended.
    */
   backup(head: Buffer, state: unknown): Buffer | AsyncIterable<Buffer>;
   /** Discards any partly fetched state, which may belong to a cluster that has been replaced. */
@@ -71,6 +73,9 @@ export const PART_BYTES = 512 * 1024;
 /** How long data that another member is fetching is retained after its last request, in milliseconds. */
 export const HOLD_MS = 60_000;
 
-/** The reason with which a member halts when it is offered a snapshot of the other kind of machine. */
+/**
+ * The reason with which a member halts when it runs a plain state machine and the leader sends it a snapshot
+ * of a streaming machine, or vice versa.
+ */
 export const MIXED_MACHINES =
   'one member has a plain machine and another a streaming one: all members of a cluster need the same kind';

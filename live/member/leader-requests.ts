@@ -57,8 +57,8 @@ export class LeaderRequests<M extends MachineTypes> {
   }
 
   /**
-   * Sends a request to the leader, and retries until there is a final response. If `progress` ends first,
-   * resolves with null, or with the last refusal if that was `NOT_CAUGHT_UP`.
+   * Sends a request to the leader, and retries until it is served or refused for good. If `progress.isOver()`
+   * becomes true first, resolves with null, or with the last refusal if that was `NOT_CAUGHT_UP`.
    */
   async request(body: RaftRequest<M>, progress: BatchProgress): Promise<RaftResponse<M> | null> {
     let timeout = INITIAL_TIMEOUT_MS;

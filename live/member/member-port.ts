@@ -25,7 +25,7 @@ import type { BlankMember, MemberDurable, MemberTypes } from './member-types.ts'
 export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, BootstrapOutbox {
   private readonly out: Outbox<MemberTypes<M>>;
   private readonly bootstrapTimer: number;
-  /** The last saved state, or null until a blank member has saved for the first time. */
+  /** The member's last saved persistent state, or null if it is new and has not saved any yet. */
   private image: MemberDurable<M> | null;
   private initialConfig: InitialConfiguration | null = null;
 
@@ -62,12 +62,15 @@ export class MemberPort<M extends MachineTypes> implements RaftOutbox<M>, Bootst
     this.initialConfig = initialConfig;
   }
 
-  /** Does nothing. A blank member announces itself periodically, and the leader then adds it. */
+  /**
+   * Does nothing, because a member need not request to join. As long as it belongs to no cluster, it
+   * announces itself periodically, and the leader then adds it.
+   */
   joinBootstrappedCluster(): void {}
 
   /**
-   * Returns and clears the initial configuration that bootstrap has chosen with this member in it, or returns
-   * null if there is none.
+   * Returns and clears the initial cluster configuration on which the bootstrap protocol has just agreed.
+   * Returns null if no configuration that includes this member is pending.
    */
   takeInitialConfiguration(): InitialConfiguration | null {
     const { initialConfig } = this;

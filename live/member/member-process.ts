@@ -25,7 +25,10 @@ import type { BlankMember, MemberState, MemberTypes } from './member-types.ts';
 /** The minimum and maximum delay between two bootstrap attempts. */
 const RETRY = { min: 100 * MILLISECOND, max: 2 * SECOND };
 
-/** The range of intervals at which a blank member announces itself. */
+/**
+ * The minimum and maximum interval at which a member that belongs to no cluster announces itself to the
+ * others.
+ */
 const PRESENCE = [200 * MILLISECOND, 400 * MILLISECOND] as const;
 
 /** The settings on which all members must agree before a cluster exists. */
@@ -41,9 +44,9 @@ type Out<M extends MachineTypes> = Outbox<MemberTypes<M>>;
 
 /**
  * A Raft member whose cluster forms automatically. Once all initial members are present, they bootstrap the
- * cluster with the controllers' bootstrap protocol. After that, the leader adds each blank member that
- * announces itself. A member whose disk was lost is blank too. Its earlier incarnation is removed first,
- * because it can never return.
+ * cluster with the controllers' bootstrap protocol. After that, the leader adds each *blank* member, which is
+ * one that belongs to no cluster and announces itself. A member whose disk was lost is blank too. Its earlier
+ * incarnation is removed first, because it can never return.
  */
 export class MemberProcess<M extends MachineTypes> implements Process<MemberTypes<M>> {
   readonly timers: readonly string[];
@@ -113,8 +116,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   }
 
   /**
-   * Handles the announcement of a blank member, which either bootstraps a cluster with this member or is to
-   * be added to this member's cluster.
+   * Handles another member's announcement that it belongs to no cluster. The sender then either bootstraps a
+   * cluster together with this member, or is to be added to this member's cluster.
    */
   private onBlank(
     state: MemberState<M>,

@@ -58,6 +58,9 @@ export interface MemberDurable<M extends MachineTypes> {
 export interface MemberState<M extends MachineTypes> {
   readonly raft: RaftState<M>;
   readonly bootstrap: BootstrapState;
-  /** The other nodes that have announced themselves as blank, except learners. */
+  /**
+   * The other nodes that have announced that they belong to no cluster, except those that want to join as
+   * learners.
+   */
   readonly blank: readonly InitialMember[];
 }

@@ -38,7 +38,7 @@ async function losePower(world: World, name: string): Promise<void> {
 }
 
 it.each([1, 2, 3, 4, 5, 6])(
-  'a recovery survives power losses and the return of an old majority that was cut off: %i',
+  "a cluster recovered from one member survives power losses and the return of the old cluster's partitioned majority (seed %i)",
   async (seed) => {
     await simulate(seed, async (world) => {
       await found(world);
@@ -76,34 +76,37 @@ it.each([1, 2, 3, 4, 5, 6])(
   },
 );
 
-it.each([1, 2])('the CA is rotated while the members run, without an election: %i', async (seed) => {
-  await simulate(seed, async (world) => {
-    await found(world);
-    const leaders = NAMES.map((name) => seenAt(world, name).leaders);
-    const next = authorityOf('second');
-    const write = async (name: string, file: string, text: string): Promise<void> => {
-      await world.call(name, 'write', file, text);
-      await world.sleep('3s');
-      await world.call(name, 'propose', file);
-    };
-    for (const name of NAMES) await write(name, 'ca.pem', authority.cert + next.cert);
-    for (const name of NAMES) {
-      const { cert, key } = certificateOf(name, next);
-      await write(name, 'own.pem', cert);
-      await write(name, 'own.key', key);
-    }
-    for (const name of NAMES) await write(name, 'ca.pem', next.cert);
-    expect(NAMES.map((name) => seenAt(world, name).leaders)).toEqual(leaders);
-    expect(world.logs('a').join()).toMatch(
-      /stay in use: own.pem and own.key are not a matching certificate and key/,
-    );
+it.each([1, 2])(
+  'the CA can be rotated while the members run, without causing an election (seed %i)',
+  async (seed) => {
+    await simulate(seed, async (world) => {
+      await found(world);
+      const leaders = NAMES.map((name) => seenAt(world, name).leaders);
+      const next = authorityOf('second');
+      const write = async (name: string, file: string, text: string): Promise<void> => {
+        await world.call(name, 'write', file, text);
+        await world.sleep('3s');
+        await world.call(name, 'propose', file);
+      };
+      for (const name of NAMES) await write(name, 'ca.pem', authority.cert + next.cert);
+      for (const name of NAMES) {
+        const { cert, key } = certificateOf(name, next);
+        await write(name, 'own.pem', cert);
+        await write(name, 'own.key', key);
+      }
+      for (const name of NAMES) await write(name, 'ca.pem', next.cert);
+      expect(NAMES.map((name) => seenAt(world, name).leaders)).toEqual(leaders);
+      expect(world.logs('a').join()).toMatch(
+        /stay in use: own.pem and own.key are not a matching certificate and key/,
+      );
 
-    // This member trusts only the new CA, and the others have not been restarted.
-    await losePower(world, 'c');
-    await world.call('c', 'start');
-    expect(await world.call('c', 'read')).toHaveLength(13);
-  });
-});
+      // This member trusts only the new CA, and the others have not been restarted.
+      await losePower(world, 'c');
+      await world.call('c', 'start');
+      expect(await world.call('c', 'read')).toHaveLength(13);
+    });
+  },
+);
 
 it('a member whose CA is no longer trusted loses its connections', async () => {
   await simulate(1, async (world) => {

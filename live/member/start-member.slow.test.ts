@@ -142,13 +142,16 @@ it.each<[string, (settings: MemberSettings<Sum>) => object, RegExp]>([
   ['a Map', () => ({ machine: { ...sum, initial: new Map() } }), /has to be plain JSON data/],
   ['unsound options', () => ({ raft: { heartbeatTimeout: 1 } }), /raft: .* must be/],
   ['a file as folder', ({ identity }) => ({ folder: identity.cert }), /ENOTDIR|EEXIST/],
-])('a member does not start with %s', async (_, change, message) => {
-  const settings = settingsOf('a');
-  await expect(startMember({ ...settings, ...change(settings) })).rejects.toMatchObject({
-    code: 'CANNOT_START',
-    message: expect.stringMatching(message) as string,
-  });
-});
+])(
+  'startMember fails with CANNOT_START and names the cause when its settings are invalid: %s',
+  async (_, change, message) => {
+    const settings = settingsOf('a');
+    await expect(startMember({ ...settings, ...change(settings) })).rejects.toMatchObject({
+      code: 'CANNOT_START',
+      message: expect.stringMatching(message) as string,
+    });
+  },
+);
 
 it("a member logs that another member's settings list different members", async () => {
   const lines: string[] = [];

@@ -111,18 +111,21 @@ it.each<[string, Special, RegExp]>([
   ['in another trust domain', { trustDomain: 'theirs' }, /is in another trust domain than/],
   ['with the same id', { id: 'ctrl1' }, /it is ctrl1 as well/],
   ['with the same number', { id: 'c8q' }, /has the same number as/],
-])('refuses a controller %s, whichever end dials', async (_, { id = 'ctrl2', ...settings }, reason) => {
-  for (const dialler of ['own', 'other']) {
-    const own = await listening('ctrl1');
-    const other = await listening(id, settings);
-    if (dialler === 'own') own.network.reach(other.address);
-    else other.network.reach(own.address);
-    await soon(() => {
-      expect([...own.lines, ...other.lines].join('\n')).toMatch(reason);
-    });
-    expect([...own.connected, ...own.messages]).toEqual([]);
-  }
-});
+])(
+  'the peer network refuses a controller %s, whichever end opens the connection',
+  async (_, { id = 'ctrl2', ...settings }, reason) => {
+    for (const dialler of ['own', 'other']) {
+      const own = await listening('ctrl1');
+      const other = await listening(id, settings);
+      if (dialler === 'own') own.network.reach(other.address);
+      else other.network.reach(own.address);
+      await soon(() => {
+        expect([...own.lines, ...other.lines].join('\n')).toMatch(reason);
+      });
+      expect([...own.connected, ...own.messages]).toEqual([]);
+    }
+  },
+);
 
 it("closes at once, even while a connection's TLS handshake is incomplete", async () => {
   const { network, address } = await listening('ctrl1');

@@ -24,13 +24,14 @@ export interface ConnectedPeer {
 /** The callbacks of a {@link PeerNetwork}. */
 export interface PeerEvents {
   /**
-   * Returns the generation of this node's cluster and whether the node is blank. While that is unknown, it
-   * returns null and every new connection is closed.
+   * Returns this node's cluster generation, which identifies the recovery or restore that created its
+   * cluster, and whether the node belongs to no cluster yet (`isBlank`). While that is unknown, it returns
+   * null and every new connection is closed.
    */
   clusterIdentity(): Required<Omit<Hello, 'address'>> | null;
   /**
-   * Called when a peer belongs to a later generation. This node then adopts that generation, halts, or waits
-   * to be notified again.
+   * Called when a peer belongs to a cluster that a later recovery or restore has created, which replaces this
+   * node's cluster. This node then switches to that cluster generation, halts, or waits to be notified again.
    */
   onLaterGeneration(generation: Generation): void;
   connected(peer: ConnectedPeer): void;
@@ -61,9 +62,11 @@ export class PeerNetwork {
   private readonly events: PeerEvents;
   private readonly server: Server;
   private readonly dialer: Dialer;
-  /** The admitted links to each node, with the newest last. */
+  /**
+   * For each peer, the connections on which its hello has been received and accepted, with the newest last.
+   */
   private readonly links = new Map<NodeIndex, readonly PeerLink[]>();
-  /** All open links, including those that have not been admitted. */
+  /** All open peer connections, including those on which no hello has been accepted yet. */
   private readonly open = new Set<PeerLink>();
   /** All sockets, including those whose TLS handshake is incomplete. */
   private readonly sockets = new Set<Socket>();
@@ -216,8 +219,9 @@ export class PeerNetwork {
   }
 
   /**
-   * Returns whether a peer belongs to the same cluster generation. If they differ, the node of the earlier
-   * generation closes the connection, which ensures that it has received the other's hello.
+   * Returns whether a peer belongs to the same cluster generation as this node, that is, whether both descend
+   * from the same recovery or restore, if any. If they differ, the node of the earlier generation closes the
+   * connection, which ensures that it has received the other's hello.
    */
   private hasSameGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
     const own = this.events.clusterIdentity()?.generation ?? null;

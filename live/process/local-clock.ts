@@ -3,15 +3,18 @@ import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import type { Micros } from '../../sim/index.ts';
 
-/** The maximum amount, in microseconds, by which the clock can be ahead of the value in its file. */
+/**
+ * The maximum amount, in microseconds, by which the local clock can be ahead of the reading last saved in its
+ * file. After a restart, the clock resumes at least this far beyond the saved reading, so it never goes back.
+ */
 const LEAD: Micros = 10_000_000;
 
 /** The interval at which the clock's file is rewritten, in milliseconds. It is half of `LEAD`. */
 const RENEWAL_MS = 5_000;
 
 /**
- * The smallest change of the wall clock, in microseconds, that moves the epoch and thereby the printed
- * timestamps.
+ * The smallest jump of the wall clock, in microseconds, after which the offset between the local clock and
+ * the wall clock is recomputed. Printed timestamps follow that offset.
  */
 const JUMP: Micros = 1_000_000;
 

@@ -26,8 +26,8 @@ type Effect<T extends ProcessTypes> = { readonly image: T['Durable'] } | (() => 
 interface QueuedInput<T extends ProcessTypes> {
   readonly input: Input<T>;
   /**
-   * For a timer input, the timer's generation when it was set. It identifies timers that were set again or
-   * cleared since.
+   * For the firing of a timer, how many times that timer had been set or cleared when it was armed. If the
+   * count has changed since, the firing is stale and is ignored.
    */
   readonly generation: number;
 }
@@ -198,8 +198,9 @@ export class ProcessRuntime<T extends ProcessTypes> {
   }
 
   /**
-   * Performs the pending effects up to the first save, and the rest once the last state is durable. Returns
-   * whether all of them are done.
+   * Performs the pending effects of steps (sends, responses, timers) in order, until one of them is a save.
+   * The remaining effects are then postponed until that save, merged with any later ones, is durable. Returns
+   * whether all effects have been performed.
    */
   private perform(): boolean {
     const effects = this.effects;
@@ -215,7 +216,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return true;
   }
 
-  /** Saves the last persistent state among these effects, and then continues with the other effects. */
+  /**
+   * Writes only the last of the persistent states that `effects` ask to save. Once it is durable, performs
+   * the effects that are not saves, in order.
+   */
   private save(effects: readonly Effect<T>[]): void {
     const others: Effect<T>[] = [];
     let last: { readonly image: T['Durable'] } | undefined;

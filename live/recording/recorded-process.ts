@@ -10,7 +10,7 @@ export interface Recording<T extends ProcessTypes> {
   readonly settings: unknown;
   readonly code: string;
   readonly changes: ImageChanges<T['Durable']>;
-  /** See {@link RecordedStart.epoch}. */
+  /** Returns the wall-clock time at which the process's clock read 0, in microseconds since 1970. */
   readonly epoch: () => Micros;
   /** Writes a step. It is called after each step, before any of the step's effects is performed. */
   write(step: RecordedStep): void;

@@ -24,7 +24,10 @@ export interface StepDifference {
  * ones.
  */
 export class RecordingReplay {
-  /** The digest of the code that made the most recent start in the recording. */
+  /**
+   * The digest of the Lockstep code that wrote the recording, as stored with the most recently replayed
+   * process start.
+   */
   code = '';
   private process: Process<ControllerTypes> | null = null;
   private state: ControllerTypes['State'] | undefined;

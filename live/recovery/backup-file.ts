@@ -9,7 +9,10 @@ import { recordOf, recordsIn, textOf } from '../storage/records.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
 import type { Generation } from './generation.ts';
 
-/** The latest version of the backup format. Only backups of streaming machines need it. */
+/**
+ * The latest version of the backup format. It is written only for streaming machines; all other backups have
+ * version 1.
+ */
 const VERSION = 2;
 
 /**

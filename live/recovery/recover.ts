@@ -34,7 +34,10 @@ export interface RecoveredNode<M extends MachineTypes, Image extends { readonly 
 /** The source of a recovered cluster's data: the node's own state, or a backup. */
 interface Source<M extends MachineTypes> {
   readonly raft: Durable<M>;
-  /** The generations that the new one replaces. */
+  /**
+   * The cluster generations (earlier recoveries) that are named in the node's state or the backup. The
+   * recovered cluster gets a generation later than all of them.
+   */
   readonly known: readonly (Generation | null)[];
   readonly name: string;
   /** Sentences for the operator that describe which data may be lost. */

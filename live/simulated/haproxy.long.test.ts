@@ -17,7 +17,7 @@ const client = program('./testing/balanced-client.ts');
 const MAX_SECONDS = 30;
 
 it.each(Array.from({ length: 50 }, (_, at) => at + 1))(
-  'a real HAProxy routes to the successor of a crashed leader (S3.3), seed %i',
+  'a real HAProxy routes requests to the new leader after the old one has crashed (requirement S3.3, seed %i)',
   (seed) =>
     simulate(seed, async (world) => {
       for (const [name, controller] of controllers) await world.start(name, controller);

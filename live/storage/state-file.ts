@@ -82,8 +82,8 @@ export class StateFile<Image> {
   }
 
   /**
-   * Assigns the next saved state to this generation, so that both become durable together. No save may be in
-   * progress.
+   * Changes the cluster generation (the recovery from which the cluster descends) in the file's header. The
+   * change is written with the next save, so that both become durable together. No save may be in progress.
    */
   adopt(generation: Generation): void {
     this.ownGeneration = generation;

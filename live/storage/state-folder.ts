@@ -12,7 +12,10 @@ import type { ImageChanges } from './state-format.ts';
 /** The exclusive upper bound of incarnation numbers (see `core/controller/joining/incarnation.ts`). */
 export const INCARNATIONS = 2 ** 40;
 
-/** The name of the marker file that records the generation which has replaced this folder's cluster. */
+/**
+ * The name of the marker file that is written into a data directory once its node has learned that a recovery
+ * has replaced its cluster. The file identifies that recovery.
+ */
 const SUCCESSOR_FILE = 'replaced';
 
 /** Describes how one kind of node, a controller or a member, stores its persistent state. */
@@ -87,8 +90,9 @@ export class StateFolder<Image> {
   }
 
   /**
-   * Handles a peer of a later generation. A blank node adopts that generation, unless its process is still
-   * handling earlier messages. Any other node halts, and cannot start from this folder again.
+   * Handles contact with a peer whose cluster was created by a later recovery, `successor`. A node that
+   * belongs to no cluster switches to that generation, unless its process is still handling earlier messages.
+   * Any other node halts, and cannot start from this folder again.
    */
   onLaterGeneration(
     successor: Generation,

@@ -135,11 +135,14 @@ it.each([
   ['with a key that there cannot be', 404, '/store/10000', {}],
   ['with a method that means nothing', 405, '/store/1', { method: 'DELETE' }],
   ['with a path that is not a path', 404, '/store//', {}],
-] as const)('refuses a request %s', async (_, status, path, asking) => {
-  lastRequest = null;
-  expect(await client.send(port(), path, asking)).toMatchObject({ status, json: { error: {} } });
-  expect(lastRequest).toBeNull();
-});
+] as const)(
+  'the API responds with an HTTP error, without involving the controller, to a request %s',
+  async (_, status, path, asking) => {
+    lastRequest = null;
+    expect(await client.send(port(), path, asking)).toMatchObject({ status, json: { error: {} } });
+    expect(lastRequest).toBeNull();
+  },
+);
 
 it('keeps serving after a client disconnects in mid-request, or the controller returns an unexpected response', async () => {
   const socket = connect({ port: port(), host: 'localhost', ...client.identity });

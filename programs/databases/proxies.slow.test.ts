@@ -51,7 +51,7 @@ it.each([
   [pgbouncer({ to: 'db', settings: { no_such: 1 } }), /does not start: .*no_such/],
   [postgres({ replicaOf: 'bd' }), "replicaOf is 'bd'"],
 ])(
-  'reports configuration mistake %# as an error in the system definition, not as a crash',
+  "reports a mistake in a server's options, such as an unknown node name, as an error in the system definition and not as a crash (case %#)",
   async (server, message) => {
     const system = defineSystem({ nodes: { db: program('./testing/web.mjs'), server }, faults: [] });
     const run = runSystem(system, 1);

@@ -10,8 +10,9 @@ import { MACHINE_FOLDER, newId } from './stored-state-ref.ts';
 import type { StreamingMachineTypes } from './streaming-machine.ts';
 
 /**
- * Yields the backup records of a streaming machine's state at a position: a snapshot's position, that
- * snapshot with its `END` record, the commands since, and a final `END`.
+ * Yields the records with which a backup file stores a streaming machine's state as it was after `position`
+ * command batches. They are, in order: the position of the latest usable snapshot, that snapshot's records
+ * including its `END` marker, the command batches since then, and a final `END` marker.
  */
 export async function* backupRecords<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,

@@ -11,10 +11,13 @@ import type { StreamingMachineTypes } from './streaming-machine.ts';
 
 /** A fetch request for part of another member's copy of a streaming machine's state. */
 export type CopyRequest =
-  /** Requests the description of the snapshot from which a position can be reached. */
+  /**
+   * Requests the id and size of the latest snapshot file that was taken at or before `position`, which counts
+   * applied command batches.
+   */
   | { readonly what: 'snapshot'; readonly position: number }
   | { readonly what: 'part'; readonly position: number; readonly id: string; readonly offset: number }
-  /** Requests the batches of commands that follow a position. */
+  /** Requests the command batches that the other member applied after its first `position` batches. */
   | { readonly what: 'batches'; readonly position: number };
 
 /** Sends a fetch request to one particular member. See `Fetch` for the results. */
@@ -34,8 +37,8 @@ export async function serveCopyRequest<M extends StreamingMachineTypes>(
 }
 
 /**
- * Fetches the description of the snapshot that the other member has for a position. Resolves with null if it
- * has none, and with undefined if it did not respond.
+ * Asks another member for the id and size of its latest snapshot file at or before `position`, which counts
+ * applied command batches. Resolves with null if it has none, and with undefined if it did not respond.
  */
 export async function fetchSnapshotFile(
   fetchFromPeer: FetchFromPeer,
@@ -85,8 +88,8 @@ export async function download(
 }
 
 /**
- * Fetches and applies commands that advance a state copy towards the position `target`, but never beyond it.
- * Returns false if the other member lacks the commands.
+ * Fetches command batches from another member and applies them to a local copy of the state, which never
+ * advances beyond `target` applied batches. Returns false if the other member lacks the batches.
  */
 export async function fetchCommands<M extends StreamingMachineTypes>(
   fetchFromPeer: FetchFromPeer,

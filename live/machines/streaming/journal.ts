@@ -7,7 +7,10 @@ import { damagedFile, missingFile } from '../../storage/state-file-error.ts';
 import { PART_BYTES } from '../machine-host.ts';
 import { RECORD_SIZE } from './snapshot-file.ts';
 
-/** The batches of commands between the positions `first` and `end`, as a JSON array. */
+/**
+ * Consecutive command batches from the journal, as a JSON array. `first` and `end` are the numbers of batches
+ * that the machine had applied before and after them.
+ */
 export interface Batches {
   readonly first: number;
   readonly end: number;
@@ -18,7 +21,10 @@ export interface Batches {
 interface RecordLocation {
   readonly first: number;
   readonly end: number;
-  /** The position at which the record's segment file begins. */
+  /**
+   * The number of command batches that precede the record's segment file, which also determines that file's
+   * name.
+   */
   readonly segment: number;
   readonly offset: number;
   readonly bytes: number;
@@ -26,7 +32,9 @@ interface RecordLocation {
   readonly isCut: boolean;
 }
 
-/** Returns the name of the journal segment file that begins at a position. */
+/**
+ * Returns the name of the journal segment file whose first command batch follows `position` earlier batches.
+ */
 export function segmentName(first: number): string {
   return `commands-${first}`;
 }
@@ -37,7 +45,7 @@ export function segmentName(first: number): string {
  * appends to it. No segment is therefore ever truncated or overwritten, and a hard link preserves it.
  */
 export class Journal {
-  /** The position after the last batch. */
+  /** The total number of command batches up to the end of the journal, counted since the cluster began. */
   position: number;
   private readonly folder: string;
   private locations: RecordLocation[] = [];

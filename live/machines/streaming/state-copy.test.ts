@@ -27,7 +27,7 @@ async function saved(copy: StateCopy<List>): Promise<number> {
   return position;
 }
 
-it('resumes from the saved position, whatever was written beyond it', async () => {
+it('a reopened state copy has exactly the commands up to the position that Raft saved, even if later ones reached the disk', async () => {
   const steps = fc.array(fc.constantFrom('apply', 'apply', 'apply', 'save', 'beyond', 'reopen'), {
     size: 'medium',
     maxLength: 30,
@@ -53,7 +53,7 @@ it('resumes from the saved position, whatever was written beyond it', async () =
   );
 });
 
-it('neither applies nor serves a command that was written beyond the saved position', async () => {
+it('a reopened state copy neither applies nor sends to other members a command that lies beyond the position that Raft saved', async () => {
   const copy = await StateCopy.create(machine, newFolder());
   for (const text of ['kept', 'dropped']) copy.apply([text]);
   await copy.journal.flush();
@@ -85,7 +85,7 @@ it.each<StreamingMachine<List>['snapshot']>([
   },
 );
 
-it('writes snapshots of no more than twice the bytes of the commands, and deletes old ones', async () => {
+it('a state copy writes at most twice as many bytes of snapshots as of commands, and deletes old snapshots', async () => {
   const copy = await StateCopy.create(machine, newFolder());
   const snapshots = new Map<string, number>();
   for (const number of numbersBelow(64)) {
@@ -159,7 +159,7 @@ it.each([
   await expect(created).rejects.toThrow(new RegExp(`^restore\\(\\) has failed .*${why}`));
 });
 
-it('refuses a file with any byte changed or its end cut off, even if restore hides the error', async () => {
+it("a state copy refuses to open a file with a changed byte or a truncated end, even if the machine's restore function catches the error", async () => {
   const copy = await StateCopy.create(machine, newFolder());
   copy.apply(numbersBelow(20));
   await saved(copy);

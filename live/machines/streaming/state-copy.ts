@@ -110,7 +110,10 @@ export class StateCopy<M extends StreamingMachineTypes> {
     return copyResult(this.machine.query(this.state, query), 'query');
   }
 
-  /** Returns the latest snapshot at or before a position, from which the journal can reach that position. */
+  /**
+   * Returns the latest snapshot file that was taken at or before `position` applied command batches. The
+   * state at `position` can be rebuilt from that file and the journal.
+   */
   snapshotFor(position: number): SnapshotFile | undefined {
     return this.snapshots.findLast((each) => each.position <= position);
   }

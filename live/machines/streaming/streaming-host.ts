@@ -39,11 +39,14 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    * be used.
    */
   private second: { readonly copy: StateCopy<M>; readonly isOver: () => boolean } | null = null;
-  /** The state reference in Raft's last saved snapshot. */
+  /**
+   * The reference to the machine's stored state (a folder, and a number of applied command batches) in the
+   * snapshot that Raft saved last. A restart resumes from it, so the files that it needs must be kept.
+   */
   private saved: StoredStateRef | null = null;
   /**
-   * The positions from which followers and backups are still reading, each with the time until which it is
-   * retained.
+   * For each follower or backup that is reading this member's files, the position (a count of command
+   * batches) that it is reading, and the time until which the files for that position are kept.
    */
   private readonly readers = new Map<unknown, { readonly position: number; readonly until: number }>();
   /** The queue of cleanup tasks, so that state copies are closed and deleted one at a time. */
@@ -144,7 +147,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return this.opened;
   }
 
-  /** Performs one fetch towards the position of a snapshot offer. See {@link CatchUpStep} for the result. */
+  /**
+   * Fetches one more part of the state that a leader's snapshot offer refers to. Resolves with null while
+   * that state is incomplete, and then with a function that switches to it.
+   */
   private async advance(
     from: NodeIndex,
     { snapshot }: SnapshotOffer<M>,
@@ -160,7 +166,9 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   /**
-   * Returns the state copy that is closest to position `target` and can reach it, or null if there is none.
+   * Chooses the copy of the state that is to be advanced to `target` applied command batches: the live one,
+   * or the one loaded from a leader's snapshot if that is further ahead. Returns null if a snapshot must be
+   * downloaded first.
    */
   private copyFor(target: number): StateCopy<M> | null {
     const { second } = this;
@@ -194,8 +202,8 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   /**
-   * Makes a state copy the live one, just before Raft installs a snapshot at this position. Returns the
-   * reference for Raft.
+   * Makes `copy` the state that commands and queries use, just before Raft installs a leader's snapshot that
+   * covers `position` command batches. Returns the reference that Raft stores in place of the state.
    */
   private adopt(copy: StateCopy<M>, position: number): StoredStateRef {
     const before = this.live;
@@ -207,7 +215,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return { $lockstepPosition: position, copy: copy.id };
   }
 
-  /** Drops the second state copy, and deletes the folders of all unused copies except `spared`. */
+  /**
+   * Discards the copy of the state that was being built from a leader's snapshot, if any. Deletes the folders
+   * of all copies except the live one, the one that Raft last saved, and the one with the id `spared`.
+   */
   private cleanUp(spared: string | null): Promise<void> {
     const { second } = this;
     this.second = null;

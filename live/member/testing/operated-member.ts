@@ -69,7 +69,10 @@ export function recover(): void {
   void recoverMember(settings, () => true);
 }
 
-/** Renames the member's data directory, so that its next start is blank. */
+/**
+ * Renames the member's data directory, so that it next starts without any state, as after the loss of its
+ * disk.
+ */
 export const moveFolder = (): Promise<void> => rename('/data', '/data.old');
 
 /** Overwrites a file on the simulated machine, and syncs it. */

@@ -11,8 +11,8 @@ import type { Outcome } from './store-client.ts';
 /** The keys that several clients read and write. Each value is written only once. */
 const SHARED = [7, 8];
 /**
- * The number of keys. Each key that is not shared is written at most once, so the client that wrote it must
- * read the same value back.
+ * The number of keys from which clients choose. Apart from the few keys in `SHARED`, each is written at most
+ * once, so the client that wrote it must read the same value back.
  */
 const KEYS = 10_000;
 

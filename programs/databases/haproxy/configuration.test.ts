@@ -4,7 +4,7 @@ import { simulatedConfiguration } from './configuration.ts';
 
 const linesOf = (text: string) => simulatedConfiguration(text, 'haproxy.cfg').split('\n');
 
-it('removes directives about the real machine, and keeps the line numbers', () => {
+it('the rewritten HAProxy configuration omits directives about the real machine, such as chroot, and keeps the line numbers', () => {
   const text =
     'global\n  chroot /var/lib # jail\n  user haproxy\n  maxconn 9\nuserlist all\n  user ann password x';
   expect(linesOf(text)).toEqual([
@@ -15,7 +15,7 @@ it('removes directives about the real machine, and keeps the line numbers', () =
 });
 
 it.each(['bind :443 ssl crt a.pem', 'server a a:1 check check-ssl', 'lua-load a.lua', 'resolvers dns'])(
-  'refuses %s, unless it is a comment',
+  'refuses a HAProxy configuration with the unsupported line "%s", unless it is commented out',
   (line) => {
     expect(() => linesOf(`\n ${line}`)).toThrow(
       expect.objectContaining({ position: { file: 'haproxy.cfg', line: 2 } }) as Error,
@@ -24,7 +24,7 @@ it.each(['bind :443 ssl crt a.pem', 'server a a:1 check check-ssl', 'lua-load a.
   },
 );
 
-it('never adds or removes a line of any text', () => {
+it('rewriting a HAProxy configuration keeps the number of its lines, apart from the settings appended at its end', () => {
   const line = fc.oneof(fc.string(), fc.constantFrom('global', ' daemon', ' maxconn 1', 'defaults'));
   fc.assert(
     fc.property(fc.array(line, { minLength: 1 }), (lines) => {

@@ -12,8 +12,8 @@ import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
 
 /**
- * The simulator's own session with a MariaDB server. Waiting for a response may advance the server's clock
- * beyond the run's.
+ * The simulator's own session with a MariaDB server. While it waits for a response, it may advance the
+ * server's clock beyond the simulation's virtual time.
  */
 export class AdminSession {
   private readonly server: ServerProcess;

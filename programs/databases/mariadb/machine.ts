@@ -178,8 +178,8 @@ export class MariaMachine {
   }
 
   /**
-   * Schedules a round for the server's next timer, so that waits time out and InnoDB does its background
-   * work.
+   * Schedules the server to run again when its next timer is due in virtual time, so that waits time out and
+   * InnoDB does its background work.
    */
   private setAlarm(): void {
     const { kernel } = this.program;

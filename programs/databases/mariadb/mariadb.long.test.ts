@@ -62,7 +62,7 @@ it('resolves a deadlock', async () => {
   ]);
 });
 
-it('names the error that keeps repeating, also if the client ignores it', async () => {
+it("a failure's report names an SQL error that occurs repeatedly, even if the client ignores it", async () => {
   const system = defineSystem({
     nodes: { db, client },
     properties: [always('there are few responses', ({ responses }) => responses.length < 3)],
@@ -193,16 +193,19 @@ it('gives the same run for a seed, with deadlocks and crashes', { timeout: 600_0
 it.each([
   ['concurrent', 1],
   ['sequential', 0],
-])('warns of a migration whose rows depend on real time (%s statements)', async (mode, count) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  cpSync(join(import.meta.dirname, 'testing/two-sessions-migration.mjs'), join(FOLDER, 'two-sessions.mjs'));
-  const migrate = { command: `node two-sessions.mjs ${mode}`, cwd: FOLDER };
-  await simulate(1, (world) => world.start('db', mariadb({ database: 'bank', migrate })));
-  expect(warn.mock.calls.filter(([text]) => /several connections at once/.test(String(text)))).toHaveLength(
-    count,
-  );
-});
+])(
+  "warns that a migration's rows depend on real time only if its statements run concurrently (here: %s)",
+  async (mode, count) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    cpSync(join(import.meta.dirname, 'testing/two-sessions-migration.mjs'), join(FOLDER, 'two-sessions.mjs'));
+    const migrate = { command: `node two-sessions.mjs ${mode}`, cwd: FOLDER };
+    await simulate(1, (world) => world.start('db', mariadb({ database: 'bank', migrate })));
+    expect(warn.mock.calls.filter(([text]) => /several connections at once/.test(String(text)))).toHaveLength(
+      count,
+    );
+  },
+);
 
 it('runs a migration command against the temporary database, with the same result each time', async () => {
   let decoyConnections = 0;

@@ -90,8 +90,9 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
   const running = new Map<string, { readonly database: Database; readonly disk: Disk }>();
 
   /**
-   * Returns the data that the node's previous server left, or null if its disk was wiped. A killed program
-   * keeps its disk, even a new one.
+   * Returns the database that the node had before its restart, or null if there was none or its disk was
+   * wiped. A disk that still counts as new has not been wiped if it is the same object as before, as it is
+   * after a kill.
    */
   const dataOf = ({ name: node, files }: RunningProgram): Database | null => {
     const before = running.get(node);

@@ -37,7 +37,7 @@ export class MariadbTarget implements MigrationTarget {
   private readonly admin: AdminSession;
   private readonly database: string;
   private readonly clients = new Map<Socket, Connection>();
-  /** Serializes work, because the server runs only one round at a time. */
+  /** The promise chain that serializes all work on the server, which can process only one input at a time. */
   private queue: Promise<void> = Promise.resolve();
   private failure: { readonly error: unknown } | null = null;
   private isWaiting = false;
@@ -131,8 +131,9 @@ export class MariadbTarget implements MigrationTarget {
   }
 
   /**
-   * Schedules an advance of the server's clock while a statement waits. It is no faster than real time,
-   * because another session may still release a lock.
+   * Schedules an advance of the server's virtual clock to its next timer, in case a statement is waiting. The
+   * advance is delayed by the same amount of real time, because another session may still release the lock
+   * that the statement waits for.
    */
   private advanceLater(): void {
     if (this.isWaiting) return;

@@ -46,7 +46,7 @@ it('removes the password of a login, and nothing else', () => {
   );
 });
 
-it('accepts arbitrary bytes as a login', () => {
+it('rewrites a login packet that consists of arbitrary bytes without throwing', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 80, size: 'max' }), (bytes) => {
       expect(withoutPassword(Buffer.from(bytes), false).body.length).toBeLessThanOrEqual(bytes.length + 1);

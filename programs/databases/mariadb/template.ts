@@ -57,8 +57,8 @@ export class Template {
   }
 
   /**
-   * Creates a server for one run, without starting it. All server names have the same length, because clients
-   * can observe them.
+   * Creates a server for one run, without starting it. Its name, such as `run00000001`, has a fixed length,
+   * because clients can observe it in paths.
    */
   server(): Promise<ServerProcess> {
     this.started += 1;

@@ -17,9 +17,12 @@ it.each([
   [response({ ok: 1, writeErrors: [{ code: 11_000, errmsg: 'duplicate' }] }), 'the error 11000: duplicate'],
   [response({ ok: 0, codeName: 'WriteConflict', errmsg: 'retry' }), 'the error WriteConflict: retry'],
   [Buffer.from('GET / HTTP/1.1\r\nhost: docs\r\n\r\n'), null],
-])('formats message %#', (bytes, text) => {
-  expect(formatMongoMessage(bytes)).toBe(text);
-});
+])(
+  'formats MongoDB commands, results and errors for the trace, and ignores other protocols (case %#)',
+  (bytes, text) => {
+    expect(formatMongoMessage(bytes)).toBe(text);
+  },
+);
 
 it('reads document sequences, in chunks of any size', () => {
   const sequence = Buffer.concat([

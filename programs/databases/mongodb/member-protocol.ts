@@ -24,8 +24,8 @@ const MAX_STATE_DOCUMENTS = 100_000;
 /** Writes the commands of a server's clients to the trace, and checks its invariants. */
 export class MongoMemberProtocol implements ServerProtocol {
   /**
-   * The granularity of the server's timers. It is as coarse as possible, because the server has hundreds of
-   * timers a second.
+   * The minimum interval at which the server is woken only to fire timers, in microseconds. It is as long as
+   * possible, because MongoDB has hundreds of timers a second.
    */
   readonly tick = MAX_TICK;
   state: unknown;

@@ -39,8 +39,8 @@ export interface MongodbOptions {
 /** How far a starting server's clock is set back, in microseconds, because its start-up takes virtual time. */
 const START_MICROS = 3_000_000;
 /**
- * The attempts of the first member to start an election at the start of a run, and their interval. Without
- * them, the first election would take ten seconds.
+ * How many times, and at what interval in microseconds, the first member of the replica set tries to start an
+ * election when a run begins. Without these attempts, the first election would take ten seconds.
  */
 const STEP_UP = { attempts: 10, micros: 300_000 };
 

@@ -78,7 +78,7 @@ describe('a database from migrations', () => {
       }),
   );
 
-  it('checks an invariant while the tables of others are locked or missing', async () => {
+  it('checks an invariant even while a table that only another invariant queries is locked or missing', async () => {
     const run = withDatabase(db, async (call) => {
       await call('hold', 'ann/shop', 'begin; lock table payments');
       await call('query', 'ann/shop', 'update items set stock = -1');
@@ -114,7 +114,7 @@ CREATE DATABASE audit;
     });
 });
 
-it('has only the database that the option names, and names the line that the server rejects', async () => {
+it('a node with the database option has only that database, and a schema error names the rejected line', async () => {
   await withDatabase(postgres({ database: 'shop' }), async (call) => {
     expect(await call('query', 'ann/other', 'select')).toBe('3D000');
     expect(await call('query', 'ann/shop', 'select')).toEqual([{}]);

@@ -23,7 +23,7 @@ it('parses messages from chunks of any size', () => {
   );
 });
 
-it('terminates on arbitrary bytes', () => {
+it('the message parsers do not loop forever on arbitrary bytes', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const data = Buffer.from(bytes);

@@ -68,15 +68,18 @@ it('gets the same UUIDs from the server in one pipelined session as in many sess
 it.each([
   ['concurrent', 1],
   ['sequential', 0],
-])('warns of a migration whose rows depend on real time (%s statements)', async (mode, count) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
-  const migrate = { command: `node two-sessions-migration.mjs ${mode}`, cwd: './testing' };
-  await rowsOf(postgres({ migrate }), 'select 1');
-  expect(warn.mock.calls.filter(([text]) => /several connections at once/.test(String(text)))).toHaveLength(
-    count,
-  );
-});
+])(
+  "warns that a migration's rows depend on real time only if its statements run concurrently (here: %s)",
+  async (mode, count) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const migrate = { command: `node two-sessions-migration.mjs ${mode}`, cwd: './testing' };
+    await rowsOf(postgres({ migrate }), 'select 1');
+    expect(warn.mock.calls.filter(([text]) => /several connections at once/.test(String(text)))).toHaveLength(
+      count,
+    );
+  },
+);
 
 it('draws the ids of uuid-ossp from the seed', async () => {
   const statement =
@@ -99,7 +102,7 @@ it('reports a command that fails or leaves the database empty, with its output',
   );
 });
 
-it('rejects a malformed option', async () => {
+it('rejects a migrate option that is blank, has an unknown field, or names a missing env file', async () => {
   expect(() => postgres({ migrate: ' ' })).toThrow('migrate must be a command');
   expect(() => postgres({ migrate: { command: 'make', dir: '.' } as never })).toThrow(
     "there is no option 'dir'",

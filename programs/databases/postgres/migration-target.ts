@@ -16,14 +16,14 @@ const HAS_OBJECTS = ['pg_class', 'pg_extension', 'pg_namespace', 'pg_proc', 'pg_
   .join(' union all ');
 
 /**
- * Exposes the template's server to a migration. Users are created on demand, and unknown database names are
- * redirected to the first database.
+ * Exposes the server that builds the template to a migration. Users are created on demand, and a login to an
+ * unknown database is redirected to the database that has the schema.
  */
 export class PostgresTarget implements MigrationTarget {
   readonly folder: string;
   readonly statements = new RunningStatements();
   private readonly server: Server;
-  /** The name of the first database before and after the migration. */
+  /** The name that the database with the schema has before and after the migration. */
   private readonly database: string;
   private readonly used = new Set<string>();
   private readonly sessions = new Set<Promise<unknown>>();

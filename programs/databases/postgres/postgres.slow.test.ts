@@ -60,7 +60,7 @@ it('orders and fails concurrent clients identically in each run', async () => {
   expect(await result('compete')).toEqual(first);
 });
 
-it('refuses a client that names another database', async () => {
+it('refuses a connection to a database other than the one that the first client named', async () => {
   expect(await result('askForAnother')).toEqual(['3D000 database "other" does not exist', 'done']);
 });
 

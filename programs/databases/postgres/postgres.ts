@@ -114,8 +114,9 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   const running = new Map<string, RunningDatabase>();
 
   /**
-   * Whether the node has had a server whose data still exists. A killed program keeps its disk, even a new
-   * one.
+   * Returns whether the node ran a server earlier in this run whose data still exists, because its disk was
+   * not wiped. A disk that still counts as new has not been wiped if it is the same object as before, as it
+   * is after a kill.
    */
   const hasData = ({ name, files }: RunningProgram): boolean => {
     const before = running.get(name);

@@ -17,7 +17,7 @@ it.each([
   ["select 'grant a to b', $$grant c to d$$, E'\\' grant e to f'; /* grant g to h */ -- grant i to j", ''],
   ["copy a from stdin;\nit's grant a to b\n\\.\ngrant all on a to after", 'after'],
   ['update a set role = admin', ''],
-])('finds the roles that %j needs', (sql, roles) => {
+])('finds the roles that must exist before the SQL %j can run', (sql, roles) => {
   expect(of(sql)).toMatchObject({ roles: roles.split(' ').filter(Boolean), owners: [] });
 });
 

@@ -50,8 +50,9 @@ export function prerequisitesOf(files: readonly SchemaFile[]): Prerequisites {
 }
 
 /**
- * Whether a file can run in one transaction. Migration tools detect the exceptions too, or have them in their
- * own configuration.
+ * Returns whether an SQL file can run in one transaction. It cannot if it contains a statement such as
+ * `CREATE INDEX CONCURRENTLY`, `VACUUM` or `COMMIT`. Migration tools run such files without a transaction
+ * too, either automatically or by configuration.
  */
 export function allowsTransaction(sql: string): boolean {
   const exceptions = [

@@ -184,8 +184,9 @@ export class Server {
   }
 
   /**
-   * Handles a successful login. If `postgres` has no tables, it only served to create the client's database,
-   * which invariants then query instead.
+   * Handles a client's successful login to `database`. The first database other than `postgres` that a client
+   * uses becomes the one that invariants query, provided that no name was configured and `postgres` has no
+   * tables.
    */
   async onClientConnected(database: string): Promise<void> {
     if (!this.isUnnamed || database === DEFAULT_DATABASE || database === 'template1') return;

@@ -38,13 +38,16 @@ describe('a fault at COMMIT', () => {
   it.each([
     ['connection', /ECONNRESET/, 1],
     ['session', /terminating connection due to administrator command/, 0],
-  ] as const)('that ends the %s gives %s, and leaves %i', async (only, error, result) => {
-    const { responses, violation } = await run(aimed(only, 'commit'), [call(2, 'add'), call(4, 'read')]);
-    expect(responses).toEqual([{ error: expect.stringMatching(error) as string }, { result }]);
-    expect(violation).toBeNull();
-  });
+  ] as const)(
+    'that ends the %s makes the client fail with %s, and leaves the counter at %i',
+    async (only, error, result) => {
+      const { responses, violation } = await run(aimed(only, 'commit'), [call(2, 'add'), call(4, 'read')]);
+      expect(responses).toEqual([{ error: expect.stringMatching(error) as string }, { result }]);
+      expect(violation).toBeNull();
+    },
+  );
 
-  it('kills the client, whose transaction commits', async () => {
+  it('that kills the client does not keep its transaction from committing', async () => {
     const kill: Fault = {
       kind: 'crash',
       node: 'app',
@@ -106,7 +109,7 @@ it('names what unanswered requests wait for, also if no property is violated', a
   );
 });
 
-describe('a hang', () => {
+describe('the report of a run in which requests hang', () => {
   const requests = [2, 4, 4, 4, 42].map((second) => ({
     at: second * SECOND,
     node: 'ann',
@@ -120,7 +123,7 @@ describe('a hang', () => {
     (await observedRun(system, { faults: [{ at: second * SECOND, fault }], requests, span })).violation
       ?.clues;
 
-  it('reports that a program no longer uses its database, and which connection attempts have failed', async () => {
+  it('states that a program no longer uses its database, and which connection attempts have failed', async () => {
     expect(await cluesOf({ kind: 'crash', node: 'db', signal: 'SIGKILL' }, 3.5)).toEqual([
       {
         label: 'silent',
@@ -132,7 +135,7 @@ describe('a hang', () => {
     ]);
   });
 
-  it('counts the half-open sockets', async () => {
+  it('counts the connections on which a program awaits a response from a database that has lost power', async () => {
     expect(await cluesOf({ kind: 'crash', node: 'db', for: SECOND }, 4.5)).toContainEqual({
       label: 'waits for',
       lines: [expect.stringMatching(/^a half-open socket: app awaits a response on 3 connections that db/)],
@@ -150,7 +153,7 @@ describe('a client that loses power in a transaction', () => {
     expect(violation?.clues?.[0]?.lines[2]).toMatch(/^app has lost power/);
   });
 
-  it('is dropped with tcp_keepalives_idle', async () => {
+  it('is disconnected by the server, which releases its lock, if tcp_keepalives_idle is set', async () => {
     const system = counter({ OPTIONS: '-c tcp_keepalives_idle=15' });
     const { violation, responses } = await run(crash, requests, system, 2.3 * SECOND);
     expect([violation, responses.length]).toEqual([null, 1]);

@@ -24,8 +24,9 @@ export function processesOf(server: Server | null, sessions: readonly Session[])
 }
 
 /**
- * Returns the longest-blocked session that is awaited, or that has been woken and has at least `signals`
- * pending signals. It may block again.
+ * Returns the blocked session that should be resumed next, or null if there is none. It is the
+ * longest-blocked one that either another process has woken and that has at least `signals` unhandled
+ * signals, or whose query a standby's log replay is waiting to see aborted. It may block again.
  */
 export function findWokenSession(
   server: Server | null,

@@ -6,7 +6,10 @@ import type { Server, Socket } from 'node:net';
  * `clock/event-loop.c`.
  */
 interface IdleReport {
-  /** The number of rounds that the server has been allowed to run. */
+  /**
+   * The number of rounds that the server has been allowed to run. In a round, it processes its pending input
+   * and due timers until it is idle.
+   */
   readonly rounds: number;
   readonly read: number;
   readonly written: number;
@@ -27,8 +30,9 @@ function parseReport(bytes: Buffer): IdleReport {
 }
 
 /**
- * Runs a real server in rounds, so that nothing depends on its speed. A round ends when both sides agree on
- * the number of bytes read and written.
+ * Runs a real single-threaded server in rounds, so that nothing depends on its speed. In a round, the server
+ * processes its pending input and due timers. The round ends when the server is idle, and it and the
+ * simulator agree on the number of bytes read and written.
  */
 export class EventLoop {
   hasEnded = false;

@@ -224,7 +224,8 @@ export class RedisMachine {
   }
 
   /**
-   * Schedules a round for the server's next timer, in which it expires keys and times out blocked clients.
+   * Schedules the server to run again when its next timer is due in virtual time, so that it expires keys and
+   * times out blocked clients.
    */
   private setAlarm(): void {
     if (this.alarm !== null || !(this.observer.hasTimers || this.isRetryingWrite)) return;

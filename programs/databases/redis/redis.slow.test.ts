@@ -65,7 +65,7 @@ it('aborts a transaction when another client has changed a watched key', async (
   });
 });
 
-it('names the error that keeps repeating, also if the client ignores it', async () => {
+it("a failure's report names a Redis error that occurs repeatedly, even if the client ignores it", async () => {
   const client = programWith(`const socket = (await import('node:net')).connect(6379, 'cache').resume();
     setInterval(() => socket.write('*2\\r\\n$4\\r\\nINCR\\r\\n$1\\r\\nn\\r\\n*2\\r\\n$4\\r\\nLLEN\\r\\n$1\\r\\nn\\r\\n'), 1000);`);
   const system = defineSystem({
@@ -78,7 +78,7 @@ it('names the error that keeps repeating, also if the client ignores it', async 
   ]);
 });
 
-it('loses the response to a statement in a reset, or only its end', async () => {
+it('a connection reset after a command loses either the whole reply or only its end', async () => {
   const client = programWith(`import { connect } from 'node:net';
     export const ask = () => new Promise((done) => {
       let text = '';

@@ -20,7 +20,8 @@ const INFO_COMMANDS = ['INFO clients', 'INFO keyspace'];
 const HAS_TIMERS = /^clients_in_timeout_table:[1-9]|,expires=[1-9]/m;
 
 /**
- * Reads a Redis server's state on the simulator's own connection, in the same round as the clients' commands.
+ * Reads a Redis server's state by sending read-only commands on the simulator's own connection. The server
+ * executes them right after the clients' pending commands, without any virtual time passing.
  */
 export class StateObserver {
   /** The replies to the state commands by name, or undefined before the first refresh. */

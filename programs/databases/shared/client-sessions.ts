@@ -58,12 +58,16 @@ export function sessionsOf(program: RunningProgram | undefined): ClientSessions 
 }
 
 /**
- * Tracks the client sessions of a database server from its start to its exit. Faults target their phases, and
- * reports describe them.
+ * Tracks the client sessions of a database server from its start to its exit. Faults can be triggered by what
+ * a session is doing, such as beginning or committing a transaction, and failure reports describe the
+ * sessions.
  */
 export class ClientSessions {
   readonly all = new Set<ClientSession>();
-  /** The phases that any session has reached. */
+  /**
+   * The phases, such as `begin` or `commit`, that at least one session has reached. Faults can be triggered
+   * by a phase.
+   */
   readonly phases = new Set<SessionPhase>();
   readonly errors = new Map<string, RepeatedError>();
   private readonly program: RunningProgram;

@@ -32,7 +32,7 @@ export interface InvariantNote {
   readonly sentence: string;
   /** The first violating rows. */
   readonly broken: readonly Row[];
-  /** Set if the query could not run. */
+  /** The reason why the invariant's query could not run. It is absent if the query ran. */
   readonly unavailable?: UnavailableResult;
 }
 

@@ -84,7 +84,10 @@ export class MachineFile {
     writeSync(this.file, this.head, 0, LAST, 0);
   }
 
-  /** Seeds a process's next random numbers from the first eight bytes, instead of from its pid. */
+  /**
+   * Sets the seed of a server process's next random numbers to the first eight of `bytes`. By default, they
+   * are derived from its pid.
+   */
   seed(pid: number, bytes: Uint8Array): void {
     writeSync(this.file, bytes, 0, SEED_BYTES, SEEDS + pid * SEED_BYTES);
   }

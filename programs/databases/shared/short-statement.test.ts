@@ -32,7 +32,7 @@ it.each([
     `select * from bookings where room_id = 1 and day between '2026-03-01' and '2026-03-31' and status <> 'cancelled' and guest_id = 3`,
     'select * from bookings where room_id = 1 and day betw… and guest_id = 3',
   ],
-])('keeps the table and the condition of %s', (statement, short) => {
+])('keeps the table and the condition when it shortens the statement %s', (statement, short) => {
   expect(shortenStatements([statement])).toBe(short);
 });
 
@@ -43,7 +43,7 @@ it('divides the available length among several statements', () => {
   expect(short.map((each) => each.slice(0, 14))).toEqual(deletes.map((each) => each.slice(0, 14)));
 });
 
-it('shortens arbitrary text', () => {
+it('shortens arbitrary text without throwing', () => {
   const words = fc.constantFrom(
     "'",
     '"',

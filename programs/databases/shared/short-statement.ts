@@ -57,7 +57,10 @@ function unquoteIdentifiers(line: string): string {
   );
 }
 
-/** Matches the placeholder for a hidden part, which holds its index in the list. */
+/**
+ * Matches the placeholder that `hideNested` puts in place of a string literal or a parenthesized part of a
+ * statement. The placeholder holds the index of the replaced text in a list.
+ */
 const INNER = /\u0001(\d+)\u0002/g;
 
 /**

@@ -37,7 +37,7 @@ it.each([
   expect(touchedBy(statement).rows).toEqual({ reads, changes });
 });
 
-it('accepts arbitrary text', () => {
+it('touchedBy does not throw on text that is not SQL', () => {
   const words = [
     'select ',
     'from ',

@@ -112,7 +112,10 @@ export class Cluster {
   }
 }
 
-/** Calls `receive` for each line that a socket receives, with the WAL position at the end of the line. */
+/**
+ * Splits the data of a replication connection into lines, each of which ends in a write-ahead log position.
+ * Calls `receive` with that number and the whole line.
+ */
 export function onPositions(
   socket: { on(event: 'data', listener: (data: Buffer) => void): unknown },
   receive: (position: number, line: string) => void,

@@ -30,7 +30,10 @@ export class Primary implements ReplicationRole {
   private readonly clients = new Set<Socket>();
   /** The position that each standby has acknowledged. */
   private readonly acknowledged = new Map<string, number>();
-  /** Responses that wait for the synchronous standbys. */
+  /**
+   * Responses to clients that are delayed until the synchronous standbys have acknowledged the log up to
+   * their `position`.
+   */
   private readonly held: { readonly position: number; readonly send: () => void }[] = [];
 
   constructor(cluster: Cluster, program: RunningProgram) {

@@ -30,7 +30,7 @@ function withStandby(
 
 const orders = (...ids: number[]) => ids.map((id) => ({ id }));
 
-it('lags, rejects writes, cancels conflicting queries, and keeps replicating through crashes', () =>
+it('a standby lags behind the primary, rejects writes, cancels queries that conflict with replay, and keeps replicating through crashes', () =>
   withStandby({ lag: '5s' }, async (query, world) => {
     expect(await query('bob@replica', 'insert into orders values (2)')).toBe('25006');
     await query('ann@db', 'insert into orders values (2)');
@@ -66,14 +66,17 @@ it('keeps the connection of a conflicting query, however long its cancellation t
 it.each([
   [false, orders(1, 3)],
   [true, orders(1, 2, 3)],
-])('moves the host name in a failover; synchronous: %s', async (synchronous, expected) => {
-  const run = withStandby({ lag: '5s', failover: '2s', synchronous }, async (query, world) => {
-    await query('ann@db', 'insert into orders values (2)');
-    await world.crash('db');
-    await world.sleep('4s');
-    await world.restart('db');
-    expect(await query('eve@db', 'insert into orders values (3); table orders')).toEqual(expected);
-    await query('eve@db', 'insert into orders values (-1)');
-  });
-  await expect(run).rejects.toThrow('no order is negative');
-});
+])(
+  "a promoted standby takes over the primary's host name and invariants (synchronous: %s)",
+  async (synchronous, expected) => {
+    const run = withStandby({ lag: '5s', failover: '2s', synchronous }, async (query, world) => {
+      await query('ann@db', 'insert into orders values (2)');
+      await world.crash('db');
+      await world.sleep('4s');
+      await world.restart('db');
+      expect(await query('eve@db', 'insert into orders values (3); table orders')).toEqual(expected);
+      await query('eve@db', 'insert into orders values (-1)');
+    });
+    await expect(run).rejects.toThrow('no order is negative');
+  },
+);

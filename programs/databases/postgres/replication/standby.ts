@@ -119,7 +119,10 @@ export class Standby {
     await this.recover(server);
   }
 
-  /** Wakes the startup process, and waits until it has nothing left to replay. */
+  /**
+   * Wakes the standby's startup process, which replays the write-ahead log, and waits until it has nothing
+   * left to replay.
+   */
   private async recover(server: Server): Promise<void> {
     const { machine } = this.options;
     server.startupPid ??= Number(

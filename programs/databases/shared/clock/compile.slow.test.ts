@@ -25,15 +25,18 @@ const MADE = (
   })),
 );
 
-it.each(MADE)('$name for $processor is built from the current source', ({ name, made }) => {
-  expect(made.includes(sourceDigest(name))).toBe(true);
-});
+it.each(MADE)(
+  'the stored binary of the C library $name for $processor was built from the current source',
+  ({ name, made }) => {
+    expect(made.includes(sourceDigest(name))).toBe(true);
+  },
+);
 
 const hasSameCompiler = ({ processor, source }: (typeof MADE)[number]): boolean =>
   source.includes(`// ${compilerFor(processor)}\n`);
 
 it.each(MADE.filter(hasSameCompiler))(
-  '$name for $processor is reproduced exactly by the same compiler',
+  'the stored binary of the C library $name for $processor is reproduced exactly by the same compiler version',
   ({ name, processor, made }) => {
     expect(compileLibrary(name, processor).equals(made)).toBe(true);
   },

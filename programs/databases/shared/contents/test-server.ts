@@ -61,7 +61,10 @@ export function listensAt(path: string): Promise<boolean> {
   });
 }
 
-/** Connects to a server for a client, and passes the responses on. `onResponse` is called before the client receives them. */
+/**
+ * Opens a connection to the server's Unix socket at `path`, and pipes the server's output to `client`.
+ * `onResponse` is called with each chunk before the client receives it.
+ */
 export function backendFor(client: Socket, path: string, onResponse: (bytes: Buffer) => void): Socket {
   const backend = connect(path).on('error', () => client.destroy());
   backend.on('data', onResponse).pipe(client);

@@ -56,7 +56,7 @@ const greeting = (address: object): string =>
   `require('net').connect(${JSON.stringify(address)}).on('error', (error) => console.log(error.code)).pipe(process.stdout)`;
 
 it.each([true, false])(
-  'redirects connections for a decoy server to the gateway (Landlock: %s)',
+  "redirects a sandboxed process's connections to any other server to the temporary database's gateway (Landlock: %s)",
   (useLandlock) =>
     inSandbox(async (sandbox) => {
       for (const host of ['127.0.0.1', 'localhost'])
@@ -75,7 +75,7 @@ int main(int count, char **args) {
 }`;
 
 it.each([true, false])(
-  'prevents a statically linked program from reaching the decoy server (Landlock: %s)',
+  'prevents a statically linked program, which ignores the preloaded library, from reaching other servers (Landlock: %s)',
   (useLandlock) =>
     inSandbox(async (sandbox, port) => {
       const client = join(root, 'client');
@@ -86,7 +86,7 @@ it.each([true, false])(
     }, useLandlock),
 );
 
-it('gives the same time and random numbers each time, and different ones after a tick', async () => {
+it('gives sandboxed processes the same time and random numbers in each run, and different ones once its clock has advanced', async () => {
   const code = `const c = require('crypto');
     console.log(new Date(), Math.random(), c.randomUUID(), c.randomBytes(8), c.getRandomValues(new Uint8Array(4)))`;
   const twice = (): Promise<string[]> =>

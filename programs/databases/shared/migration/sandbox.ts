@@ -7,13 +7,19 @@ import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { MIGRATION_PROCESS } from '../clock/migration-process.generated.ts';
 
-/** Offsets in the file that is shared with `clock/migration-process.c`. */
+/**
+ * The byte offsets of the fields in the file that the simulator shares with sandboxed processes. They must
+ * match `clock/migration-process.c`.
+ */
 const [NOW, PORT, USE_LANDLOCK, CONFINEMENT, REFUSED_PORT, SOCKET, TEMPORARY, RUNS_TESTS, FLAGS] = [
   0, 8, 12, 16, 20, 24, 132, 240, 244,
 ];
 const PORTS = 65_536;
 const [ROUTES, SIZE] = [FLAGS + PORTS, FLAGS + 3 * PORTS];
-/** Bits in the flags of a port. */
+/**
+ * The values in the shared file's flag byte for a TCP port: a sandboxed process has listened on that port, or
+ * a connection to it was refused.
+ */
 const [LISTENS, WAS_REFUSED] = [3, 4];
 const CONFINEMENTS = [null, 'landlock', 'seccomp', 'library'] as const;
 
@@ -43,7 +49,10 @@ export interface SandboxLaunch {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly timeoutMs: number;
-  /** Receives the process's file descriptors 3 and 4. */
+  /**
+   * Called once for each of two extra pipes to the process, which are its file descriptors 3 and 4. Without
+   * this callback, the pipes are not created.
+   */
   readonly serve?: (channel: Duplex) => void;
   /** Receives the process's standard output and standard error. */
   readonly onOutput?: (text: string) => void;

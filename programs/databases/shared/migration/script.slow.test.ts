@@ -39,7 +39,7 @@ it('runs CommonJS and mixed modules, and names the line of an error', async () =
   }
 });
 
-it('gives each file its own location', async () => {
+it('gives each file of a bundled migration script its own import.meta.url', async () => {
   const text = (name: string): string => `export const ${name}: string = import.meta.url;`;
   const folder = project({
     'tables/items.ts': `#!/usr/bin/env node\n${text('items')}`,
@@ -50,28 +50,31 @@ it('gives each file its own location', async () => {
   );
 });
 
-it.each(['require', 'await import'])('compiles TypeScript that %s loads by a computed name', async (load) => {
-  const folder = project({
-    'tsconfig.json': JSON.stringify({
-      compilerOptions: {
-        experimentalDecorators: true,
-        emitDecoratorMetadata: true,
-        paths: { '@/*': ['./*'] },
-      },
-    }),
-    'owner.ts': 'export class Owner {}',
-    'item.ts': `import { Owner } from '@/owner';
+it.each(['require', 'await import'])(
+  'compiles a TypeScript file that a migration script loads with %s and a computed path',
+  async (load) => {
+    const folder = project({
+      'tsconfig.json': JSON.stringify({
+        compilerOptions: {
+          experimentalDecorators: true,
+          emitDecoratorMetadata: true,
+          paths: { '@/*': ['./*'] },
+        },
+      }),
+      'owner.ts': 'export class Owner {}',
+      'item.ts': `import { Owner } from '@/owner';
       const Column = (): PropertyDecorator => () => {};
       export class Item {
         @Column() owner!: Owner;
       }`,
-    'migrate.ts': `let type;
+      'migrate.ts': `let type;
       Object.assign(Reflect, { metadata: (_key: string, value: unknown) => void (type = value) });
       const file = (name: string) => require('node:path').join(__dirname, name);
       ${load}(file('item.ts'));
       console.log('same class:', type === (${load}(file('owner.ts'))).Owner);`,
-  });
-  mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(resolve('node_modules/typescript6'), join(folder, 'node_modules/typescript'));
-  expect(await outputOf(folder, 'migrate.ts')).toContain('same class: true');
-});
+    });
+    mkdirSync(join(folder, 'node_modules'));
+    symlinkSync(resolve('node_modules/typescript6'), join(folder, 'node_modules/typescript'));
+    expect(await outputOf(folder, 'migrate.ts')).toContain('same class: true');
+  },
+);

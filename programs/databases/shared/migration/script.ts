@@ -52,7 +52,10 @@ function withMetadata(path: string, text: string, resolver: Resolver): string | 
 function lockstep_helpers() { return (${decoratorHelpers.toString()})(() => Reflect); }${inlineSourceMap(map)}`;
 }
 
-/** Returns an esbuild plugin that adds decorator metadata and the location variables to each file. */
+/**
+ * Returns an esbuild plugin that adds decorator metadata to each file, and gives it its own
+ * `import.meta.url`, `__filename` and `__dirname`.
+ */
 function sources(): Plugin {
   const resolver = new Resolver();
   return {

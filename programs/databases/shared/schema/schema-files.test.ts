@@ -69,12 +69,12 @@ it.each<[tool: string, files: string, expected: string, contents?: Record<string
     'config.toml seed.sql roles.sql migrations/2_b.sql migrations/1_a.sql tests/a.sql functions/2fa/index.ts',
     'roles.sql migrations/1_a.sql migrations/2_b.sql seed.sql',
   ],
-])('orders a folder of %s', (_, files, expected, contents) => {
+])('returns the migration files of a folder in the order of its tool: %s', (_, files, expected, contents) => {
   write(files, contents);
   expect(order('.')).toBe(expected);
 });
 
-it('keeps the order of the given paths, and finds the plan above a deploy folder', () => {
+it('runs several schema paths in the given order, and finds a Sqitch plan in the parent of a deploy folder', () => {
   write('a.sql deploy/items.sql deploy/users.sql deploy/users@v1.sql', PLAN);
   expect(order('deploy', 'a.sql')).toBe('deploy/users@v1.sql deploy/items.sql deploy/users.sql a.sql');
 });
@@ -94,29 +94,35 @@ it.each<[files: string, message: string, culprit: string, contents?: Record<stri
   ['0_a.sql meta/_journal.json', 'not a Drizzle journal', 'meta/_journal.json'],
   ['', 'an archive of pg_dump', 'a.sql', { 'a.sql': 'PGDMP\0' }],
   ['', 'UTF-16 without a byte order mark', 'a.sql', { 'a.sql': Buffer.from('select 1', 'utf16le') }],
-])('refuses %s: %s', (files, message, culprit, contents) => {
-  write(files, contents);
-  expect(() => order('.')).toThrow(message);
-  expect(() => order('.')).toThrow(expect.objectContaining({ position: { file: join(folder, culprit) } }));
-});
+])(
+  'refuses a migration folder with the files "%s", with the message "%s"',
+  (files, message, culprit, contents) => {
+    write(files, contents);
+    expect(() => order('.')).toThrow(message);
+    expect(() => order('.')).toThrow(expect.objectContaining({ position: { file: join(folder, culprit) } }));
+  },
+);
 
 it.each([
   ['-- migrate:up', '-- migrate:down'],
   ['-- +goose Up', '-- +goose Down'],
   ['-- Up Migration', '-- Down Migration'],
-])('omits the rollback section of %s, in any encoding and with any line endings', (up, down) => {
-  const text = `${up}\ncreate table é ();\n${down}\ndrop table é;\n`;
-  const variants = [
-    ...[text, `\ufeff${text}`, text.replaceAll('\n', '\r'), text.replaceAll('\n', '\r\n')],
-    ...[Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')],
-  ];
-  write('', Object.fromEntries(variants.map((variant, at) => [`${at}.sql`, variant])));
-  expect(schemaFiles([folder]).map((file) => file.up)).toEqual(
-    variants.map(() => `${up}\ncreate table é ();\n\n\n`),
-  );
-});
+])(
+  'omits the rollback section of a file that begins with "%s", in any encoding and with any line endings',
+  (up, down) => {
+    const text = `${up}\ncreate table é ();\n${down}\ndrop table é;\n`;
+    const variants = [
+      ...[text, `\ufeff${text}`, text.replaceAll('\n', '\r'), text.replaceAll('\n', '\r\n')],
+      ...[Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')],
+    ];
+    write('', Object.fromEntries(variants.map((variant, at) => [`${at}.sql`, variant])));
+    expect(schemaFiles([folder]).map((file) => file.up)).toEqual(
+      variants.map(() => `${up}\ncreate table é ();\n\n\n`),
+    );
+  },
+);
 
-it('follows the directives in a file', () => {
+it("honors a file's statement-breakpoint, NO TRANSACTION and client_encoding directives", () => {
   write('', {
     '1.sql': 'select 1--> statement-breakpoint\nselect 2',
     '2.sql': '-- +goose NO TRANSACTION\n',

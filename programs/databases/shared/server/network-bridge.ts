@@ -21,10 +21,13 @@ export interface ConnectionTap {
 export interface ServerProtocol {
   /** Maps additional ports of the node to the server ports that they forward to. */
   readonly aliases?: ReadonlyMap<number, number>;
-  /** The minimum interval between rounds that are caused only by a timer, in microseconds. */
+  /** The minimum interval at which the server is woken only to fire timers, in microseconds. */
   readonly tick?: number;
   tap?(): ConnectionTap;
-  /** Runs after each round, and can use connections of its own. */
+  /**
+   * Called each time the server has processed its input and become idle. It can query the server on
+   * connections of its own.
+   */
   afterRound?(): Promise<void>;
 }
 

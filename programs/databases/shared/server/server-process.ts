@@ -17,13 +17,17 @@ export function clockOf({ kernel }: RunningProgram): number {
   return Math.round(START_OF_RUN * 1000 + kernel.now);
 }
 
-/** Returns the clock and a fresh random seed for the next round of a program's server. */
+/**
+ * Returns the values that a program's real server is given before it next runs: the machine's current time
+ * and a fresh random seed.
+ */
 export function nextRoundInput(program: RunningProgram): RoundInput {
   return { now: clockOf(program), random: program.kernel.random.int(0, 2 ** 48) };
 }
 
 /**
- * The longest interval whose timers the server fires on time within one round, in microseconds. See
+ * The longest interval, in microseconds, for which the simulator can leave a server asleep while its timers
+ * are due. When woken, the server still fires each of them at its own time. See
  * `clock/server-runtime/clock.c`.
  */
 export const MAX_TICK = 20_000;

@@ -1,11 +1,17 @@
 import { createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
 
-/** The kinds of frames, as in `clock/server-runtime/runtime.h`. */
+/**
+ * The type codes of the frames that the simulator and a real server exchange on their control socket. They
+ * must match `clock/server-runtime/runtime.h`.
+ */
 const [CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED] = [0, 1, 2, 3, 4, 5, 6];
 const HEADER_BYTES = 16;
 const MAX_DATA_BYTES = 65_536;
-/** The real-time limit for one round, in milliseconds. A healthy server stays far below it. */
+/**
+ * How long a server may take to process its input and become idle again, in milliseconds of real time. A
+ * healthy server stays far below this limit.
+ */
 const ROUND_TIMEOUT_MS = 120_000;
 
 /** An IPv4 address and a port. */
@@ -35,8 +41,9 @@ export class Connection {
 }
 
 /**
- * Runs a real server in rounds. Each call resolves when the server is idle again, and rejects if it has
- * exited.
+ * Runs a real server in rounds. In a round, the server processes one input and its due timers until it is
+ * idle; between rounds it does nothing. Each method resolves at the end of its round, and rejects if the
+ * server has exited.
  */
 export class ServerRounds {
   /** The time of the server's next timer in microseconds since the Unix epoch, or null if it has none. */
@@ -71,7 +78,10 @@ export class ServerRounds {
     });
   }
 
-  /** Waits for the first round of a starting server, and drops the connections of its predecessor. */
+  /**
+   * Waits until a starting server is idle for the first time. Connections to the server process that ran
+   * before the restart are dropped.
+   */
   begin(): Promise<void> {
     for (const connection of this.connections.values()) this.release(connection);
     this.ports.clear();
