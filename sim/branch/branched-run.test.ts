@@ -34,7 +34,7 @@ it('ends with the first event after the given time', () => {
   expect(times.at(-1)).toBeGreaterThan(20 * SECOND);
 });
 
-it('continues with the kept part of the plan, and heals all other faults', () => {
+it('after the branch point, injects only the planned faults that the branch keeps, and heals all others', () => {
   const strikes = (events: readonly TraceEvent[]): unknown[] =>
     events.filter(({ n, e }) => n > 300 && e === 'fault').map(({ position }) => position);
   const later = strikes(

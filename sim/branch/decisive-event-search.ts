@@ -12,12 +12,15 @@ export interface FailureShare {
 }
 
 /**
- * The number of continuations for each bisection step. It is enough to distinguish a failure rate of 20 %
- * from one of 60 %.
+ * The number of continuations (reruns that branch off a failing run with other random draws) for each
+ * bisection step. It is enough to distinguish a failure rate of 20 % from one of 60 %.
  */
 const RUNS_TO_COMPARE = 30;
 
-/** The number of continuations that are run on each side of the decisive event, for the report. */
+/**
+ * The number of continuations (reruns that branch off the failing run) that start just before, and just
+ * after, the event that made the failure likely. The report quotes their failure rates.
+ */
 const RUNS_TO_REPORT = 100;
 
 /** If continuations from the very start fail at least at this rate, the run has no decisive event. */
@@ -83,8 +86,8 @@ export class DecisiveEventSearch {
   }
 
   /**
-   * The two measurements between which the failure became likely. Their events are adjacent once the search
-   * is complete.
+   * The two measured failure rates, each at one branch point, between which the failure became likely. Their
+   * events are adjacent once the search is complete.
    */
   get rise(): readonly [before: FailureShare, after: FailureShare] {
     return [this.countsAfter(this.low), this.countsAfter(this.high)];

@@ -36,12 +36,18 @@ export class EventQueue<E extends Queued<E>> {
   private readonly tails: (E | null)[] = new Array<E | null>(SLOTS * LEVELS).fill(null);
   /** One bit for each slot that is not empty. */
   private readonly bits = new Int32Array(WORDS * LEVELS);
-  /** One bit for each word of `bits` that is not zero, by level. */
+  /**
+   * For each level of the timing wheel, a bit mask that marks the nonzero words of `bits`. It speeds up the
+   * search for an occupied slot.
+   */
   private readonly summary = new Int32Array(LEVELS);
   private readonly overflow = new OverflowHeap<E>();
   /** The start of the wheel's window, which is a multiple of `WINDOW`. */
   private base: Micros = 0;
-  /** The time of the most recently popped entry, relative to `base`. */
+  /**
+   * The time of the most recently popped entry, as an offset from the start of the timing wheel's window
+   * (`base`).
+   */
   private cursor = 0;
   private entries = 0;
 

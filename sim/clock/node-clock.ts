@@ -10,8 +10,8 @@ const MILLION = 1_000_000;
 export class NodeClock {
   private rate: number;
   /**
-   * The true time of the last rate change, or the future time at which a stopped clock resumes.
-   * `readingAtOrigin` is the clock's reading at that time.
+   * The true time of the clock's last rate change, or the future time at which a stopped clock resumes.
+   * Readings are computed from this time and from `readingAtOrigin`, the clock's reading at it.
    */
   private origin: Micros = 0;
   private readingAtOrigin: Micros;

@@ -48,8 +48,8 @@ export interface Disturbance extends Span {
   /** The clients that waited during the period. */
   readonly clients: readonly NodeIndex[];
   /**
-   * If set, an equally long wait at any other time up to this one also counts as a reproduction of the
-   * disturbance.
+   * If set, an experiment also counts as reproducing the disturbance if its clients wait equally long at any
+   * time between its branch point and this time.
    */
   readonly orUntil?: Micros;
 }
@@ -91,7 +91,10 @@ export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): r
   return disturbances.sort((a, b) => lengthOf(b) - lengthOf(a));
 }
 
-/** A baseline of zero, against which every wait counts in full. */
+/**
+ * A baseline whose waiting times are all zero. Compared with it, every wait of a client counts as a
+ * disturbance, at its full length.
+ */
 export const ZERO_BASELINE: Baseline = { start: 0, outage: 0, answer: 0 };
 
 /**
@@ -102,8 +105,9 @@ const LONG_OUTAGE = 10 * SECOND;
 const LONG_SHARE = 0.2;
 
 /**
- * Returns the longest outage that is long in absolute terms but does not exceed the baseline. `usual` is null
- * if the run has no faults.
+ * Returns the longest outage that is long in absolute terms, but not significantly longer than those of runs
+ * without faults. `usual` holds the waiting times of those runs, or is null if the explained run itself has
+ * no faults.
  */
 export function baselineOutageIn(outcome: TrialOutcome, usual: Baseline | null): Disturbance | undefined {
   const min = Math.min(LONG_OUTAGE, LONG_SHARE * outcome.end);
@@ -119,7 +123,10 @@ export function hasOutageLike({ waits, end }: TrialOutcome, time: Span): boolean
   return SIGNIFICANT_FACTOR * maxLengthOf(outagesIn(waits, end)) >= lengthOf(time);
 }
 
-/** Runs without faults almost never differ from each other by this factor. */
+/**
+ * The factor by which a wait must exceed that of a single run without faults to be blamed on faults without
+ * further baseline runs. Runs without faults almost never differ from each other by this much.
+ */
 const DECISIVE_FACTOR = 4;
 
 /**

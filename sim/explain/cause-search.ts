@@ -13,14 +13,18 @@ import type { Variation } from './variation.ts';
 export const MOST_PARTS = 4;
 
 /**
- * Parts are selected with the draws `SELECTION_DRAWS`, and the selection is validated with independent ones:
- * `VALIDATION_DRAWS`, and those after `VALIDATION_OFFSET`.
+ * The numbers of the seeds ("draws") with which experiments select the faults that cause a wait. The
+ * selection is then validated with independent seeds: `VALIDATION_DRAWS`, and those after
+ * `VALIDATION_OFFSET`.
  */
 const SELECTION_DRAWS = [1, 2];
 const VALIDATION_DRAWS = [21, 22, 23, 24];
 const VALIDATION_OFFSET = 10;
 
-/** The cause of a disturbance, as far as experiments have established it. */
+/**
+ * The cause of a disturbance (a period in which clients waited unusually long), as far as experiments have
+ * established it. `parts` lists the responsible faults and operator requests.
+ */
 export interface Cause extends Disturbance {
   /**
    * The kind of cause:
@@ -34,34 +38,56 @@ export interface Cause extends Disturbance {
   readonly because: 'parts' | 'chance' | 'no-fault' | 'unknown';
   readonly parts: readonly Part[];
   /**
-   * For each part, the nodes that the experiments had to target by role, because other nodes hold these roles
-   * when other delays are drawn.
+   * For each fault in `parts`, the role of each node that it targets, such as `{ ctrl1: '@leader' }`. An
+   * entry is empty unless the experiments had to target roles, which other nodes hold in runs with other
+   * delays.
    */
   readonly roles: readonly Roles[];
   /**
-   * If set, the parts reproduce the wait only from the state that the run had at this time, after other
-   * faults. Null if no other faults are needed.
+   * If set, the faults in `parts` reproduce the wait only from the state that earlier faults had left the run
+   * in at this time. Null if they reproduce it without other faults.
    */
   readonly since: Micros | null;
   /**
-   * The parts alone reproduced the wait in `times` out of `of` runs with fresh random draws. Both are 0 if
-   * this was not tried.
+   * How reliably the cause reproduces the clients' wait: in `times` out of `of` runs that have only the
+   * faults in `parts`, and other random delays. Both are 0 if this was not tried.
    */
   readonly again: { readonly times: number; readonly of: number };
-  /** The fraction of the wait that remained without the parts, from 0 to 1. */
+  /**
+   * The fraction of the clients' wait that remained in runs without the faults and requests in `parts`, from
+   * 0 to 1.
+   */
   readonly left: number;
-  /** Changes of a setting, each of which alone prevents the parts from causing the wait. */
+  /**
+   * Changes of one setting, each of which alone would have prevented the clients' wait despite the faults in
+   * `parts`.
+   */
   readonly remedies: readonly Variation[];
 }
 
-/** A set of parts that is sufficient to reproduce a wait, with its reproduction rate. */
+/**
+ * A set of faults and operator requests that suffices to reproduce a wait of clients, with the number of runs
+ * in which it did.
+ */
 type SufficientParts = Pick<Cause, 'parts' | 'again'>;
 
-/** Finds the smallest set of a plan's faults and operator requests that causes a disturbance. */
+/**
+ * Finds the smallest set of a plan's faults and operator requests ("parts") that causes a disturbance: a
+ * period in which clients waited unusually long.
+ *
+ * Every experiment reruns a subset of the parts from a branch point, with other random delays. The search
+ * first finds the latest time at which healing all faults would have prevented the wait. From there it
+ * minimizes the parts that reproduce the wait, and checks that the wait disappears without them. It then
+ * tries to reproduce the wait without any earlier fault, and finally looks for settings that would have
+ * prevented it.
+ */
 export class CauseSearch {
   private readonly experiments: Experiments;
   private readonly disturbance: Disturbance;
-  /** The parts that were injected before the disturbance ended. */
+  /**
+   * The faults and operator requests that were injected before the disturbance ended. Only these can have
+   * caused it.
+   */
   private readonly before: readonly Part[];
 
   constructor(experiments: Experiments, disturbance: Disturbance, parts: readonly Part[]) {
@@ -71,8 +97,9 @@ export class CauseSearch {
   }
 
   /**
-   * Searches for the cause. `known` lists the sets of parts that explained other disturbances. `report` is
-   * called with every improved result, because the caller may stop the search at any time.
+   * Searches for the faults and operator requests that caused the disturbance. `known` lists the sets that
+   * explained other disturbances, which are tried first. `report` is called with every improved result,
+   * because the caller may stop the search at any time.
    */
   *cause(known: readonly (readonly Part[])[], report: (cause: Cause) => void): TrialSearch<void> {
     const { experiments, disturbance, before } = this;
@@ -122,8 +149,8 @@ export class CauseSearch {
   }
 
   /**
-   * Searches for parts that cause the disturbance, and returns the best result. Calls `report` only if it
-   * finds such parts.
+   * Searches for faults and operator requests that cause the disturbance, and returns the best result. Calls
+   * `report` only if it finds such a set.
    */
   private *findCausingParts(
     known: readonly (readonly Part[])[],
@@ -156,18 +183,24 @@ export class CauseSearch {
     return best;
   }
 
-  /** Returns a cause that names no parts. */
+  /** Returns a {@link Cause} that blames no fault or request, such as `chance` or `unknown`. */
   private causeWithoutParts(because: Cause['because']): Cause {
     const again = { times: 0, of: 0 };
     return { ...this.disturbance, because, parts: [], roles: [], since: null, again, left: 1, remedies: [] };
   }
 
-  /** Returns the parts that were injected before the branch point, except for the given ones. */
+  /**
+   * Returns the faults and operator requests that were injected before the branch point, except for those in
+   * `parts`.
+   */
   private earlierParts(parts: readonly Part[], { since }: BranchPoint): readonly Part[] {
     return this.before.filter((part) => part.at < since && !parts.includes(part));
   }
 
-  /** Builds the cause for parts that reproduce the wait from the given branch point. */
+  /**
+   * Builds the {@link Cause} for faults and requests that reproduce the wait from the branch point `start`.
+   * `left` is the fraction of the wait that remains without them.
+   */
   private causeIn({ parts, again }: SufficientParts, start: BranchPoint, left: number): Cause {
     const because = left <= REPRODUCED_FRACTION && parts.length <= MOST_PARTS ? 'parts' : 'unknown';
     const since = this.earlierParts(parts, start).length === 0 ? null : start.since;
@@ -261,8 +294,8 @@ export class CauseSearch {
   }
 
   /**
-   * Checks whether the parts that explained another disturbance also explain this one. Returns the cause, or
-   * null.
+   * Checks whether the faults and requests that explained another disturbance of the run also explain this
+   * one. Returns the cause, or null.
    */
   private *tryKnownParts(
     parts: readonly Part[],
@@ -280,8 +313,8 @@ export class CauseSearch {
   }
 
   /**
-   * Measures the fraction of the wait that remains if these parts are never injected, averaged over the given
-   * draws.
+   * Measures the fraction of the clients' wait that remains if these faults and requests are never injected.
+   * It is the mean of one run for each seed number in `draws`.
    */
   private *remainingWithout(parts: readonly Part[], draws: readonly number[]): TrialSearch<number> {
     const since = Math.min(this.disturbance.from, ...parts.map(({ at }) => at));
@@ -291,8 +324,9 @@ export class CauseSearch {
   }
 
   /**
-   * Measures the fraction of the wait that remains without these parts, both with fresh draws and with the
-   * draws of the original run. Neither may reproduce the wait.
+   * Measures the fraction of the clients' wait that remains without these faults and requests, both with new
+   * seeds and with the original run's seed. Returns the larger fraction, or the first if that already counts
+   * as a reproduction.
    */
   private *validatedRemainingWithout(parts: readonly Part[]): TrialSearch<number> {
     const left = yield* this.remainingWithout(parts, VALIDATION_DRAWS);
@@ -322,7 +356,10 @@ export class CauseSearch {
     return this.causeIn({ parts: parts.toSorted((a, b) => a.at - b.at), again }, start, left);
   }
 
-  /** Returns the further part whose removal shortens the wait most, or null if none makes a difference. */
+  /**
+   * Returns the fault or request whose removal, in addition to that of `parts`, shortens the clients' wait
+   * most. Returns null if none makes a difference.
+   */
   private *nextContributingPart(parts: readonly Part[]): TrialSearch<Part | null> {
     let [best, minRemaining]: [Part | null, number] = [
       null,
@@ -337,8 +374,9 @@ export class CauseSearch {
   }
 
   /**
-   * Finds a minimal subset of `acting` that, together with `fixed`, reproduces the wait in most draws.
-   * Returns null if there is none. `known` lists the draws in which all parts together reproduce it.
+   * Finds a minimal subset of the faults and requests in `acting` that, together with those in `fixed`,
+   * reproduces the clients' wait with most seeds. Returns null if there is none. `known` lists the seed
+   * numbers with which the whole set reproduces it.
    */
   private *findSufficientParts(
     acting: readonly Part[],

@@ -40,7 +40,10 @@ export interface BranchPoint {
 export const DRAWS = 5;
 export const MIN_REPRODUCTIONS = 4;
 
-/** A run reproduces a wait if it has at least this fraction of it. */
+/**
+ * An experiment counts as reproducing a wait of clients if its own wait is at least this fraction of the
+ * original one, both measured beyond the baseline.
+ */
 export const REPRODUCED_FRACTION = 0.5;
 
 /** The input of the run to explain, and variations of it that each differ in one setting. */
@@ -49,7 +52,11 @@ export interface Explained {
   readonly variations: readonly Variation[];
 }
 
-/** Runs subsets of a plan, and measures which fraction of a disturbance remains in each. */
+/**
+ * Reruns a run with subsets of its faults and operator requests ("parts"), and measures which fraction of a
+ * disturbance (an unusually long wait of clients) remains in each. A "draw" is the number of the seed that
+ * supplies the random delays after an experiment's branch point.
+ */
 export class Experiments {
   private readonly input: SystemInput;
   private readonly parts: readonly Part[];
@@ -57,7 +64,10 @@ export class Experiments {
   private readonly baseline: Baseline;
 
   private readonly variations: readonly Variation[];
-  /** Caches the remaining fraction of each experiment that was run, keyed by the experiment's parameters. */
+  /**
+   * Caches, for each experiment that was run, the fraction of the clients' wait that remained. The key
+   * consists of the experiment's parameters.
+   */
   private readonly cache = new Map<string, number>();
 
   constructor(
@@ -74,8 +84,8 @@ export class Experiments {
   }
 
   /**
-   * Measures the fraction of a disturbance that remains if only the `kept` parts continue after the branch
-   * point, averaged over the given draws.
+   * Measures the fraction of a disturbance that remains if only the faults and requests in `kept` continue
+   * after the branch point. It is the mean of one run for each seed number in `draws`.
    */
   *remainingFraction(
     disturbance: Disturbance,
@@ -120,7 +130,7 @@ export class Experiments {
 
   /**
    * Measures the fraction of a disturbance that remains in the original run, with its own seed, if the given
-   * parts are removed.
+   * faults and requests are removed.
    */
   *remainingInOriginal(disturbance: Disturbance, parts: readonly Part[]): TrialSearch<number> {
     const { input, actual, baseline } = this;
@@ -131,7 +141,9 @@ export class Experiments {
     );
   }
 
-  /** Whether the `kept` parts reproduce the disturbance in every one of the given draws. */
+  /**
+   * Whether the faults and requests in `kept` reproduce the disturbance with every seed number in `draws`.
+   */
   *reproduces(
     disturbance: Disturbance,
     kept: readonly Part[],
@@ -146,8 +158,8 @@ export class Experiments {
   }
 
   /**
-   * Tries the `DRAWS` draws after `first`, and returns those that reproduce the disturbance. Stops early once
-   * `MIN_REPRODUCTIONS` cannot be reached.
+   * Runs the faults and requests in `kept` with the `DRAWS` seed numbers after `first`, and returns the
+   * numbers that reproduce the disturbance. Stops early once `MIN_REPRODUCTIONS` cannot be reached.
    */
   *tryReproducing(
     disturbance: Disturbance,
@@ -164,8 +176,8 @@ export class Experiments {
   }
 
   /**
-   * Returns the variations in which the `kept` parts do not reproduce the disturbance. The list is empty
-   * unless they do reproduce it with the original settings.
+   * Returns the changes of one setting with which the faults and requests in `kept` no longer reproduce the
+   * disturbance. The list is empty unless they do reproduce it with the original settings.
    */
   *findPreventingVariations(
     disturbance: Disturbance,
@@ -211,8 +223,8 @@ export class Experiments {
   }
 
   /**
-   * Returns the time at which a part's effect is planned to end. All faults end with the chaos phase at the
-   * latest.
+   * Returns the time at which the effect of a fault or operator request is planned to end. All faults end
+   * with the chaos phase at the latest.
    */
   endOf({ kind, position, at }: Part): Micros {
     const { plan, span } = this.input;
@@ -223,7 +235,10 @@ export class Experiments {
     return Math.min(span.chaos, at + lasts);
   }
 
-  /** Returns the roles by which a part targets its nodes after the given branch point, keyed by node name. */
+  /**
+   * Returns the role, such as `@leader`, by which an experiment from this branch point targets each node of a
+   * fault, keyed by node name. It is empty if the experiment targets nodes by name.
+   */
   rolesOf({ kind, position, at }: Part, { since, byRole }: BranchPoint): Roles {
     const fault =
       kind === 'fault' && byRole && at >= since ? this.input.plan.faults[position]?.fault : undefined;
@@ -248,13 +263,19 @@ export class Experiments {
   }
 }
 
-/** The draws that reproduced a wait, and the number of draws that were tried (`of`). */
+/**
+ * The seed numbers with which an experiment reproduced a wait of clients (`draws`), and how many seeds were
+ * tried (`of`).
+ */
 export interface Reproductions {
   readonly draws: readonly number[];
   readonly of: number;
 }
 
-/** Returns a trial of the original run, with its own seed, but without the given parts. */
+/**
+ * Returns a trial that repeats the original run, with its own seed, but without the given faults and
+ * requests.
+ */
 export function trialWithout(input: SystemInput, parts: readonly Part[]): Trial {
   const { plan } = input;
   const isKept = (kind: Part['kind'], at: number): boolean =>
@@ -265,8 +286,8 @@ export function trialWithout(input: SystemInput, parts: readonly Part[]): Trial 
 }
 
 /**
- * Returns the indexes of all faults and requests of the plan, except for those `parts` that are not in
- * `kept`.
+ * Returns the indexes of the plan's faults and requests that an experiment keeps. Of the candidate causes in
+ * `parts`, only those in `kept` stay. All other items, such as clients' requests, always stay.
  */
 export function keptOf(
   { plan }: SystemInput,

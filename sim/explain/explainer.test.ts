@@ -101,7 +101,7 @@ it('names the fault that clients waited for, and no other', () => {
   expect(causesOf(inputWith(faults))).toEqual([{ because: 'parts', faults: [1], left: 0 }]);
 });
 
-it('names both of two faults if either is enough', () => {
+it('names both of two faults as the cause if either alone makes clients wait', () => {
   const faults = [pause('server', 10, 5), pause('other', 10, 5), pause('server', 10.1, 5)];
   expect(causesOf(inputWith(faults))).toEqual([{ because: 'parts', faults: [0, 2], left: 0 }]);
 });
@@ -118,7 +118,7 @@ it('explains nothing if no client waited', () => {
   expect(causesOf(inputWith([pause('other', 10, 5)]))).toEqual([]);
 });
 
-it('names no more than the maximum number of faults', () => {
+it('names no more than the maximum number of faults as the cause of a wait', () => {
   const faults = Array.from({ length: 6 }, (_, n) => pause('server', 10 + n / 10, 5));
   expect(causesOf(inputWith(faults))).toMatchObject([{ because: 'unknown' }]);
 });
@@ -156,19 +156,22 @@ it.each([
   ['somewhat longer', { actual: 3, without: 1, calm: 1 }, true, 4],
   ['as long as with other draws', { actual: 3, without: 1, calm: 3 }, false, 2],
   ['as long as the same seed without faults', { actual: 9, without: 9, calm: 1 }, false, 4],
-])('checks a wait that is %s with as few runs as possible', (_, seconds, isDisturbed, runs) => {
-  const waiting = (longest: number): TrialOutcome => {
-    const waits = [1, 1, longest].map((length, n) => {
-      const from = 3 * n * SECOND;
-      return { client: 0, what: '', from, after: n, until: from + length * SECOND, isServed: true };
-    });
-    return { waits, end: 30 * SECOND, strikes: new Map() };
-  };
-  const input = inputWith([pause('server', 6, 9)]);
-  const look = new Explainer({ input, variations: [] }, ANY_CLIENT).look(waiting(seconds.actual));
-  let made = 0;
-  let next = look.next();
-  for (; next.done !== true; made += 1)
-    next = look.next(waiting(next.value.branch === null ? seconds.without : seconds.calm));
-  expect([next.value, made]).toEqual([isDisturbed, runs]);
-});
+])(
+  'decides in few runs whether faults made clients wait, for a wait that is %s',
+  (_, seconds, isDisturbed, runs) => {
+    const waiting = (longest: number): TrialOutcome => {
+      const waits = [1, 1, longest].map((length, n) => {
+        const from = 3 * n * SECOND;
+        return { client: 0, what: '', from, after: n, until: from + length * SECOND, isServed: true };
+      });
+      return { waits, end: 30 * SECOND, strikes: new Map() };
+    };
+    const input = inputWith([pause('server', 6, 9)]);
+    const look = new Explainer({ input, variations: [] }, ANY_CLIENT).look(waiting(seconds.actual));
+    let made = 0;
+    let next = look.next();
+    for (; next.done !== true; made += 1)
+      next = look.next(waiting(next.value.branch === null ? seconds.without : seconds.calm));
+    expect([next.value, made]).toEqual([isDisturbed, runs]);
+  },
+);

@@ -23,8 +23,8 @@ import { descriptorOf } from '../faults/fault-table.ts';
 const BASELINE_RUNS = 3;
 
 /**
- * At most `MAX_DISTURBANCES` disturbances are explained. Each must be at least `MIN_SHARE` times as long as
- * the longest.
+ * The maximum number of periods of unusual waiting that are explained for one run. Each must also be at least
+ * `MIN_SHARE` times as long as the longest.
  */
 const MAX_DISTURBANCES = 5;
 const MIN_SHARE = 0.2;
@@ -143,7 +143,10 @@ function longestIn(actual: TrialOutcome, usual: Baseline): readonly Disturbance[
   return found.filter((disturbance) => lengthOf(disturbance) >= minLength).slice(0, MAX_DISTURBANCES);
 }
 
-/** A search in progress, which takes turns with others. */
+/**
+ * A search for the cause of one disturbance that is still in progress. The searches of a run take turns in
+ * running their trials.
+ */
 interface OpenSearch {
   readonly search: TrialSearch<void>;
   /** The trial that the search is waiting for, or null if it has not started. */

@@ -21,8 +21,8 @@ export class TrialWatch {
   private readonly isWhole: boolean;
 
   /**
-   * `isWhole` is true for a run that does not branch. Only such a run records the points at which others can
-   * branch off.
+   * `isWhole` is true for a run that executes from its start without branching. Only such a run records the
+   * event numbers at which experiments can later branch off it.
    */
   constructor(input: SystemInput, terms: ClientTerms, system: System<ProcessTypes>, isWhole: boolean) {
     this.input = input;

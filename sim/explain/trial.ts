@@ -3,7 +3,10 @@ import type { Micros } from '../clock/micros.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
-/** A run that an experiment needs. */
+/**
+ * A run that the explainer requests as an experiment: an input and, optionally, the point at which it
+ * branches off the original run.
+ */
 export interface Trial {
   readonly input: SystemInput;
   /** The point at which the run branches off, or null if it does not branch. */

@@ -96,7 +96,7 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
     }
   });
 
-  it('has a trigger only if its effect can wait for one', () => {
+  it('has a trigger field only if its effect can be delayed until a save or send', () => {
     const hasTrigger = fieldsOf(key).some(([, { type }]) => type === 'trigger');
     for (const fault of hasTrigger ? samples : []) expect(['links', 'crash']).toContain(effectOf(fault).kind);
   });
@@ -104,7 +104,7 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
   // The other scopes need programs or versions, and are tested with those.
   if (FAULTS[key].scope !== 'any') return;
 
-  it('does what the fidelity monitor expects', () => {
+  it("has the effect in a run that the simulator's self-check (world-fidelity) expects", () => {
     const spec = registerRun(1);
     const result = run({
       ...spec,

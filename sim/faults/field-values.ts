@@ -29,7 +29,10 @@ export function propertiesOf(fault: Fault): Readonly<Record<string, unknown>> {
   return fault;
 }
 
-/** Returns the value fields of a fault's stored kind, except for optional fields that are absent. */
+/**
+ * Returns each field of a fault that has a type in `FieldValues`, with its name and value. The fields are
+ * those of the fault's stored `kind`, and absent optional ones are omitted.
+ */
 export function valuesOf(fault: Fault): readonly FieldValue[] {
   return fieldsOf(fault.kind).flatMap(([name, field]) => {
     const value = propertiesOf(fault)[name];

@@ -18,7 +18,7 @@ const faults: readonly (readonly [Fault, readonly string[]])[] = [
 
 describe('mapNodes', () => {
   it.each(faults)(
-    '%j: visits the nodes in order, and renames them without any other change',
+    'visits the nodes of the fault %j in order, and renames them without any other change',
     (fault, nodes) => {
       expect(nodesOfFault(fault)).toEqual(nodes);
       expect(mapNodes(fault, { node: (ref) => ref })).toEqual(fault);

@@ -5,7 +5,10 @@ interface Entry {
   readonly fault: ArmableFault;
   readonly on: FaultTrigger['on'];
   readonly n: number;
-  /** The number of trigger events since the fault was armed. */
+  /**
+   * The number of saves or sends of the awaited kind that the node has made since the fault began to wait for
+   * its trigger.
+   */
   seen: number;
 }
 
@@ -15,7 +18,7 @@ interface Entry {
  */
 export class ArmedFaultTracker {
   private entries: Entry[] = [];
-  /** The faults that were armed when the node last stopped. */
+  /** The faults that were still waiting for their trigger (a save or send) when the node last stopped. */
   private armedAtStop: readonly Entry[] = [];
 
   /**

@@ -20,13 +20,13 @@ function verdict(rate: number, messages: number, doubled: number): string | null
 describe('the check of the duplication rate', () => {
   const IMPLAUSIBLE = 'The duplication rate is implausible.';
 
-  it('allows for the long tail of a small count', () => {
+  it('accepts a count seven standard deviations above the mean if few duplicates are expected', () => {
     // Seven standard deviations above the mean of 4.2, but as likely as 1 in 10 million.
     expect(verdict(0.006151, 681, 19)).toBe(null);
     expect(verdict(0.006151, 681, 25)).toBe(IMPLAUSIBLE);
   });
 
-  it('allows little more than six standard deviations of a large count', () => {
+  it('accepts little more than six standard deviations from the mean if many duplicates are expected', () => {
     // The mean is 2,000, and the standard deviation 40.
     expect([1740, 1760, 2240, 2260].map((doubled) => verdict(0.2, 10_000, doubled))).toEqual([
       IMPLAUSIBLE,

@@ -3,7 +3,10 @@ import type { Micros } from '../clock/micros.ts';
 import type { Mismatch } from './mismatch.ts';
 import type { LinkRecord } from './link-record.ts';
 
-/** The margin for which a sampled message is tracked beyond twice the link's longest delay. */
+/**
+ * The extra time for which the deliveries of a sampled message are counted, beyond twice the link's longest
+ * delay.
+ */
 const SAMPLE_MARGIN: Micros = 100 * MILLISECOND;
 
 /**

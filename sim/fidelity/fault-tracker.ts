@@ -14,7 +14,10 @@ export interface ExpectedCondition {
 interface Entry {
   readonly fault: Fault;
   readonly injectedAt: Micros;
-  /** The sequence number of the injection among all faults, including heals. */
+  /**
+   * The position of this fault in the sequence of all injected faults and heals. A heal ends only the faults
+   * with a lower number.
+   */
   readonly order: number;
 }
 
@@ -142,8 +145,8 @@ export class FaultTracker {
 }
 
 /**
- * The subject that each kind of fault acts on. Link and disk faults stay active until their `for` has
- * elapsed. The monitor tracks node faults in its `NodeRecord`.
+ * Maps each kind of fault to what it acts on: `links`, `disk` or `node`. Link and disk faults stay active
+ * until their `for` has elapsed. The monitor tracks node faults in its `NodeRecord`.
  */
 const SUBJECTS = {
   isolate: 'links',

@@ -15,7 +15,10 @@ import { LossTracker } from './loss-tracker.ts';
 import { NodeRecord } from './node-record.ts';
 import { checkLinkDelivery } from './delivery.ts';
 
-/** The number of deliveries that are reported together as exercises of the property. */
+/**
+ * The number of checked deliveries that the monitor counts before it reports them, in one call, as checks of
+ * the `world-fidelity` property.
+ */
 const EXERCISE_BATCH_SIZE = 1024;
 
 /** The minimum interval between two checks of a node's clock. */

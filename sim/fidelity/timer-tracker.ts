@@ -1,7 +1,9 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Mismatch } from './mismatch.ts';
 
-/** The tolerance for rounding, in microseconds. */
+/**
+ * The time by which a timer may miss its deadline on the node's clock because of rounding, in microseconds.
+ */
 const SLACK = 2;
 
 /**

@@ -137,7 +137,7 @@ describe('the trackers of world-fidelity', () => {
       expect(saidOf(setup)).toBe('A save became durable that should not have.');
     });
 
-    it.each(['diskWipe', 'diskCorrupt'] as const)('%s that leaves the disk unchanged', (kind) => {
+    it.each(['diskWipe', 'diskCorrupt'] as const)('a %s fault that leaves the disk unchanged', (kind) => {
       sabotage<object, [Fault], boolean>(FaultInjector.prototype, 'apply', (self, apply, fault) => {
         const machine = worldStateOf(self).machine(0);
         const { disk } = machine;
@@ -314,7 +314,7 @@ describe('the trackers of world-fidelity', () => {
       ['isolation', 'save'],
       ['isolation', 'saved'],
       ['isolation', 'send'],
-    ] as const)('an armed %s that is injected one %s late or early', (what, on) => {
+    ] as const)('a triggered %s that is injected one "%s" event too late or too early', (what, on) => {
       const kind = what === 'crash' ? what : 'isolate';
       const faults = once({ kind, node: 'a', when: { on, n: 3 }, for: 9_000 });
       const armedAt = (change: number): void => {

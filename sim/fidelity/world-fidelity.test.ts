@@ -153,7 +153,7 @@ describe('world-fidelity', () => {
   it.each([
     ['below', -10_000, 'A message arrived too early.'],
     ['above', 300_000, 'A message arrived too late.'],
-  ])('catches delays %s the profile', (_name, off, message) => {
+  ])('catches message delays %s the latency range of the network profile', (_name, off, message) => {
     sabotage<object, [number, number], number>(Stream.prototype, 'int', (_self, int, min, max) => {
       const drawn = int(min, max);
       return min === 10_000 && max === 40_000 ? Math.max(0, drawn + off) : drawn;

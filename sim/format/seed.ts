@@ -36,7 +36,10 @@ export const seedSchema: Schema<Seed> = {
   }),
 };
 
-/** The highest of the small seeds that the first release tried while shrinking. */
+/**
+ * The first release tried the seeds from 1 to this number while shrinking, and did not store the one that
+ * failed. Its shrunk scenarios are therefore run with all of them.
+ */
 const LAST_SHORT_SEED = 60;
 
 /**

@@ -16,7 +16,10 @@ export const FAULT_OPTIONS: readonly FaultOption[] = [
   'startup',
 ];
 
-/** The options that services get in addition to the default kinds. They have a generator of their own. */
+/**
+ * The kinds of fault that a service (a system with a database or an HTTP client) gets in addition to the
+ * default kinds. A separate generator draws them.
+ */
 const SERVICE_FAULTS: readonly FaultOption[] = ['reset', 'terminate', 'dns', 'startup'];
 
 /**
@@ -37,8 +40,9 @@ export interface FaultSelection {
 export type StatedFaults = readonly FaultOption[] | FaultSelection;
 
 /**
- * Returns the kinds of fault for connections and startup that seeds draw from. Services have them by default,
- * and other programs only on request.
+ * Returns the kinds of connection and startup fault that generated runs may contain. A service (a system with
+ * a database or an HTTP client) gets them by default, and other programs only if their `faults` option lists
+ * them.
  */
 export function serviceFaults(stated: StatedFaults = {}, isService: boolean): readonly FaultOption[] {
   const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
@@ -67,8 +71,8 @@ export function drawnFaults(
 }
 
 /**
- * Whether crashes and disk faults exclude clients. They do by default, but kinds in an explicit list can
- * target any node.
+ * Whether generated crashes and disk faults never target client nodes. That is so by default, but not if the
+ * system gives its `faults` as an explicit list.
  */
 export function sparesClients(stated: StatedFaults = {}): boolean {
   return !isList(stated);

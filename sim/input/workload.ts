@@ -12,7 +12,10 @@ export interface WorkloadRun {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
   /** The duration of fault injection, in microseconds. */
   readonly chaos: Micros;
-  /** The observed behaviour of the programs. It is empty until they are loaded. */
+  /**
+   * The timer delays and the disk and network use of the system's programs, as observed when they were
+   * loaded. It is empty before that.
+   */
   readonly habits: ProgramProfile;
   /** The requests that the system and the workloads before this one have planned. */
   readonly planned: readonly TimedRequest[];
@@ -37,7 +40,10 @@ export interface Workload {
 export interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
   /** The property's workload. By default, the property checks the system's own workload. */
   readonly workload?: Workload;
-  /** Min duration of the recovery, in microseconds, during which only the workloads of properties send requests. */
+  /**
+   * The minimum duration of the fault-free recovery phase that this property needs, in microseconds. During
+   * that phase, only the workloads of properties send requests.
+   */
   readonly recovery?: Micros;
 }
 

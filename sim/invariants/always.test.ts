@@ -14,7 +14,7 @@ const echo: Process<Echo> = {
   step: (state, input) => (input.kind === 'request' ? { heard: [...state.heard, input.body] } : state),
 };
 
-it('shrinking preserves the cause that an invariant reports', () => {
+it('a violation carries the cause that its invariant returns', () => {
   const system = defineSystem({
     nodes: { a: echo },
     requests: { a: ['x'] },

@@ -74,7 +74,10 @@ export function isInvariant(family: PropertyFamily<ProcessTypes>): family is Inv
   return 'invariant' in family;
 }
 
-/** Untyped JSON. Pass a type argument to have it checked. */
+/**
+ * The default type of a node's state or response in an invariant: untyped JSON. Pass a type argument to
+ * {@link always} to have TypeScript check it.
+ */
 type Parsed = ReturnType<typeof JSON.parse>;
 
 /**
@@ -250,7 +253,7 @@ function trackAccess<State, Response>(
 const NO_DETAILS = "false (return { seen: '…' } instead to show what was seen)";
 
 interface FoundViolation {
-  /** The node that took the last step. */
+  /** The node whose step preceded the violation. It is blamed if the invariant names no nodes. */
   readonly stepped: NodeIndex;
   readonly details: InvariantDetails | null;
   readonly names: readonly string[];

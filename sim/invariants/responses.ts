@@ -38,8 +38,8 @@ export class ResponseLog {
   }
 
   /**
-   * Returns the event numbers of a minimal set of responses for which `isViolated` still holds, for the
-   * report.
+   * Returns the event numbers of a minimal subset of the responses with which an invariant is still violated,
+   * as evaluated by `isViolated`. The report shows these events as evidence.
    */
   evidence(isViolated: (responses: readonly RequestWithResponse[]) => boolean): readonly number[] {
     return minimalSublist(this.all, isViolated).flatMap((each) => this.events.get(each) ?? []);

@@ -90,7 +90,7 @@ describe('an operation with an unknown outcome', () => {
   it.each([
     ['told', [info(0)]],
     ['never answered', []],
-  ])('may take effect at any later time, or never: %s', (_, end) => {
+  ])('may take effect at any later time, or never (case: %s)', (_, end) => {
     expect(verdictOf(lost(end, null, null))).toBe('linearizable');
     expect(verdictOf(lost(end, null, null, 1))).toBe('linearizable');
     expect(verdictOf(lost(end, 1, null))).toBe('not-linearizable');
@@ -185,7 +185,7 @@ describe('the verdicts match brute force on random histories of up to 7 operatio
     ['register', () => compare(registerGenerator)],
     ['compare-and-set register', () => compare(compareAndSetGenerator)],
     ['key-value store', () => compare(keyValueGenerator)],
-  ])('for the model %s', (_, found) => {
+  ])('for the sequential model of a %s', (_, found) => {
     const { good, bad } = found();
     expect(good + bad).toBe(10_000);
     expect(Math.min(good, bad)).toBeGreaterThan(1_500);
@@ -194,7 +194,7 @@ describe('the verdicts match brute force on random histories of up to 7 operatio
 
 describe('long histories', () => {
   it.each([1, 2, 3])(
-    'of 50 clients on one register, as in Jepsen, are decided within the step limit: %i',
+    'of 50 clients on one register, as in Jepsen, are decided within the step limit (seed %i)',
     (seed) => {
       const drawing = compareAndSetGenerator({ values: 5, keys: 1 });
       const history = randomHistory(drawing, FAIR, diceOf(`jepsen/${seed}`));

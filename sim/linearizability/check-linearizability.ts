@@ -107,7 +107,10 @@ export function* checkInSlices<State, Input, Output>(
 
 interface ViolatingObject<Input, Output> {
   readonly object: ObjectHistory<Input, Output>;
-  /** The length, in results, of the shortest prefix that the search could not linearize. */
+  /**
+   * The number of operation results in the shortest prefix of this object's history that the search could not
+   * linearize.
+   */
   readonly resultCount: number;
 }
 

@@ -39,7 +39,7 @@ const history = fc
   });
 
 describe('the initial state of objects', () => {
-  it('can be specified, and is suggested if it is the only error', () => {
+  it('can be specified, and another one is suggested if it would make the history linearizable', () => {
     fc.assert(
       fc.property(history, fc.constantFrom(...VALUES), (events, initial) => {
         const { verdict, otherInitial } = checkLinearizability(compareAndSetRegister, events, { initial });
@@ -67,7 +67,7 @@ describe('the initial state of objects', () => {
     expect(other.windowInitial).toBe(0);
   });
 
-  it('can be specified for a watch, and for a model that is a class instance', () => {
+  it('can be specified for an incremental checker, and for a model that is a class instance', () => {
     class Once {
       readonly name = 'once';
       readonly initial: number = 0;

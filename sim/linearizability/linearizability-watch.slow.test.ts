@@ -106,7 +106,7 @@ describe.each([
   ],
   ['a key-value store', keyValueStore, moves(kvInput, fc.constantFrom('a', 'b', 'ab', 'aa', null))],
 ] as [string, SequentialModel<ScalarState, unknown, Scalar>, fc.Arbitrary<Move<unknown>[]>][])(
-  'a watch over %s',
+  'an incremental linearizability checker for %s',
   (_, model, arbitrary) => {
     it('detects the first non-linearizable prefix, and agrees with brute force on every prefix', () => {
       fc.assert(
@@ -143,7 +143,7 @@ describe.each([
   },
 );
 
-describe('a watch', () => {
+describe('an incremental linearizability checker', () => {
   it('treats an outcome as unknown until it is reported', () => {
     const watch = new LinearizabilityWatch(compareAndSetRegister);
     const id = watch.invoke('a', { kind: 'read' });

@@ -18,14 +18,17 @@ export interface WatchOptions<State = never> {
 
 const DEFAULT_STEPS_PER_RESULT = 1_000_000;
 
-/** The step limit for the single search for the violating window. */
+/**
+ * The maximum number of model steps for finding the smallest non-linearizable part of the history. That
+ * search runs once, after the violation is detected.
+ */
 const WINDOW_STEPS = 5_000_000;
 
 interface WatchedObject<State, Input, Output> {
   readonly key: string | number;
   readonly timeline: Timeline<State, Input, Output>;
   readonly search: LinearizationSearch<State, Input, Output>;
-  /** The object's operations, indexed as in its timeline. */
+  /** The operations on this object, at the same indexes as in the `Timeline` that its search uses. */
   readonly operations: Operation<Input, Output>[];
   readonly order: number[];
 }

@@ -125,8 +125,8 @@ export function* findBadWindow<State, Input, Output>(
 type IsBad<Input, Output> = (part: ObjectHistory<Input, Output>) => Sliced<boolean>;
 
 /**
- * Drops as many operations from the start of a window as possible. Returns null if the violation depends on
- * the initial state.
+ * Drops as many operations as possible from the start of a non-linearizable part of a history, so that the
+ * rest is still non-linearizable. Returns null if the violation depends on the initial state.
  */
 function* latestStart<Input, Output>(
   whole: ObjectHistory<Input, Output>,

@@ -3,8 +3,9 @@ import type { Micros } from '../clock/micros.ts';
 /** One event of an {@link EventOrder}, as JSON. */
 export type OrderedStep =
   /**
-   * Delivers a message, possibly again. `message` is its kind. `sent` is the number of the sending step, from 1, or 0
-   * for the initial starts (default: the latest). `n` selects among several from that step (default: the first).
+   * Delivers a message, which may have been delivered before. `message` is its kind. `sent` is the number of
+   * the step that sent it, from 1, or 0 for the nodes' initial starts (default: the latest such step). `n`
+   * selects among several such messages of that step (default: the first).
    */
   | (Interruptible & {
       readonly kind: 'deliver';

@@ -19,13 +19,14 @@ export type Version = 'old' | 'next';
 export type MicrosRange = readonly [min: Micros, max: Micros];
 
 /**
- * The trigger of a deferred crash or isolation.
+ * The event for which a crash or isolation waits, instead of being injected at its planned time.
  *
- * - `save`: the node starts its n-th save from now; a crash loses that save and all later effects. With `of`: right
- *   after its program's n-th change to a file, even between two synchronous calls.
+ * - `save`: the node starts its n-th save from now; a crash loses that save and all later effects. With `of`:
+ *   right after its program's n-th change to a file, even between two synchronous calls.
  * - `saved`: the n-th save from now becomes durable, before later effects take place.
- * - `send`: right after the n-th send of a message of that kind (default: any kind). An isolation also loses that
- *   message. With `phase`: when a database session that the node serves or uses is in that phase for the n-th time.
+ * - `send`: right after the n-th send of a message of that kind (default: any kind). An isolation also loses
+ *   that message. With `phase`: when a database session that the node serves or uses is in that phase for the
+ *   n-th time.
  */
 export type FaultTrigger =
   | { readonly on: 'save'; readonly n: number; readonly of?: 'change' }

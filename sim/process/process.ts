@@ -196,7 +196,9 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * the change is complete.
    */
   readonly version?: NodeVersion | null;
-  /** All requests that the system declares, whether or not the plan contains them. */
+  /**
+   * All requests that the system's `requests` option declares, whether or not this run's plan contains them.
+   */
   readonly statedRequests?: readonly unknown[];
   /** Whether any fault has been injected in this run so far. */
   followsFault?(): boolean;
@@ -217,9 +219,9 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    */
   takeCrash?(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null;
   /**
-   * Reports that a database session with a client has reached a phase. A kill that waits for the phase is
-   * injected after the step. Returns what the process itself must close because of a triggered fault, or
-   * null.
+   * Reports that this database's session with a client has reached a phase, such as a commit. A kill that
+   * waits for the phase is injected after the step. Returns `connection` or `session` if a triggered fault
+   * requires the process to close it, or else null.
    */
   reach?(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null;
   /** Whether a fault currently makes the node's name lookups fail. */

@@ -23,9 +23,12 @@ describe('parseFigure', () => {
     ]);
   });
 
-  it.each(['{}', '{max}', '{.max}', '{waitMs.p95}', '{Checks}'])('marks %s as invalid', (text) => {
-    expect(parseFigure(text)).toEqual([{ kind: 'invalid', text }]);
-  });
+  it.each(['{}', '{max}', '{.max}', '{waitMs.p95}', '{Checks}'])(
+    'marks the unknown placeholder %s as invalid',
+    (text) => {
+      expect(parseFigure(text)).toEqual([{ kind: 'invalid', text }]);
+    },
+  );
 
   it('preserves every character of any text', () => {
     const piece = fc.oneof(

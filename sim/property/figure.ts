@@ -1,6 +1,9 @@
 import type { Summary } from './measure.ts';
 
-/** A literal or a placeholder in the `figure` template of a headline. */
+/**
+ * One part of the template for the text beside a headline, such as `{checks} check(s)`: literal text, or a
+ * placeholder.
+ */
 export type FigurePart =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'checks' | 'limit' | 'plural' }
@@ -9,7 +12,10 @@ export type FigurePart =
 
 const STATISTICS: readonly (keyof Summary)[] = ['n', 'min', 'p50', 'p99', 'max', 'mean'];
 
-/** Splits a figure into text and placeholders; see `Headline.figure`. Never throws: an unknown placeholder is `invalid`. */
+/**
+ * Splits the template for the text beside a headline, such as `{checks} check(s)`, into literal text and
+ * placeholders. It never throws: an unknown placeholder becomes a part of the kind `invalid`.
+ */
 export function parseFigure(figure: string): readonly FigurePart[] {
   return figure
     .split(/(\{[^{}]*\}|\(s\))/)

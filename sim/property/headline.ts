@@ -1,7 +1,8 @@
 import type { PropertyInfo } from './property.ts';
 
 /**
- * A property that summaries lead with, under a title of its own and with a figure.
+ * A main line of a run's or campaign's summary. It shows the verdict of one property under a short title,
+ * with a statistic (`figure`) beside it.
  *
  * ```ts
  * const headline: Headline = {
@@ -13,9 +14,12 @@ import type { PropertyInfo } from './property.ts';
  * ```
  */
 export interface Headline {
-  /** A few words, such as `single leader`. */
+  /** The headline's title in summaries: a few words, such as `single leader`. */
   readonly title: string;
-  /** Id of the property. The headline is shown where that is checked, and as held only where it was exercised. */
+  /**
+   * The id of the headline's main property. A summary shows the headline only if this property is checked,
+   * and reports it as held only if the property was exercised, which means that it could have failed.
+   */
   readonly property: string;
   /**
    * Text beside the title. `{checks}` is how often the property was exercised, `{limit}` its bound on {@link Headline.measure},
@@ -23,13 +27,22 @@ export interface Headline {
    * plural ending for the number before it. Default: `{checks} check(s)`.
    */
   readonly figure?: string;
-  /** A measure without whose observations the headline counts as not exercised. The HTML report of a campaign charts it. */
+  /**
+   * The name of a measure that must have at least one observation, or else the headline is reported as not
+   * exercised. The HTML report of a campaign charts this measure.
+   */
   readonly measure?: string;
-  /** Supporting properties: a violation of one fails the headline. One with a figure adds it when it was exercised. */
+  /**
+   * The ids of supporting properties. If one is violated, the headline fails too. An entry can have a
+   * `figure`, whose text is added to the headline if that property was exercised.
+   */
   readonly related?: readonly (string | { readonly property: string; readonly figure: string })[];
 }
 
-/** The role of a property in a {@link Headline}, as plain data. */
+/**
+ * A property's part in a {@link Headline}, as plain data: the headline's title, and whether the property is
+ * its main one or a supporting one.
+ */
 export interface HeadlineRole {
   readonly title: string;
   /** Index of the headline among those of its system. */
@@ -52,8 +65,8 @@ export function withHeadlines(
 }
 
 /**
- * Returns the properties with the given ids. Each also gets the headline titles of the unselected ones,
- * because its violation may refer to one through `protects`.
+ * Returns the properties with the given ids. Each also gets the headline titles of the unselected properties,
+ * so that a report can name the right headline if a violation's `protects` field refers to one of those.
  */
 export function selectProperties(
   all: readonly PropertyInfo[],

@@ -82,16 +82,19 @@ describe('a message that a program built and stored', () => {
   it.each([
     ['as it is', '', () => ({ seen: 'made elsewhere' })],
     ['within another text', 'the server says: ', says as () => unknown],
-  ])('is grouped by its template and not by the names in it, %s', (_how, before, invariant) => {
-    const kinds = messages.map((alike) =>
-      kindsOf(
-        alike.map((message) => before + message),
-        invariant,
-      ),
-    );
-    for (const [one, other] of kinds) expect(other).toBe(one);
-    expect(new Set(kinds.flat()).size).toBe(messages.length);
-  });
+  ])(
+    'is grouped by its template and not by the names in it, when an invariant reports it %s',
+    (_how, before, invariant) => {
+      const kinds = messages.map((alike) =>
+        kindsOf(
+          alike.map((message) => before + message),
+          invariant,
+        ),
+      );
+      for (const [one, other] of kinds) expect(other).toBe(one);
+      expect(new Set(kinds.flat()).size).toBe(messages.length);
+    },
+  );
 });
 
 it('groups errors whose messages differ in single-word values', () => {
@@ -109,7 +112,7 @@ it('groups errors whose messages differ in single-word values', () => {
   expect(kind('connect ECONNREFUSED 10.0.0.1:80')).toBeUndefined();
 });
 
-it('accepts any source and any message', () => {
+it('derives a message pattern from any source text and any message without throwing', () => {
   const source = fc.string({ unit: fc.constantFrom('`', '$', '{', '}', "'", '"', '\\', 'a', ' ') });
   fc.assert(
     fc.property(source, source, (code, message) => {

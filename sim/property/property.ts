@@ -26,9 +26,15 @@ export interface PropertyInfo {
   readonly bounds?: Readonly<Record<string, number>>;
   /** Descriptions of measures that it records, by name, for the HTML report of a campaign. */
   readonly measureDescriptions?: Readonly<Record<string, string>>;
-  /** Its role in one of the system's headlines, if any. Set by `defineSystem`. */
+  /**
+   * The summary headline that this property belongs to, as its main or a supporting property, if any. Set by
+   * `defineSystem`.
+   */
   readonly headline?: HeadlineRole;
-  /** In a run that checks only some properties: the headline titles of the others, by their ids. Set by Lockstep. */
+  /**
+   * If a run checks only some properties: the title of the summary headline of each unchecked property, keyed
+   * by its id. Set by Lockstep.
+   */
   readonly uncheckedHeadlines?: Readonly<Record<string, string>>;
 }
 
@@ -84,7 +90,10 @@ export interface Monitor<T extends ProcessTypes> {
   onStop?(node: NodeIndex, reason: string | null): void;
   /** A fault was injected, with its targets resolved, or has ended. */
   onFault?(fault: Fault, ended: boolean): void;
-  /** A deferred fault starts to wait for its trigger. {@link Monitor.onFault} follows when it is injected. */
+  /**
+   * A fault with a trigger, such as a crash at the next save, starts to wait for that trigger.
+   * {@link Monitor.onFault} follows when it is injected.
+   */
   onArmed?(fault: ArmableFault, planned: Fault): void;
   /** A planned fault matched no node, or had no effect. */
   onFaultSkipped?(planned: Fault): void;
@@ -109,7 +118,10 @@ export interface Monitor<T extends ProcessTypes> {
 export interface Reporter {
   /** Records that the property's precondition held, so the check could have failed. `times` defaults to 1. */
   exercise(property: string, times?: number): void;
-  /** The counter behind {@link Reporter.exercise}; get it with {@link counterOf}. */
+  /**
+   * Returns the counter that {@link Reporter.exercise} increments for a property. Monitors get it through
+   * {@link counterOf}.
+   */
   readonly counter?: (property: string) => Counter;
   /** Reports a violation. The run ends after the current event; only the first violation counts. */
   violate(property: string, violation: ViolationDetail): void;
@@ -163,7 +175,10 @@ export interface ViolationDetail {
    * and which node of a kind it names.
    */
   readonly cause?: string;
-  /** For a supporting property: the id of the property at stake, whose headline then fails. */
+  /**
+   * The id of the more important property that the violated one helps to guarantee, if any. Summaries then
+   * show that property's headline as failed.
+   */
   readonly protects?: string;
   /** A hint for the fix, if the configuration made the violation inevitable. */
   readonly remedy?: string;
@@ -175,11 +190,14 @@ export interface ViolationDetail {
   readonly since?: Micros;
   /** Observations that may explain the violation. A replay does not compare them. */
   readonly clues?: readonly Clue[];
-  /** Computes expensive details. Called only for the violation that counts. */
+  /**
+   * Computes further details of the violation that are expensive to find. It is called only for a run's first
+   * violation, which is the one that is reported.
+   */
   readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;
   /**
-   * Paths into a node's state on which the violation depends. Called only when the violation is explained, while it is
-   * being reported.
+   * Returns the paths of the fields and items in a node's state on which the violation depends. It is called
+   * only for a violation that is being explained, and only while it is being reported.
    */
   readonly partsOf?: (node: NodeIndex) => readonly (readonly string[])[];
 }

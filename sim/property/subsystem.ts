@@ -27,6 +27,10 @@ export interface Subsystem {
    * the steps that changed these fields, each with the values before and after. Default: the chain is only filtered.
    */
   state?(state: unknown, time: ClockFormat): StateFields | undefined;
-  /** Settings, and fields that routine steps change, such as the time of the last heartbeat. They select no step. */
+  /**
+   * Returns further fields of a node's state that reports show as context: settings, and fields that routine
+   * steps change, such as the time of the last heartbeat. A change of these fields does not put a step into
+   * the causal chain.
+   */
   details?(state: unknown, time: ClockFormat): StateFields | undefined;
 }

@@ -16,7 +16,7 @@ export interface Violation {
   readonly seen: string;
   /** The cause, if several can produce the same message. */
   readonly cause?: string;
-  /** For a supporting property: the id of the property at stake. */
+  /** The id of the more important property that the violated one helps to guarantee, if any. */
   readonly protects?: string;
   /** A hint for the fix, if the configuration made the violation inevitable. */
   readonly remedy?: string;

@@ -10,8 +10,8 @@ import type { Streams } from './streams.ts';
 export class RepeatedDraws {
   private readonly seed: number | string;
   /**
-   * The `chance` draws that came out true in the first run, in order. Each has the name of its stream, and a
-   * key for {@link set}.
+   * The calls of `chance` that returned true in the first run, in order. Each entry has the name of its
+   * random stream, and the key with which {@link set} can override that result.
    */
   readonly came: { readonly name: string; readonly key: string }[] = [];
   private readonly drawn = new Map<string, unknown>();

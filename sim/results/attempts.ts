@@ -22,7 +22,7 @@ export interface Attempts extends Outcomes {
    * The outcomes for each distinct target, such as an HTTP route. Absent if targets are not distinguished.
    */
   readonly alike?: readonly AlikeAttempts[];
-  /** Set if a request succeeded with credentials that were never rejected. */
+  /** Set if a request with credentials succeeded, and those credentials were never rejected in the run. */
   readonly hasAuthenticated?: true;
 }
 
@@ -41,7 +41,10 @@ export interface FailedAttempts {
   readonly times: number;
 }
 
-/** Reasons and targets can be arbitrary text, so those beyond these limits are counted together. */
+/**
+ * The maximum number of distinct failure reasons that are counted separately. Reasons and targets can be
+ * arbitrary text, so those beyond their limits are counted together.
+ */
 const MAX_REASONS = 20;
 const MAX_SIMILAR = 100;
 const OTHERS = 'other reasons';

@@ -39,7 +39,7 @@ export interface RunAccount {
    * plan']] }`. The parts of a line are stacked if they do not fit side by side.
    */
   readonly facts: Readonly<Record<string, readonly (readonly string[])[]>>;
-  /** The fields that the findings and the facts contribute to the JSON output. */
+  /** The same report as data: the fields that its findings and its facts add to the command's JSON output. */
   readonly documents: { readonly findings: object; readonly facts: object };
 }
 

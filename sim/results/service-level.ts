@@ -62,11 +62,20 @@ export interface ServedOperations {
 /** The clients that waited longer than the others, or were not served. */
 export interface WorstClients {
   readonly clients: readonly string[];
-  /** The 99th percentile of the latency of all served operations. */
+  /**
+   * The latency threshold against which the clients are compared: the 99th percentile of all served
+   * operations, in microseconds.
+   */
   readonly within: Micros;
-  /** The fraction of these clients' operations that were not served `within` that time, from 0 to 1. */
+  /**
+   * The fraction of the worst clients' operations that were not served within the run's p99 latency
+   * (`within`), from 0 to 1.
+   */
   readonly late: number;
-  /** The corresponding fraction for all other clients. */
+  /**
+   * The fraction of all other clients' operations that were not served within the run's p99 latency
+   * (`within`), from 0 to 1.
+   */
   readonly lateOfOthers: number;
 }
 

@@ -14,7 +14,7 @@ import type { ServiceLevel } from './service-level.ts';
 export interface SystemRun<T extends ProcessTypes> {
   /** The name of the run's scenario, or of its system. */
   readonly scenario: string;
-  /** The scenario that actually ran under that name, if it was a different one. */
+  /** The name of the scenario that actually ran, if it differs from the one that `scenario` names. */
   readonly substitute?: string;
   readonly seed: number | string;
   readonly plan: FaultPlan;

@@ -38,7 +38,7 @@ const EXTERNAL = -1;
  *   a trap instead of the number, so that states do not differ by it. Using a trap throws a
  *   `WrongAssumptionError`, as does a broken symmetry, and the search restarts with corrected assumptions.
  * - Memory accounting. Whatever is retained adds an estimate of its heap size to `bytes`. The estimates serve
- *   only the search's memory limit.
+ *   only to decide when a search thread discards its caches.
  */
 export class NodeSteps {
   /** The approximate size of the memoized steps, in bytes. */

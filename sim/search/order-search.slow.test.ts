@@ -80,7 +80,7 @@ describe('the result of a search', () => {
     expect(statesTo(full.depth + 1)).toBeGreaterThan(full.states);
   });
 
-  it('has no redundant step if a walk found it, but is not reported as the shortest', () => {
+  it('has no redundant step if a random walk found the violation, but is not reported as the shortest', () => {
     const far = always<Counter>('b never hears 7', (world) => world.state('b')?.heard !== 7);
     const { found } = searchInThread(counters(9, [far]), ALL, { strategy: 'walks' });
     expect(found).toMatchObject({ by: 'walk', isShortest: false });
@@ -119,7 +119,7 @@ describe('the model checker', () => {
     expect(waits(SECOND)).toMatchObject({ isComplete: true });
   });
 
-  it('shows properties the same clocks as processes', () => {
+  it('gives invariants the same clock readings as processes', () => {
     const step: TestProcess<number>['step'] = (until, input, now, out) => {
       out.setTimer(0, SECOND, SECOND);
       return input.kind === 'request' ? now + SECOND : until;

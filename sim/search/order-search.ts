@@ -49,8 +49,8 @@ const WALKS_PER_TASK = 100;
 const TASKS_PER_ROUND = 64;
 
 /**
- * After a walk has found a violation, the breadth-first search looks for a shorter path only if it expects to
- * need at most this many further states.
+ * After a random walk has found a violation, the breadth-first search looks for a shorter path only if it
+ * expects to need at most this many further states.
  */
 const STATES_FOR_SHORTER = 2_000_000;
 
@@ -79,7 +79,10 @@ export class OrderSearch {
   private alike: TaskResult['alike'] = [];
   private exercised: readonly boolean[] = [];
   private found: { readonly order: EventOrder; readonly by: 'breadth' | 'walk' } | null = null;
-  /** The length of the violating path before it was shortened, in steps of the breadth-first search. */
+  /**
+   * The number of steps of the path to the violation as it was found, before shortening, or Infinity if none
+   * was found. The breadth-first search only tries paths that are shorter.
+   */
   private foundAfter = Infinity;
 
   constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, options: SearchParameters) {

@@ -33,7 +33,10 @@ export interface LocalState extends NodeCondition, Mirrored<LocalState> {
   readonly seen: Digest;
   /** Whether the node counts as down in the fault model. */
   readonly isFailed: boolean;
-  /** Whether the condition satisfies the system's state constraint. */
+  /**
+   * Whether the node's state satisfies the system's `explore.within` constraint. The search takes no step
+   * into a state that does not.
+   */
   readonly isWithin: boolean;
   next: LocalState | null;
 }
@@ -57,9 +60,15 @@ export interface Stimulus extends Mirrored<Stimulus> {
    */
   lastKey: number;
   lastOutcomes: readonly StepOutcome[];
-  /** A stamp that identifies the messages in the network of the current state. */
+  /**
+   * A scratch field for fast membership tests. It equals the current stamp of `StateSpace` if this message is
+   * in the network of the system state that was examined last.
+   */
   mark: number;
-  /** The rank for partial-order reduction, which all symmetric images share. NaN until it is first needed. */
+  /**
+   * The sort key that decides in which order two commuting deliveries are explored (partial-order reduction).
+   * Symmetric messages have the same rank. NaN until it is first needed.
+   */
   rank: number;
   next: Stimulus | null;
 }

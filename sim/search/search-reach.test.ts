@@ -43,7 +43,7 @@ describe('the bounds that a search has reached', () => {
     [{ timers: 'any', crashes: 1 }, {}, ['crashes']],
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 2 } }, ['within']],
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 3 } }, []],
-  ])('with the bounds %j for %j are %j', (bounds, parts, expected) => {
+  ])('for the search bounds %j and the system options %j are %j', (bounds, parts, expected) => {
     const { isComplete, reached } = searchInThread(pings(parts), bounds);
     expect([isComplete, reached.bounds]).toEqual([true, expected]);
   });

@@ -6,7 +6,7 @@ import type { BoundName, SearchBounds, SearchSubject } from './search-subject.ts
 
 /** Records the coverage of the steps that one search thread has taken, and the bounds that it has hit. */
 export class SearchReach {
-  /** The bounds that have ruled out a step. */
+  /** The search bounds, such as `crashes`, that were exhausted and so prevented at least one step. */
   readonly bounds = new Set<BoundName>();
   private readonly subject: SearchSubject;
   private readonly timers: SearchBounds['timers'];

@@ -42,7 +42,10 @@ export interface SearchSubject {
   readonly invariants: readonly (Invariant & { readonly id: string })[];
   readonly faultModel: FaultModel;
   readonly defaults: SearchDefaults;
-  /** The system's `words.label`. */
+  /**
+   * The system's formatter `words.label`, which gives a node's state a short status such as `leader`.
+   * Coverage reports list these labels.
+   */
   readonly label?: (state: unknown) => string | undefined;
 }
 

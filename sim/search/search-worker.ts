@@ -34,14 +34,20 @@ export type SearchTask = { readonly assumptions: Assumptions } & (
 
 /** The result of a completed search task. */
 export interface TaskResult {
-  /** The new states, as entries for the log of states. */
+  /**
+   * The newly found states, with four 32-bit words for each: two for its fingerprint, its parent's index, and
+   * the move from the parent.
+   */
   readonly found: Int32Array;
   readonly moves: number;
   /** The order of events that leads to a violation, or null. */
   readonly order: EventOrder | null;
   /** For each invariant, whether it was exercised. */
   readonly exercised: readonly boolean[];
-  /** The bounds that have ruled out a step in this thread. */
+  /**
+   * The search bounds, such as `crashes`, that were exhausted and so prevented at least one step in this
+   * thread.
+   */
   readonly boundsReached: readonly BoundName[];
   /** The coverage of the steps that this thread took for the first time. */
   readonly coverage: Coverage;

@@ -3,7 +3,10 @@ import { SearchError } from './search-error.ts';
 import { SeenStates, wordsWithin } from './seen-states.ts';
 import type { Move, StateSpace, SystemState } from './state-space.ts';
 
-/** A range of states at one depth, by their indexes in the log: from `from` up to but excluding `to`. */
+/**
+ * A range of states at one depth of the breadth-first search, by their indexes in order of discovery: from
+ * `from` up to but excluding `to`.
+ */
 export interface StateRange {
   readonly depth: number;
   readonly from: number;
@@ -12,7 +15,10 @@ export interface StateRange {
 
 /** The result of expanding a range of states. */
 export interface Expansion {
-  /** The new states, as entries for the log. Another thread may have found some of them in the meantime. */
+  /**
+   * The newly found states, with four 32-bit words for each: two for its fingerprint, its parent's index, and
+   * the move from the parent. Another thread may have found some of them in the meantime.
+   */
   readonly found: Int32Array;
   readonly moves: number;
   /** The codes of the moves from the initial state to a violation, or null if none was found. */

@@ -19,7 +19,10 @@ export interface SystemState {
   readonly locals: readonly LocalState[];
   /** The messages that can be delivered, sorted by digest. */
   readonly network: readonly Stimulus[];
-  /** The used amount of each bound. */
+  /**
+   * How much of each search bound the path to this state has consumed: the numbers of requests, crashes,
+   * duplicates and timer expiries.
+   */
   readonly used: readonly number[];
   readonly moment: ClockReading;
   readonly memory: InvariantMemory;
@@ -36,7 +39,10 @@ export interface Move {
   readonly code: number;
   readonly stimulus: Stimulus;
   readonly outcome: StepOutcome;
-  /** The bound that the move consumes, apart from that of crashes, or {@link UNBOUNDED}. */
+  /**
+   * The index in {@link SystemState.used} of the search bound that the move consumes, such as that of
+   * requests, or {@link UNBOUNDED}. Crashes are counted separately.
+   */
   readonly bound: number;
 }
 
@@ -45,8 +51,9 @@ const [REQUESTS, CRASHES, DUPLICATES, TIMERS] = [0, 1, 2, 3];
 const UNBOUNDED = -1;
 
 /**
- * From high to low bits, a move's code holds its slot, the index of its outcome, and a flag for a message
- * that stays in the network.
+ * The bit position of the slot in a move's code. The slot identifies the move's event among the external
+ * events and messages of its state. The bits below it hold the index of the step's outcome and, in the lowest
+ * bit, whether the delivered message stays in the network.
  */
 const SLOT_SHIFT = 8;
 
@@ -59,6 +66,14 @@ interface ExternalEvent {
 /**
  * The state graph of a system within the given bounds: it computes the moves, successors and fingerprints of
  * states.
+ *
+ * A move is an event with one of its outcomes. Events are numbered by slot: first the external events
+ * (timers, requests, crashes and starts), which are the same in every state, and then the state's messages in
+ * the order of their digests. A move's code therefore means the same in every thread.
+ *
+ * A state's fingerprint is the smallest, over all permutations of interchangeable nodes, of the sum of its
+ * components' digests. The sums are updated incrementally, so every change to a state in `after` must have
+ * its counterpart in `sumsAfter`.
  */
 export class StateSpace {
   readonly checks: InvariantChecks;
@@ -86,7 +101,10 @@ export class StateSpace {
   private readonly subject: SearchSubject;
   private readonly steps: NodeSteps;
   private readonly limits: readonly number[];
-  /** The name of each bound, or null once it has ruled out a step, which makes later checks cheap. */
+  /**
+   * The name of each search bound that has not yet prevented a step. An entry becomes null once its bound has
+   * been reported as reached, which makes later checks cheap.
+   */
   private readonly unreached: (BoundName | null)[];
   /** The digest that one use of each bound adds to a fingerprint. */
   private readonly boundDigests: readonly Digest[];
@@ -345,8 +363,8 @@ export class StateSpace {
   }
 
   /**
-   * Whether a step that leaves its node unchanged does nothing but consume a bound or a message. Such a step
-   * enables nothing, so it is skipped.
+   * Whether a step that leaves its node unchanged has no effect other than using up a search bound or a
+   * message. Such a step enables nothing, so it is skipped.
    */
   private isIdle(state: SystemState, outcome: StepOutcome): boolean {
     if (outcome.moment !== state.moment || outcome.hasThrown || outcome.exchanges.length > 0) return false;

@@ -16,11 +16,20 @@ interface WalkProfile {
   readonly external: number;
   /** The probability of delivering a message that was already delivered or deferred. */
   readonly old: number;
-  /** The probability that a message is deferred. */
+  /**
+   * The probability that a message is held back instead of being delivered. It may still be delivered later
+   * in the walk.
+   */
   readonly loss: number;
-  /** The probability that the isolated node changes after an external event. */
+  /**
+   * The probability that, after a timer, request, crash or start, the walk draws again which node is cut off
+   * from the network.
+   */
   readonly cut: number;
-  /** The slots of the external events, each repeated in proportion to its weight. */
+  /**
+   * The indexes of the external events (timers, requests, crashes and starts) to draw from, each repeated in
+   * proportion to its weight.
+   */
   readonly slots: readonly number[];
 }
 
@@ -100,8 +109,8 @@ export class Walk {
   }
 
   /**
-   * Returns the moves of an old message that still changes its receiver. It usually picks the node that
-   * changed last.
+   * Returns the moves that deliver a message which was delivered or held back earlier, and which would still
+   * change its receiver. The receiver is usually the node of the last move.
    */
   private oldMessage(): readonly Move[] {
     const { space, random, state } = this;

@@ -50,15 +50,17 @@ export class ObjectiveReport {
   }
 
   /**
-   * Whether a failure of this request counts already. Requests before the first served one belong to the
-   * service's startup, and are excused once it serves a client.
+   * Whether the request was sent after the first client was served, so that its failure counts against the
+   * objective immediately. Earlier requests belong to the service's startup, and their failures count only if
+   * no client is ever served.
    */
   isCounted({ from }: ClientWait): boolean {
     return from >= this.waits.servedFrom;
   }
 
   /**
-   * Returns the waits that count at the end of the run. `isBad` tells whether a wait misses the objective.
+   * Returns the requests against which the objective is evaluated at the end of the run. Startup requests
+   * that miss it, as `isBad` decides, are omitted unless no client was ever served.
    */
   countedWaits(isBad: (wait: ClientWait) => boolean): readonly ClientWait[] {
     const { all, servedFrom } = this.waits;

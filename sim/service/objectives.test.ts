@@ -155,7 +155,7 @@ describe('a service-level objective', () => {
       'at most 75 of 80; missed: requests of ann and bob, sent between 0:11.000000 and 0:13.000000',
     ],
     ['p99', 11, 'at most 79 of 80; missed: requests of ann, sent at 0:11.000000'],
-  ])('of %s is missed as soon as too few requests can complete in time', (key, asked, seen) => {
+  ])('for the %s latency is missed as soon as too few requests can complete in time', (key, asked, seen) => {
     const pause: TimedFault = {
       at: 10.5 * SECOND,
       fault: { kind: 'pause', node: 'desk', for: 25 * SECOND },

@@ -19,12 +19,12 @@ const input: SystemInput = {
   span: { chaos: 5000, recovery: 2000 },
 };
 
-it('has an interval from each start, end and request to the next', () => {
+it("a plan has one interval from each fault's start, fault's end or request to the next such time", () => {
   expect(intervalsOf(input)).toEqual([1000, 1500, 500, 1, 1999]);
   expect(withIntervals(input, intervalsOf(input))).toEqual(input);
 });
 
-it('moves starts, ends and requests together, and the recovery with the end of the chaos', () => {
+it("changing a plan's intervals moves its faults and requests together, and the recovery with the end of the chaos phase", () => {
   const { plan, span } = withIntervals(input, [100, 200, 300, 0, 399]);
   expect(plan.faults).toEqual([
     { at: 100, fault: { kind: 'crash', node: 'a', for: 500 } },
@@ -34,19 +34,19 @@ it('moves starts, ends and requests together, and the recovery with the end of t
   expect(span).toEqual({ chaos: 1000, recovery: 2000 });
 });
 
-it('scales intervals randomly within the given percentage', () => {
+it('retiming a plan scales its intervals randomly within the given percentage', () => {
   const firsts = Array.from({ length: 100 }, (_, seed) => intervalsOf(retimed(input, seed, 20))[0] ?? 0);
   expect(Math.min(...firsts)).toSatisfy((least: number) => least >= 800 && least < 850);
   expect(Math.max(...firsts)).toSatisfy((most: number) => most > 1150 && most <= 1200);
   expect(retimed(input, 7, 20)).toEqual({ ...retimed(input, 7, 20), seed: 7 });
 });
 
-it('prolongs the recovery, or the chaos phase of a run without a recovery', () => {
+it('prolonging a run extends its recovery, or its chaos phase if it has no recovery', () => {
   expect(prolonged(input, 1.5).span).toEqual({ chaos: 5000, recovery: 3000 });
   const short = { ...input, span: { chaos: 5000, recovery: 0 } };
   expect(prolonged(short, 1.5).span).toEqual({ chaos: 7500, recovery: 0 });
 });
 
-it('rounds to two significant digits', () => {
+it('rounds a duration to two significant digits', () => {
   expect([1, 99, 1049, 2_698_750].map(roundDuration)).toEqual([1, 99, 1000, 2_700_000]);
 });

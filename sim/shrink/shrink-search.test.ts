@@ -32,7 +32,7 @@ describe('a shrink search', () => {
     expect(shrinkFully({ size: 9, seed: 0 }, repeated(smaller, 4), always).best.size).toBe(5);
   });
 
-  it('tries other draws before it discards a candidate, and continues with the one that fails', () => {
+  it('retries a passing candidate with other random draws before discarding it, and continues with a variant that fails', () => {
     const fails = ({ size, seed }: Run): string | null =>
       size === 4 || (size === 3 && seed === 2) || (size === 2 && seed === 2) ? 'it fails' : null;
     const { best, tried } = shrinkFully({ size: 4, seed: 0 }, repeated(redrawn(smaller, otherSeeds)), fails);

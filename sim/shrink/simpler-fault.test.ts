@@ -115,7 +115,7 @@ describe('simpler faults', () => {
       { kind: 'lossy', target: { from: 'a', to: 'b' }, loss: 0.3 },
       { kind: 'cut', link: { from: 'a', to: 'b' } },
     ],
-  ])('%s', (_what, before, after) => {
+  ])('include, as the simplest candidate, the one in which %s', (_what, before, after) => {
     const [simplest] = simplerFaults({ at: 7, fault: before }, END);
     expect(simplest).toEqual({ at: 7, fault: after });
   });
@@ -128,14 +128,14 @@ describe('simpler faults', () => {
 });
 
 describe('simpler numbers', () => {
-  it('for times are rounder, the roundest first', () => {
+  it('for a time are rounder times, the roundest first', () => {
     expect([...rounderTimes(25_080_468)].slice(0, 4)).toEqual([
       20_000_000, 30_000_000, 25_000_000, 26_000_000,
     ]);
     expect([...rounderTimes(2_000_000)]).toEqual([]);
   });
 
-  it('are smaller, the smallest first', () => {
+  it('for a count are smaller counts, the smallest first', () => {
     expect([...smallerNumbers(9, 1)]).toEqual([1, 5, 7, 8]);
     expect([...smallerNumbers(1, 1)]).toEqual([]);
   });

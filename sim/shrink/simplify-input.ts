@@ -114,10 +114,16 @@ function seedsUpTo(last: number): (input: SystemInput) => Iterable<SystemInput> 
   };
 }
 
-/** A plan counts as reliable if it passes with at most this many of the other seeds. */
+/**
+ * The maximum number of alternative seeds with which a failing plan may pass and still count as failing
+ * reliably.
+ */
 const MAX_PASSING_SEEDS = 2;
 
-/** Skips a pass if most other seeds fail too: such a plan is worth more than a smaller one that needs a rare seed. */
+/**
+ * Wraps a shrinking pass so that it is skipped if the plan fails with most other seeds too. Such a plan is
+ * more useful than a smaller one that needs a rare seed.
+ */
 function unlessReliable(pass: InputPass): InputPass {
   return function* (from) {
     let passing = 0;

@@ -202,14 +202,14 @@ describe('an invalid definition is rejected', () => {
       "requests names 'b', and there is no such node",
     ],
     ['requests that are no JSON', { requests: { a: [1, new Date(0)] } }, 'requests.a[1] must be plain JSON'],
-  ])('%s', (_, change, sentence) => {
+  ])('with a message that names the error: %s', (_, change, sentence) => {
     expect(() => defineSystem({ ...good, ...change })).toThrow(sentence);
   });
 
   it.each<[string, () => object | undefined, string]>([
     ['a Promise', () => Promise.resolve({}), "start of 'a' returns a Promise"],
     ['no state', () => undefined, "start of 'a' returns nothing: it must return a state"],
-  ])('for %s, which only a run can detect', (_, start, sentence) => {
+  ])("if a process's start returns %s, which only a run can detect", (_, start, sentence) => {
     const system = defineSystem({ ...good, nodes: { a: { ...echo, start } } });
     expect(run(system.build(system.generate(1))).violation?.message).toContain(sentence);
   });
@@ -257,7 +257,7 @@ describe('a process that mutates a value', () => {
         return state;
       },
     ],
-  ])('ends the run: %s', (_, step) => {
+  ])('ends the run with an error (case: %s)', (_, step) => {
     expect(changing(step)).toThrow(
       /^a changes a value in place when it receives request message \(Cannot .*\): states, messages and saved data are immutable/,
     );

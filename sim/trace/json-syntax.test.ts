@@ -12,7 +12,7 @@ describe('a JSON syntax error', () => {
     ['{"a":tru}', 6, 'a JSON value', '"tru}"'],
     ['', 1, 'a JSON value', 'the end of the line'],
     ['{} x', 4, 'the end of the line', '"x"'],
-  ])('in %s is reported at its column', (text, column, expected, found) => {
+  ])('in the text %s is reported at its column', (text, column, expected, found) => {
     expect(findJsonSyntaxError(text)).toEqual({ column, expected, found });
   });
 

@@ -12,7 +12,7 @@ export interface TraceHeader {
   /** The version of Lockstep that wrote the trace. */
   readonly lockstep: string;
   readonly scenario: string;
-  /** The scenario that actually ran under that name, if it was a different one. */
+  /** The name of the scenario that actually ran, if it differs from the one that `scenario` names. */
   readonly substitute?: string;
   readonly seed: number | string;
   readonly plan: FaultPlan;

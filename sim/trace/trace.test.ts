@@ -254,7 +254,7 @@ describe('an invalid trace is rejected with its line, column and expected conten
       37,
       '"plan" to be an object with the lists',
     ],
-  ])('when it is %s', (_name, text, line, column, expected) => {
+  ])('when the file is %s', (_name, text, line, column, expected) => {
     const fault = faultIn(text);
     expect([fault.line, fault.column]).toEqual([line, column]);
     expect(fault.message).toContain(expected);

@@ -26,10 +26,13 @@ describe('portable JSON', () => {
     );
   });
 
-  it.each([NaN, Infinity, -Infinity, -0, 0, undefined, null, 2n ** 80n])('round-trips %s', (value) => {
-    expect(throughText(value)).toBe(value);
-    expect(throughText([{ in: value }])).toStrictEqual([{ in: value }]);
-  });
+  it.each([NaN, Infinity, -Infinity, -0, 0, undefined, null, 2n ** 80n])(
+    'encodes and decodes the value %s without change',
+    (value) => {
+      expect(throughText(value)).toBe(value);
+      expect(throughText([{ in: value }])).toStrictEqual([{ in: value }]);
+    },
+  );
 
   it('distinguishes an encoded value from an ordinary object that looks like its encoding', () => {
     const likeness = { $: 'NaN' };

@@ -25,7 +25,10 @@ export interface SeenStep {
  * its leader.
  */
 export class ChosenSteps<T extends ProcessTypes> {
-  /** The steps of the complete run, which must be executed first. */
+  /**
+   * The steps that the nodes took in the complete run. The list is filled when the world from
+   * {@link ChosenSteps.whole} is run.
+   */
   readonly seen: SeenStep[] = [];
   private readonly draws: RepeatedDraws;
   /** The local times at which each timer fired, keyed by node and timer index. */

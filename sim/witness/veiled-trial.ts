@@ -78,9 +78,15 @@ class MaskedView<T extends ProcessTypes> {
  * whole run.
  */
 export class VeiledTrial<T extends ProcessTypes> {
-  /** Whether the property was violated at the same event, with the same texts. */
+  /**
+   * Whether the monitor, although some events were hidden from it, reported the original violation: at the
+   * same event, and with the same texts.
+   */
   isSame = false;
-  /** The events that last changed the parts of the last node's state on which the violation depends. */
+  /**
+   * The numbers of the events that last changed the state fields on which the violation depends, at the nodes
+   * involved in the violating event. It is filled only by a trial that hides nothing.
+   */
   makers: readonly number[] = [];
   readonly watch: Watch<T>;
 

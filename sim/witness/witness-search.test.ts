@@ -16,7 +16,7 @@ function found(
   return [round.value, rounds];
 }
 
-it('finds the last event of each node that the violation needs, in few runs', () => {
+it("finds, in few runs, each node's last event that a monitor must see to report the violation", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 10, max: 100_000 }),

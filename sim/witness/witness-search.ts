@@ -3,15 +3,27 @@ import type { NodeIndex } from '../process/process.ts';
 /** The events that are hidden from a property. It maps each node to the number of its first hidden event. */
 export type EventMask = ReadonlyMap<NodeIndex, number>;
 
-/** The number of veils that are tried in one run, because an extra monitor is cheaper than an extra run. */
+/**
+ * The number of event masks (choices of events to hide from the property) that are tried in one run. Each
+ * needs its own monitor, which is cheaper than an extra run.
+ */
 const MASKS_PER_RUN = 64;
 
-/** The range of events in which a node's witness is searched for. */
+/**
+ * The range of event numbers that contains a node's witness: its last event that the property must see to
+ * report the same violation.
+ */
 interface WitnessRange {
   readonly node: NodeIndex;
-  /** If the node is hidden from this event on, the violation changes or disappears. */
+  /**
+   * An event number such that hiding the node's events from there on makes the property's violation change or
+   * disappear.
+   */
   readonly needed: number;
-  /** If the node is hidden from this event on, the violation stays the same. */
+  /**
+   * An event number such that hiding the node's events from there on leaves the property's violation the
+   * same.
+   */
   readonly spare: number;
 }
 
@@ -19,8 +31,8 @@ interface WitnessRange {
  * Searches for the witnesses of a violation: for each node, the last event that the property must see to
  * report the same violation. The node's later events, such as heartbeats, make no difference.
  *
- * The generator yields batches of veils, and receives for each veil whether the violation stays the same.
- * `last` is the number of the run's last event. It returns the witnesses' event numbers in order.
+ * The generator yields batches of event masks, and receives for each mask whether the violation stays the
+ * same. `last` is the number of the run's last event. It returns the witnesses' event numbers in order.
  */
 export function* witnessSearch(
   nodeCount: number,
@@ -55,8 +67,8 @@ export function* witnessSearch(
 }
 
 /**
- * Takes nodes that can each be hidden alone, and greedily finds a maximal set of them that can be hidden
- * together.
+ * Takes nodes whose events can each be hidden from the property without changing its violation, and greedily
+ * finds a maximal set of them that can be hidden at the same time.
  */
 function* hiddenTogether(
   spare: readonly NodeIndex[],

@@ -17,7 +17,7 @@ export interface LinkCondition {
   readonly cut?: true;
   /** Messages are held back until the fault ends. */
   readonly clogged?: true;
-  /** The share of messages that are lost. */
+  /** The fraction of the link's messages that are lost, from 0 to 1. */
   readonly loss?: number;
   /** The share of messages that arrive twice. */
   readonly duplicate?: number;
@@ -35,7 +35,10 @@ export interface LinksEffect {
   readonly cycle?: { readonly up: Micros; readonly down: Micros };
 }
 
-/** What a fault does, as data. The world performs it, and reports read from it what a fault can have caused. */
+/**
+ * The effect of a fault, as data. The simulator applies it, and reports use it to decide which symptoms the
+ * fault can have caused.
+ */
 export type FaultEffect =
   | LinksEffect
   /** Ends the network faults of a node or a link, or all faults. */
@@ -44,7 +47,7 @@ export type FaultEffect =
   | { readonly kind: 'crash'; readonly node: NodeRef; readonly signal: string | undefined }
   /** Starts the node if it is down. */
   | { readonly kind: 'start'; readonly node: NodeRef }
-  /** Restarts the node with a version, at its turn in the deployment. */
+  /** Restarts the node with the given version, once the earlier steps of the deployment are complete. */
   | { readonly kind: 'deploy'; readonly node: NodeRef; readonly version: Version }
   /** Stalls the node, whose inputs queue up. */
   | { readonly kind: 'pause'; readonly node: NodeRef; readonly for: Micros; readonly stopsClock: boolean }

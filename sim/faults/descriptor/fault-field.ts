@@ -43,7 +43,10 @@ export interface ValueField<T extends FieldType = FieldType> {
   readonly optional?: boolean;
 }
 
-/** A field that the generators do not draw by its type. */
+/**
+ * A field of a fault that has no type in {@link FieldValues}, so that random generation does not draw it: a
+ * choice, a session phase, a constant, or a marker of another kind of fault.
+ */
 type SpecialField<V> =
   /** An optional choice from a fixed set of strings. */
   | { readonly type: 'choice'; readonly values: readonly (V & string)[]; readonly doc: string }
@@ -60,12 +63,15 @@ type SpecialField<V> =
 /** Any field of a fault. */
 export type FaultField = ValueField | SpecialField<string>;
 
-/** The types of field that have exactly the values `V`. */
+/** The names of the field types in {@link FieldValues} whose value type is exactly `V`. */
 type TypesOf<V> = {
   [T in FieldType]: [V, FieldValues[T]] extends [FieldValues[T], V] ? T : never;
 }[FieldType];
 
-/** A field that fits a property of type `V`. */
+/**
+ * The descriptions that are allowed for a fault's property of type `V`. The field must be marked optional
+ * exactly if `V` includes undefined.
+ */
 type FieldFor<V> =
   | (ValueField<TypesOf<NonNullable<V>>> &
       (undefined extends V ? { readonly optional: true } : { readonly optional?: false }))
@@ -77,15 +83,18 @@ export type FieldsOf<F> = { readonly [P in Exclude<keyof F, 'kind'>]: FieldFor<F
 /** The `node` field of a fault: its target node. */
 export const NODE = { type: 'node', doc: 'The target member.' } as const;
 
-/** The `for` of a fault that must have an end. */
+/** The description of a required `for` field, which is the duration of a fault that must end by itself. */
 export const DURATION = { type: 'duration', doc: 'How long the fault lasts.' } as const;
 
-/** The `for` of a fault that may last until it is healed. */
+/**
+ * The description of an optional `for` field, which is a fault's duration. Without it, the fault lasts until
+ * it is healed.
+ */
 export const OPTIONAL_DURATION = {
   type: 'duration',
   doc: 'How long the fault lasts. Default: until it is healed.',
   optional: true,
 } as const;
 
-/** The `when` of a fault that can be deferred. */
+/** The description of the optional `when` field, which makes a fault wait until its node saves or sends. */
 export const TRIGGER = { type: 'trigger', doc: 'What the fault waits for.', optional: true } as const;

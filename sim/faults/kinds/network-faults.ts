@@ -214,7 +214,10 @@ function linksBetween({ groups, oneWay }: FaultOf<'partition'>): readonly LinkRe
   );
 }
 
-/** Tries an isolation for a group of one node, both directions instead of one, fewer groups, and fewer nodes in each. */
+/**
+ * Yields simpler variants of a partition for shrinking: an isolation instead of a group of one node, both
+ * directions instead of one, fewer groups, and fewer nodes in each.
+ */
 function* simplerPartitions(fault: FaultOf<'partition'>): Generator<Fault> {
   const { oneWay, ...bothWays } = fault;
   const { groups } = fault;
@@ -235,7 +238,10 @@ function* simplerPartitions(fault: FaultOf<'partition'>): Generator<Fault> {
   }
 }
 
-/** Returns a fault that cuts the same target for the whole duration. */
+/**
+ * Returns a simpler replacement for a flapping or lossy target, for shrinking: an `isolate` of the node or a
+ * `cut` of the link, with the same duration.
+ */
 function cutOff(fault: FaultOf<'flap' | 'lossy'>): Fault {
   return typeof fault.target === 'string'
     ? { kind: 'isolate', node: fault.target, ...sameDuration(fault) }

@@ -41,7 +41,10 @@ export const terminate: FaultDescriptor<'terminate'> = {
   check: checkConnectionEnd,
 };
 
-/** A SIGKILL in a phase of a session. Runs count it as a crash. */
+/**
+ * The fault that sends SIGKILL to a database or to its client when a database session reaches a given phase,
+ * such as a commit. Runs count it as a crash.
+ */
 export const kill: FaultDescriptor<'kill'> = {
   ...crash,
   scope: 'programs',

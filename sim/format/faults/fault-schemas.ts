@@ -67,7 +67,10 @@ function syntaxOf(key: FaultKey, names: FaultNames): readonly NamedSyntax[] {
     });
 }
 
-/** Returns the schema of a YAML mapping that has the keys of `before`, followed by those of `fields`. */
+/**
+ * Returns the schema of a YAML mapping for a fault. Its keys are the fixed ones in `before`, such as `at`,
+ * followed by the keys of the fault's `fields`. `what` names the mapping in error messages.
+ */
 function mapping(
   what: string,
   fields: readonly FieldSyntax[],

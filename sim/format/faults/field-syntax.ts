@@ -87,7 +87,10 @@ export function inlineLinkSyntax({ anyNode }: FaultNames): FieldSyntax {
   });
 }
 
-/** Builds a field's syntax, and infers the parameter types of its functions from `keys`. */
+/**
+ * Builds the syntax of a fault's field from its YAML keys and its functions. It exists so that TypeScript
+ * infers the functions' parameter types from `keys`.
+ */
 function withKeys<const F extends readonly AnyField[], Value>(
   keys: F,
   syntax: Omit<FieldSyntax<Value, RecordOf<F>>, 'keys'>,

@@ -6,7 +6,10 @@ import type { Field } from '../yaml/record.ts';
 import { countRange, oneOf, text, booleanSchema } from '../yaml/scalars.ts';
 import type { Schema } from '../yaml/schema.ts';
 
-/** The upper bound of a count setting that declares none. */
+/**
+ * The largest value that a scenario file may give for a system's integer setting, if the setting declares no
+ * maximum.
+ */
 const MAX_VALUE = 1_000_000;
 
 /** Returns the schema for the value of a system's custom setting. */

@@ -73,7 +73,7 @@ describe('formatFault', () => {
     [{ kind: 'diskFull', node: 'a', for: 1_000_000 }, 'fill the disk of a for 1 s', ['a']],
     [{ kind: 'diskWipe', node: 'a', for: 1_000_000 }, 'wipe the disk of a, back after 1 s', ['a']],
     [{ kind: 'diskCorrupt', node: 'a', for: 1_000_000 }, 'corrupt the disk of a, back after 1 s', ['a']],
-  ])('describes %j', (fault, words, nodes) => {
+  ])('describes the fault %j as "%s"', (fault, words, nodes) => {
     expect(formatFault(fault)).toBe(words);
     expect(nodesOfFault(fault)).toEqual(nodes);
   });

@@ -48,7 +48,7 @@ describe('number formatting', () => {
     [999_500, '1.00 M'],
     [1_234_567, '1.23 M'],
     [2_500_000_000, '2.50 G'],
-  ])('rounds %d to %s', (value, text) => {
+  ])('abbreviates %d to three significant digits, as %s', (value, text) => {
     expect(formatApproximate(value)).toBe(text);
   });
 

@@ -1,6 +1,6 @@
 /**
- * Returns the label for the error code of an unsuccessful request. A request without a response may still
- * have been executed.
+ * Returns how reports label a failed request with this error code: `not sent`, `without a response` or
+ * `refused`. A request without a response may still have been executed.
  */
 export function outcomeOf(code: string): string {
   // The request never left its client, so no server refused it.

@@ -1,6 +1,6 @@
 /**
- * The nesting limits of a file. They are far below the depth at which the YAML parser's stack or regular
- * expressions overflow.
+ * The maximum depth of nested brackets in a YAML file; `MAX_INDENTATION` limits its indentation. Both are far
+ * below the depth at which the YAML parser's stack or regular expressions overflow.
  */
 const MAX_BRACKETS = 40;
 const MAX_INDENTATION = 80;

@@ -30,7 +30,7 @@ export function describeProblem(problem: Problem): string {
   return `${problem.file}:${problem.line}:${problem.column}: ${problemMessageOf(problem)}`;
 }
 
-/** Converts problems to the form in which a system reports errors in a file. */
+/** Converts the problems of a YAML file to diagnostics, each with a message, a line and a column. */
 export function mistakesOf(problems: readonly Problem[]): readonly FileDiagnostic[] {
   return problems.map((each) => ({ message: problemMessageOf(each), line: each.line, column: each.column }));
 }

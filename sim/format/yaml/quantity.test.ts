@@ -66,7 +66,7 @@ describe('a duration in Go notation', () => {
     '9999999h',
     'Infinitys',
     '1S',
-  ])('rejects %j', (text) => {
+  ])('rejects the invalid text %j', (text) => {
     expect(parseDuration(text)).toBeNull();
   });
 
@@ -112,7 +112,7 @@ describe('quantities', () => {
     ['a rate', rates, '30/m', 0.5],
     ['a bandwidth', bandwidths, '64kB/s', 64_000],
     ['a bandwidth', bandwidths, '10MB/s', 10_000_000],
-  ])('parse %s', (_what, quantity, text, value) => {
+  ])('such as %s are parsed to their value', (_what, quantity, text, value) => {
     expect(quantity.parse(text)).toBe(value);
   });
 
@@ -126,7 +126,7 @@ describe('quantities', () => {
     ['5/h', rates],
     ['0B/s', bandwidths],
     ['1KB/s', bandwidths],
-  ])('reject %s', (text, quantity) => {
+  ])('reject the invalid text %s', (text, quantity) => {
     expect(quantity.parse(text)).toBeNull();
   });
 
@@ -142,14 +142,17 @@ describe('quantities', () => {
     ['bandwidths', bandwidths, fc.integer({ min: 1, max: 100_000_000_000 })],
   ];
 
-  it.each(samples)('%s survive a round trip, and match their pattern', (_what, quantity, values) => {
-    fc.assert(
-      fc.property(values, (value) => {
-        const text = quantity.print(value);
-        expect(quantity.parse(text)).toBe(value);
-        expect(text).toMatch(new RegExp(`^${quantity.pattern}$`));
-      }),
-      { seed: 1 },
-    );
-  });
+  it.each(samples)(
+    'of the kind "%s" survive formatting and parsing, and match their regular expression',
+    (_what, quantity, values) => {
+      fc.assert(
+        fc.property(values, (value) => {
+          const text = quantity.print(value);
+          expect(quantity.parse(text)).toBe(value);
+          expect(text).toMatch(new RegExp(`^${quantity.pattern}$`));
+        }),
+        { seed: 1 },
+      );
+    },
+  );
 });

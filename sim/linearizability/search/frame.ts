@@ -4,13 +4,16 @@
  */
 export const STAGE = {
   arriving: 0,
-  /** Check whether the operation that returns next has already taken effect. */
+  /** The stage that checks whether the operation that returns next has already taken effect. */
   done: 1,
-  /** Assume that the operation took effect earlier without being observed. */
+  /**
+   * The stage that assumes that the operation that returns next took effect earlier, without any other
+   * operation observing it.
+   */
   unseen: 2,
-  /** Let the operation take effect now. */
+  /** The stage that lets the operation that returns next take effect now. */
   now: 3,
-  /** Let another pending operation take effect first. */
+  /** The stage that lets another pending operation take effect before the one that returns next. */
   others: 4,
   exhausted: 5,
 } as const;
@@ -24,22 +27,32 @@ const NO_OTHERS: readonly number[] = [];
 export class Frame<State> {
   /** The frame's index in the {@link Path}, which stores its sets of pending operations. */
   readonly position: number;
-  /** The index of the next return in the timeline. */
+  /**
+   * The position of the search in the history: the index, among all returns of operations, of the next one to
+   * pass.
+   */
   frontier = 0;
   state: State;
-  /** The id of the state in the table of dead configurations. */
+  /**
+   * The integer that stands for `state` in the table of configurations from which no linearization exists.
+   */
   stateId = 0;
-  /** Whether an operation has taken effect since the previous return. */
+  /**
+   * Whether the search has let an operation take effect since it passed the previous return in the history.
+   */
   chained = false;
   /**
-   * Whether the last operation is total (valid in every state) and its effect has not been observed. The next
-   * operation must then not overwrite it.
+   * Whether the operation that took effect last is valid in every state, and no other operation has observed
+   * its effect yet. The next operation must then not overwrite that effect.
    */
   unseen = false;
   stage: number = STAGE.arriving;
   /** Whether the operations that are invoked before the next return have been added to the pending sets. */
   arrived = false;
-  /** The other pending operations to try first. `tried` counts those that have been tried. */
+  /**
+   * The pending operations that could take effect before the one that returns next, in the order in which
+   * they are tried. `tried` counts those that have been tried.
+   */
   others = NO_OTHERS;
   tried = 0;
 

@@ -11,8 +11,8 @@ import type { OperationSpan, Timeline } from './timeline.ts';
 import { Path } from './path.ts';
 
 /**
- * Lookahead is enabled only after this many dead configurations, because it costs more than it saves in easy
- * searches.
+ * The number of dead ends (configurations without a linearization) after which the search starts to prune by
+ * lookahead. In easy searches, lookahead costs more than it saves.
  */
 const LOOKAHEAD_FROM = 32;
 
@@ -34,7 +34,10 @@ const UNOBSERVABLE = -1;
  * The search can resume after the history has grown: see {@link reconsider}.
  */
 export class LinearizationSearch<State, Input, Output> {
-  /** The largest number of returns that any explored order has linearized. */
+  /**
+   * The length of the longest prefix of the history that the search has linearized, counted in returned
+   * operations.
+   */
   furthest = 0;
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly timeline: Timeline<State, Input, Output>;
@@ -44,7 +47,9 @@ export class LinearizationSearch<State, Input, Output> {
   private readonly lookahead: Lookahead<State, Input, Output>;
   private readonly stateIds = new Map<unknown, number>();
   /**
-   * For each kind of operation, the scan in which it was last seen, and whether that operation was required.
+   * For each equivalence class of operations, the number of the last `findOthers` call that met one of its
+   * operations. `kindRequired` records whether that operation had to take effect. Together they let the
+   * search skip equivalent operations.
    */
   private readonly kindSeen: number[] = [];
   private readonly kindRequired: boolean[] = [];
@@ -209,8 +214,8 @@ export class LinearizationSearch<State, Input, Output> {
   }
 
   /**
-   * Whether an operation is worth trying in the current scan. It is not if an equivalent one returns earlier,
-   * unless this one is required and that one is optional.
+   * Whether a pending operation is worth trying, given those that `findOthers` has already considered. It is
+   * not if an equivalent operation returns earlier, unless this one must take effect and that one only may.
    */
   private isBestOfKind(frame: Frame<State>, { kind, slot }: OperationSpan<Input, Output>): boolean {
     const isRequired = hasBit(this.path.bits, this.path.sets(frame), slot);
@@ -241,7 +246,10 @@ export class LinearizationSearch<State, Input, Output> {
     }
   }
 
-  /** Undoes {@link arrive}. */
+  /**
+   * Releases the slots of the operations that {@link arrive} added for this frame, and resets the frame to
+   * its first stage.
+   */
   private depart(frame: Frame<State>): void {
     if (frame.arrived && !frame.chained) this.slots.depart(frame.frontier);
     frame.arrived = false;
@@ -249,8 +257,8 @@ export class LinearizationSearch<State, Input, Output> {
   }
 
   /**
-   * Linearizes each required operation that would not change this state, and returns whether there was any.
-   * `required` is the offset of the frame's sets.
+   * Lets each pending operation take effect that must do so before it returns and would not change `state`.
+   * Returns whether there was any. `required` is the offset of the frame's bit sets.
    */
   private applyAllNoOps(required: number, state: State, budget: StepBudget): boolean {
     const { path, slots } = this;
@@ -326,7 +334,10 @@ export class LinearizationSearch<State, Input, Output> {
   }
 }
 
-/** Encodes a configuration's position in the history, with the flags that restrict its next step. */
+/**
+ * Packs a search frame's position in the history, and the two flags that restrict its next step, into one
+ * integer for the memoization table.
+ */
 function positionOf({ frontier, chained, unseen }: Frame<unknown>): number {
   return frontier * 4 + (chained ? 1 : 0) + (unseen ? 2 : 0);
 }

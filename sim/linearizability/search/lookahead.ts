@@ -3,7 +3,7 @@ import type { StepBudget } from './step-budget.ts';
 import { OPEN } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The number of returns that the search looks ahead. */
+/** The number of upcoming operation results in the history that the lookahead examines. */
 const HORIZON = 128;
 
 /**

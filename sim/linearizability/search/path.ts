@@ -2,8 +2,8 @@ import type { BitSets } from './bit-set.ts';
 import { Frame, STAGE } from './frame.ts';
 
 /**
- * The number of bit sets in each frame: the required and the optional operations, both before and after new
- * invocations are added.
+ * The number of bit sets in each search frame. They hold the pending operations that must take effect and
+ * those that may, both before and after the frame's new invocations are added.
  */
 const SETS = 4;
 
@@ -37,14 +37,16 @@ export class Path<State> {
   }
 
   /**
-   * Returns the offset of a frame's sets before new invocations are added. The required operations come
-   * first, then the optional ones.
+   * Returns the offset in `bits` of a frame's two sets of pending operations, as they were before its new
+   * invocations were added. The operations that must take effect come first, then those that may.
    */
   before({ position }: Frame<State>): number {
     return position * SETS * this.setLength;
   }
 
-  /** Returns the offset of a frame's sets after new invocations are added. */
+  /**
+   * Returns the offset in `bits` of a frame's two sets of pending operations, including its new invocations.
+   */
   sets({ position }: Frame<State>): number {
     return (position * SETS + 2) * this.setLength;
   }
@@ -68,14 +70,17 @@ export class Path<State> {
     this.length -= 1;
   }
 
-  /** Initializes a frame's sets from its earlier ones, before the caller adds the new invocations. */
+  /**
+   * Copies the pending operations that a frame inherited from its parent into its working sets, to which the
+   * caller then adds the new invocations.
+   */
   begin(frame: Frame<State>): void {
     this.copy(this.before(frame), this.sets(frame));
   }
 
   /**
-   * Whether the search has cycled back to an earlier configuration between the same two returns, with no
-   * additional optional operations.
+   * Whether the search has gone in a circle since the last return in the history: an earlier frame has the
+   * same state, the same operations that must take effect, and at least the same optional ones.
    */
   isNoBetterThanBefore(frame: Frame<State>): boolean {
     if (!frame.chained) return false;

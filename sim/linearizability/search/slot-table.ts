@@ -20,8 +20,8 @@ export class SlotTable<Input, Output> {
   }
 
   /**
-   * Releases the slots of the operations that were invoked just before the return `frontier`, when the search
-   * backtracks.
+   * Restores the previous occupants of the slots (bit positions) that were taken by the operations invoked
+   * just before the return with the index `frontier`. It is called when the search backtracks.
    */
   depart(frontier: number): void {
     const { timeline, indices } = this;
@@ -65,8 +65,9 @@ export class SlotTable<Input, Output> {
   }
 
   /**
-   * Makes all required total operations optional, because the state is being overwritten and they may have
-   * taken effect just before.
+   * Moves each pending operation that is valid in every state from the set that must take effect to the set
+   * that may. It is called when the state is overwritten, because such an operation may have taken effect
+   * just before, unobserved.
    */
   makeTotalOptional(bits: BitSets, start: number, setLength: number): void {
     for (let offset = 0; offset < setLength; offset += 1) {

@@ -106,7 +106,10 @@ export class Timeline<State, Input, Output> {
     return span;
   }
 
-  /** Returns the index of the first operation that was invoked after the return that precedes `frontier`. */
+  /**
+   * Returns the index of the first operation that was invoked after return number `frontier - 1` of the
+   * history, counting returns from 0.
+   */
   firstSpan(frontier: number): number {
     return this.firstSpans[frontier] ?? this.spans.length;
   }

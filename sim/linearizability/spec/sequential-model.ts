@@ -31,8 +31,9 @@ export interface SequentialModel<State, Input, Output> {
    */
   kindOf?(input: Input, output: Output | undefined): string | number;
   /**
-   * Optimization: whether this operation is possible in `state`, or after operations without a {@link beginning}. The
-   * search then detects early that it can never take effect.
+   * Optimization: whether this operation is possible in `state`, either directly or after further operations
+   * that build on the previous state, such as appends (see {@link beginning}). If not, the search detects
+   * early that the operation cannot take effect.
    */
   leadsTo?(state: State, input: Input, output: Output): boolean;
   /** The state after a write that does not depend on the previous state; otherwise undefined. */

@@ -66,8 +66,9 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     quick?: boolean,
   ): I;
   /**
-   * Returns the means to shrink a failed run. `directory` is where the shrunk scenario file will be written,
-   * and `simulator` is the digest that the file records.
+   * Returns the shrinker's starting candidate for a failed run, with the functions that turn candidates into
+   * inputs and scenario files. `directory` is where the shrunk scenario file will be written, and `simulator`
+   * is the digest that the file records.
    */
   reduce(
     scenario: S,

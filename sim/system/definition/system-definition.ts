@@ -175,7 +175,10 @@ export interface DefinedSystem {
   learn?(habits: ProgramProfile): void;
   /** Present for a service: a system with a database or an HTTP client. */
   readonly service?: {
-    /** The input from which the fault-free run for the calibration takes its network and its requests. */
+    /**
+     * Returns the input whose network and requests are used for the calibration: a run without faults that
+     * measures how fast the service starts and responds.
+     */
     sample(): SystemInput;
     /** Adapts generated runs to the service. Called after its programs are loaded, before any run. */
     calibrate(calibration: Calibration): void;

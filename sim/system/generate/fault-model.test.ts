@@ -89,7 +89,7 @@ describe('atMost', () => {
     [{ faults: { without: ['crash'] } }, '{ except, also }'],
     [{ explore: { timers: { wrok: 1 } } }, "explore: there is no timer 'wrok'; available: work"],
     [{ explore: { crashes: 'many' } }, "explore: crashes must be a whole number from 0, or 'any'"],
-  ])('rejects %j', (parts, message) => {
+  ])('rejects the invalid system options %j', (parts, message) => {
     expect(() => defineSystem({ nodes, properties: fine, ...parts } as never)).toThrow(message);
   });
 });
@@ -151,7 +151,7 @@ describe('a request', () => {
   const handedOn = { kind: 'deliver', node: 'back', from: 'front', message: 'message' } as const;
 
   it.each([[[]], [[{ kind: 'crash', node: 'front' } as const]]])(
-    'can get a single response from another node, after %j',
+    'gets exactly one response from the node that it was forwarded to, with the steps %j in between',
     (between) => {
       const { violation, counts } = runInOrder(system, [asked, ...between, handedOn]);
       expect(JSON.parse(violation?.seen ?? '')).toMatchObject({ node: 'front', response: 'done' });

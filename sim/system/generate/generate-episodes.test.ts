@@ -21,7 +21,7 @@ function episodesOf(faults: readonly FaultOption[]): readonly (readonly TimedFau
   });
 }
 
-describe('episodes', () => {
+describe('episodes, in which a server gets a fault and restarts a few requests later,', () => {
   const all = episodesOf(FAULT_KINDS.filter((kind) => kind !== 'clog'));
   const some = all.filter((faults) => faults.length > 0);
 

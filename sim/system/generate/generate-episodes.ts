@@ -9,7 +9,10 @@ import { overInTime } from './generate-fault.ts';
 import { durationForPrograms, triggerForPrograms, signalForPrograms } from './program-faults.ts';
 import type { ProgramProfile } from '../../input/calibration.ts';
 
-/** The nodes and kinds of fault that episodes can use. */
+/**
+ * The nodes and kinds of fault that episodes can use. In an episode, a server gets a fault just before a
+ * request, and is restarted a few requests later.
+ */
 export interface EpisodeChoices {
   /** The nodes that serve others. */
   readonly servers: readonly string[];
@@ -17,7 +20,10 @@ export interface EpisodeChoices {
   readonly habits: ProgramProfile;
 }
 
-/** The relative weight of each kind of fault as the start of an episode. */
+/**
+ * The relative weight with which each kind of fault is drawn for an episode, in which a server gets that
+ * fault just before a request and is then restarted.
+ */
 const EPISODE_WEIGHTS = { crash: 3, kill: 3, diskFull: 3, diskSlow: 3, pause: 1, lossy: 1 } as const;
 type EpisodeFault = keyof typeof EPISODE_WEIGHTS;
 

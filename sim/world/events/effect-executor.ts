@@ -101,7 +101,10 @@ export class EffectExecutor<T extends ProcessTypes> {
     return true;
   }
 
-  /** Ends a pause, and continues the node's held effects or queued inputs. */
+  /**
+   * Ends a node's pause. The node then performs the effects that were waiting behind a save, or handles its
+   * queued inputs.
+   */
   resume(machine: SimulatedNode<T>): void {
     machine.paused = false;
     if (machine.held !== null && machine.saving === null) {
@@ -111,7 +114,7 @@ export class EffectExecutor<T extends ProcessTypes> {
     }
   }
 
-  /** Performs the effects that were held back by a save. */
+  /** Performs the remaining effects of a step, which had to wait until the save before them was durable. */
   private performHeld(machine: SimulatedNode<T>): void {
     const list = machine.held;
     if (list === null) return;
@@ -321,8 +324,8 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   /**
-   * Counts an event for the node's armed faults, and injects those that it triggers. Returns whether one took
-   * the node down.
+   * Counts a save or send for the node's faults that wait for such a trigger, and injects those that are now
+   * due. Returns whether one took the node down.
    */
   private triggerArmed(machine: SimulatedNode<T>, on: ArmedFault['on'], kind: number): boolean {
     const triggered = machine.armed.filter((armed) => countsDown(armed, on, kind));
@@ -348,7 +351,10 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 }
 
-/** Counts an event for an armed fault, and returns whether the fault is now triggered. */
+/**
+ * Counts a save or send for one fault that waits for its n-th such event, and returns whether the fault is
+ * now due.
+ */
 function countsDown(armed: ArmedFault, on: ArmedFault['on'], kind: number): boolean {
   if (armed.on !== on || (armed.messageKind >= 0 && armed.messageKind !== kind)) return false;
   armed.left -= 1;

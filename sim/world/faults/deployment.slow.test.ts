@@ -133,6 +133,6 @@ it.each([
   [{ deployment: ['a', ['a', 'b']] }, "deployment names 'a' twice"],
   [{ deployment: 'a' }, 'deployment must be a list of steps'],
   [{ nodes: { a: { process: node.process, next: './next.ts' } } }, "next of 'a' must be a process"],
-])('rejects the definition %j', (parts, complaint) => {
+])('rejects a system with the invalid deployment options %j', (parts, complaint) => {
   expect(() => systemWith(parts as Partial<SystemParts>)).toThrow(complaint);
 });

@@ -8,7 +8,10 @@ import type { NodePower } from '../nodes/node-power.ts';
 import { sendSignal } from '../nodes/timer-slot.ts';
 import type { WorldState } from '../state/world-state.ts';
 
-/** The interval at which a postponed version change checks whether its turn has come. */
+/**
+ * The interval at which a postponed upgrade or downgrade checks again whether the earlier steps of the
+ * deployment are complete.
+ */
 export const DEPLOY_RETRY_INTERVAL: Micros = 100 * MILLISECOND;
 
 /**

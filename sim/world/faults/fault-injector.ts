@@ -60,7 +60,10 @@ export class FaultInjector<T extends ProcessTypes> {
     this.deployment = new Deployment<T>(world, power);
   }
 
-  /** Whether a fault is a version change whose turn has not come. */
+  /**
+   * Whether a fault is an upgrade or downgrade that must wait, because earlier steps of the deployment are
+   * not complete.
+   */
   mustWait(planned: Fault): boolean {
     if (effectOf(planned).kind !== 'deploy') return false;
     const fault = this.resolver.resolve(planned);

@@ -109,7 +109,7 @@ describe('a suspended machine', () => {
     expect(run.result.counts.faults).toEqual({ crash: 1, suspend: 1 });
   });
 
-  it('differs from a pause in one field', () => {
+  it('is stored as a pause with one additional field', () => {
     const odd = JSON.parse('{"kind":"pause","node":"a","for":5,"clock":"slow"}') as Fault;
     expect(() => runScripted({ faults: [[SECOND / 2, odd]] })).toThrow(
       'plan.faults[0].fault.clock: must be "stopped" or absent, found "slow"',

@@ -9,7 +9,10 @@ import { EventRateRecorder } from './event-rate-recorder.ts';
 const EVENTS_PER_SECOND = 100_000;
 /** Additional events for each node. */
 const EVENTS_PER_SECOND_AND_NODE = 2_000;
-/** The fraction at the end of a block during which the nodes' activities are recorded. */
+/**
+ * The fraction of each block of events, at its end, during which the nodes' activities are recorded for the
+ * report of an event storm. The event rate is checked once per block.
+ */
 const RECORDED_SHARE = 0.1;
 
 /** Returns the default for {@link RunSpan.eventsPerSecond}. */

@@ -83,7 +83,10 @@ export interface System<T extends ProcessTypes> {
   sizeOf?(payload: T['Message'] | T['Request'] | T['Response']): number;
   /** The state parts that monitors can name in {@link Monitor.stepsOf}. Default: none; monitors receive every step. */
   readonly stateParts?: StateParts<T>;
-  /** The id of the property that depends on a timer or a kind of message. A storm of these fails its headline. */
+  /**
+   * Returns the id of the property that a timer or a kind of message helps to guarantee. If such events cause
+   * an event storm, summaries show that property's headline as failed.
+   */
   propertyServedBy?(subject: string): string | undefined;
   /**
    * Resolves a symbol such as `@leader` to its current nodes, best match first. If there is none, the fault is skipped.

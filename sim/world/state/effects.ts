@@ -25,10 +25,16 @@ export const KEEP = 8;
 export const LOCAL_ACTION = 9;
 export const CHANGED = 10;
 export const WAKE = 11;
-/** A database session has reached the phase that a fault on the target node is armed for. */
+/**
+ * The opcode of the effect which reports that a database session has reached the phase, such as a commit, for
+ * which a fault on the target node is waiting.
+ */
 export const PHASE = 12;
 
-/** The targets of a {@link KEEP} effect, which mark it as the start or the end of a save. */
+/**
+ * The values of the `target` operand of a {@link KEEP} effect (a write to the disk that does not block). They
+ * mark the write as the start or the end of a save, which can trigger a fault.
+ */
 export const SAVE_BEGINS = 1;
 export const SAVE_ENDS = 2;
 
@@ -113,7 +119,10 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   timers: readonly string[] = [];
   /** The condition of the stepping node's disk. It is updated only for programs. */
   disk: DiskCondition = { isFull: false, latency: [0, 0] };
-  /** The faults that are armed at the stepping node. They are updated only for programs. */
+  /**
+   * The faults that are waiting for a trigger at the node that takes the step. The list is updated only for
+   * programs.
+   */
   armed: readonly ArmedFault[] = [];
   powerLosses = 0;
   version: NodeVersion | null = null;
@@ -126,7 +135,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   followsFault = (): boolean => false;
   isRecovering = (): boolean => false;
   isDnsDown = (): boolean => false;
-  /** Returns the faults that are armed at the given node. */
+  /** Returns the faults that are waiting for a trigger, such as a save or a send, at the given node. */
   armedAt = (_node: NodeIndex): readonly ArmedFault[] => [];
   private readonly isTraced: boolean;
 
