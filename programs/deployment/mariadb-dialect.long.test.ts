@@ -25,14 +25,17 @@ async function interrupt(world: ScriptWorld, n: number): Promise<void> {
 }
 
 // The crash points are after a file's statement, after the row that records it, and after its commit.
-it.each([6, 7, 8])('applies each new file once, even if it loses power after message %i', async (n) => {
-  await simulate(1, async (world) => {
-    await interrupt(world, n);
-    await world.upgrade('job');
-    expect(world.now).toBeGreaterThan(500_000);
-    expect(world.state('db')).toEqual([{ words: 'once', is_read: 0 }]);
-  });
-});
+it.each([6, 7, 8])(
+  'a MariaDB migration applies each new file once, even if its machine loses power after sending message number %i',
+  async (n) => {
+    await simulate(1, async (world) => {
+      await interrupt(world, n);
+      await world.upgrade('job');
+      expect(world.now).toBeGreaterThan(500_000);
+      expect(world.state('db')).toEqual([{ words: 'once', is_read: 0 }]);
+    });
+  },
+);
 
 it('restarts a file that was interrupted after it had altered a table', async () => {
   await simulate(1, async (world) => {

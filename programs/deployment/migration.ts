@@ -16,9 +16,9 @@ import { parseDatabaseUrl, sqlMigrator } from './sql-migrator.ts';
 export type MigrationOptions = Pick<ProgramOptions, 'args' | 'env' | 'envFile' | 'files'>;
 
 /**
- * A node that migrates a database as a step of a deployment. It waits for its turn, then runs, and restarts after an
- * error or a crash until it has succeeded once. `path` is a Node program, an SQL file or a folder of SQL files,
- * relative to the calling module.
+ * A node that migrates a database as a step of a deployment. It waits until the deployment reaches that step,
+ * then runs, and restarts after an error or a crash until it has succeeded once. `path` is a Node program, an
+ * SQL file or a folder of SQL files, relative to the calling module.
  *
  * ```ts
  * nodes: { db, a: server, b: server, expand: migration('./expand.sql', { env: { DATABASE_URL } }) },

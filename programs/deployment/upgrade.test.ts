@@ -51,7 +51,7 @@ describe('a program with a next version', () => {
       ],
     });
 
-  it("fails for some seeds if, and only if, it forgets the old version's data", async () => {
+  it("violates a property in some runs if the next version ignores the old version's data, and in none otherwise", async () => {
     const [forgetful, right] = [counting({ FORGETS: 'yes' }), counting({})];
     expect((await runSystem(forgetful, 1)).violation?.versions).toEqual({ server: 'next' });
     for (const seed of [1, 2, 3]) expect((await runSystem(right, seed)).violation).toBeNull();
@@ -59,7 +59,7 @@ describe('a program with a next version', () => {
 });
 
 describe('a program as a migration', () => {
-  it('runs in its turn, runs again after a crash, and does not run after it has succeeded', async () => {
+  it('waits for its deployment step, runs again after a crash, and does not run again once it has succeeded', async () => {
     await simulate(1, async (world) => {
       await world.start('job', migration('./testing/make-folder.ts', { env: { AGAIN: 'yes' } }));
       await world.sleep('2s');

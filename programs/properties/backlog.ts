@@ -2,7 +2,10 @@ import { SECOND } from '../../sim/index.ts';
 import type { Micros, ProcessTypes, RunObserver, WorldView } from '../../sim/index.ts';
 import { runningPrograms } from './running-nodes.ts';
 
-/** A backlog counts as shrinking if old work was completed within this time. */
+/**
+ * The period within which a server must have completed a request whose client had given up, for it to count
+ * as still working off a backlog. In microseconds.
+ */
 export const PROGRESS_WINDOW: Micros = 10 * SECOND;
 
 /** Returns the nodes that are still completing HTTP requests whose clients have given up. */

@@ -80,7 +80,7 @@ describe('answersInTheEnd', () => {
     ['90s', '6min'],
     ['5min', '20min'],
   ] as const)(
-    'fails a call that starts to return false, and suggests more time than %s',
+    'is violated by a function that starts to return false, and its hint suggests a longer quiet period than %s',
     async (quiet, longer) => {
       const system = defineSystem({
         nodes: { app: programWith('let calls = 0; export const ask = () => (calls += 1) === 1;') },
@@ -119,17 +119,20 @@ describe('answersInTheEnd', () => {
       `const server = (await import('node:net')).createServer().listen(7);
       await new Promise((done) => server.on('close', done));`,
     ],
-  ])('does not call a program without the function that %s at its top level', async (_, text) => {
-    const system = defineSystem({
-      nodes: {
-        app: programWith(`export const ask = () => 'fine';`),
-        worker: programWith(text),
-      },
-      faults: [],
-      properties: [answersInTheEnd({ ask: 'ask' })],
-    });
-    const { violation, responses } = await observedRun(system);
-    expect(violation).toBeNull();
-    expect(responses).toContainEqual({ result: 'fine' });
-  });
+  ])(
+    'does not send its call to a program that lacks the function and whose top-level code %s',
+    async (_, text) => {
+      const system = defineSystem({
+        nodes: {
+          app: programWith(`export const ask = () => 'fine';`),
+          worker: programWith(text),
+        },
+        faults: [],
+        properties: [answersInTheEnd({ ask: 'ask' })],
+      });
+      const { violation, responses } = await observedRun(system);
+      expect(violation).toBeNull();
+      expect(responses).toContainEqual({ result: 'fine' });
+    },
+  );
 });

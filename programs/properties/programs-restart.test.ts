@@ -29,7 +29,7 @@ const locking = (staleMs: number, code = 1): string => `
   writeFileSync('lock', String(Date.now()));
   ${LISTEN}`;
 
-describe('a service that has run', () => {
+describe('a service that has started successfully before', () => {
   it('violates programs-restart if it can never start again, and its last log line is shown', async () => {
     const { violation } = await observedRun(service(locking(1e9)), { faults: KILL, span });
     expect(violation).toMatchObject({
@@ -50,10 +50,13 @@ describe('a service that has run', () => {
   it.each([
     ['restart: false', locking(1e9), { restart: false }],
     ['a clean exit', locking(1e9, 0), {}],
-  ] as const)('violates nothing with %s', async (_, text, options) => {
-    const run = await observedRun(service(text, options), { faults: KILL, span });
-    expect(run).toMatchObject({ violation: null, virtualMicros: 6 * SECOND });
-  });
+  ] as const)(
+    'that can never start again violates no property in the case of %s',
+    async (_, text, options) => {
+      const run = await observedRun(service(text, options), { faults: KILL, span });
+      expect(run).toMatchObject({ violation: null, virtualMicros: 6 * SECOND });
+    },
+  );
 });
 
 describe('an uncaught error before a server listens', () => {
@@ -77,7 +80,7 @@ describe('an uncaught error before a server listens', () => {
       'http://app/',
     ],
     ['a restart, although no request names it', [...KILL, outage(3.5 * SECOND)], 'http://store/'],
-  ])('is a failed start, and no crash, in %s', async (_, faults, url) => {
+  ])('counts as a failed start rather than a crash when it happens during %s', async (_, faults, url) => {
     const { violation, findings } = await runOf(`${CONNECT} ${LISTEN}`, faults, url);
     expect(violation).toBeNull();
     expect(findings?.find(({ kind }) => kind === 'program-ended')?.text).toMatch(/ECONNREFUSED|EAI_AGAIN/);
@@ -88,11 +91,11 @@ describe('an uncaught error before a server listens', () => {
     ['without a connection', `throw new Error('wrong');`, [outage(0)], 'http://app/'],
     ['in a program that is no server', CONNECT, [outage(0)], 'http://store/'],
     ['once it listens', `${LISTEN} ${CONNECT}`, [outage(0)], 'http://app/'],
-  ])('violates no-crash %s', async (_, text, faults, url) => {
+  ])('counts as a crash and violates no-crash when it happens %s', async (_, text, faults, url) => {
     expect((await runOf(text, faults, url)).violation?.property).toBe('no-crash');
   });
 
-  it('violates programs-restart if every later start has it', async () => {
+  it('violates programs-restart if it recurs at every later start', async () => {
     const once = `const fs = await import('node:fs'); fs.writeFileSync('lock', '', { flag: 'wx' });`;
     const { violation } = await runOf(`${CONNECT} ${once} ${LISTEN}`, KILL);
     expect(violation).toMatchObject({
@@ -102,7 +105,7 @@ describe('an uncaught error before a server listens', () => {
   });
 });
 
-describe('a service that has not run', () => {
+describe('a service that has never started successfully', () => {
   it('ends the run early if every start fails', async () => {
     const run = await observedRun(service(`console.log('PORT is missing'); process.exit(1);`));
     expect(run).toMatchObject({ violation: null, neverStarted: 'app' });

@@ -26,8 +26,9 @@ export const PROGRAMS_RESTART = 'programs-restart';
 const MIN_UPTIME = SECOND;
 
 /**
- * The number of consecutive failed starts that can count as a violation. After `GIVE_UP_AFTER_FAILURES`, the
- * run gives up on a program without dependencies.
+ * The number of consecutive failed starts of a program from which `programs-restart` can be violated. After
+ * `GIVE_UP_AFTER_FAILURES` failed starts of a program that has never run and uses no other node, the run is
+ * ended early.
  */
 const SUSPECT_AFTER_FAILURES = 3;
 const GIVE_UP_AFTER_FAILURES = 5;
@@ -47,7 +48,10 @@ const MAX_RESTART = 60 * SECOND;
 interface StartHistory {
   /** The running instance of the program, or null if it has exited. */
   current: RunningProgram | null;
-  /** Whether any start has listened on a port. The next two flags are milestones of the same kind. */
+  /**
+   * Whether any start of the program has listened on a port. Likewise, `hasLoaded` records that a start has
+   * evaluated its entry module, and `hasRun` that one has succeeded.
+   */
   hasListened: boolean;
   hasLoaded: boolean;
   hasRun: boolean;
@@ -198,8 +202,9 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   }
 
   /**
-   * Whether the latest start has reached the milestones of earlier starts, and has either stayed up or
-   * received work. `now` is the node's local time.
+   * Returns whether the program's latest start has succeeded. It must have listened on a port and loaded its
+   * module if earlier starts did, and must have either received work or stayed up for `MIN_UPTIME`. `now` is
+   * the node's local time.
    */
   private hasStartedUp(starts: StartHistory, now: Micros): boolean {
     const { current } = starts;

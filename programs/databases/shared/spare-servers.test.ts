@@ -14,14 +14,14 @@ function pool() {
   return { launched, spares };
 }
 
-it('starts a spare server from the second run on, and gives each server to one run with matching data', () => {
+it('from the second run on, a spare server is started in advance, and each server is given to exactly one run with the same data', () => {
   const { launched, spares } = pool();
   const taken = ['shop', 'bank', 'shop', 'shop', 'bank'].map((data) => spares.take(data));
   expect(launched.map(({ data }) => data)).toEqual(['shop', 'bank', 'shop', 'shop', 'shop', 'bank', 'bank']);
   expect(taken.map((server) => launched.indexOf(server))).toEqual([0, 1, 2, 3, 5]);
 });
 
-it('ends only the spare server when no run follows, and starts none for slow runs', () => {
+it('an unused spare server is ended after a while, and none is started when runs are far apart', () => {
   const { launched, spares } = pool();
   for (const pause of [100, 100, 60_000, 60_000, 60_000]) {
     spares.take('shop');

@@ -5,7 +5,10 @@ import type { ValueConverters } from './values.ts';
 /** Matches the text that may follow a single statement: white space, semicolons and comments. */
 const NOTHING_MORE = /^(?:[\s;]|\/\*[^]*?(?:\*\/|$)|--[^\n]*)*$/;
 
-/** The format in which rows are returned. See the methods of the same names. */
+/**
+ * The format in which a better-sqlite3 statement returns rows: as objects (`flat`), or as its method `pluck`,
+ * `expand` or `raw` selects.
+ */
 type RowFormat = 'flat' | 'pluck' | 'expand' | 'raw';
 
 /**

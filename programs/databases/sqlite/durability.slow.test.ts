@@ -35,7 +35,7 @@ it('keeps acknowledged writes that SQLite has synced', async () => {
   expect(await lossesWith('pragma journal_mode = wal; pragma synchronous = normal')).toBeGreaterThan(0);
 });
 
-it('can lose a transaction if the removal of its journal is lost, unless that is synced too', async () => {
+it('SQLite can lose a committed transaction in a power loss if it has not synced the deletion of its rollback journal', async () => {
   expect(await lossesWith('pragma synchronous = full')).toBeGreaterThan(0);
 });
 

@@ -111,7 +111,10 @@ const isRecord = (value: unknown): value is object =>
  * spawning.
  */
 const INVALID_SIGNAL = 'none';
-/** A `cwd` in which no process can start. */
+/**
+ * A working directory that cannot exist. It is passed to Node's real `spawn`, which is called only to
+ * validate arguments, so that no real process can start.
+ */
 const INVALID_CWD = '/dev/null/nowhere';
 
 /** Validates spawn arguments with Node's own function, `start`. @throws Node's validation error */

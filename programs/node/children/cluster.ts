@@ -13,7 +13,10 @@ type Messenger = SimulatedProcess & {
   disconnect?(): void;
 };
 
-/** Properties common to the primary and the workers. */
+/**
+ * The scheduling policy constants of `node:cluster`, which the module has in both the primary and the
+ * workers.
+ */
 const POLICIES = { SCHED_NONE: 1, SCHED_RR: 2, schedulingPolicy: 2 };
 
 /** Simulates `cluster.Worker`, both in the primary and inside the worker. */

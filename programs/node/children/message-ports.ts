@@ -115,7 +115,10 @@ const [ADDED, REMOVED, CREATE] = ['kNewListener', 'kRemoveListener', 'kCreateEve
 
 type Hook = (this: MessagePort, size: number, name: string, ...more: unknown[]) => void;
 
-/** Also calls `action` when a `message` listener is added to or removed from the port. */
+/**
+ * Wraps one of a port's internal `EventTarget` hooks, `method`, so that `action` is called with the new
+ * listener count whenever a `message` listener is added or removed.
+ */
 function hook(port: MessagePort, method: symbol, action: (size: number) => void): void {
   const own = Reflect.get(port, method) as Hook;
   const hooked: Hook = function (size, name, ...more) {

@@ -39,6 +39,9 @@ it.each([
   ["try { commands.execSync('pg_dump') } catch {}", '', /uses child_process\.execSync, .*other\.ts'\)\.$/m],
   ['', "try { commands.execSync('node a.js') } catch {}", /execSync, .* The package @a\/tool calls it\./],
   ['', "commands.spawn('ffmpeg')", /uses child_process\.spawn, .* The package @a\/tool calls it\./],
-])('refuses %s%s', async (own, packaged, message) => {
-  await expect(logsOf(appWith(own, packaged))).rejects.toThrow(message);
-});
+])(
+  'ends the run at an unsupported command that the program or a package starts: %s%s',
+  async (own, packaged, message) => {
+    await expect(logsOf(appWith(own, packaged))).rejects.toThrow(message);
+  },
+);

@@ -41,7 +41,10 @@ import(filename).then(async (found) => {
 });
 `;
 
-/** A worker that may outlive the program until it has written everything, since the real `end()` blocks until then. */
+/**
+ * The worker thread of a pino transport. Once its stream has been ended, it keeps running after the program
+ * has exited, until it has written all lines, because the real `end()` blocks until then.
+ */
 class Forwarder extends Worker {
   isEnding = false;
 

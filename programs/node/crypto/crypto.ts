@@ -120,8 +120,8 @@ const CACHED = Object.fromEntries(
 );
 
 /**
- * Replaces a Node class and its factory `functions` with versions that use `make`, whose random numbers come from the
- * seed.
+ * Returns replacement exports for the `node:crypto` class `name` and its factory `functions`, such as `ECDH`
+ * and `createECDH`. They create their instances with `make`, which draws random numbers from the run's seed.
  */
 function seededClassExports(
   name: string,

@@ -36,8 +36,9 @@ const DEFAULT_EXPONENT = 0x10001;
 const DEFAULT_DIVISOR_BITS = 224;
 
 /**
- * A seeded key pair, as from `crypto.generateKeyPairSync`. Node validates the options and generates a template, whose
- * numbers are then replaced.
+ * Generates a key pair from the run's seed, with the arguments of `crypto.generateKeyPairSync`. Node's own
+ * function validates the options and generates a throwaway key, whose random numbers are then replaced with
+ * seeded ones.
  */
 export function newKeyPair(type: string, options?: KeyOptions): KeyPair {
   const { modulusLength, primeLength } = options ?? {};

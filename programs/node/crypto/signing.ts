@@ -23,7 +23,10 @@ function toKeyObject(given: unknown, read: (given: never) => KeyObject): KeyObje
     : read(given as never);
 }
 
-/** Node's signature if it is deterministic; otherwise a new one with seeded randomness. */
+/**
+ * Returns `nativeSignature`, which Node has computed, if the signature scheme is deterministic. Otherwise
+ * signs again, with a nonce or salt from the run's seed.
+ */
 function makeReproducible(
   nativeSignature: Buffer,
   given: KeyInput,

@@ -142,7 +142,9 @@ async function generateKey(
   };
 }
 
-/** The arguments of `newKeyPair` for an algorithm. */
+/**
+ * Converts a Web Crypto algorithm to the key type and options that `crypto.generateKeyPairSync` would take.
+ */
 function keyPairArguments(
   { name, publicExponent, namedCurve }: Algorithm,
   modulusLength = 0,

@@ -34,7 +34,10 @@ export function publishTo(name: string, message: object): void {
   if (channel.hasSubscribers) channel.publish(message);
 }
 
-/** Subscribes the program to what Node publishes while that program's code runs, until the run ends. */
+/**
+ * Subscribes `listener` to one of Node's real diagnostics channels until the run ends. It receives only the
+ * messages that are published while the current program's code is running.
+ */
 export function subscribeTo<M>(name: string | symbol, listener: (message: M) => void): void {
   const owner = program();
   const channel = channelOfNode(name);

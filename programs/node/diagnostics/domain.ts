@@ -105,7 +105,10 @@ class Domain extends EventEmitter {
 
 const originalEmit = Reflect.get(EventEmitter.prototype, 'emit') as Callable;
 
-/** `emit` of a domain's member: listeners run in the domain, which also receives unhandled `error` events. */
+/**
+ * The replacement for `emit` on an event emitter that belongs to a `node:domain` domain. Listeners run in
+ * that domain, which also receives unhandled `error` events.
+ */
 const emitWithin: Callable = function (this: unknown, name, ...values) {
   const member = this as DomainMember;
   const { domain } = member;

@@ -50,7 +50,10 @@ export class SimulatedAsyncResource extends AsyncResource {
   }
 }
 
-/** A placeholder object with the class name of Node's resource. */
+/**
+ * Creates the object that `async_hooks` shows a program as the resource of a simulated operation. It is
+ * empty, but has the class name of Node's real resource of this type.
+ */
 function placeholderFor(type: string): object {
   const constructor = Object.defineProperty(() => undefined, 'name', { value: CLASSES[type] ?? type });
   return Object.create({ constructor }) as object;

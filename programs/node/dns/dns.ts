@@ -30,7 +30,10 @@ function placeholderHost(host: unknown): unknown {
   return !host || typeof host === 'string' ? PLACEHOLDER_ADDRESS : host;
 }
 
-/** The addresses of `host`. Node has validated `options` but does not expose the family, so it is read again. */
+/**
+ * Returns the IP addresses of `host` for `dns.lookup`, in the address family that `options` requests. Node
+ * has already validated `options`.
+ */
 function lookupAddresses(host: unknown, options: unknown): Address[] {
   const { family = options } = Object(options) as { readonly family?: unknown };
   return typeof host === 'string' && host !== ''

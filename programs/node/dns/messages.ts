@@ -133,7 +133,10 @@ function decodeRecords(message: Buffer): readonly ResourceRecord[] {
   });
 }
 
-/** A record in the format of `resolveAny`. */
+/**
+ * Converts a DNS record to the object that `dns.resolveAny` returns for it, which includes the record's
+ * `type`.
+ */
 function withType({ type, ttl, content }: ResourceRecord): object {
   if (type === 'A' || type === 'AAAA') return { address: content, ttl, type };
   if (type === 'TXT') return { entries: content, type };

@@ -131,7 +131,10 @@ export class NameServer {
     return this.#query(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
   }
 
-  /** Starts a query. `found` returns a node's records; undefined if it has none of this type. */
+  /**
+   * Starts a DNS query for `host`. If no DNS server is configured, `found` supplies the result: it returns
+   * the records of the node with that name, or undefined if it has none of the requested type.
+   */
   #query(
     request: QueryRequest,
     syscall: string,

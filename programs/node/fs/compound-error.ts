@@ -8,7 +8,10 @@ export interface SystemErrorInfo {
   readonly errno: number;
 }
 
-/** Builds Node's `SystemError` for such a function. `summary` describes `code`. */
+/**
+ * Builds the `SystemError` that Node throws from an `fs` function that consists of several system calls, such
+ * as `cp` or `rm`. `summary` is the readable description of the error `code`.
+ */
 export function compoundError(code: string, summary: string, info: SystemErrorInfo): Error {
   const { message, path, syscall, errno } = info;
   const error = new Error(`${summary}: ${syscall} returned ${info.code} (${message}) ${path}`);

@@ -62,7 +62,10 @@ function isWithin(folder: string, path: string): boolean {
   return relativePath !== '..' && !relativePath.startsWith('../');
 }
 
-/** Validates the source against the existing destination. */
+/**
+ * Throws Node's `fs.cp` error if `source` cannot be copied over `existing`, the inode at the destination: for
+ * example if they are the same, or only one of them is a directory.
+ */
 function expectCopyable(from: string, source: Inode, to: string, existing: Inode | null): void {
   if (existing === source)
     throw copyError('ERR_FS_CP_EINVAL', 'EINVAL', to, 'src and dest cannot be the same');
@@ -86,7 +89,11 @@ function expectCopyable(from: string, source: Inode, to: string, existing: Inode
     throw copyError('ERR_FS_CP_EINVAL', 'EINVAL', to, `cannot copy ${from} to a subdirectory of self ${to}`);
 }
 
-/** Copies entry by entry, yielding each pair of paths to the filter first. */
+/**
+ * Copies a file or a directory tree for `fs.cp`. Before each entry, the generator yields its source and
+ * destination paths, and skips it unless it is resumed with true. The caller can thus apply a synchronous or
+ * asynchronous filter.
+ */
 function* copyEntries(
   from: string,
   to: string,

@@ -28,7 +28,10 @@ export function markAsChange<R>(target: unknown, call: () => R): SystemCall<R> {
   return Object.assign(call, { use: 'change', target } as const);
 }
 
-/** Annotates the system calls of `fs` functions with their disk use and target. */
+/**
+ * Wraps the `fs` functions so that each system call that they prepare states whether it reads or changes the
+ * disk (`use`), and which path or descriptor it acts on (`target`). These determine the call's latency.
+ */
 export function withDiskUses<C extends Record<string, (...given: never[]) => SystemCall<unknown>>>(
   calls: C,
 ): C {

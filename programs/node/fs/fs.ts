@@ -28,8 +28,9 @@ const isCheckedLast = true;
 type Pair = readonly [name: string, other: string];
 
 /**
- * The callback form of a function that also passes the buffer. Promisified, it resolves to an object with these two
- * keys.
+ * Creates the callback form of an `fs` function such as `read` or `write`, whose callback gets both the byte
+ * count and the buffer. With `util.promisify`, it resolves to an object that has these two values under the
+ * keys `name` and `other`.
  */
 function withBuffer<A extends unknown[]>(call: (...given: A) => () => number, [name, other]: Pair): unknown {
   const form = { after: 2, isCheckedLast };

@@ -25,7 +25,10 @@ async function writeFile(file: unknown, data: unknown, given?: unknown): Promise
     : writeWhole(validateOptionsAndPath(given, file), data, given);
 }
 
-/** Validates the options before the path. A file descriptor is not accepted as a path here. */
+/**
+ * Validates the `options` argument of an `fs/promises` function and then its `path`, in Node's order, and
+ * returns the path. A numeric file descriptor is rejected as a path.
+ */
 function validateOptionsAndPath(options: unknown, path: unknown): unknown {
   optionsOf(options);
   return typeof path === 'number' ? pathOf(path) : path;

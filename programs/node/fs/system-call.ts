@@ -27,7 +27,10 @@ const CHUNK_BYTES = 512 * 1024;
 /** The number of synchronous calls in one step after which a program counts as busy-waiting. */
 const MAX_CALLS = 100_000;
 
-/** The next chunk to write after `written` bytes. */
+/**
+ * Returns the next part of `data` to write to a file, given that its first `written` bytes have been written.
+ * A part has at most `CHUNK_BYTES`.
+ */
 export function nextChunk(data: Uint8Array, written: number): Uint8Array {
   return data.subarray(written, written + CHUNK_BYTES);
 }

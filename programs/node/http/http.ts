@@ -67,10 +67,16 @@ class Agent extends http.Agent {
 }
 Object.assign(Agent.prototype, { createConnection: connect });
 
-/** The key of Node's real-clock interval that checks request timeouts. */
+/**
+ * The symbol under which Node's HTTP server stores the interval timer that checks request timeouts on the
+ * real clock.
+ */
 const REAL_INTERVAL = 'Symbol(http.server.connectionsCheckingInterval)';
 
-/** The key of Node's connection list, which is ordered by memory address. */
+/**
+ * The symbol under which Node's HTTP server stores its list of connections. That list is ordered by memory
+ * address, and so is not deterministic.
+ */
 const CONNECTIONS = 'Symbol(http.server.connections)';
 
 interface ConnectionsList {
@@ -193,7 +199,10 @@ const SimulatedAgent = makeCallable(Agent);
 const SimulatedResponse = makeCallable(ServerResponse);
 const SimulatedServer = makeCallable(Server);
 
-/** Unsupported exports, only where this Node version has them: packages feature-detect them. */
+/**
+ * Stubs for the exports of `node:http` that are not simulated. A stub exists only if this version of Node has
+ * the export, because packages test for its presence.
+ */
 const NOT_SIMULATED = Object.fromEntries(
   Object.entries({
     setGlobalProxyFromEnv: 'Give the requests an agent of their own.',

@@ -9,7 +9,7 @@ import type { Socket } from '../net/socket.ts';
 /** The performance entry types that are being measured in each program. */
 const measuring = new WeakMap<RunningProgram, Set<string>>();
 
-/** A message on an HTTP diagnostics channel. */
+/** The message that Node publishes on its HTTP diagnostics channels: a request and its response. */
 interface Exchange {
   readonly request: ClientRequest & IncomingMessage;
   readonly response: IncomingMessage & ServerResponse;

@@ -265,7 +265,10 @@ export abstract class Http2Session extends EventEmitter {
     this.send(FRAME.windowUpdate, 0, stream, payload);
   }
 
-  /** Queues an action behind all earlier tasks. */
+  /**
+   * Queues an action of the session, such as handling a frame. It runs after all actions queued earlier, once
+   * their ticks and promises have settled.
+   */
   enqueue(action: () => void): void {
     this.tasks.add(action);
   }

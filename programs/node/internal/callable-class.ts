@@ -1,9 +1,9 @@
 type Class = abstract new (...given: never[]) => object;
 
 /**
- * Makes a class callable without `new`, like Node's own, including on an existing object: `net.Server.call(this)`
- * after `util.inherits`. `lowest` is the ancestor that directly extends a Node constructor, a plain function that can
- * initialize such an object.
+ * Makes a simulated class callable without `new`, as Node's own constructors are. This includes initializing
+ * an existing object, as in `net.Server.call(this)` after `util.inherits`. `lowest` is the class in the
+ * inheritance chain of `wrapped` that directly extends a constructor of Node.
  */
 export function makeCallable<C extends Class>(wrapped: C, lowest: Class = wrapped): C {
   const simulated = new Proxy(wrapped, {

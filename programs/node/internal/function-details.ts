@@ -4,7 +4,10 @@
  */
 const { defineProperty } = Reflect;
 
-/** Functions that are already processed: most are shared by all programs. */
+/**
+ * The simulated functions that have already been given the `name` and `length` of Node's originals. Most are
+ * shared by all programs, so this is done only once.
+ */
 const processed = new WeakSet<object>();
 
 /**

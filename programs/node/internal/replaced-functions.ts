@@ -4,8 +4,9 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 const loaded = new WeakMap<RunningProgram, Map<string, object>>();
 
 /**
- * Registers the program's copy of a module whose functions Node calls through the module object, so that patches
- * apply.
+ * Registers the current program's copy of a Node module, such as `dns`, so that simulated code can look up
+ * functions that the program has monkey-patched on it. Node's own code calls these functions through the
+ * module object too.
  */
 export function registerPatchable<M extends object>(name: string, module: M): M {
   const own = program();

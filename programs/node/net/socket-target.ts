@@ -77,7 +77,10 @@ export function expectTarget(target: Target): void {
   if (typeof host !== 'string' || isIP(host) === 0) expectLookup(target);
 }
 
-/** Validates the options that matter only for a DNS lookup. */
+/**
+ * Validates the `lookup`, `family` and `hints` options of `net.connect`, which are used only when a host name
+ * must be resolved.
+ */
 function expectLookup({ host, lookup, family, hints }: Target): void {
   if (lookup !== undefined && lookup !== null) {
     expectFunction('options.lookup', lookup);

@@ -127,7 +127,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     return Buffer.concat(parts);
   }
 
-  /** The underlying transport. */
+  /** Sets the byte stream, such as a simulated TCP connection, over which the socket sends and receives. */
   protected set connection(connection: Transport) {
     this.#connection = connection;
   }

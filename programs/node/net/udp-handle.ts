@@ -13,7 +13,7 @@ const MAX_BYTES = 65_507;
 const FOR_EVER = 1e13;
 const DEFAULT_BUFFER_SIZE = 212_992;
 const MAX_BUFFER = 2 ** 22;
-/** Min sizes of the receive and send buffers. */
+/** The minimum sizes of a UDP socket's receive buffer and send buffer, in bytes. */
 const MIN_BUFFERS = [2304, 4608];
 const MAX_TTL = 255;
 

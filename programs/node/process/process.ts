@@ -134,8 +134,9 @@ function isPlainProperty(name: string): boolean {
 }
 
 /**
- * The cached names of the `process` properties that need a special descriptor. They never change, and
- * programs start often.
+ * A cache of the names of the `process` properties that Node defines as accessors, read-only or
+ * non-enumerable, and whose descriptors must therefore be imitated. They never change, and programs start
+ * often.
  */
 let specialProperties: readonly string[] | undefined;
 

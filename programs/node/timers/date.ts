@@ -59,7 +59,10 @@ const timeOrigin = (): number => {
   return kernel.milliseconds - (kernel.now - kernel.startedAt) / 1000 - BOOT_MS;
 };
 
-/** Validates the arguments of `measure` with Node's own. Mark names are replaced, since Node does not know them. */
+/**
+ * Validates the arguments of `performance.measure` by calling Node's real method. Names of marks are first
+ * replaced with a timestamp, because the program's marks do not exist in Node's own timeline.
+ */
 function expectMeasure(given: readonly unknown[]): void {
   const [name, from, ...others] = given;
   const known = (at: unknown): unknown => (typeof at === 'string' ? 0 : at);
@@ -92,7 +95,7 @@ function measure(...given: [name: string, from?: string | EntryOptions, to?: str
 const missingArgument = (name: string): Error =>
   withCode(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
-/** The entries, sorted by start time. */
+/** Returns the entries of the current program's performance timeline, sorted by start time. */
 const entries = (): Entry[] => [...bufferedEntries.get()].sort((a, b) => a.startTime - b.startTime);
 
 /** Each program's event target for `performance`. */

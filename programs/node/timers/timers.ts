@@ -136,7 +136,10 @@ export class Timeout {
     return timerIds.get().idOf(this);
   }
 
-  /** The actual delay until the timer fires. */
+  /**
+   * Draws the delay after which the timer really fires, in microseconds: the requested delay plus a small
+   * random lateness.
+   */
   protected wait(): Micros {
     return program().timerLists.nextDelay(Math.trunc(this._idleTimeout));
   }
@@ -145,7 +148,7 @@ export class Timeout {
     this.close();
   }
 
-  /** Shows the fields of Node's `Timeout`. */
+  /** Formats the timer for `util.inspect`, with the fields that Node's `Timeout` shows. */
   [inspect.custom](_depth: number, options: object, inspectValue: typeof inspect): string {
     const { _idleTimeout, _idleStart, _onTimeout, _timerArgs, _repeat, _destroyed } = this;
     const near = this.#timer === null ? null : new TimersList();
@@ -234,7 +237,7 @@ export class Immediate {
     this.close();
   }
 
-  /** Shows the fields of Node's `Immediate`. */
+  /** Formats the immediate for `util.inspect`, with the fields that Node's `Immediate` shows. */
   [inspect.custom](_depth: number, options: object, inspectValue: typeof inspect): string {
     const { _onImmediate, _argv, _destroyed } = this;
     const fields = { _idleNext: null, _idlePrev: null, _onImmediate, _argv, _destroyed };
@@ -347,7 +350,10 @@ function expectTimerOptions(options: unknown, delay?: unknown): asserts options 
   if (ref !== undefined) expectBoolean('options.ref', ref);
 }
 
-/** A promise for the timer that `start` creates. */
+/**
+ * Implements the functions of `timers/promises`: returns a promise that resolves with `value` when the timer
+ * that `start` creates has fired.
+ */
 function timerPromise<V>(
   start: (done: () => void) => Timeout | Immediate,
   value: V,

@@ -175,7 +175,10 @@ function needsNativeValidation(options: SecureContextOptions, name: string): boo
   return NATIVE_VALIDATED_OPTIONS.has(name) && value !== undefined && value !== null;
 }
 
-/** Whether an engine is named. Without one, Node rejects `privateKeyIdentifier` itself. */
+/**
+ * Returns whether the TLS options name an OpenSSL engine. Without one, Node rejects `privateKeyIdentifier`
+ * itself.
+ */
 function hasEngine({ clientCertEngine, privateKeyEngine }: SecureContextOptions): boolean {
   return typeof clientCertEngine === 'string' || typeof privateKeyEngine === 'string';
 }

@@ -156,7 +156,10 @@ export class ServerHandshake implements Negotiator {
     });
   }
 
-  /** Switches the context. Certificates of other key types are kept. */
+  /**
+   * Continues the handshake with the secure context that was selected for the client's server name. Its
+   * certificates replace those of the same key type, and certificates of other key types stay available.
+   */
   private switchContext(context: SecureContext): void {
     const found = chainsOf(context);
     const kinds = new Set(found.map(keyTypeOf));

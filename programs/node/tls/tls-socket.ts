@@ -148,7 +148,10 @@ export class TLSSocket extends Socket implements HandshakeListener {
     return this._handle === null || this.connecting;
   }
 
-  /** An unbound method, for use as a removable listener. */
+  /**
+   * Returns one of the socket's methods without binding it, so that the same function can be added as an
+   * event listener and removed later.
+   */
   private unboundMethod(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
     return Reflect.get(this, name) as () => void;
   }
@@ -182,7 +185,10 @@ export class TLSSocket extends Socket implements HandshakeListener {
     return this;
   }
 
-  /** Follows an underlying socket that the program connects itself. */
+  /**
+   * Makes this TLS socket take over the addresses of `socket`, and emit `connect`, when `socket` connects. It
+   * is used when the program supplies a TCP socket and connects that itself.
+   */
   private followConnect(socket: Socket): void {
     this.connecting = socket.pending;
     socket.once('connect', () => {

@@ -16,7 +16,7 @@ describe('TLS connections', async () => {
   const { result, view } = await runProgram(system, 1);
   const simulated = view.state(0) as Readonly<Record<string, unknown>>;
 
-  it('finish in every test case', () => {
+  it('run through all test cases in a simulation without violating a property', () => {
     expect(result.violation).toBeNull();
   });
 

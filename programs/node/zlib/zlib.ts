@@ -7,7 +7,10 @@ import { captureContext } from '../timers/timers.ts';
 
 type Call = (...given: unknown[]) => unknown;
 
-/** The native handle of a `node:zlib` stream. `write` is `writeSync` in the thread pool. */
+/**
+ * The native handle of a `node:zlib` stream. Its `write` does the same work as `writeSync`, but in Node's
+ * thread pool.
+ */
 interface Handle {
   init: Call;
   write: Call;

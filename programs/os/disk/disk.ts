@@ -22,6 +22,12 @@ const SYNC_MICROS = 20;
 
 /**
  * The disk of a running machine. Written data is visible immediately, and durable once it has been synced.
+ *
+ * `volume` is the file system as programs see it. Every change is also appended to a journal, whose newest
+ * entry is `last`. `image` pairs that journal with the last fully durable copy of the volume; it is handed to
+ * the world at the end of a step and around each sync, and is all that a power loss leaves. A sync only adds
+ * a journal entry that marks one inode's earlier changes as durable. The periodic write-back makes the whole
+ * volume durable, and empties the journal.
  */
 export class Disk extends FileStore {
   readonly volume: Volume;
@@ -78,7 +84,10 @@ export class Disk extends FileStore {
     return this.kernel.host;
   }
 
-  /** Makes `kernel` the disk's current user, at the start of a step. */
+  /**
+   * Called at the start of a program's step. Makes the disk use that program's `kernel` for its clock, timers
+   * and effects, because several programs can share one disk.
+   */
   begin(kernel: Kernel): void {
     this.kernel = kernel;
   }
@@ -157,12 +166,18 @@ export class Disk extends FileStore {
     kernel.out.save(this.image);
   }
 
-  /** Ends the step: passes new journal entries to the world. */
+  /**
+   * Called at the end of a program's step. Gives the simulated world the disk's new journal entries, from
+   * which it derives the state after a power loss.
+   */
   settle(): void {
     if (this.last !== this.image.last) this.publishImage();
   }
 
-  /** Moves the write-back timer from a program that has exited to `next`. */
+  /**
+   * Moves the timer that writes unsynced data back to the disk from the kernel of a program that has exited,
+   * `ended`, to the kernel `next`.
+   */
   handOver(ended: Kernel, next: Kernel): void {
     if (this.writeBack?.kernel === ended) this.writeBackAt(this.writeBack.due, next);
   }

@@ -27,7 +27,10 @@ export interface FileAction {
   readonly size?: number;
   /** Time since the file's last modification, in milliseconds. */
   readonly age?: number;
-  /** The node whose change takes effect just after this operation, although the trace lists it earlier. */
+  /**
+   * The name of another node that changes the same disk just after this operation in virtual time, although
+   * the trace lists that change first.
+   */
   readonly before?: string;
   /** The error code of a failed operation. */
   readonly code?: string;

@@ -115,7 +115,7 @@ describe('disk faults', () => {
     });
   });
 
-  it('restore the initial files, or corrupt existing ones', async () => {
+  it("reset the disk to its initial files (diskWipe), or damage a file's content (diskCorrupt)", async () => {
     const wiped = await seenAfter({ kind: 'diskWipe', node: 'user', for: SECOND });
     expect(wiped).toEqual({ found: 'x', last: 'written' });
     const kept = await seenAfter({ kind: 'crash', node: 'user', for: SECOND });

@@ -47,7 +47,7 @@ describe('a crash that is triggered by a file change', () => {
   }
 
   it.each(['SIGKILL', 'SIGTERM'] as const)(
-    'kills a program between synchronous calls: %s',
+    'kills the program between two synchronous file calls, with %s',
     async (signal) => {
       const left = [];
       for (const n of [1, 2, 3, 4, 5])
@@ -76,7 +76,7 @@ describe('a crash that is triggered by a file change', () => {
     expect(sizes).toEqual(new Set([0, 3]));
   });
 
-  it('is generated for the programs that change files', async () => {
+  it('is planned only for programs that change files', async () => {
     const system = defineSystem({
       nodes: { writer: user, reader: user },
       requests: {

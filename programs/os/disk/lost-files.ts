@@ -35,7 +35,10 @@ function lostFiles(before: DiskImage, after: Volume): readonly string[] {
     .sort();
 }
 
-/** A file, or a string: a symlink's target, or the marker of an empty folder. */
+/**
+ * The end of one path in a directory tree: a file's inode, or a string that is either a symlink's target or a
+ * marker for an empty folder.
+ */
 type Leaf = FileInode | string;
 
 function leavesOf(volume: Volume): ReadonlyMap<string, Leaf> {

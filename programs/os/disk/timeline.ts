@@ -20,19 +20,28 @@ export interface TimedChange {
  * writes.
  */
 export class Timeline {
-  /** The time of the latest call. */
+  /** The latest virtual time at which any program has made a call on this disk. */
   private horizon: Micros = 0;
-  /** The changes that may still be in another program's future, oldest first. */
+  /**
+   * The changes that have been applied to the volume, but whose time some program has not reached yet, oldest
+   * first. Each can be undone while such a program reads.
+   */
   private ahead: (TimedChange & { readonly undo: () => void })[] = [];
   /** The changes temporarily undone for the current call. */
   private undone: readonly TimedChange[] = [];
 
-  /** The node whose change the current call does not see yet; null for none. */
+  /**
+   * The name of the node whose change is hidden from the file call in progress, because it happens later in
+   * virtual time. It is null if no change is hidden.
+   */
   get unseen(): string | null {
     return this.undone[0]?.by ?? null;
   }
 
-  /** How long a change requested at this time must wait. */
+  /**
+   * Returns how long a program that wants to change the disk at `time` must wait for other programs' calls to
+   * finish, in microseconds.
+   */
   waitAt(time: Micros): Micros {
     return Math.max(0, this.horizon - time);
   }
@@ -73,7 +82,10 @@ export class Timeline {
   }
 }
 
-/** Redoes a link without recreating its inode, which survives the undo because a program may have it open. */
+/**
+ * Returns the form of a change in which it is reapplied after a temporary undo. A link no longer creates its
+ * inode, which has survived the undo because a program may have it open.
+ */
 function withSameInode(change: Change): Change {
   if (change.kind !== 'link') return change;
   return { kind: 'link', folder: change.folder, name: change.name, node: change.node };

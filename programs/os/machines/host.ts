@@ -42,7 +42,10 @@ export class SimulatedHost {
   readonly servers = new Set<NodeIndex>();
   /** The listeners for file operations (`fs.watch`). */
   readonly watchers = new Set<Watcher>();
-  /** The power loss count at the last boot. */
+  /**
+   * The number of power losses that the machine had had when it last booted. If the world's count differs,
+   * the machine must boot again.
+   */
   losses = -1;
   private disk: Disk | null = null;
   /** The nodes whose initial files are on the disk. */

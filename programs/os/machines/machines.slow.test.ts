@@ -128,7 +128,7 @@ describe('programs on one machine', () => {
     expect(left).toEqual(new Set(['synced', 'synced and more']));
   });
 
-  it('are all reported as stopped, and the same seed gives the same run', async () => {
+  it('are all reported to monitors as stopped when the machine loses power, and the same seed gives the same run', async () => {
     const stopped: NodeIndex[] = [];
     const holds = always('there are nodes', ({ nodes }) => nodes.length > 0);
     const system = defineSystem({
@@ -206,17 +206,19 @@ describe('a shared disk', () => {
       expect(await world.call('bob', 'read', '/shared/count')).toBe('0');
     }));
 
-  it.each(['sync', 'async'])('adds network latency, and blocks while the network is cut (%s)', (how) =>
-    overNetwork(async (world) => {
-      await world.inject({ kind: 'slow', target: 'nas', latency: [SECOND, SECOND] });
-      expect(await world.call('ann', 'timeOfWrite', '/shared/file', 1, how)).toBeGreaterThan(3900);
-      expect(await world.call('ann', 'timeOfWrite', '/tmp/file', 1, how)).toBeLessThan(100);
-      await world.heal();
-      await world.inject({ kind: 'partition', groups: [['ann'], ['nas']], for: 20 * SECOND });
-      const from = world.now;
-      await world.call('ann', 'timeOfWrite', '/shared/file', 1, how);
-      expect(world.now - from).toBeGreaterThan(19 * SECOND);
-    }),
+  it.each(['sync', 'async'])(
+    'adds network latency to %s file calls, and blocks them while the network is cut',
+    (how) =>
+      overNetwork(async (world) => {
+        await world.inject({ kind: 'slow', target: 'nas', latency: [SECOND, SECOND] });
+        expect(await world.call('ann', 'timeOfWrite', '/shared/file', 1, how)).toBeGreaterThan(3900);
+        expect(await world.call('ann', 'timeOfWrite', '/tmp/file', 1, how)).toBeLessThan(100);
+        await world.heal();
+        await world.inject({ kind: 'partition', groups: [['ann'], ['nas']], for: 20 * SECOND });
+        const from = world.now;
+        await world.call('ann', 'timeOfWrite', '/shared/file', 1, how);
+        expect(world.now - from).toBeGreaterThan(19 * SECOND);
+      }),
   );
 
   it('timestamps files with its own clock', () =>
@@ -247,25 +249,28 @@ describe('an SQLite database that two programs use', () => {
     ['delete', { machine: 'host' }],
     ['wal', { machine: 'host' }],
     ['delete', { mounts: { '/shared': 'nas' } }],
-  ])('has one writer, whose locks are released when it exits: %s, %j', async (mode, options) => {
-    await simulate(1, async (world) => {
-      await startUsers(world, mode, options);
-      const insert = (node: string): Promise<unknown> =>
-        world.call(node, 'run', 'insert into items default values returning id');
-      expect([await insert('ann'), await insert('bob'), await insert('ann')].flat()).toEqual([
-        { id: 1 },
-        { id: 2 },
-        { id: 3 },
-      ]);
-      await world.call('ann', 'run', 'begin');
-      await insert('ann');
-      expect(await insert('bob')).toBe('database is locked');
-      await world.kill('ann');
-      await world.sleep('5s');
-      expect([await insert('bob'), await insert('ann')].flat()).toEqual([{ id: 4 }, { id: 5 }]);
-      expect(await world.call('bob', 'run', 'pragma integrity_check')).toEqual([{ integrity_check: 'ok' }]);
-    });
-  });
+  ])(
+    'has one writer at a time, whose locks are released when it exits (journal mode %s, placement %j)',
+    async (mode, options) => {
+      await simulate(1, async (world) => {
+        await startUsers(world, mode, options);
+        const insert = (node: string): Promise<unknown> =>
+          world.call(node, 'run', 'insert into items default values returning id');
+        expect([await insert('ann'), await insert('bob'), await insert('ann')].flat()).toEqual([
+          { id: 1 },
+          { id: 2 },
+          { id: 3 },
+        ]);
+        await world.call('ann', 'run', 'begin');
+        await insert('ann');
+        expect(await insert('bob')).toBe('database is locked');
+        await world.kill('ann');
+        await world.sleep('5s');
+        expect([await insert('bob'), await insert('ann')].flat()).toEqual([{ id: 4 }, { id: 5 }]);
+        expect(await world.call('bob', 'run', 'pragma integrity_check')).toEqual([{ integrity_check: 'ok' }]);
+      });
+    },
+  );
 
   it('does not support a write-ahead log across machines', async () => {
     const run = simulate(1, (world) => startUsers(world, 'wal', { mounts: { '/shared': 'nas' } }));

@@ -115,8 +115,8 @@ export class Connection implements Transport, SenderConnection {
   private keepAliveSettings: KeepAliveSettings | null = null;
   private prober: KeepAlive | null = null;
   /**
-   * How much is still sent before an injected reset: part of the next write, or nothing. Null if no reset is
-   * pending.
+   * The progress of an injected connection reset that truncates the output: `part` if some of the next write
+   * is still sent, and `nothing` if all further writes are dropped. It is null if no such reset is pending.
    */
   private remaining: 'part' | 'nothing' | null = null;
   /** Whether this end has written since it last received data. */
@@ -230,7 +230,10 @@ export class Connection implements Transport, SenderConnection {
     this.transmit();
   }
 
-  /** On loopback, all writes of one step are delivered before the other end reads. */
+  /**
+   * Sends the queued data. On loopback this is postponed to the end of the step, so that the other end
+   * receives all of a step's writes together.
+   */
   private transmit(): void {
     if (this.isLocal) this.link.settleLater(this);
     else if (this.phase === 'open') this.sending.transmit();

@@ -52,14 +52,17 @@ describe('keep-alive', () => {
   it.each([
     [keepAlive, ['connect 0', 'ECONNRESET 5']],
     [{}, ['connect 0']],
-  ])('detects that the peer has rebooted, with %j: %j', async (options, expected) => {
-    const logs = await logsAfter(async (world) => {
-      await openConnection(world, options);
-      await world.crash('server');
-      await world.restart('server');
-    });
-    expect(logs).toEqual(expected);
-  });
+  ])(
+    'detects that the peer has rebooted only if it is enabled: the options %j give the events %j',
+    async (options, expected) => {
+      const logs = await logsAfter(async (world) => {
+        await openConnection(world, options);
+        await world.crash('server');
+        await world.restart('server');
+      });
+      expect(logs).toEqual(expected);
+    },
+  );
 });
 
 it('reports a machine without power as unreachable after 3 s', async () => {
@@ -102,7 +105,7 @@ it('fails a lookup only after pending promises have run, since they may add the 
   });
 });
 
-it('resets only one connection', async () => {
+it("a connection fault resets only one of a server's connections", async () => {
   const logs = await logsAfter(async (world) => {
     await openConnection(world, {});
     await openConnection(world, {});

@@ -2,8 +2,8 @@ import { continuedDigest, digestOfPayload, digestOfText, digestWith } from '../.
 import { isSegment } from './segment.ts';
 
 /**
- * The digest of a segment's fields, separated by spaces. It is computed without building that string, since this runs
- * for every message. Other payloads get the ordinary digest.
+ * Returns a hash of a TCP segment's or UDP datagram's fields, as if they were joined by spaces. That string
+ * is never built, since this runs for every message. Any other payload is hashed with `digestOfPayload`.
  */
 export function digestOfSegment(payload: unknown): number {
   if (!isSegment(payload)) return digestOfPayload(payload);

@@ -1,8 +1,8 @@
 import type { HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
 
 /**
- * The process fields of a server that every machine can also reach on one of its own loopback ports, like a
- * port that Docker publishes.
+ * The field with which a server's process declares that all machines can reach its port `to` at their own
+ * loopback port `from`, like a port that Docker publishes.
  */
 export interface OnLocalhost {
   readonly localhost?: { readonly from: number; readonly to: number };
@@ -19,7 +19,10 @@ export function onLocalhost(caller: string, from: number | undefined, to: number
   return { localhost: { from, to } };
 }
 
-/** The node and port to which a loopback port leads; null if none claims it. */
+/**
+ * Returns the node and port to which connections to this port of `localhost` are forwarded, or null if no
+ * node has claimed it with the option `localhost`.
+ */
 export function forwardedFrom(
   out: HostOutbox<ProcessTypes>,
   port: number | string,

@@ -1,4 +1,7 @@
-/** Servers by their well-known ports. */
+/**
+ * The names of common services, such as SMTP, by their well-known ports. They are used in hints about a
+ * missing server.
+ */
 const SERVERS: Readonly<Record<number, string>> = {
   25: 'SMTP',
   465: 'SMTP',

@@ -30,7 +30,10 @@ export class Ports implements ConnectionHost {
   private turn = 0;
   /** Listening ports that do not keep the program alive (`unref`). */
   private readonly unrefPorts = new Set<number | string>();
-  /** A cached connection that keeps the program alive: searching for another is slow. */
+  /**
+   * The connection that was last found to keep the program alive. It is checked first, because searching all
+   * connections is slow.
+   */
   private cachedKeepAlive: Connection | undefined;
   /** The UDP receivers, by port. */
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
@@ -67,7 +70,10 @@ export class Ports implements ConnectionHost {
     return this.kernel.out.peer?.(node).isPoweredOff === true;
   }
 
-  /** The network activity of the programs in this start of the node. */
+  /**
+   * Whether any of the node's programs has listened, accepted a connection or connected since the node's main
+   * program started.
+   */
   get activity(): {
     readonly hasListened: boolean;
     readonly hasAccepted: boolean;
@@ -223,7 +229,10 @@ export class Ports implements ConnectionHost {
     );
   }
 
-  /** The node that receives traffic for a port on `node`'s machine. */
+  /**
+   * Returns the node that receives traffic for a port on `node`'s machine: `node` itself, unless another node
+   * on the same machine listens on that port.
+   */
   private listenerAt(node: NodeIndex, port: number | string, protocol: 'tcp' | 'udp'): NodeIndex {
     return this.kernel.host.all.get(node)?.listenerOn(port, protocol) ?? node;
   }
@@ -247,7 +256,10 @@ export class Ports implements ConnectionHost {
     return this.cachedKeepAlive !== undefined;
   }
 
-  /** Whether a port or the cached connection keeps the program alive, without a search. */
+  /**
+   * Returns whether a listening port, or the connection that last kept the program alive, still does so. It
+   * does not search the other connections, so false is inconclusive.
+   */
   get hasCachedKeepAlive(): boolean {
     return this.openPorts > 0 || this.cachedKeepAlive?.keepsProgramAlive === true;
   }

@@ -27,7 +27,7 @@ interface OutgoingSegment {
   resent: boolean;
 }
 
-/** The sequence number after a part. */
+/** Returns the sequence number that follows the last byte of a segment. */
 const endOf = (part: OutgoingSegment | undefined): number =>
   part === undefined ? Infinity : part.at + part.data.length;
 
@@ -37,7 +37,10 @@ const MAX_SEGMENT_BYTES = 16_384;
 const SPLIT_ONE_IN = 16;
 /** The number of retransmission timeouts after which a connection fails, as on Linux. */
 const MAX_TRIES = 15;
-/** Cap of the backoff for zero-window probes. */
+/**
+ * The maximum number of timeouts that count towards the exponential backoff while the peer's receive window
+ * is zero.
+ */
 const MAX_PROBE_TRIES = 8;
 
 /** The sending side of a connection: retransmits data until the peer acknowledges it. */
@@ -46,7 +49,9 @@ export class Sender {
   isOver = false;
   private readonly path: SenderConnection;
   private readonly rto = new RetransmissionTimeout();
-  /** The unacknowledged parts, sent or not, in order. */
+  /**
+   * The segments that the peer has not acknowledged, whether or not they have been sent, in sequence order.
+   */
   private readonly parts: OutgoingSegment[] = [];
   private written = 0;
   private sent = 0;
@@ -59,7 +64,8 @@ export class Sender {
   private tries = 0;
   private timer: Timer | null = null;
   /**
-   * The recovery point after a timeout: until it is acknowledged, each partial ACK triggers a retransmission at once.
+   * The sequence number up to which data had been sent at the last retransmission timeout. Until all of that
+   * is acknowledged, each partial ACK triggers a retransmission at once.
    */
   private recoveryPoint = 0;
   /** Whether the peer has a zero window, and has not accepted the last data that was sent. */

@@ -77,8 +77,8 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       const unanswered = new Map<Operation, string | undefined>();
       let syncs = false;
       /**
-       * The last event at which a power loss discarded file changes before any program had synced a file.
-       * Earlier writes are exempt.
+       * The number of the last event at which a power loss discarded file changes before any program had
+       * synced a file. Writes requested up to that event may be lost without a violation.
        */
       let excusedUpTo = -1;
       let hasLostPower = false;

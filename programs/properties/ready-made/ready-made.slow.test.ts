@@ -48,12 +48,15 @@ describe('confirmedIsKept', () => {
     ['unsynced-name', 'crash', 'An acknowledged write is lost.'],
     ['reorders', 'kill', 'passes'],
     ['fragile', 'crash', 'A program can never start again.'],
-  ] as const)('a store that is %s, with %s: %s', async (way, fault, verdict) => {
-    const properties = [confirmedIsKept(calls)];
-    expect(await verdictOf({ nodes: { app: store(way) }, faults: [fault], properties })).toBe(verdict);
-  });
+  ] as const)(
+    'on the test store "%s" under %s faults gives the verdict "%s"',
+    async (way, fault, verdict) => {
+      const properties = [confirmedIsKept(calls)];
+      expect(await verdictOf({ nodes: { app: store(way) }, faults: [fault], properties })).toBe(verdict);
+    },
+  );
 
-  it('exempts a program that never syncs from losing writes in a power loss', async () => {
+  it('tolerates writes that are lost in a power loss if the program never syncs a file', async () => {
     const properties = [confirmedIsKept(calls)];
     expect(await verdictOf({ nodes: { app: store('unsynced') }, faults: ['crash'], properties })).toBe(
       'passes',
@@ -63,15 +66,18 @@ describe('confirmedIsKept', () => {
   it.each([
     ['synced', 'passes'],
     ['reorders', 'An acknowledged write is lost.'],
-  ])('with inOrder, checks that a store that is %s applies writes in call order', async (way, verdict) => {
-    const properties = [confirmedIsKept({ ...calls, inOrder: true })];
-    expect(await verdictOf({ nodes: { app: store(way) }, faults: [], properties })).toBe(verdict);
-  });
+  ])(
+    'with inOrder, checks whether the test store "%s" applies writes in the order of their calls',
+    async (way, verdict) => {
+      const properties = [confirmedIsKept({ ...calls, inOrder: true })];
+      expect(await verdictOf({ nodes: { app: store(way) }, faults: [], properties })).toBe(verdict);
+    },
+  );
 
   it.each([
     ['synced', 'passes'],
     ['answers-first', 'An acknowledged write is lost.'],
-  ])('sends HTTP requests from clients to a store that is %s', async (way, verdict) => {
+  ])('checks the test store "%s" through HTTP requests from a client node', async (way, verdict) => {
     const url = 'http://app/{key}';
     const properties = [confirmedIsKept({ write: { url, method: 'PUT', body: '{value}' }, read: { url } })];
     const nodes = { app: store(way), ann: httpClient() };
@@ -79,24 +85,27 @@ describe('confirmedIsKept', () => {
   });
 });
 
-describe('jobs', () => {
+describe('doneAtLeastOnce and doneAtMostOnce', () => {
   it.each([
     ['before', doneAtLeastOnce, 'A job that was accepted is not done.'],
     ['after', doneAtLeastOnce, 'passes'],
     ['before', doneAtMostOnce, 'passes'],
     ['after', doneAtMostOnce, 'A job is done twice.'],
-  ])('are checked in a queue that removes them %s they are done, %#', async (removes, property, verdict) => {
-    const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
-    expect(await verdictOf({ nodes, faults: ['kill'], properties: [property({ submit: 'enqueue' })] })).toBe(
-      verdict,
-    );
-  });
+  ])(
+    'give the expected verdict when a killed queue removes jobs %s they are done (case %#)',
+    async (removes, property, verdict) => {
+      const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
+      expect(
+        await verdictOf({ nodes, faults: ['kill'], properties: [property({ submit: 'enqueue' })] }),
+      ).toBe(verdict);
+    },
+  );
 
   it.each([
     ['before', doneAtLeastOnce, 'A job that was accepted is not done.'],
     ['before', doneAtMostOnce, 'passes'],
   ])(
-    'get the same verdict when another property repeats a request, %#',
+    'give the same verdict for a queue that removes jobs %s they are done, even if another property repeats a request (case %#)',
     async (removes, property, verdict) => {
       const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
       const properties = [property({ submit: 'enqueue' }), answersInTheEnd()];
@@ -104,14 +113,14 @@ describe('jobs', () => {
     },
   );
 
-  it('are submitted only once for both properties', async () => {
+  it('submit each job only once when they are used together', async () => {
     const nodes = { app: program('./testing/queue.ts', { args: ['after'] }) };
     const properties = [doneAtMostOnce({ submit: 'enqueue' }), doneAtLeastOnce({ submit: 'enqueue' })];
     expect(await verdictOf({ nodes, faults: [], properties })).toBe('passes');
   });
 });
 
-describe('a lock', () => {
+describe('a test program with a lock', () => {
   const lock = (bug: string) => ({ app: program('./testing/lock.ts', { args: [bug] }) });
 
   it.each([
@@ -119,7 +128,7 @@ describe('a lock', () => {
     ['late-claim', 1, 'Something has more than one owner.'],
     ['late-claim', 20, 'passes'],
   ])(
-    'with the bug %s is checked for at most %i owners under kills and crashes: %s',
+    'and the bug "%s", checked by oneOwner for at most %i owners under crashes, gets the verdict "%s"',
     async (bug, atMost, verdict) => {
       const properties = [oneOwner({ ask: 'work', atMost })];
       expect(await verdictOf({ nodes: lock(bug), faults: ['crash'], properties })).toBe(verdict);
@@ -131,12 +140,15 @@ describe('a lock', () => {
     ['lost-wakeup', 'pause', 'A request never gets a response.'],
     ['stale', 'kill', 'A request that succeeded before no longer succeeds.'],
     ['stale-and-polite', 'kill', 'A request that succeeded before no longer succeeds.'],
-  ] as const)('with the bug %s is checked for liveness after a %s: %s', async (bug, fault, verdict) => {
-    const properties = [answersInTheEnd({ ask: 'work' })];
-    expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
-  });
+  ] as const)(
+    'and the bug "%s", checked by answersInTheEnd under %s faults, gets the verdict "%s"',
+    async (bug, fault, verdict) => {
+      const properties = [answersInTheEnd({ ask: 'work' })];
+      expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
+    },
+  );
 
-  it('is killed at once because it sends nothing, and calls ended by the kill do not count as an outage', async () => {
+  it('is killed without waiting for a message, since it sends none, and calls that the kill ends do not count as an outage', async () => {
     const objectives = { outage: '5s' } as const;
     const parts = {
       nodes: lock('none'),
@@ -154,7 +166,7 @@ describe('a lock', () => {
     expect(faults.filter((fault) => 'when' in fault)).toEqual([]);
   });
 
-  it("receives the system's own requests again at the end, and none during the quiet period", () => {
+  it("receives the system's own requests again from answersInTheEnd, but only after the quiet period", () => {
     const requests = { app: [{ call: 'work' }] };
     const system = defineSystem({
       nodes: lock('none'),
@@ -171,7 +183,7 @@ describe('a lock', () => {
 describe.each([
   ['again', 'passes'],
   ['once', 'Two nodes differ in the end.'],
-])('replicas that send each other a change %s', (tells, verdict) => {
+])('converges, on replicas that send each change %s,', (tells, verdict) => {
   const replica = (other: string) =>
     program('./testing/replica.ts', {
       args: [other, tells],
@@ -179,13 +191,13 @@ describe.each([
     });
   const parts = { nodes: { a: replica('b'), b: replica('a') }, faults: ['partition'] as const };
 
-  it('are compared by their responses', async () => {
+  it('reaches its verdict by comparing their responses to reads', async () => {
     expect(
       await verdictOf({ ...parts, properties: [converges({ write: 'set', read: 'get', quiet: '15s' })] }),
     ).toBe(verdict);
   });
 
-  it('are compared by their states', async () => {
+  it('reaches its verdict by comparing their states', async () => {
     const set = (key: string) => ({ call: 'set', with: [key, 'x'] });
     const requests = { a: [...'abcdefgh'].map(set), b: [...'stuvwxyz'].map(set) };
     expect(await verdictOf({ ...parts, requests, properties: [converges({ quiet: '15s' })] })).toBe(verdict);
@@ -198,7 +210,7 @@ it('convergence is not exercised if all reads are rejected', async () => {
   expect(await verdictOf({ nodes, faults: [], properties })).toBe('never exercised');
 });
 
-describe('options', () => {
+describe('the options of ready-made properties', () => {
   const app = program('./testing/lock.ts');
 
   it.each([
@@ -214,7 +226,7 @@ describe('options', () => {
       () => defineSystem({ nodes: { app }, properties: [oneOwner({ ask: 'work', at: ['ann'] })] }),
       "'ann', which is not a node",
     ],
-  ])('are rejected if they are invalid, %#', (make, message) => {
+  ])('are rejected with a message that names the mistake (case %#)', (make, message) => {
     expect(make).toThrow(message);
   });
 
@@ -236,7 +248,7 @@ describe('options', () => {
     expect(() => defineSystem({ nodes, properties: [oneOwner()] })).toThrow('give both the same machine');
   });
 
-  it('change nothing in the plan of a system that has no such property', () => {
+  it('leave the generated plan unchanged if they specify no request', () => {
     const parts = { nodes: { app }, requests: { app: [{ call: 'work' }] } };
     const inputWith = (property: ReturnType<typeof always>) =>
       defineSystem({ ...parts, properties: [property] }).generate(1);
@@ -264,8 +276,8 @@ it('a template recognizes its own requests, whatever text surrounds its fields',
   );
 });
 
-describe('the final requests', () => {
-  it('repeat no write before the last reads of other properties', () => {
+describe('the final requests of answersInTheEnd', () => {
+  it('repeat a write only after the final reads of other properties', () => {
     const write = { at: SECOND, node: 'app', body: { call: 'set' } };
     const read = { at: 44 * SECOND, node: 'app', body: { call: 'get' } };
     const run = { chaos: 10 * SECOND, planned: [write, read] } as Partial<WorkloadRun> as WorkloadRun;

@@ -29,7 +29,7 @@ export const CODE = {
   compression: 9,
 } as const;
 
-/** Node's messages, by error code. */
+/** The messages of Node's `ERR_HTTP2_*` errors, by error code. */
 const MESSAGES = {
   ERR_HTTP2_CONNECT_AUTHORITY: ':authority header is required for CONNECT requests',
   ERR_HTTP2_CONNECT_PATH: 'The :path header is forbidden for CONNECT requests',

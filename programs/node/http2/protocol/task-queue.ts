@@ -1,6 +1,6 @@
 /**
- * Rounds of ticks and microtasks between tasks. A program that awaits the end of a stream needs two; the rest is a
- * margin.
+ * How many times the HTTP/2 task queue lets `process.nextTick` callbacks and promises run before it starts
+ * its next task. A program that awaits the end of a stream needs two rounds; the rest is a margin.
  */
 const ROUNDS = 6;
 
