@@ -21,54 +21,93 @@ import { controllerStart, serverStart } from './server-start.ts';
 import type { ControllerConfiguration } from './configuration-schema.ts';
 import { templateProblem } from './template.ts';
 
-/** The parsed content of a controller's file, or all its problems. */
+/**
+ * The result of parsing a controller's configuration file: its settings, or the errors that make the file
+ * unusable. There are three kinds of diagnostic:
+ *
+ * - `problems` are errors in the YAML or in the settings that Lockstep uses. Parsing fails.
+ * - `faults` are values with which OpenZiti would not start, although Lockstep can use the file. Parsing
+ *   succeeds. They have nothing to do with injected faults.
+ * - `ignored` are warnings about parts of the file that have no effect. Parsing succeeds.
+ */
 type ParsedConfiguration =
   | {
       readonly ok: true;
       readonly configuration: ControllerConfiguration;
-      /** Warnings about the parts of the file that OpenZiti ignores, in file order. */
+      /**
+       * Warnings about the parts of the file that have no effect, in file order: for example, a duplicate
+       * key, an unknown key, or a reference to an unset environment variable.
+       */
       readonly ignored: readonly FileDiagnostic[];
-      /** The predicted result of starting OpenZiti with the file. */
+      /**
+       * Whether OpenZiti would start with this file, and if not, which required keys are missing. It does not
+       * take invalid values into account; those are in `faults`.
+       */
       readonly start: ServerStart;
       readonly server: ServerKeys;
-      /** The predicted result of starting Lockstep's own controller with the file. */
+      /**
+       * Whether Lockstep's own live controller would start with this file, and if not, which required keys
+       * are missing.
+       */
       readonly controllerStart: ServerStart;
       /**
-       * The invalid values that prevent OpenZiti's start, in the parts of the file that Lockstep does not
-       * use.
+       * The values with which OpenZiti would refuse to start although Lockstep can use the file, such as an
+       * invalid `tls.handshakeTimeout`, in file order. Each caller decides whether they are errors, warnings
+       * or irrelevant.
        */
       readonly faults: readonly Problem[];
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 /**
- * Parses a controller's own file, in the unmodified format of OpenZiti and the articles. It reports all
- * problems in file order. The function is pure: `file` is only the name for messages, and `environment` holds
- * the variables that the file may refer to.
+ * Parses a controller's YAML configuration file. It accepts an unmodified OpenZiti file, and the additional
+ * settings that the articles on OpenZiti's high availability describe (see `docs/examples/articles.yaml`).
+ * The function is pure: `file` is only the name for messages, and `environment` holds the variables that the
+ * file may refer to.
+ *
+ * The text is parsed into one YAML tree, which the following passes modify in place. Their order matters:
+ *
+ * 1. Normalize the tree to the values that OpenZiti would see, so that all later passes agree with it.
+ * 2. Check the tree against OpenZiti's rules. This yields `faults` and the two predictions of a start.
+ * 3. Remove the values that refer to unset variables. This must follow pass 2, which would otherwise report
+ *   their keys as missing.
+ * 4. Read the machine-specific settings, and warn about ignored keys. Both read the `raft` section, so they
+ *   must precede pass 5.
+ * 5. Remove a `raft` section that OpenZiti ignores, and parse the rest with Lockstep's schema. This yields
+ *   the configuration, or the `problems` that make parsing fail.
  */
 export function parseConfiguration(
   file: string,
   content: string,
   environment: Variables = {},
 ): ParsedConfiguration {
+  // An unrendered template is usually invalid YAML too, so detect it first to name the real cause.
   const template = templateProblem(file, content);
   if (template !== null) return { ok: false, problems: [template] };
   const kind = { noun: 'configuration', expected: CONFIGURATION_DESCRIPTION, foreign: true } as const;
   const source = readYaml(file, content, kind);
   if (!('root' in source)) return { ok: false, problems: source };
+  // `ignored` is the source's own list of warnings, to which `aside.ignore` appends.
   const { root, ignored = [] } = source;
+  // The root location for the passes that only warn. They report no errors, so its list of problems is never
+  // read.
   const aside = new YamlLocation(source, '', [], []);
+  // Pass 1: normalize. Duplicates go first, so that a value that does not count causes no further warnings.
+  // `incomplete` holds the nodes that refer to an unset variable.
   keepLastKeys(root, aside);
   normalizeIntegers(root);
   const incomplete = expandVariables(root, environment, aside);
+  // Pass 2: apply OpenZiti's rules. Invalid values go to `faults`, and absent required keys to `missing`.
   const faults: Problem[] = [];
   const missing: string[] = [];
   validateValue(OPENZITI, root, new YamlLocation(source, '', faults, []), { missing, unknown: incomplete });
   const starts = { start: serverStart(root, missing), controllerStart: controllerStart(root) };
+  // Pass 3: from here on, a setting whose variable is unset counts as omitted.
   removeNodes(incomplete, root);
+  // Pass 4: read what depends on the `raft` section while it is still in the tree.
   const server = serverKeys(root);
   noteIgnoredKeys(root, aside);
-  // OpenZiti ignores `raft` next to `cluster`, so its content is not validated.
+  // Pass 5: OpenZiti ignores `raft` next to `cluster`, so its content is not validated.
   if (isMap(root) && root.has('cluster')) root.delete('raft');
   let read = settingsIn(source);
   // A single controller's file may still have a `raft` section from before 1.4.0, in any format.
@@ -78,13 +117,18 @@ export function parseConfiguration(
   const { problems } = read;
   if (read.configuration !== UNREADABLE && problems.length === 0) {
     const { configuration } = read;
+    // Merge the warnings of the YAML parser and of passes 1 and 4 with those of the schema.
     const notes = sortByPosition([...ignored, ...read.ignored]);
     return { ok: true, configuration, ignored: notes, server, ...starts, faults: sortByPosition(faults) };
   }
   return { ok: false, problems: sortByPosition(problems) };
 }
 
-/** Parses the settings that Lockstep uses, and returns them with their problems and warnings. */
+/**
+ * Parses the settings that Lockstep uses from the YAML tree, and returns them with their errors (`problems`)
+ * and warnings (`ignored`). Both lists are new in each call, so the caller can discard a failed attempt and
+ * parse again.
+ */
 function settingsIn(source: YamlSource): {
   readonly configuration: ControllerConfiguration | typeof UNREADABLE;
   readonly problems: readonly Problem[];
@@ -98,6 +142,7 @@ function settingsIn(source: YamlSource): {
   if (configuration !== UNREADABLE) checkConfiguration(configuration, root, top);
   const lists: Problem[] = [];
   rejectMemberLists(root, new YamlLocation(source, '', lists, []));
+  // The schema may reject a static member list too. Keep only the more specific error at that position.
   const others = problems.filter((each) => !lists.some((list) => isSamePosition(list, each)));
   return { configuration, problems: [...lists, ...others], ignored };
 }

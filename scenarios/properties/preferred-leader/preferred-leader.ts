@@ -29,14 +29,27 @@ const PREFERRED_LEADER: readonly PropertyInfo[] = [
   },
 ];
 
-/** The time that a leader needs to see a peer as online. */
+/**
+ * The time that the monitor allows a leader for noticing that a peer is online, in microseconds. It equals
+ * the 3 s bound on status convergence (requirement S1.6).
+ */
 const DETECTION_TIME = 3 * SECOND;
-/** The interval between checks, of both the leader and the monitor. */
+/**
+ * The interval, in microseconds, at which the monitor looks for an overdue transfer. A leader polls for a
+ * preferred voter that has caught up at the same interval, so the deadline includes it once.
+ */
 const CHECK_INTERVAL = 1 * SECOND;
-/** The margin for clock drift and saves. */
+/**
+ * The margin, in microseconds, that the deadline of a transfer includes for clock drift and for saves to
+ * disk.
+ */
 const SLACK = 1 * SECOND;
 
-/** The maximum factor by which failed attempts, each of which doubles the delay, can increase it. */
+/**
+ * The maximum multiple of `preferredLeaderDelay` that a leader waits between transfer attempts. Each attempt
+ * doubles the wait up to this limit. It must equal the constant in
+ * `core/controller/operating/preferred-leader.ts`.
+ */
 const MAX_BACKOFF = 64;
 
 /**
@@ -54,14 +67,27 @@ export function preferredLeader(context: ClusterContext, controller: ControllerL
 /** A node's current term as leader. */
 interface Leadership {
   readonly term: number;
-  /** The true time of the election. `sinceLocal` is the same moment by the leader's clock. */
+  /**
+   * The time of the election in true time, the simulator's global clock. `sinceLocal` is the same moment by
+   * the leader's own clock, which can drift.
+   */
   readonly since: number;
   readonly sinceLocal: number;
 }
 
 /**
- * Checks each transfer to a preferred controller, and polls the leaders that are not preferred for a transfer
- * that is overdue.
+ * Checks that a leader transfers leadership to a preferred controller neither too early
+ * (hands-over-to-preferred) nor too late (preferred-leads). "The delay" is the setting
+ * `preferredLeaderDelay`.
+ *
+ * The two properties use different clocks, whose values must never be compared with each other:
+ *
+ * - Too early is decided by the leader's local clock (`view.localClock`, and the fields named `…Local`). The
+ *   leader measures the delay with that clock, so the comparison is exact and needs no margin for drift. It
+ *   is made at each transfer attempt.
+ * - Too late is decided in true time, the simulator's global clock (`view.now`, and all other time fields).
+ *   The deadline depends on links and on other nodes, which share no local clock, so it includes a margin for
+ *   drift. It is polled once per {@link CHECK_INTERVAL}.
  */
 class PreferredLeaderMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft'];
@@ -73,22 +99,35 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   private readonly electionTimeout: number;
   private readonly isChecked: boolean;
   private readonly leaderships: (Leadership | null)[] = [];
-  /** By node: the true time of its last attempt to transfer to a preferred controller. */
+  /**
+   * By node: the true time of its last attempt to transfer leadership to a preferred controller, or 0. The
+   * deadline of the next attempt counts from here.
+   */
   private readonly attemptedAt: number[] = [];
-  /** By node: the local time of that attempt, or -Infinity if it has made none since its start. */
+  /**
+   * By node: the time of its last transfer attempt by its own clock, or -Infinity if it has made none since
+   * its start. The minimum wait before the next attempt counts from here.
+   */
   private readonly attemptedLocal: number[] = [];
-  /** By node: the number of delays that it must wait before its next attempt. */
+  /**
+   * By node: the multiple of `preferredLeaderDelay` that it must wait before its next transfer attempt, from
+   * 1 to {@link MAX_BACKOFF}.
+   */
   private readonly backoff: number[] = [];
   private readonly preferred: boolean[] = [];
   /** By node: the true time at which its configuration last changed while it led. */
   private readonly membersSince: number[] = [];
+  /** The true time at which the condition of a link, a clock or a node last changed. */
   private changedAt = 0;
   /**
-   * By `leader/node`: the last true time at which the node lacked entries that were committed at the previous
-   * check.
+   * By `leader/node`: the last true time at which the node's log lacked entries that the leader had committed
+   * by the monitor's previous poll.
    */
   private readonly laggedAt = new Map<string, number>();
-  /** By node: its commit index at the last check and at the one before. */
+  /**
+   * By leader: its commit index at the monitor's latest poll and at the one before. Peers are compared with
+   * the older value, so that entries in flight do not count as lag.
+   */
   private readonly commits: (readonly [latest: number, before: number])[] = [];
   private readonly scheduleCheck: () => void;
 
@@ -171,12 +210,14 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   }
 
   /**
-   * Checks the wait since the previous attempt. Each attempt doubles it, so that a target that never takes
-   * over causes less and less disruption.
+   * Checks, by the leader's own clock, that it has waited long enough since its previous transfer attempt.
+   * Each attempt doubles the required wait, so that a target that never takes over causes less and less
+   * disruption.
    */
   private checkBackoff(node: number, to: number): void {
     const now = this.view.localClock(node);
     const since = now - (this.attemptedLocal[node] ?? -Infinity);
+    // As in the core, the backoff resets after twice the longest wait without an attempt.
     const isForgotten = since > 2 * MAX_BACKOFF * this.delay;
     const backoff = isForgotten ? 1 : (this.backoff[node] ?? 1);
     this.attemptedLocal[node] = now;
@@ -190,7 +231,10 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     for (let node = 0; node < this.leaderships.length; node += 1) this.check(node);
   }
 
-  /** Returns the true time since which the node has led without a relevant change. */
+  /**
+   * Returns the true time from which the leader's deadline for a transfer counts: the latest of its election,
+   * its last transfer attempt, its last membership change, and the last change of any link, clock or node.
+   */
   private since(node: number, leadership: Leadership): number {
     return Math.max(
       leadership.since,
@@ -200,6 +244,15 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     );
   }
 
+  /**
+   * Returns the true time within which a leader that is not preferred must attempt a transfer. The leader
+   * must see the preferred voter as online, find it at its next poll, and then wait for the delay times its
+   * backoff.
+   *
+   * The two election timeouts are a margin for periods without a lease, in which the leader's delay does not
+   * run: a new leader has none until a quorum responds, and an earlier transfer, which can take one election
+   * timeout, forfeits it. The leader's own code has no such term.
+   */
   private boundOf(node: number): number {
     return (
       DETECTION_TIME +
@@ -217,8 +270,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   }
 
   /**
-   * Reports a leader that is not preferred if a preferred voter has been connected and caught up for the
-   * whole bound.
+   * Reports a violation of preferred-leads if this node leads without being preferred, although a preferred
+   * voter has been connected to it and caught up for the whole time that {@link boundOf} allows.
    */
   private check(node: number): void {
     const { view } = this;
