@@ -44,7 +44,7 @@ export function noLeaderError(response: ControllerResponse): ApiError | null {
   }
 }
 
-/** The JSON body of an error response, in OpenZiti's envelope. */
+/** Formats an API error as the JSON body of an HTTP response, in OpenZiti's format. */
 export function apiErrorJson({ code, message }: ApiError): string {
   return JSON.stringify({ error: { code, message }, meta: {} });
 }

@@ -27,13 +27,22 @@ export type ComponentEvent =
     }
   /** A component proposes a command for the replicated state machine. */
   | { readonly kind: 'proposal'; readonly command: Replicated['Command'] }
-  /** A leaderless episode has reached a threshold, so discovery must restart. */
+  /**
+   * The controller has had no leader for long enough to log a warning, so discovery must search for the other
+   * members again.
+   */
   | { readonly kind: 'leaderless-threshold' }
   /** A peer went online or offline, so the preferred-leader check must run again. */
   | { readonly kind: 'peer-status-changed' }
-  /** The cluster view may have changed, and must be recomputed at the end of the step. */
+  /**
+   * The controller's view of the cluster (members, leader and connected peers) may have changed, and must be
+   * recomputed at the end of the step.
+   */
   | { readonly kind: 'view-changed' }
-  /** The `voted` flag of the persistent join state was saved, so the join component must set it in its own copy. */
+  /**
+   * The node has voted or become a voter for the first time, and the `voted` flag was saved together with
+   * Raft's state. The join component must now set the flag in its in-memory copy.
+   */
   | { readonly kind: 'voted' }
   /** Discovery has heard from a node, which bootstrap and gossip must learn of. */
   | { readonly kind: 'contacted'; readonly contact: Contact }

@@ -60,7 +60,7 @@ function settledDisk(removed: boolean): { readonly disk: ControllerDurable } {
 }
 
 describe('a controller', () => {
-  it('refuses membership changes that bypass validation, without passing them to Raft (S2.4)', () => {
+  it('refuses a raw Raft membership change, which would bypass join validation (S2.4)', () => {
     const leader = soleLeader();
     expect(leader.raft.role.kind).toBe('leader');
     const change = { kind: 'add', id: 5, incarnation: 6, as: 'staging' } as const;
@@ -103,7 +103,7 @@ describe('a controller', () => {
     expect(greeted.sort()).toEqual([0, 2]);
   });
 
-  it('reports a new member as disconnected only if it never responds, and relies on gossip again after its removal', () => {
+  it('reports a new member as disconnected only if it never responds, and takes its connection state from gossip again after its removal', () => {
     const events: string[] = [];
     let ticket = 0;
     const out: Outbox<ControllerMessage, unknown, unknown, ControllerNote> = {
@@ -245,7 +245,7 @@ describe('a controller', () => {
     expect(events).toMatchObject([{ kind: 'cluster-event', event: { eventType: 'state.is_leaderless' } }]);
   });
 
-  it('saves the index of a committed configuration before revealing it, unless the snapshot already holds it', () => {
+  it('saves the index of a committed configuration before any message reveals the commit, unless the snapshot already holds that configuration', () => {
     const done: string[] = [];
     const out: Outbox<unknown, ControllerDurable, unknown, ControllerNote> = {
       ...discardingOutbox,

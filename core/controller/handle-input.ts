@@ -191,8 +191,9 @@ function onRequest(
 }
 
 /**
- * Handles the queued component events, including those that the handlers emit, until none is left. Events for Raft
- * come first. The cluster view is recomputed last, so that it reflects the whole step.
+ * Handles the events that the controller's components have queued for each other, including those that the
+ * handlers emit, until none is left. Events for Raft come first. The controller's view of the cluster is
+ * recomputed last, so that it reflects the whole step.
  */
 export function handleComponentEvents(state: ControllerState, now: Micros, port: Port): ControllerState {
   const { events } = port;

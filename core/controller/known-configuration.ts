@@ -5,13 +5,14 @@ import type { Replicated } from './replicated/replicated.ts';
 /** A controller's sources of configurations: Raft's state, and the persisted index of a committed one. */
 export interface ConfigurationSources {
   readonly raft: RaftState<Replicated>;
-  /** The highest configuration index persisted as committed. */
+  /** The log index of the latest configuration that the controller has recorded on disk as committed. */
   readonly settled: LogIndex;
 }
 
 /**
- * The latest configuration known to be committed, now or before a restart. After a restart Raft alone would fall back
- * to the oldest one in its log, until a leader sends the commit index (OpenZiti #3501, #2683).
+ * Returns the latest configuration that the controller knows to be committed, including one that it knew of
+ * before a restart. Raft alone would fall back to the oldest configuration in its log after a restart, until
+ * a leader sends the commit index (OpenZiti #3501, #2683).
  */
 export function knownConfiguration({ raft, settled }: ConfigurationSources): Configuration {
   const committed = committedConfiguration(raft);
@@ -19,7 +20,10 @@ export function knownConfiguration({ raft, settled }: ConfigurationSources): Con
   return configurationAt(raft.durable.log, raft.durable.snapshot, settled);
 }
 
-/** The members that operators see: a node that knows of its removal lists none (#2906). */
+/**
+ * Returns the members that this controller lists for operators. A node that knows of its own removal lists
+ * none (OpenZiti #2906).
+ */
 export function listedMembers(known: ConfigurationSources): readonly Member[] {
   return known.raft.durable.removed ? [] : knownConfiguration(known).members;
 }

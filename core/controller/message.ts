@@ -62,8 +62,8 @@ interface ListResponse {
 }
 
 /**
- * One row of `list controllers`: OpenZiti's fields, with both status records beside the effective status (requirement
- * S1.1).
+ * One row of `list controllers`. Besides OpenZiti's fields, it has the effective online status and its two
+ * sources: the controller's own observation and the replicated record (requirement S1.1).
  */
 export interface ListedController {
   readonly id: NodeId;

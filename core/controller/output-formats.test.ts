@@ -19,13 +19,13 @@ function nameOf(node: number): string {
 }
 
 describe("a controller's output matches OpenZiti's format byte for byte", () => {
-  it('the leaderless warning (S4.2)', () => {
+  it('in the warning that there is no leader (S4.2)', () => {
     expect(printLogLine(leaderlessLine('warning', 10_497_482), 10_497_482)).toBe(
       '[  10.497] WARNING raft: {timeSinceLeader=[10.497482s]} cluster running without leader for longer than configured threshold',
     );
   });
 
-  it('the health checks, in full and short (S3.1)', () => {
+  it('in the full and the short health check response (S3.1)', () => {
     const times = { lastCheckTime: 3 * SECOND, lastCheckDuration: 1_500 };
     const check = { id: 'bolt.read', healthy: true };
     const raft = { isLeader: true, isRaftEnabled: true } as const;
@@ -40,7 +40,7 @@ describe("a controller's output matches OpenZiti's format byte for byte", () => 
     );
   });
 
-  it('the member list, with a disconnected member and a non-voter', () => {
+  it('in the member list, with a disconnected member and a non-voter', () => {
     const addr = 'tls:ctrl1.example:1280';
     const leader: ListedMember = {
       id: 0,
@@ -99,7 +99,7 @@ describe("a controller's output matches OpenZiti's format byte for byte", () => 
     'state.ro': [{}, ''],
     'state.rw': [{}, ''],
   };
-  it.each(Object.entries(details).sort())('the cluster event %s (S0.6)', (type, [leaderReport, json]) => {
+  it.each(Object.entries(details).sort())('in the cluster event %s (S0.6)', (type, [leaderReport, json]) => {
     const event: ClusterEvent = {
       eventType: type as ClusterEventType,
       source: 0,
@@ -111,7 +111,7 @@ describe("a controller's output matches OpenZiti's format byte for byte", () => 
     );
   });
 
-  it('the no-leader error, which is returned only for requests that need a leader while there is none (#2738)', () => {
+  it('in the no-leader error, which only requests that need a leader get while there is none (#2738)', () => {
     const refused = { kind: 'refused', tag: 1, reason: 'NOT_LEADER' } as const;
     const error = noLeaderError({ ...refused, leader: null });
     expect(error?.status).toBe(503);

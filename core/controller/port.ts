@@ -56,8 +56,8 @@ export type ControllerOutbox = Outbox<
 export const OWN_JOIN = -1;
 
 /**
- * The first id of a controller's requests to its own Raft member. Each component has one id, and all are
- * above those of client requests.
+ * The first request id that a controller's components use for requests to its own Raft member. Each component
+ * has one fixed id from here on, and all client requests have lower ids.
  */
 const INTERNAL = 2 ** 52;
 const COMPONENTS: readonly RequestingComponent[] = ['joining', 'operating', 'eviction', 'preference'];
@@ -92,7 +92,11 @@ export class Port
   /** The membership state as last persisted. */
   saved: MembershipDurable;
   settled: LogIndex;
-  /** Messages held back until after this step's saves; non-null while a configuration may become committed. */
+  /**
+   * The outgoing messages that are being delayed, or null if messages are sent at once. They are delayed
+   * during a step that may commit a configuration, so that the commit is recorded on disk before any message
+   * reveals it.
+   */
   private held: { readonly to: NodeId; readonly message: ControllerMessage }[] | null = null;
   private disk: Durable<Replicated>;
   private readonly fixed: ControllerFixed;
@@ -124,8 +128,8 @@ export class Port
   }
 
   /**
-   * Persists Raft's state with the rest, and sets the join state's `voted` flag if a joined node votes or becomes a
-   * voter.
+   * Persists Raft's state together with the controller's other durable state. If a node that has joined a
+   * cluster votes or becomes a voter, the same save sets the `voted` flag of its join state.
    */
   save(durable: Durable<Replicated>): void {
     if (this.held !== null) {
@@ -148,12 +152,14 @@ export class Port
     return hasVoter(configurationAt(log, snapshot, log.baseIndex + log.length), this.self, incarnation);
   }
 
-  /** Holds messages back until {@link release}, or until Raft's next save. */
+  /** Starts to delay outgoing messages. They are sent at {@link release}, or just before Raft's next save. */
   hold(): void {
     this.held = [];
   }
 
-  /** Sends the messages that were held back, and stops holding. */
+  /**
+   * Sends the outgoing messages that have been delayed since {@link hold}, and stops delaying further ones.
+   */
   release(): void {
     const { held } = this;
     this.held = null;

@@ -13,7 +13,10 @@ export type JoinTimes = Omit<JoinSettings, 'parseAddress'>;
 export interface ControllerSettings {
   readonly raft: RaftOptions;
   readonly heartbeat: HeartbeatSettings;
-  /** Time between two runs of the repair task (requirement S1.7, default 5 s). */
+  /**
+   * The interval, in microseconds, of the repair task, which compares the replicated online statuses with the
+   * observed ones (requirement S1.7). Default: 5 s.
+   */
   readonly stateSyncInterval: Micros;
   readonly leaderless: LeaderlessSettings;
   /** The address at which this controller listens, for example `tls:ctrl1.example:1280`. */

@@ -17,7 +17,10 @@ export interface ControllerState {
   readonly cluster: number;
   /** The membership state as last persisted. */
   readonly saved: MembershipDurable;
-  /** The highest configuration index persisted as committed; see {@link ControllerDurable}. */
+  /**
+   * The log index of the latest configuration that is recorded on disk as committed; see
+   * {@link ControllerDurable}.
+   */
   readonly settled: LogIndex;
   /** The cluster view as of the last cluster event; null until the first step completes. */
   readonly view: ClusterView | null;
@@ -27,7 +30,7 @@ export interface ControllerState {
 export interface ControllerFixed {
   readonly settings: ControllerSettings;
   readonly process: RaftProcess<Replicated>;
-  /** The incarnation of this process start. */
+  /** A number that identifies this start of the process, and differs after each restart. */
   readonly startIncarnation: number;
 }
 

@@ -81,8 +81,9 @@ function rejectBallot(
 }
 
 /**
- * Whether this node acts as an acceptor for the message. If a value is already chosen, sends that instead. Not
- * responding is always safe.
+ * Returns whether this node should act as a Paxos acceptor for a prepare or accept message. If an initial
+ * configuration is already chosen, it sends that configuration to the proposer and returns false. Ignoring a
+ * message is always safe.
  */
 function shouldRespond(
   state: BootstrapState,

@@ -45,7 +45,10 @@ export function isInitialMember(
 /** Paxos phase 1a: requests a promise to ignore lower ballots, and the previously accepted proposal. */
 export interface BootstrapPrepare {
   readonly kind: 'founding-prepare';
-  /** The addressed incarnation: an acceptor is (node, incarnation), and responds for no other. */
+  /**
+   * The disk incarnation of the receiver. An acceptor is identified by node id and incarnation, so a node
+   * with another disk ignores the message.
+   */
   readonly to: number;
   /** The sender's deployment and `bootstrapExpect`: nodes that differ in either do not bootstrap together. */
   readonly deployment: string;
@@ -135,12 +138,16 @@ export type BootstrapResponse =
 
 /** The controller state that bootstrap reads. */
 export interface BootstrapContext {
-  /** This node; its incarnation is that of its disk, not of any reservation. */
+  /**
+   * This node's id and the incarnation of its disk. It is never a ticket, the incarnation that a join assigns
+   * to a new member.
+   */
   readonly self: InitialMember;
   /** This node's current or former cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
   /**
-   * Whether the node is reserved by a cluster that is adding it. It takes no part in a bootstrap meanwhile.
+   * Whether an existing cluster is adding this node and has reserved it. A reserved node takes no part in a
+   * bootstrap.
    */
   readonly reserved: boolean;
   /**
@@ -156,7 +163,10 @@ export interface BootstrapContext {
 /** The outbox through which bootstrap emits its effects. */
 export interface BootstrapOutbox {
   send(to: NodeId, message: BootstrapMessage): void;
-  /** Persists the state; later effects are released only once it is durable. */
+  /**
+   * Persists the bootstrap state. Messages and other effects that are emitted afterwards happen only once the
+   * state is durable.
+   */
   saveBootstrap(durable: BootstrapDurable): void;
   /** Sets the timer for `onBootstrapTimer` to a random delay in `[min, max]`, replacing the previous one. */
   bootstrapAfter(min: Micros, max: Micros): void;
@@ -181,7 +191,10 @@ export type BootstrapNote =
       readonly deployment: string;
       readonly expect: number;
     }
-  /** A second cluster was bootstrapped in this deployment, which has more nodes than `bootstrapExpect` allows for. */
+  /**
+   * Logged when a node learns of a second cluster in its deployment. That can happen if the deployment has
+   * had at least twice `bootstrapExpect` nodes.
+   */
   | { readonly kind: 'founding-conflict'; readonly known: number; readonly told: number };
 
 /**

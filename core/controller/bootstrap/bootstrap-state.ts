@@ -51,24 +51,30 @@ export interface BootstrapState {
   readonly attempt: PaxosAttempt | null;
   /** The highest ballot round that this node has seen. */
   readonly highestRound: number;
-  /** The next backoff delay; grows while there is no progress. */
+  /**
+   * The minimum delay of the bootstrap timer's next setting, in microseconds. It doubles after each retry
+   * without progress.
+   */
   readonly backoff: Micros;
   /** Whether the bootstrap timer is set. */
   readonly armed: boolean;
-  /** Whether there were enough contacts to bootstrap at the last check. */
+  /** Whether this node knew enough uninitialized nodes to bootstrap a cluster when it last checked. */
   readonly ready: boolean;
 }
 
 /** Ratio of the longest to the shortest random delay: wide enough that competing proposers rarely collide. */
 const SPREAD = 3;
 
-/** Sets the timer to a random delay in the current backoff range, which is capped by the settings. */
+/** Sets the bootstrap timer to a random delay from `state.backoff` to {@link SPREAD} times that. */
 export function armBootstrapTimer(state: BootstrapState, out: BootstrapOutbox): BootstrapState {
   out.bootstrapAfter(state.backoff, SPREAD * state.backoff);
   return state.armed ? state : withWait(state, state.backoff, true);
 }
 
-/** Sets the timer and doubles the next delay, up to the cap in the settings. */
+/**
+ * Sets the bootstrap timer, and doubles the delay of the following retry, up to the limit that `retry.max`
+ * implies.
+ */
 export function backOff(
   state: BootstrapState,
   context: BootstrapContext,
@@ -83,7 +89,7 @@ export function backOff(
   );
 }
 
-/** Resets the backoff after progress. */
+/** Resets the delay between bootstrap retries to `retry.min`. Called when the bootstrap has made progress. */
 export function resetBackoff(state: BootstrapState, context: BootstrapContext): BootstrapState {
   const shortest = context.settings.retry.min;
   return state.backoff === shortest ? state : withWait(state, shortest, state.armed);

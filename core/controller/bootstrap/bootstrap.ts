@@ -161,7 +161,10 @@ const REASONS: Readonly<Record<InitRefusal, string>> = {
   CLUSTER_EXISTS: 'a cluster of this deployment is in reach; join that one instead of founding another',
 };
 
-/** Handles `cluster init`: bootstraps a single-node cluster, unless a cluster exists or may exist. */
+/**
+ * Handles the operator's `cluster init` request by bootstrapping a cluster with this node as its only member.
+ * Refuses if the deployment already has a cluster, or an undecided bootstrap may create one.
+ */
 export function onInit(
   state: BootstrapState,
   request: number,

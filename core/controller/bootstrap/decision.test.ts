@@ -51,7 +51,7 @@ describe('the chosen initial configuration', () => {
     ]);
   });
 
-  it('is applied after a crash that happened before the Raft state was initialized', () => {
+  it('is applied at the restart if the node crashed before it had initialized its Raft state', () => {
     const network = new BootstrapNetwork(1, 1).start(0).fire(0);
     while ((network.node(0).disk.bootstrap?.decided ?? null) === null) network.sync(0);
     network.crash(0);
@@ -87,7 +87,7 @@ describe('the chosen initial configuration', () => {
     expect(network.node(1).joined).toEqual([initialConfig]);
   });
 
-  it('is the response to a node that still proposes, which then joins if it is not an initial member', () => {
+  it('is sent in response to a node that still proposes, which then joins the cluster if it is not an initial member', () => {
     const network = untold(3, 2);
     network.fire(2).syncAll();
     network.inFlight = network.inFlight.filter(({ to }) => to === 0);
@@ -101,7 +101,7 @@ describe('the chosen initial configuration', () => {
     expect(network.node(2).joined).toEqual([initialConfig]);
   });
 
-  it('does not affect a member of another cluster, which logs the conflict', () => {
+  it('is not adopted by a member of another cluster, which logs the conflict', () => {
     const network = untold();
     network.node(1).cluster = 77;
     network.fire(0).deliverAll();

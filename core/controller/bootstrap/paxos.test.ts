@@ -76,7 +76,7 @@ describe('an acceptor', () => {
     expect(network.inFlight.map(({ message }) => message.kind)).toEqual(['founding-promise']);
   });
 
-  it('replaces its promise only for a higher ballot', () => {
+  it('replaces its promise only with a promise for a higher ballot', () => {
     const network = three();
     expect(leaderReport(network, 2, prepare(network, 2, 2))).toMatchObject([{ kind: 'founding-promise' }]);
     const refused = { kind: 'founding-outbid', promised: ballotOf(network, 2, 2) };
@@ -85,7 +85,7 @@ describe('an acceptor', () => {
     expect(leaderReport(network, 0, prepare(network, 3, 0))).toMatchObject([{ kind: 'founding-promise' }]);
   });
 
-  it('reports what it has accepted with every later promise', () => {
+  it('reports its accepted proposal in every later promise', () => {
     const network = three();
     expect(leaderReport(network, 0, accept(network, 1, 0))).toMatchObject([{ kind: 'founding-accepted' }]);
     const accepted = { ballot: ballotOf(network, 1, 0), charter: charterOf(network, 0, [0, 1, 2]) };
@@ -118,7 +118,7 @@ describe('an acceptor', () => {
         network.introduce(1, 2);
       },
     ],
-  ])('takes no part while it is %s', (_, bar) => {
+  ])('takes no part in a bootstrap while it is %s', (_, bar) => {
     const network = three();
     bar(network);
     expect(leaderReport(network, 0, prepare(network, 1, 0))).toEqual([]);
@@ -160,7 +160,7 @@ describe('a proposer', () => {
     expect(network.checker.chosenConfigurations()).toEqual([charterOf(network, 0, [0, 2])]);
   });
 
-  it('counts a node only once, even if it promises again with a new disk', () => {
+  it('counts a node only once towards a quorum, even if the node promises again with a new disk', () => {
     const network = three();
     network.fire(0).sync(0);
     network.inFlight = network.inFlight.filter(({ to }) => to === 1);
@@ -177,7 +177,7 @@ describe('a proposer', () => {
     });
   });
 
-  it('counts no acceptance of an earlier ballot', () => {
+  it('does not count an acceptance of an earlier ballot towards its current one', () => {
     const network = three();
     network.fire(0).sync(0);
     while (network.node(0).state?.attempt?.proposal === null) network.syncAll().deliver(0);

@@ -40,7 +40,10 @@ export function startAttempt(
   return proposed === next ? resendRequests(next, context, out) : proposed;
 }
 
-/** Sends the prepare or accept to the nodes that have not responded, with the same ballot, so that responses add up. */
+/**
+ * Resends the current Paxos prepare or accept message to the nodes that have not responded. The ballot stays
+ * the same, so that earlier responses still count towards the quorum.
+ */
 export function resendRequests(
   state: BootstrapState,
   context: BootstrapContext,

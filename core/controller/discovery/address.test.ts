@@ -132,7 +132,7 @@ describe('parsing of controller addresses (OpenZiti #2922)', () => {
     'tls:[fe80::1%eth0]:1280',
     `tls:${'a'.repeat(64)}:1280`,
     `tls:${'a.'.repeat(127)}a:1280`,
-  ])('rejects %j', (text) => {
+  ])('rejects the malformed address %j', (text) => {
     expect(isAddress(text)).toBe(false);
   });
 

@@ -53,7 +53,10 @@ export interface LookupResponse {
   readonly contacts: readonly Hint[];
 }
 
-/** An unverified address of a node. */
+/**
+ * An unverified address of a node, as reported by a lookup service or another node. The node becomes a
+ * contact only when it responds itself.
+ */
 export interface Hint {
   readonly node: NodeId;
   readonly address: string;
@@ -94,7 +97,10 @@ export interface DiscoveryOutbox {
   send(to: NodeId, message: DiscoveryMessage): void;
   /** Sets the timer for `onDiscoveryTimer` to a random delay in `[min, max]`, replacing the previous one. */
   discoverAfter(min: Micros, max: Micros): void;
-  /** Called for every valid hello or hello response; the new state's contacts include the sender. */
+  /**
+   * Notifies the controller that a node of the deployment has sent a valid hello or hello response. The
+   * discovery state that the handler returns lists this node as a contact.
+   */
   contacted(contact: Contact): void;
   /** Called whenever this node is uninitialized and a contact belongs to a cluster, which this node should join. */
   joinThrough(contact: Contact): void;
@@ -103,21 +109,27 @@ export interface DiscoveryOutbox {
 
 /** Events that discovery logs. */
 export type DiscoveryNote =
-  /** A node was rejected; logged again only if the reason changes. */
+  /**
+   * A node's hello or hello response was rejected, for example because it belongs to another deployment. It
+   * is logged again for that node only if the reason changes.
+   */
   | {
       readonly kind: 'contact-refused';
       readonly node: NodeId;
       readonly code: ContactRefusal;
       readonly message: string;
     }
-  /** A service or another node returned invalid hints. */
+  /** A lookup service or another node has returned invalid addresses of nodes (hints). */
   | {
       readonly kind: 'hints-refused';
       readonly from: NodeId;
       readonly count: number;
       readonly message: string;
     }
-  /** Two clusters in one deployment: the known one and the contact's. */
+  /**
+   * Discovery has found two clusters in one deployment: `node` belongs to `cluster`, while this node already
+   * knows of the cluster `known`.
+   */
   | {
       readonly kind: 'rival-cluster';
       readonly node: NodeId;

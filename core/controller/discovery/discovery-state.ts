@@ -18,9 +18,11 @@ export interface DiscoveredNode {
 export interface DiscoveryState {
   /** The table of discovered nodes, sorted by node id. It always includes the seeds. */
   readonly known: readonly DiscoveredNode[];
-  /** Rounds of hellos since the search began. */
+  /**
+   * The number of rounds of hello messages that this node has sent since it began to search for its cluster.
+   */
   readonly rounds: number;
-  /** The next backoff delay. */
+  /** The delay before the next round of hello messages, in microseconds, before random jitter is added. */
   readonly backoff: Micros;
   /** Whether a member is searching because it has no leader. An uninitialized node always searches. */
   readonly repairing: boolean;
@@ -53,7 +55,11 @@ const CONTACT_MISSES = 3;
 /** The number of unanswered hellos after which a node is forgotten, unless it is a seed. */
 const FORGET_MISSES = 6;
 
-/** Counts a miss for every node before a round of hellos. A silent node first loses its contact, then its entry. */
+/**
+ * Returns the discovery table for a new round of hellos, with each node's count of unanswered hellos
+ * increased. A node stops counting as a contact after {@link CONTACT_MISSES}, and is dropped after
+ * {@link FORGET_MISSES} unless it is a seed.
+ */
 export function dropSilent(
   known: readonly DiscoveredNode[],
   context: DiscoveryContext,

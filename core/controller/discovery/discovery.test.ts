@@ -121,7 +121,7 @@ describe('discovery', () => {
     expect(deployment.member(0).joined).toEqual([]);
   });
 
-  it('ignores foreign and invalid contacts that a service names', () => {
+  it('ignores the nodes of other deployments and the invalid addresses that a lookup service returns', () => {
     const deployment = new Deployment([settings({ services: [9] })]).start(0);
     const right = { node: 5, address: addressOf(5), deployment: 'test' };
     const contacts = [
@@ -142,7 +142,7 @@ describe('discovery', () => {
     expect(deployment.contacts(0)).toEqual([]);
   });
 
-  it('keeps a bounded table, and still finds a real node among a stream of false hints', () => {
+  it('limits its table of nodes, and still finds a real node among a stream of false addresses', () => {
     const deployment = new Deployment([settings({ services: [9] }), settings({})]);
     let next = 100;
     deployment.lookup = () => {
@@ -211,7 +211,7 @@ describe('discovery', () => {
     expect(deployment.contacts(0).map(({ node }) => node)).toEqual([1, 2]);
   });
 
-  it('contacts even a member whose entry was about to be dropped (S4.5)', () => {
+  it('contacts a member after losing its leader even if that member was about to be dropped from its table (S4.5)', () => {
     const toForget = 6;
     const deployment = new Deployment([settings({}), settings({}), settings({})]);
     for (const { id } of deployment.members) deployment.member(id).cluster = 77;

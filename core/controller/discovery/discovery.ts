@@ -121,7 +121,10 @@ function onHelloResponse(
   return refused === null ? onHints(next, from, message.contacts, context, out) : next;
 }
 
-/** Handles the identity in a hello or its response. */
+/**
+ * Handles the sender's identity in a hello or hello response: records the sender as a contact, or records why
+ * it was rejected if `refused` is set.
+ */
 function onIntroduction(
   state: DiscoveryState,
   from: NodeId,
@@ -163,7 +166,10 @@ function resetBackoff(
   return { ...state, backoff: min };
 }
 
-/** Handles hints: sends a hello to each new node at once. */
+/**
+ * Handles the unverified node addresses (hints) from a lookup service or another node, by sending a hello to
+ * each new node at once. Does nothing unless this node is searching.
+ */
 function onHints(
   state: DiscoveryState,
   from: NodeId,
@@ -214,7 +220,10 @@ function isSearching(state: DiscoveryState, context: DiscoveryContext): boolean 
   return context.self.cluster === 0 || state.repairing;
 }
 
-/** The cap of the backoff delay; jitter may double it. */
+/**
+ * Returns the upper limit of discovery's retry delay before jitter. It is half of `retry.max`, because jitter
+ * may double the delay.
+ */
 function longestWait({ settings: { retry } }: DiscoveryContext): Micros {
   return Math.max(retry.min, Math.floor(retry.max / 2));
 }

@@ -35,7 +35,7 @@ describe("a leader's last-contact record of a node (S0.4)", () => {
     }
   });
 
-  it('is not updated again until its time resolution has passed', () => {
+  it('is not updated by a message that arrives within CONTACT_RESOLUTION of the last recorded one', () => {
     const first = recordContact([], 0, nameless, MEMBER, 0);
     expect(recordContact(first, 0, nameless, MEMBER, CONTACT_RESOLUTION - 1)).toBe(first);
     expect(recordContact(first, 0, nameless, MEMBER, CONTACT_RESOLUTION)[0]?.at).toBe(CONTACT_RESOLUTION);
@@ -55,7 +55,7 @@ describe("a leader's last-contact record of a node (S0.4)", () => {
     }
   });
 
-  it('keeps the last contact with the member’s disk through any number of other disks', () => {
+  it("keeps the time of the member's own last message, however many other disks the node uses afterwards", () => {
     let lastContacts = recordContact([], 0, vote(MEMBER), MEMBER, 7);
     for (const next of [12, 99, 3, 12]) {
       lastContacts = recordContact(lastContacts, 0, hello(next), MEMBER, 2_000_000 + next);

@@ -74,7 +74,10 @@ export function recordNewMembers(
   return next ?? lastContacts;
 }
 
-/** Local time of the last message from that member; -1 for none. */
+/**
+ * Returns the local time of the last message from the member with this incarnation, or -1 if there was none.
+ * Messages that the same node sent with another disk do not count.
+ */
 export function lastContactTime(lastContact: LastContact | undefined, incarnation: number): Micros {
   if (lastContact === undefined) return -1;
   const disk = diskOf(incarnation);
@@ -83,8 +86,8 @@ export function lastContactTime(lastContact: LastContact | undefined, incarnatio
 }
 
 /**
- * The sender's disk incarnation in a message; -1 if it carries none. A member's incarnation (ticket) is derived from
- * its disk's.
+ * Returns the incarnation of the sender's disk that a message identifies, or -1 if it identifies none. If the
+ * message carries a member incarnation, the disk's is derived from that.
  */
 function senderDiskOf(message: ControllerMessage, from: NodeId): number {
   switch (message.kind) {

@@ -122,7 +122,7 @@ const action = fc.oneof(
 );
 
 describe('S0.4: automatic eviction of failed nodes, which never costs the quorum', () => {
-  it('evicts at most ⌊(voters−1)/2⌋ per timeout, and never below the minimum, without a lease, or a live member', () => {
+  it('evicts at most ⌊(voters−1)/2⌋ members per eviction timeout, and never a live member, without a lease, or below the minimum number of voters', () => {
     let evictions = 0;
     fc.assert(
       fc.property(
@@ -151,7 +151,7 @@ describe('S0.4: automatic eviction of failed nodes, which never costs the quorum
     expect(evictions).toBeGreaterThan(100);
   });
 
-  it('evicts every eligible dead member within one eviction timeout and two seconds of its turn', () => {
+  it('evicts each dead member within one eviction timeout plus two seconds after the limits allow it', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 9 }),

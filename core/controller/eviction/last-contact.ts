@@ -6,8 +6,9 @@ export interface LastContact {
   readonly disk: number;
   readonly at: Micros;
   /**
-   * The incarnation of another disk from which this node id sent a message, preferably the member's, or -1 if
-   * there is none. `formerAt` is the time of that message.
+   * The incarnation of an earlier disk from which this node sent a message, or -1 if there is none. If there
+   * were several, the one with which the node is a member is kept. `formerAt` is the local time of that
+   * message.
    */
   readonly formerDisk: number;
   readonly formerAt: Micros;

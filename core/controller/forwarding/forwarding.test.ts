@@ -73,7 +73,7 @@ describe('a node that forwards requests to the leader', () => {
     expect(third.dispatches).toMatchObject([{ to: 4, term: 9, cluster: 7, firstLeader: 4 }]);
   });
 
-  it('prefers a redirect to a later term over its own known leader, so it never loops', () => {
+  it('follows a redirect to the leader of a later term instead of its own known leader, so that requests never loop', () => {
     // Both leaders are the same node, which was re-elected and redirects requests addressed to its earlier
     // term.
     const own = { leader: 3, term: 5 };

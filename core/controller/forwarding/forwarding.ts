@@ -11,7 +11,10 @@ export interface ForwardingSettings {
 /** The node state that request forwarding reads. */
 export interface ForwardingContext {
   readonly now: Micros;
-  /** The incarnation of this process start: makes request ids unique across restarts. */
+  /**
+   * A number that identifies this start of the process. It keeps the ids of forwarded requests unique across
+   * restarts.
+   */
   readonly startIncarnation: number;
   /** This node's cluster id; 0 for none. */
   readonly cluster: number;
@@ -29,7 +32,10 @@ export interface ForwardingContext {
 
 /** A client request that is being forwarded to the leader and has no response yet. */
 interface PendingForward<Payload> {
-  /** The id of the client's request. The response echoes it together with `tag`. */
+  /**
+   * The id under which the host delivered the client's request. The response is sent under this id, and
+   * echoes `tag`, a number that the client chose.
+   */
   readonly request: number;
   readonly tag: number;
   /** The unique id under which the request is forwarded. It is the same in every retry. */
@@ -48,8 +54,8 @@ interface PendingForward<Payload> {
   readonly hintedTerm: number;
   readonly hintedCluster: number;
   /**
-   * The cluster whose leaders receive the request; 0 before the first send to one. This node may join another cluster
-   * meanwhile.
+   * The id of the cluster whose leader was first sent the request, or 0 before that. Retries go only to that
+   * cluster, even if this node joins another one in the meantime.
    */
   readonly cluster: number;
   /** The highest term whose leader was sent the request; -1 for none. Refusals from earlier terms are ignored. */
@@ -59,8 +65,8 @@ interface PendingForward<Payload> {
   /** The term of the first leader that was sent the request, or -1 if none was. */
   readonly firstTerm: number;
   /**
-   * Index of the configuration at which the request succeeded; -1 until then. This node responds only once it has
-   * that configuration.
+   * The log index of the configuration in which the leader reported the request as fulfilled, or -1 until
+   * then. This node responds to its client only once it knows that configuration to be committed.
    */
   readonly succeededAt: number;
   /** Whether the request was a no-op, because the desired state already held. */
@@ -84,7 +90,10 @@ interface OutgoingRequest<Payload> {
   readonly term: number;
   /** The leader's cluster id, or 0 if the request goes to a contact. */
   readonly cluster: number;
-  /** The first leader that was sent the request, possibly `to`; -1 for none. */
+  /**
+   * The first leader to which this request was sent, which may be the current destination `to`, or -1 if it
+   * was sent to no leader.
+   */
   readonly firstLeader: NodeId;
   readonly payload: Payload;
 }
@@ -310,7 +319,11 @@ export function withoutRequest<Payload>(
   };
 }
 
-/** Whether success may be reported: this node's own configuration must already show the change (OpenZiti #2221). */
+/**
+ * Returns whether this node may report the success of a forwarded request to its client. The leader must have
+ * confirmed it, and this node's own committed configuration must show the change (OpenZiti #2221). A node
+ * outside that cluster does not wait for the configuration.
+ */
 function isVisible<Payload>(pending: PendingForward<Payload>, context: ForwardingContext): boolean {
   if (pending.succeededAt < 0) return false;
   // A node outside that cluster never receives its configuration, so it does not wait.

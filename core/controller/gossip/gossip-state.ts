@@ -17,8 +17,9 @@ export interface GossipUpdate extends Contact {
 const RANKS: Readonly<Record<SwimState, number>> = { alive: 0, suspect: 1, dead: 2 };
 
 /**
- * Whether `a` overrides `b` (SWIM, 4.2): the newer wins, then the worse state, then the higher disk incarnation, so
- * that all nodes agree until the node itself refutes the wrong one.
+ * Returns whether gossip update `a` replaces update `b` about the same node (SWIM, section 4.2). The higher
+ * refutation number wins, then the worse state (dead, suspect, alive), then the higher disk incarnation. All
+ * nodes thus agree on one update, even a wrong one, until its subject refutes it.
  */
 export function overrides(a: GossipUpdate, b: GossipUpdate): boolean {
   if (a.refutation !== b.refutation) return a.refutation > b.refutation;
@@ -50,7 +51,7 @@ export function describes(update: GossipUpdate, contact: Contact): boolean {
   );
 }
 
-/** The origin of an indirect probe, to which the prober forwards the ack. */
+/** The node that requested an indirect probe. The node that probes on its behalf forwards the ack to it. */
 export interface Relay {
   readonly node: NodeId;
   readonly sequence: number;
@@ -152,7 +153,8 @@ export interface GossipState {
   readonly lastProbed: NodeId;
   readonly lastProbedLost: NodeId;
   /**
-   * The round-robin cursor for old updates: the last node whose update was piggybacked regardless of its age.
+   * The last node whose update was added to a message although it is no longer recent. Such old updates are
+   * sent in round-robin order, which continues after this node.
    */
   readonly lastRotated: NodeId;
 }
@@ -163,7 +165,10 @@ export interface GossipContext {
   readonly self: Contact;
   readonly discovery: DiscoverySettings;
   readonly settings: GossipSettings;
-  /** The members in the log. Those without an entry are probed like seeds, as no other node may mention them again. */
+  /**
+   * The members of this node's Raft configuration. A member without an entry in the gossip table is probed
+   * like a seed, because no other node may ever mention it again.
+   */
   readonly members: readonly { readonly id: NodeId }[];
   readonly now: Micros;
 }

@@ -73,7 +73,10 @@ export function forgetDead(state: GossipState, context: GossipContext, out: Goss
   return entries.length === state.entries.length ? state : withEntries(state, state.own, entries);
 }
 
-/** Adds a node that discovery has contacted directly. An existing entry is left for the node to refute. */
+/**
+ * Adds a node that discovery has contacted directly to the gossip table. If the table already has an entry
+ * for it, the entry stays unchanged, because only the node itself may refute it.
+ */
 export function onIntroduction(
   state: GossipState,
   contact: Contact,
@@ -157,11 +160,17 @@ function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value < Number.MAX_SAFE_INTEGER;
 }
 
-/** Max recent updates per message. */
+/** The maximum number of recent gossip updates that one message carries. */
 const RECENT_UPDATES_MAX = 6;
-/** Max older updates per message, round-robin, so that a node that missed an update eventually learns of all nodes. */
+/**
+ * The maximum number of old gossip updates that one message carries. They are sent in round-robin order, so
+ * that a node that missed an update eventually learns of all nodes.
+ */
 const OLD_UPDATES_MAX = 2;
-/** Retransmit multiplier: an update is recent until sent this many times per digit of the cluster size. */
+/**
+ * How often a gossip update is sent before it stops counting as recent, per decimal digit of the cluster
+ * size.
+ */
 const RETRANSMIT_MULTIPLIER = 4;
 
 /**

@@ -12,8 +12,8 @@ function acquainted(count: number, seed = 1): GossipNetwork {
   return new GossipNetwork(count, [0], seed).startAll().advance(30 * SECOND);
 }
 
-describe('gossip (S0.2): nodes and their addresses', () => {
-  it('spreads from a single seed to all nodes, and suspects none while the network is as documented', () => {
+describe('gossip (S0.2)', () => {
+  it('spread from a single seed to all nodes, and no node is suspected with the documented message delays', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 12 }), fc.integer(), (count, seed) => {
         const network = acquainted(count, seed).advance(2 * MINUTE);
@@ -24,7 +24,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     );
   });
 
-  it('converges on all nodes soon after the faults have ended', () => {
+  it('become known to all nodes soon after the faults have ended', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 7 }), fc.integer(), fc.nat(12), (count, seed, faults) => {
         const network = acquainted(count, seed);
@@ -69,7 +69,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     expect(first('dead')).toBeLessThan(Infinity);
   });
 
-  it('probes through others before it suspects a node', () => {
+  it('probes an unresponsive node indirectly through other nodes before suspecting it', () => {
     const network = acquainted(4);
     network.isLinkUp = (from, to) => !(from === 1 && to === 2) && !(from === 2 && to === 1);
     network.advance(2 * MINUTE);
@@ -100,7 +100,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     ['as new and worse', { refutation: 3, standing: 'suspect' }, true],
     ['newer', { refutation: 4, standing: 'dead' }, true],
   ] as const)(
-    'prefers the newer of two updates, and then the worse state: an update that is %s',
+    'prefers the newer of two updates about a node, and then the worse state (case: %s)',
     (_, part, isBelieved) => {
       const network = acquainted(3);
       const update = { ...network.node(2).self, standing: 'alive', refutation: 3 } as const;
@@ -178,7 +178,7 @@ describe('gossip (S0.2): nodes and their addresses', () => {
     ]);
   });
 
-  it('forgets the dead after a while, but never a seed', () => {
+  it('forgets dead nodes after a while, but never a seed', () => {
     const network = acquainted(4)
       .crash(0)
       .crash(2)

@@ -18,7 +18,10 @@ import {
   setSwimState,
 } from './gossip-updates.ts';
 
-/** Every nth probe goes to a lost node: a dead one, or a seed or member without an entry. */
+/**
+ * The period, in probes, at which gossip probes a lost node instead of a live one. A lost node is a dead one,
+ * or a seed or member that has no entry in the gossip table.
+ */
 const LOST_EVERY = 5;
 
 /**
@@ -148,7 +151,10 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   return send('gossip-ping', next, target, sequence, null, context, out);
 }
 
-/** The next node, round-robin, among the dead ones and the seeds and members without an entry. */
+/**
+ * Returns the next lost node to probe, in round-robin order, or null if there is none. A lost node is a dead
+ * one, or a seed or member that has no entry in the gossip table.
+ */
 function lostNode(state: GossipState, context: GossipContext): NodeId | null {
   const lost: NodeId[] = [];
   for (const { update } of state.entries) if (update.standing === 'dead') lost.push(update.node);

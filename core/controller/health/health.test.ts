@@ -37,7 +37,7 @@ function jsonOf({ body }: HttpResponse): string {
 const LEADER = '/health-checks/controller/raft';
 
 describe('the leader endpoint (S3.1)', () => {
-  it('answers 200 on the leader and 429 on all other nodes, always with the body', () => {
+  it('responds with 200 on the leader and 429 on all other nodes, in both cases with the health check body', () => {
     expect(forwardId(soleVoter(true), 'GET', LEADER)).toMatchObject({
       status: 200,
       body: { raft: { isLeader: true } },
@@ -117,19 +117,19 @@ describe('the health checks (S3.2)', () => {
     }
   });
 
-  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'get'])('answer %s as GET', (method) => {
+  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'get'])('treat the HTTP method %s like GET', (method) => {
     for (const path of [LEADER, '/health-checks']) {
       expect(forwardId(soleVoter(false), method, path)).toEqual(forwardId(soleVoter(false), 'GET', path));
     }
   });
 
-  it('answer HEAD as GET, without the body', () => {
+  it('treat HEAD like GET, but omit the body', () => {
     expect(forwardId(soleVoter(true), 'HEAD', LEADER)).toMatchObject({ status: 200, body: null });
     expect(forwardId(soleVoter(false), 'HEAD', LEADER)).toMatchObject({ status: 429, body: null });
   });
 
   it.each(['/health-checks/', '/health-checks/controller', '/health-checks-of-mine'])(
-    'are served at every path that starts with %j',
+    'are served at any path that starts with /health-checks, such as %j',
     (target) => {
       expect(forwardId(soleVoter(false), 'GET', target)).toEqual(
         forwardId(soleVoter(false), 'GET', '/health-checks'),
@@ -138,7 +138,7 @@ describe('the health checks (S3.2)', () => {
   );
 
   it.each(['/', '/health-check', '/HEALTH-CHECKS', '/v1/health-checks', '/raft-checks/', ''])(
-    'return 404 at %j, for any method',
+    'return 404 for any method at the unknown path %j',
     (target) => {
       for (const method of ['GET', 'POST']) {
         expect(forwardId(soleVoter(true), method, target)).toMatchObject({
@@ -150,7 +150,7 @@ describe('the health checks (S3.2)', () => {
     },
   );
 
-  it("echo the request's tag in the response", () => {
+  it('echo the number with which the client tagged its request', () => {
     expect(forwardId(soleVoter(true), 'GET', '/nowhere').tag).toBe(7);
   });
 });
@@ -175,10 +175,13 @@ describe('the individual Raft checks (S3.5)', () => {
     ]);
   });
 
-  it.each(['POST', 'PUT', 'get'])('do not allow %s: 405 with Allow', (method) => {
-    expect(forwardId(soleVoter(true), method, '/raft-checks')).toMatchObject({
-      status: 405,
-      allow: 'GET, HEAD',
-    });
-  });
+  it.each(['POST', 'PUT', 'get'])(
+    'reject the HTTP method %s with status 405 and an Allow header',
+    (method) => {
+      expect(forwardId(soleVoter(true), method, '/raft-checks')).toMatchObject({
+        status: 405,
+        allow: 'GET, HEAD',
+      });
+    },
+  );
 });

@@ -40,7 +40,11 @@ function find(leading: LeaderJoinState, node: NodeId, ticket: number): UnboundMe
   return leading.unbound.find((each) => each.node === node && each.ticket === ticket);
 }
 
-/** Runs or retries the member's next step: remove it, record its binding, or send `join-bind`. */
+/**
+ * Runs or retries the leader's next action for a committed member that is not recorded as bound, that is, as
+ * having persisted the cluster id and started Raft. It removes the member if binding has failed, records the
+ * binding in the log if the node has confirmed it, and otherwise sends `join-bind`.
+ */
 function bindMember(unbound: UnboundMember, context: JoinContext, out: JoinOutbox): void {
   const { node, ticket, address, failure } = unbound;
   if (failure !== null) {
@@ -62,12 +66,18 @@ function bindMember(unbound: UnboundMember, context: JoinContext, out: JoinOutbo
   });
 }
 
-/** Whether this incarnation is in the latest configuration and may still be unbound. */
+/**
+ * Returns whether this member is in the latest configuration, and its node is not yet known to be bound (to
+ * have persisted the cluster id and started Raft).
+ */
 function canBind({ node, ticket }: UnboundMember, context: JoinContext): boolean {
   return context.active.some((each) => each.id === node && each.incarnation === ticket && !isBound(each));
 }
 
-/** Handles `join-bound`. A late one still counts while the member is in the configuration. */
+/**
+ * Handles `join-bound`, with which a joining node confirms that it has persisted the cluster id and started
+ * Raft. A late confirmation still counts while the member is in the configuration.
+ */
 export function onBound(
   leading: LeaderJoinState,
   from: NodeId,
@@ -83,8 +93,8 @@ export function onBound(
 }
 
 /**
- * Handles `join-not-bound`, with which a node reports that it will never bind with this ticket. The leader
- * then removes the member.
+ * Handles `join-not-bound`, with which a joining node reports that it will never become the member that the
+ * leader has added for it. The leader then removes that member.
  */
 export function onNotBound(
   leading: LeaderJoinState,
@@ -144,7 +154,10 @@ function updateBinding(
   return { ...leading, unbound: leading.unbound.map((each) => (each === known ? next : each)) };
 }
 
-/** Handles the timeouts and retries of unbound members. */
+/**
+ * Retries or times out the leader's attempts to bind new members, that is, to make their nodes persist the
+ * cluster id and start Raft.
+ */
 export function checkBindingTimeouts(
   leading: LeaderJoinState,
   context: JoinContext,

@@ -1,10 +1,14 @@
 /**
- * The distance between consecutive tickets of one disk. It is greater than every incarnation that the
- * simulator assigns.
+ * The difference between two consecutive tickets of one disk. A ticket is the incarnation that a node gets as
+ * a member when it joins: its disk's incarnation plus a multiple of this number, which exceeds every disk
+ * incarnation.
  */
 const STRIDE = 2 ** 40;
 
-/** The largest serial for which a ticket is a safe integer. */
+/**
+ * The maximum number of join reservations that one disk can grant. Beyond it, the resulting member
+ * incarnations (tickets) would not be safe integers.
+ */
 const MAX_SERIAL = 2 ** 13 - 1;
 
 /**
@@ -31,7 +35,10 @@ export function isInitialIncarnation(incarnation: number): boolean {
   return incarnation < STRIDE;
 }
 
-/** Whether a disk that has issued `serial` tickets can issue another. */
+/**
+ * Returns whether a disk that has granted `serial` join reservations can grant another one, each of which
+ * needs a unique member incarnation (ticket).
+ */
 export function hasTicket(serial: number): boolean {
   return serial < MAX_SERIAL;
 }

@@ -10,8 +10,8 @@ type CheckResult =
   | { readonly kind: 'refused'; readonly refusal: JoinRefusal };
 
 /**
- * Validates a joining node's response to one layer of checks (requirements S2.1 to S2.3), using only that
- * layer's data.
+ * Validates a joining node's response to one of the leader's three checks (layers): network, state or
+ * consistency (requirements S2.1 to S2.3). It uses only the data of that layer.
  */
 export function validateLayer(
   checkData: JoinCheckData,

@@ -19,25 +19,43 @@ export type JoinLayer = 'network' | 'state' | 'consistency';
 
 /** The response of a target (the joining node) to one layer of validation. */
 export type JoinCheckData =
-  /** The target is reachable; `api` is whether its API is too. */
+  /**
+   * The joining node's response to the network check, which shows that its Raft port is reachable. `api` is
+   * whether its API responds too.
+   */
   | { readonly layer: 'network'; readonly api: boolean }
-  /** The target's cluster id, 0 for none, and its incarnation as a member. */
+  /**
+   * The joining node's response to the state check: its cluster id (0 for none), and its incarnation as a
+   * member.
+   */
   | { readonly layer: 'state'; readonly cluster: ClusterId; readonly incarnation: number }
   | {
       readonly layer: 'consistency';
       readonly address: string;
       readonly version: string;
       readonly deployment: string;
-      /** The target takes part in an undecided bootstrap, which may give it a cluster of its own. */
+      /**
+       * Whether the joining node takes part in an undecided bootstrap, which may give it a cluster of its
+       * own.
+       */
       readonly founding: boolean;
-      /** A cluster that the target knows of; 0 for none. */
+      /**
+       * The id of a cluster that the joining node knows of through discovery or gossip, or 0 if it knows of
+       * none.
+       */
       readonly clusterInView: ClusterId;
     };
 
-/** Why a target refuses a reservation. */
+/**
+ * The reason why a joining node refuses to be reserved, that is, to promise that it will join only this
+ * cluster.
+ */
 export type ReservationRefusal = 'initialised' | 'founding' | 'reserved' | 'exhausted';
 
-/** Why a target is not bound, and never will be with that ticket. */
+/**
+ * The reason why a joining node will never become the member that the leader has added for it: it has
+ * committed itself `elsewhere`, or its reservation has `expired`.
+ */
 export type BindingRefusal = 'elsewhere' | 'expired';
 
 /**
@@ -97,8 +115,9 @@ export type JoinMessage =
     }
   | { readonly kind: 'join-release'; readonly cluster: ClusterId; readonly ticket: number }
   /**
-   * The entry that adds the ticket's member is committed at or before `index`; `members` are the nodes to query about
-   * its membership later.
+   * Tells the joining node to persist the cluster id and start Raft as the member with incarnation `ticket`,
+   * whose addition is committed at or before `index`. `members` are the nodes that it can later query about
+   * its membership.
    */
   | {
       readonly kind: 'join-bind';
@@ -120,21 +139,27 @@ export type JoinMessage =
       readonly why: BindingRefusal;
       readonly disk: number;
     }
-  /** Queries whether the ticket's member, added at or before `index`, is still a member. */
+  /**
+   * Queries whether the sender, which was added with incarnation `ticket` at or before `index`, is still a
+   * member.
+   */
   | {
       readonly kind: 'join-standing';
       readonly cluster: ClusterId;
       readonly ticket: number;
       readonly index: number;
     }
-  /** Notifies a node that its member's removal is committed. */
+  /** Notifies a node that its removal from the cluster is committed. */
   | { readonly kind: 'join-removed'; readonly cluster: ClusterId; readonly ticket: number };
 
 /** A node's promise to join one cluster, with the ticket (member incarnation) that it will have there. */
 export interface Reservation {
   readonly cluster: ClusterId;
   readonly ticket: number;
-  /** The join that holds the reservation; a later join of the same cluster supersedes it. */
+  /**
+   * The id of the join for which the node is reserved. A later join by the same cluster replaces the
+   * reservation.
+   */
   readonly join: number;
   /** The local time at which the reservation expires. */
   readonly expiresAt: Micros;
@@ -144,7 +169,10 @@ export interface Reservation {
 export interface JoinDurable {
   /** The incarnation of the disk, assigned when it was empty. */
   readonly incarnation: number;
-  /** How many reservations this disk has granted. */
+  /**
+   * The number of join reservations that this disk has granted. It makes the member incarnation of each
+   * reservation unique.
+   */
   readonly serial: number;
   readonly reservation: Reservation | null;
   /** The cluster that this node joined; 0 for none. */
@@ -176,7 +204,7 @@ export function makeJoinDurable(
   return { incarnation, serial, reservation, cluster: 0, ticket: 0, index: 0, contacts: [], voted: false };
 }
 
-/** Why a node was not joined (property `join-validation`, bounded). */
+/** The error code with which a join request is refused. */
 export type JoinRefusalCode =
   | 'UNREACHABLE'
   | 'ALREADY_INITIALIZED'
@@ -233,8 +261,9 @@ export interface JoinResponse {
 }
 
 /**
- * The result of a join request. `joined` means that the node is a bound member and that the responding node
- * lists it. `repeated` is set if it was a member already, so that nothing has changed.
+ * The result of a join request. `joined` means that the node is a member, has persisted the cluster id, and
+ * is listed by the responding controller. `repeated` is set if it was a member already, so that nothing has
+ * changed.
  */
 export type JoinOutcome =
   | { readonly kind: 'joined'; readonly index: number; readonly repeated: boolean }
@@ -245,7 +274,10 @@ export type JoinStep = JoinLayer | 'reservation' | 'entry' | 'binding';
 
 /** Events that joins log. */
 export type JoinNote =
-  /** A step of a join, at the leader (requirement S2.6). `remedy` is empty for a step that passed. */
+  /**
+   * The leader's audit record of one step of a join: whether the step passed, and what the leader found
+   * (requirement S2.6). `remedy` is a hint for the fix, and is empty if the step passed.
+   */
   | {
       readonly kind: 'join-audit';
       readonly cluster: ClusterId;
@@ -257,8 +289,8 @@ export type JoinNote =
       readonly remedy: string;
     }
   /**
-   * The result of a join, at the leader, or at the forwarding node if it received none; `join` is -1 for a join that
-   * never started.
+   * The result of a join. The leader logs it, or the forwarding node does if no leader responded. `join` is
+   * the join's id, or -1 if the request was refused before a join started.
    */
   | {
       readonly kind: 'join-ended';
@@ -276,14 +308,20 @@ export type JoinNote =
       readonly ticket: number;
       readonly event: 'granted' | 'superseded' | 'released' | 'expired';
     }
-  /** Logged by the joining node when it is bound to a cluster or unbound from it. */
+  /**
+   * Logged by the joining node when it persists a cluster's id and starts Raft (binds), or discards them
+   * again.
+   */
   | {
       readonly kind: 'join-binding';
       readonly cluster: ClusterId;
       readonly ticket: number;
       readonly event: 'bound' | 'unbound';
     }
-  /** Logged by the leader when the member with this ticket cannot be bound, and is being removed. */
+  /**
+   * Logged by the leader when it removes a new member again because its node did not confirm the join.
+   * `ticket` is the member's incarnation.
+   */
   | {
       readonly kind: 'join-given-up';
       readonly cluster: ClusterId;
@@ -298,19 +336,31 @@ export interface JoinSettings {
   readonly timeout: Micros;
   /** Interval between retransmissions. */
   readonly retryInterval: Micros;
-  /** Timeout of each step up to and including the configuration entry. */
+  /** The timeout of each step of a join, from the network check to the commit of the configuration entry. */
   readonly stepTimeout: Micros;
-  /** The time after which a committed member that is still not bound is removed again. */
+  /**
+   * The time that a newly committed member has to confirm that it has persisted the cluster id and started
+   * Raft. After that, the leader removes it again.
+   */
   readonly bindTimeout: Micros;
-  /** Lifetime of a reservation on the target's clock; must exceed all steps together, or joins fail needlessly. */
+  /**
+   * How long a joining node stays reserved for one cluster, by its own clock. It must exceed the remaining
+   * steps of the join, or joins fail needlessly.
+   */
   readonly reservationTime: Micros;
-  /** Interval at which a bound node without a leader queries whether it is still a member. */
+  /**
+   * The interval at which a node that has joined a cluster but knows no leader queries whether it is still a
+   * member.
+   */
   readonly standingInterval: Micros;
   /** Returns the canonical form of an address; null if it is malformed. */
   readonly parseAddress: (text: string) => string | null;
 }
 
-/** Default timeouts, OpenZiti's where it has them: 5 s per dial, 15 s in all. */
+/**
+ * The default timeouts of joins. They are OpenZiti's where it has an equivalent: 5 s per connection attempt,
+ * and 15 s in total.
+ */
 export const DEFAULT_JOIN_TIMES: Omit<JoinSettings, 'parseAddress'> = {
   timeout: 30_000_000,
   retryInterval: 500_000,
@@ -383,7 +433,10 @@ export function isBound(member: MemberView): boolean {
   return member.recorded || member.suffrage === 'voter' || isInitialIncarnation(member.incarnation);
 }
 
-/** The log record that a member's node is bound. */
+/**
+ * The data of a log entry which records that a new member's node is bound: it has persisted the cluster id
+ * and started Raft.
+ */
 export interface BoundRecord {
   readonly node: NodeId;
   readonly incarnation: number;
@@ -395,7 +448,10 @@ export interface JoinOutbox {
   send(to: NodeId, message: JoinMessage): void;
   /** Sets the timer for `onJoinTimer`, replacing the previous one. */
   joinAfter(delay: Micros): void;
-  /** Persists the join state; later effects are released only once it is durable. */
+  /**
+   * Persists the join state. Messages and other effects that are emitted afterwards happen only once the
+   * state is durable.
+   */
   saveJoining(joinDurable: JoinDurable): void;
   /** Atomically persists the join state with an empty Raft state of incarnation `ticket`, and starts Raft on it. */
   bind(cluster: ClusterId, ticket: number, joinDurable: JoinDurable): void;
@@ -403,8 +459,14 @@ export interface JoinOutbox {
   unbind(joinDurable: JoinDurable): void;
   respond(request: number, body: JoinResponse): void;
   note(observation: JoinNote): void;
-  /** Submits a membership change to Raft. `onChangeResponse` receives the result with the ticket. */
+  /**
+   * Submits a membership change to Raft. `onChangeResponse` receives the result together with `ticket`, the
+   * incarnation of the member concerned.
+   */
   requestChange(requester: 'joining', ticket: number, change: MembershipChange): void;
-  /** Proposes the record, so that later leaders know that the member is bound; retried until it is applied. */
+  /**
+   * Proposes a log entry which records that a new member has persisted the cluster id and started Raft, so
+   * that later leaders know it. The caller repeats the proposal until it is applied.
+   */
   recordBound(record: BoundRecord): void;
 }

@@ -50,7 +50,7 @@ describe('S2.5: interrupted joins', () => {
     expect(net.checker.requests.get(request)?.outcome?.kind).not.toBe('refused');
   });
 
-  it('a new leader finishes the join whose entry it finds committed', () => {
+  it('a new leader finishes a join whose configuration entry an earlier leader has committed', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
     const request = net.requestJoin(1, 3, 'learner');
@@ -66,7 +66,7 @@ describe('S2.5: interrupted joins', () => {
     expect(suffrageOf(net, 3)).toBe('learner');
   });
 
-  it('the outcome is unknown if the entry is in the log but is not committed in time', () => {
+  it("a join's outcome is unknown if its configuration entry is in the log but is not committed in time", () => {
     const net = oneCluster();
     const request = net.requestJoin(0, 3, 'learner');
     untilReserved(net);
@@ -118,7 +118,7 @@ describe('S2.5: interrupted joins', () => {
     expect(audit(net)).toEqual(['network refused: no answer', 'network refused: no answer']);
   });
 
-  it('a repeated join is neither refused nor restarted while its member waits to be bound', () => {
+  it('a repeated join request is neither refused nor restarted while the new member has not yet confirmed the join', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);
     const request = net.requestJoin(1, 3, 'learner');
@@ -142,7 +142,7 @@ describe('S2.5: interrupted joins', () => {
     expect(labelOf(outcomeOf(net, request))).toBe('repeated');
   });
 
-  it('a reservation that is granted too late is released at once', () => {
+  it('a reservation that a node grants after its join has ended is released at once', () => {
     const net = oneCluster();
     net.requestJoin(1, 3, 'learner');
     for (let round = 0; round < 3; round += 1) {
@@ -161,7 +161,7 @@ describe('S2.5: interrupted joins', () => {
     expect(net.node(3).durable?.reservation).toBeNull();
   });
 
-  it('an expired reservation does not bind its node, even before the node has noticed', () => {
+  it('a node does not join under an expired reservation, even before its expiry timer has fired', () => {
     const bind = (late: number): JoinNetwork => {
       const net = oneCluster();
       net.requestJoin(1, 3, 'learner');
@@ -181,7 +181,7 @@ describe('S2.5: interrupted joins', () => {
     ).toEqual(['expired']);
   });
 
-  it('a reservation is released only with its own ticket', () => {
+  it('a reservation is released only by a message that carries its own ticket (member incarnation)', () => {
     const net = oneCluster();
     net.requestJoin(1, 3, 'learner');
     untilReserved(net);
@@ -199,7 +199,7 @@ describe('S2.5: interrupted joins', () => {
     expect(net.node(3).durable?.reservation).toBeNull();
   });
 
-  it('a lost response is sent again', () => {
+  it('the response to a join request is sent again if it was lost', () => {
     const net = oneCluster();
     const request = net.requestJoin(1, 3, 'learner');
     untilReserved(net);
@@ -211,7 +211,7 @@ describe('S2.5: interrupted joins', () => {
     expect(net.checker.exercised.givenUp).toBe(0);
   });
 
-  it('the outcome is unknown for an unresponsive member, because the same request may have added it', () => {
+  it('a join of an unresponsive member has an unknown outcome, because the same request may have added that member', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     net.crash(3);
@@ -220,7 +220,7 @@ describe('S2.5: interrupted joins', () => {
     expect(outcome.kind === 'refused' && outcome.refusal.found).toContain('a member by its id and address');
   });
 
-  it('a member that may not yet know that a node was added does not report it as removed', () => {
+  it("a member whose log may not yet contain a node's addition does not report that node as removed", () => {
     const net = oneCluster();
     const cluster = 7001;
     net.flights.push({ from: 3, to: 1, message: { kind: 'join-standing', cluster, ticket: 9, index: 99 } });
@@ -231,7 +231,7 @@ describe('S2.5: interrupted joins', () => {
     expect(net.flights.map(({ message }) => message.kind)).toEqual(['join-removed']);
   });
 
-  it('a learner that is not bound in time is removed, and its node learns of the removal', () => {
+  it('a new learner that does not confirm its join in time is removed, and its node learns of the removal', () => {
     const net = oneCluster();
     net.requestJoin(1, 3, 'learner');
     untilReserved(net);

@@ -56,7 +56,10 @@ const NEXT_STEP: Readonly<Record<JoinLayer, JoinStep>> = {
   consistency: 'reservation',
 };
 
-/** Handles the target's response to a check. Responses for any other step are stale and ignored. */
+/**
+ * Handles the joining node's response to the leader's network, state or consistency check. A response that
+ * does not belong to the current step is ignored.
+ */
 export function onCheckResponse(
   leading: LeaderJoinState,
   from: NodeId,
@@ -89,7 +92,10 @@ export function onCheckResponse(
   }
 }
 
-/** Handles a granted reservation. Releases one that a delayed request obtained for a finished join. */
+/**
+ * Handles a joining node's confirmation that it is reserved for this cluster, and proceeds to the
+ * configuration entry. If the join has already ended, the reservation is released.
+ */
 export function onReserved(
   leading: LeaderJoinState,
   from: NodeId,
@@ -111,7 +117,7 @@ export function onReserved(
   return leading;
 }
 
-/** Handles a refused reservation. */
+/** Handles a joining node's refusal to be reserved for this cluster, by refusing the join. */
 export function onNotReserved(
   leading: LeaderJoinState,
   from: NodeId,
@@ -175,7 +181,10 @@ export type RaftRefusal =
   | 'INVALID_CHANGE'
   | 'INCARNATION_REMOVED';
 
-/** Handles Raft's response to the change with this ticket. The commit is detected from the configuration instead. */
+/**
+ * Handles Raft's response to the membership change that adds the joining node with incarnation `ticket`. Only
+ * refusals matter here, because success is detected from the committed configuration.
+ */
 export function onEntryResponse(
   leading: LeaderJoinState,
   ticket: number,
@@ -238,8 +247,8 @@ function timeoutRefusalOf({ step, proposed }: JoinJob): JoinRefusal {
 }
 
 /**
- * Advances or finishes the leader's join after a change of the committed configuration or of the bound
- * records.
+ * Advances or finishes the leader's current join after the committed configuration has changed, or the log
+ * has recorded that a new member has started Raft.
  */
 export function advanceJob(
   leading: LeaderJoinState,
@@ -286,8 +295,9 @@ export function advanceJob(
 export type SendOutcome = (requester: Requester, outcome: JoinOutcome) => void;
 
 /**
- * Ends the job with a refusal; with `TIMEOUT` the outcome is unknown. Releases a reservation whose entry was never
- * proposed.
+ * Ends the leader's current join with a refusal, and releases the joining node's reservation. With the code
+ * `TIMEOUT`, the outcome is unknown and the reservation stays, because the configuration entry may still be
+ * committed.
  */
 function refuseJob(
   leading: LeaderJoinState,
@@ -354,7 +364,9 @@ export function respondToRequesters(
   return { ...leading, responses };
 }
 
-/** The audit record of the job's current step (requirement S2.6). */
+/**
+ * Builds the log event that records the outcome of the current step of the leader's join (requirement S2.6).
+ */
 function auditNote(
   context: JoinContext,
   job: JoinJob,

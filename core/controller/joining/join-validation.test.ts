@@ -12,7 +12,7 @@ import {
 import { replicateAll } from './testing/schedule.ts';
 import { addressOf } from './testing/test-context.ts';
 
-describe('S2.1 to S2.4: the layers of validation, in their order', () => {
+describe('S2.1 to S2.4: the network, state and consistency checks of a join', () => {
   it('logs an audit record for every step of a successful join', () => {
     const net = oneCluster();
     expect(labelOf(join(net, 1, 3))).toBe('joined');
@@ -74,7 +74,7 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     });
   }
 
-  it('S2.3: refuses an address that a member has', () => {
+  it('S2.3: refuses a node whose address already belongs to a member', () => {
     const net = oneCluster();
     net.node(3).traits = { address: addressOf(1) };
     expect(labelOf(join(net, 1, 3, 'voter', addressOf(1)))).toBe('TOPOLOGY_CONFLICT');
@@ -107,7 +107,7 @@ describe('OpenZiti #2922: a malformed address', () => {
 });
 
 describe('S2.5: a repeated join request', () => {
-  it('succeeds and changes nothing if id, incarnation, address and suffrage are the same', () => {
+  it('succeeds and changes nothing if id, incarnation, address and suffrage equal those of the existing member', () => {
     const net = oneCluster();
     join(net, 1, 3, 'learner');
     const before = net.cluster(0).committed.length;

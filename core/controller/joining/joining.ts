@@ -52,8 +52,8 @@ import type { JoinTarget } from './target.ts';
 import { onJoinRequestAtLeader } from './start-join.ts';
 
 /**
- * Starts the join component. If the join state is bound but the matching Raft state is missing, binds the
- * node again.
+ * Starts the join component. If the disk records that this node has joined a cluster but lacks the matching
+ * Raft state, that state is created again.
  */
 export function startJoining(disk: JoinDurable | null, context: JoinContext, out: JoinOutbox): JoiningState {
   const durable = disk ?? blankJoinDurable(context.startIncarnation);
@@ -94,7 +94,8 @@ export function onJoinTimer(state: JoiningState, context: JoinContext, out: Join
 }
 
 /**
- * Called when the leader, role, term, configuration or bound records change, or the leader first commits in its term.
+ * Lets the join component react to a change of the leader, role, term or configuration, to a new record that
+ * a member has started Raft, or to the leader's first commit in its term.
  */
 export function onJoinContextChanged(
   state: JoiningState,
@@ -199,7 +200,7 @@ function onForwardedRequest(
   );
 }
 
-/** Handles a target's response, at the leader. */
+/** Handles, at the leader, a response from the node that is being joined. */
 function onTargetResponse(
   leading: LeaderJoinState,
   from: NodeId,
@@ -259,7 +260,10 @@ function withForwarding(state: JoiningState, forwarding: ForwardingState<JoinPar
     : makeState(forwarding, state.leading, state.target, state.wakeAt);
 }
 
-/** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
+/**
+ * Runs the join component's due retries and timeouts, and responds to the join requests that are complete.
+ * Then sets the timer for the next deadline.
+ */
 function runDueWork(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
   const { cluster, ticket } = state.target.durable;
   const own = context.removed ? onRemoved(state.target, cluster, ticket, out) : state.target;
@@ -342,7 +346,10 @@ function onRefused(
   return withoutRequest(forwarding, forwardId);
 }
 
-/** Logs a refusal that no leader has logged (requirement S2.6). */
+/**
+ * Logs the refusal of a join request that this node has refused itself, so that no leader has logged it
+ * (requirement S2.6).
+ */
 function noteRefused(node: NodeId, why: JoinRefusal, context: JoinContext, out: JoinOutbox): void {
   out.note(endNote(context, -1, node, { kind: 'refused', refusal: why }));
 }
@@ -370,7 +377,10 @@ function respondToDueRequests(
   });
 }
 
-/** A node's join state in its three roles: forwarder of requests, leader, and target. */
+/**
+ * A node's join state in its three roles: as the forwarder of join requests, as the leader that carries out
+ * joins, and as the target, the node that is being joined.
+ */
 export interface JoiningState {
   readonly forwarding: ForwardedJoins;
   readonly leading: LeaderJoinState;

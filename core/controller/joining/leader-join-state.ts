@@ -15,7 +15,10 @@ export interface JoinJob {
    */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** The member incarnation from the target's reservation; -1 before it is granted. */
+  /**
+   * The incarnation that the joining node will have as a member. The node issues it with its reservation; it
+   * is -1 until then.
+   */
   readonly ticket: number;
   /** Whether the configuration entry was submitted to Raft and not refused, so that it may be in the log. */
   readonly proposed: boolean;
@@ -25,10 +28,15 @@ export interface JoinJob {
 export interface UnboundMember {
   readonly node: NodeId;
   readonly ticket: number;
-  /** The local time at which the leader gives up on binding the member. */
+  /**
+   * The local time at which the leader stops waiting for the new member's confirmation, and removes it again.
+   */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** The node's address, once it has confirmed the binding; only the log record is missing then. */
+  /**
+   * The new member's address, or null until it has confirmed that it has started Raft. Once it is set, only
+   * the log record of that confirmation is missing.
+   */
   readonly address: string | null;
   /** Why the member is being removed; null if it is not. */
   readonly failure: BindingRefusal | 'late' | null;

@@ -110,7 +110,10 @@ function validateSelf(
   );
 }
 
-/** A member other than `node` that is still unbound, so that its join is in progress; -1 for none. */
+/**
+ * Returns a member other than `node` whose join is still in progress, because it has not confirmed that it
+ * has started Raft. Returns -1 if there is none.
+ */
 function otherInProgress(context: JoinContext, node: number): number {
   const other = context.active.find((member) => member.id !== node && !isBound(member));
   return other === undefined ? -1 : other.id;

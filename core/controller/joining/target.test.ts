@@ -21,15 +21,18 @@ function responsesOf(durable: JoinDurable, cluster: number): readonly unknown[] 
   return sent;
 }
 
-it('reserves a node that is still blank', () => {
+it("a joining node that is still uninitialized grants the leader's reservation request", () => {
   expect(responsesOf(BLANK, 0)).toMatchObject([{ kind: 'join-reserved' }]);
 });
 
 it.each([
   ['founded a cluster', BLANK, 2],
   ['been bound to another cluster, and has not started Raft yet', { ...BLANK, cluster: 2 }, 0],
-])('refuses to reserve a node that has %s since its validation', (_, joinDurable, cluster) => {
-  expect(responsesOf(joinDurable, cluster)).toMatchObject([
-    { kind: 'join-not-reserved', why: 'initialised' },
-  ]);
-});
+])(
+  "a joining node refuses the leader's reservation request if it has %s since its validation",
+  (_, joinDurable, cluster) => {
+    expect(responsesOf(joinDurable, cluster)).toMatchObject([
+      { kind: 'join-not-reserved', why: 'initialised' },
+    ]);
+  },
+);

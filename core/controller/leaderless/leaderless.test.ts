@@ -55,7 +55,7 @@ class Watch {
 }
 
 describe('the leaderless monitor', () => {
-  it('does not warn at exactly the threshold, which must be exceeded (S4.2)', () => {
+  it('does not warn when the time without a leader equals the threshold exactly (S4.2)', () => {
     const watch = new Watch().missed();
     watch.stall(settings.warnAfter).missed();
     expect(watch.said).toEqual([]);
@@ -63,14 +63,14 @@ describe('the leaderless monitor', () => {
     expect(watch.said.map(({ level }) => level)).toEqual(['warning']);
   });
 
-  it('warns once per episode, strictly after the threshold (S4.2, S4.3)', () => {
+  it('warns once per period without a leader, strictly after the threshold (S4.2, S4.3)', () => {
     const watch = new Watch().missed().pass(10 * SECOND);
     expect(watch.said).toEqual([]);
     watch.pass(19 * SECOND);
     expect(watch.said).toEqual([{ level: 'warning', at: 10 * SECOND + 1, since: 0 }]);
   });
 
-  it('escalates to critical when the episode continues (S4.5)', () => {
+  it('escalates to a critical message if there is still no leader at the second threshold (S4.5)', () => {
     const watch = new Watch().missed().pass(120 * SECOND);
     expect(watch.said.map(({ level, at }) => [level, at])).toEqual([
       ['warning', 10 * SECOND + 1],
@@ -78,7 +78,7 @@ describe('the leaderless monitor', () => {
     ]);
   });
 
-  it('warns again in a new episode after a stable leader (S4.3)', () => {
+  it('warns again if it loses a leader that had become stable (S4.3)', () => {
     const watch = new Watch()
       .missed()
       .pass(11 * SECOND)
@@ -93,7 +93,7 @@ describe('the leaderless monitor', () => {
     ]);
   });
 
-  it('is not silenced by a leader that flaps (S4.5)', () => {
+  it('still warns if a leader repeatedly appears and disappears before it is stable (S4.5)', () => {
     const watch = new Watch().missed();
     for (let i = 0; i < 5; i += 1)
       watch
@@ -104,7 +104,7 @@ describe('the leaderless monitor', () => {
     expect(watch.said).toEqual([{ level: 'warning', at: 10 * SECOND + 1, since: 0 }]);
   });
 
-  it('never warns while a leader is known, however long the stability period is', () => {
+  it('never warns while a leader is known, however long that leader takes to count as stable', () => {
     const watch = new Watch()
       .missed()
       .pass(8 * SECOND)
@@ -115,7 +115,7 @@ describe('the leaderless monitor', () => {
     expect(watch.said.map(({ at }) => at)).toEqual([12 * SECOND]);
   });
 
-  it('does not restart the stability period when one leader directly follows another', () => {
+  it('does not restart the wait for a stable leader when one leader directly follows another', () => {
     const watch = new Watch()
       .missed()
       .pass(11 * SECOND)
@@ -126,7 +126,7 @@ describe('the leaderless monitor', () => {
     expect(watch.episodes).toEqual([{ since: 0, length: 11 * SECOND, level: 'warning' }]);
   });
 
-  it('ends the episode for a leader that was stable while the timer was delayed by a pause', () => {
+  it('ends a leaderless period if the leader became stable while a pause delayed the timer', () => {
     const watch = new Watch()
       .missed()
       .pass(11 * SECOND)
@@ -139,7 +139,7 @@ describe('the leaderless monitor', () => {
     expect(watch.episodes).toHaveLength(1);
   });
 
-  it('remembers the last sixteen episodes', () => {
+  it('remembers the last sixteen leaderless periods', () => {
     const watch = new Watch();
     for (let i = 0; i < 18; i += 1)
       watch

@@ -37,7 +37,7 @@ describe('the leaderless warning (S4.2)', () => {
     );
   });
 
-  it('is logged as CRITICAL at the second level (S4.5)', () => {
+  it('is logged as CRITICAL after the second, longer threshold (S4.5)', () => {
     expect(printLogLine(leaderlessLine('critical', 300_000_001), 300_000_001)).toBe(
       '[ 300.000] CRITICAL raft: {timeSinceLeader=[5m0.000001s]} cluster running without leader for longer than configured threshold',
     );

@@ -27,7 +27,7 @@ export interface ControllerContext {
   readonly settings: ControllerSettings;
   readonly raft: RaftState<Replicated>;
   readonly status: StatusState;
-  /** The incarnation of this process start. */
+  /** A number that identifies this start of the process, and differs after each restart. */
   readonly startIncarnation: number;
   readonly now: Micros;
 }

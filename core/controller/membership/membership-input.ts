@@ -245,8 +245,8 @@ export function routeRaftResponse(
 }
 
 /**
- * Maps Raft's response for joining, which only adds members: refusals that cannot occur for additions count as an
- * unknown outcome.
+ * Converts Raft's response to a membership change into the join component's type, or returns null for any
+ * other response. Refusal reasons that cannot occur when a member is added become `UNKNOWN_OUTCOME`.
  */
 function changeResponseOf(response: RaftChangeResponse): ChangeResponse | null {
   if (response.kind !== 'refused') return response.kind === 'changed' ? response : null;
@@ -267,8 +267,8 @@ function changeResponseOf(response: RaftChangeResponse): ChangeResponse | null {
 }
 
 /**
- * Notifies the membership components that Raft's state has changed, for example its leader, term,
- * configuration or bound records.
+ * Notifies the membership components that Raft's state has changed, for example its leader, term or
+ * configuration, or the log's records of which members have completed their joins.
  */
 export function onRaftChanged(
   state: MembershipState,

@@ -6,7 +6,7 @@ import type { ForwardingContext, ForwardingSettings, Redirect } from '../forward
 export type OperatorVerb =
   /** Removes a member; also succeeds if the node is not a member. */
   | { readonly verb: 'remove'; readonly node: NodeId }
-  /** Transfers leadership to this voter, or with null to the one with the longest log. */
+  /** Transfers leadership to the given voter, or, if that is null, to the voter with the longest log. */
   | { readonly verb: 'transfer-leadership'; readonly to: NodeId | null }
   /** Promotes a learner or demotes a voter, without removing the member. */
   | { readonly verb: 'set-suffrage'; readonly node: NodeId; readonly suffrage: 'voter' | 'learner' };
@@ -63,12 +63,18 @@ export type OperateMessage =
       readonly kind: 'operate-ask';
       readonly ask: number;
       readonly term: number;
-      /** The first leader that was sent the request: if another node leads now, leadership has already moved. */
+      /**
+       * The first leader to which the request was sent. If another node leads now, a requested leadership
+       * transfer has already happened and is not repeated.
+       */
       readonly firstLeader: NodeId;
       readonly wish: OperatorVerb;
     }
   | ({ readonly kind: 'operate-redirect' } & Redirect)
-  /** The request has succeeded, as of the configuration at `index`. */
+  /**
+   * The operator's request has succeeded. `index` is the log index of a committed configuration that shows
+   * the result.
+   */
   | {
       readonly kind: 'operate-done';
       readonly ask: number;
@@ -147,8 +153,14 @@ export interface OperateOutbox {
   operateAfter(delay: Micros): void;
   respond(request: number, body: OperateResponse): void;
   note(observation: OperateNote): void;
-  /** Submits a membership change to Raft. `onRaftResponse` receives the result with the token. */
+  /**
+   * Submits a membership change to Raft. `onRaftResponse` receives the result together with `token`, which
+   * identifies the request.
+   */
   requestChange(requester: 'operating', token: number, change: MembershipChange): void;
-  /** Submits a leadership transfer to Raft. `onRaftResponse` receives the result with the token. */
+  /**
+   * Submits a leadership transfer to Raft. `onRaftResponse` receives the result together with `token`, which
+   * identifies the request.
+   */
   requestTransfer(requester: 'operating', token: number, target: NodeId | null): void;
 }

@@ -197,7 +197,7 @@ describe('operator requests', () => {
     });
   });
 
-  it('remove works for any member including the leader, and repeating it is a no-op', () => {
+  it('a removal works for any member including the leader, and repeating it changes nothing', () => {
     const net = settled();
     expect(net.leader()?.id).toBe(0);
     expect(operate(net, 1, { verb: 'remove', node: 0 })).toMatchObject({ kind: 'done', unchanged: false });

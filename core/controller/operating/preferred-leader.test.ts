@@ -50,7 +50,7 @@ class Leader {
 }
 
 describe("a preferred leader (OpenZiti's default delay is 10 s)", () => {
-  it('receives leadership after the delay, not before', () => {
+  it('receives leadership from another leader after the delay, and not before', () => {
     const leader = new Leader();
     leader.look();
     leader.advance(10 * second - 1);
@@ -75,7 +75,7 @@ describe("a preferred leader (OpenZiti's default delay is 10 s)", () => {
     expect(leader.handedOver).toHaveLength(1);
   });
 
-  it('keeps leadership, and receives none from a leader without a lease', () => {
+  it('never gives leadership away, and does not receive it from a leader without a lease', () => {
     const leader = new Leader();
     leader.isPreferred = true;
     leader.look();

@@ -37,7 +37,10 @@ export interface PreferredState {
   readonly candidate: NodeId;
   /** The local time since which the candidate has been eligible without interruption. */
   readonly since: Micros;
-  /** Backoff multiplier of the delay, doubled by each consecutive attempt. */
+  /**
+   * The multiple of `preferredLeaderDelay` that the leader waits before its next transfer attempt. It starts
+   * at 1, and each attempt doubles it.
+   */
   readonly backoff: number;
   /** Local time of the last attempt; -1 before the first. */
   readonly attemptedAt: Micros;
@@ -90,8 +93,8 @@ export function preferredDue(
 }
 
 /**
- * The current candidate while it is eligible, so that two do not alternate; else the eligible voter with the lowest
- * id.
+ * Returns the preferred voter that should receive leadership, or -1 if none is online and caught up. The
+ * current candidate is kept while it qualifies, so that two do not alternate. Otherwise, the lowest id wins.
  */
 function chooseCandidate(state: PreferredState, context: PreferredContext): NodeId {
   let first = -1;

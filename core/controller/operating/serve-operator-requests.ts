@@ -22,7 +22,10 @@ interface ActiveOperation {
   readonly retryAt: Micros;
   /** Whether the request was submitted to Raft, which has not responded yet. */
   readonly waiting: boolean;
-  /** Whether the request has already changed the configuration, for example by making a learner staging. */
+  /**
+   * Whether the request has already changed the configuration, for example by starting a learner's catch-up
+   * before its promotion.
+   */
   readonly hasChangedConfiguration: boolean;
   /** Whether Raft last refused the request because a required voter lags or does not respond. */
   readonly lacksVoters: boolean;
@@ -288,7 +291,10 @@ export function nextOperationDeadline(serving: LeaderOperations): Micros {
   return due;
 }
 
-/** The state for the leader of `term`: requests of an earlier term are dropped, as the requesters retry them. */
+/**
+ * Returns the leader's state of operator requests for `term`. Requests from an earlier term are dropped,
+ * because their senders retry them.
+ */
 export function operationsForTerm(term: number, before: LeaderOperations): LeaderOperations {
   if (before.term === term) return before;
   return { term, count: before.count, operations: [], responses: before.responses };

@@ -18,13 +18,13 @@ type StatusRecords = readonly (StatusRecord | undefined)[];
 
 /** Why a status was changed. */
 export type StatusCause =
-  /** The leader's own evidence changed. */
+  /** The leader has observed the controller going online or offline. */
   | 'observed'
-  /** A new leader found that the record differs from its evidence. */
+  /** A newly elected leader has found that the replicated status differs from its own observation. */
   | 'elected'
-  /** Another controller sent a sync request. */
+  /** Another controller has reported that the replicated status differs from its own observation. */
   | 'sync'
-  /** The periodic repair task found that the record differs from the evidence. */
+  /** The periodic repair task has found that the replicated status differs from the observed one. */
   | 'repair';
 
 /** Command that changes one status record. */
@@ -34,11 +34,17 @@ export interface StatusCommand {
   readonly incarnation: number;
   readonly online: boolean;
   readonly cause: StatusCause;
-  /** Age of the leader's newest evidence of the controller, on the leader's clock; -1 for none. */
+  /**
+   * The age of the leader's newest proof that the controller is alive, in microseconds of the leader's clock,
+   * or -1 if it has none.
+   */
   readonly evidenceAge: Micros;
 }
 
-/** Audit record of a status change (requirement S1.4). It is replicated, so each change has exactly one. */
+/**
+ * The audit record of one change of a controller's replicated online status (requirement S1.4). It is part of
+ * the replicated state, so each change has exactly one.
+ */
 export interface StatusAudit {
   /** Sequence number of the change, from 1. */
   readonly number: number;
@@ -49,13 +55,15 @@ export interface StatusAudit {
   readonly evidenceAge: Micros;
 }
 
-/** A record's status as it appears in an audit record. */
+/** Returns the label with which an audit record shows the online status in a status record. */
 function statusLabel(record: StatusRecord | undefined): StatusAudit['before'] {
   if (record === undefined) return 'unknown';
   return record.online ? 'online' : 'offline';
 }
 
-/** How many audit records are kept; older ones are only counted. */
+/**
+ * The number of audit records of status changes that the replicated state keeps. Older ones are only counted.
+ */
 const AUDIT_LENGTH = 64;
 
 /** The replicated state of a cluster. */
@@ -63,11 +71,14 @@ export interface ReplicatedState {
   /** The data of the cluster's clients. */
   readonly store: KeyValueState;
   readonly status: StatusRecords;
-  /** The latest changes of `status`, oldest first. */
+  /** The audit records of the latest changes of the controllers' online statuses, oldest first. */
   readonly audit: readonly StatusAudit[];
   /** The total number of status changes so far, including those no longer in `audit`. */
   readonly audited: number;
-  /** By node id: members whose nodes are known to be bound, and at which address. */
+  /**
+   * By node id: the incarnation and address of each member that is known to have persisted the cluster id and
+   * started Raft.
+   */
   readonly bound: readonly (BoundMember | undefined)[];
 }
 
@@ -77,7 +88,10 @@ interface BoundMember {
   readonly address: string;
 }
 
-/** Command that records that a member's node is bound. Idempotent. */
+/**
+ * A command that records that a new member's node has persisted the cluster id and started Raft. It is
+ * idempotent.
+ */
 export interface BoundCommand {
   readonly kind: 'bound';
   readonly node: NodeId;
@@ -85,13 +99,13 @@ export interface BoundCommand {
   readonly address: string;
 }
 
-/** Whether the command changed the bound record. */
+/** The result of a {@link BoundCommand}: whether it changed the replicated state. */
 interface BoundResult {
   readonly kind: 'bound';
   readonly changed: boolean;
 }
 
-/** Whether the command changed the status. */
+/** The result of a {@link StatusCommand}: whether it changed the controller's replicated online status. */
 interface StatusResult {
   readonly kind: 'status';
   readonly changed: boolean;

@@ -175,7 +175,11 @@ function withLeaderUpdate(peer: PeerStatus, viewSentAt: Micros): PeerStatus {
   });
 }
 
-/** Selects the leader view to trust: that of the highest term, while its leader holds a lease and is reachable. */
+/**
+ * Returns the leader's report of online nodes that this controller should use after a message from `from`, or
+ * null for none. The report of the highest term wins. A report is dropped when its sender no longer holds a
+ * lease or is unreachable.
+ */
 function selectLeaderReport(
   status: StatusState,
   from: NodeId,

@@ -33,7 +33,7 @@ describe('reconciliation of the local and the replicated status', () => {
     expect(effects.sent).toMatchObject([{ to: 1, message: { kind: 'sync-request', nodes: [2] } }]);
   });
 
-  it('on a leader, proposes each difference and repeats the proposal until it is applied', () => {
+  it('on a leader, proposes a status change for each difference, and repeats it until it is applied', () => {
     const raft = leader(400 * MS);
     const { out, effects } = recordingOutbox();
     const seen = withView(statusWithProofs([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
@@ -81,7 +81,7 @@ describe('reconciliation of the local and the replicated status', () => {
     ]);
   });
 
-  it('informs the others at once when a leader finds a peer offline (the next heartbeat would be too late)', () => {
+  it('informs the other members at once when a leader finds a peer offline, without waiting for the next heartbeat', () => {
     const raft = leader(1200 * MS);
     const { out, effects } = recordingOutbox();
     const seen = withView(statusWithProofs([1, 2], 300 * MS, 100 * MS), at(450 * MS, raft));
@@ -103,7 +103,7 @@ describe('reconciliation of the local and the replicated status', () => {
     expect(effects.proposed).toContainEqual(expect.objectContaining({ node: 1, online: false }));
   });
 
-  it('on a leader, records the age of its newest proof, with -1 for no proof and 0 for itself (S1.4)', () => {
+  it('on a leader, records the age of its newest proof that a node is alive: -1 for none, and 0 for itself (S1.4)', () => {
     const early = leader(1900 * MS);
     const { out, effects } = recordingOutbox();
     const now = FIRST_TIMEOUT;

@@ -6,8 +6,9 @@ import { isDecided } from './status.ts';
 import type { StatusContext, StatusOutbox } from './status.ts';
 
 /**
- * Heartbeat intervals after which an unapplied change is proposed again: longer than a commit takes in the documented
- * network, and short enough for the record to be on time if a busy log refused the first proposal.
+ * The number of heartbeat intervals after which a leader proposes a status change again if it has not been
+ * applied. That is longer than a commit takes with delays of 50 to 200 ms, and short enough to meet the
+ * convergence bound if Raft refused the first proposal as busy.
  */
 const REPROPOSE_AFTER_BEATS = 4;
 
@@ -27,7 +28,10 @@ export function reconcile(
     : proposeDifferences(status, context, cause, out);
 }
 
-/** The audit cause after a leader has updated its view: `elected` for the first view of its term, else `observed`. */
+/**
+ * Returns the cause to record for the status changes that follow an update of the leader's view of online
+ * nodes: `elected` for the first view in its term, and otherwise `observed`.
+ */
 export function causeOf(before: StatusState, after: StatusState): StatusCause {
   return after.view !== null && before.view?.term !== after.view.term ? 'elected' : 'observed';
 }

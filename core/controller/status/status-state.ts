@@ -11,31 +11,44 @@ export interface StatusHeartbeat {
   /** The member incarnations of the sender and (`to`) of the receiver. */
   readonly incarnation: number;
   readonly to: number;
-  /** The sender's local time: only echoed by other nodes. */
+  /**
+   * The sender's local time when it sent the heartbeat. The receiver echoes it, and never compares it with
+   * its own clock.
+   */
   readonly sentAt: Micros;
   /** `sentAt` of the newest heartbeat that the sender has from the receiver; -1 for none. */
   readonly echo: Micros;
   /**
-   * `sentAt` of the heartbeat that arrived last, possibly out of order. Delays are measured with this one, because
-   * the newest is biased towards fast deliveries.
+   * The `sentAt` of the heartbeat that the sender received last from the receiver, which is not the newest if
+   * heartbeats were reordered. Delays are measured with this value, because `echo` is biased towards fast
+   * deliveries.
    */
   readonly latest: Micros;
-  /** Time since `latest` arrived; -1 if none has, or if it may have been queued while the sender was paused. */
+  /**
+   * The time between the arrival of the heartbeat that `latest` echoes and the sending of this one, which is
+   * not network delay. It is -1 if none has arrived, or if that heartbeat may have been queued while the
+   * sender was paused.
+   */
   readonly held: Micros;
   /** Whether the sender is preferred as leader. */
   readonly preferred: boolean;
-  /** The view of a leader with a lease; null from other nodes. */
+  /**
+   * The sender's view of which nodes are online if it is the leader and holds a lease, and otherwise null.
+   */
   readonly view: LeaderView | null;
 }
 
 /** Which nodes are online, as a leader with a lease sees it. */
 export interface LeaderView {
   readonly term: Term;
-  /** By node id; the leader itself included. */
+  /** By node id: whether the leader considers the node online. The leader itself is included. */
   readonly online: readonly (boolean | undefined)[];
 }
 
-/** Requests that the leader compare the records of some controllers with its own evidence (requirement S1.2). */
+/**
+ * A follower's request that the leader compare the replicated online status of some controllers with its own
+ * observation, and correct it (requirement S1.2).
+ */
 export interface SyncRequest {
   readonly kind: 'sync-request';
   /** The nodes whose local and replicated status differ. */
@@ -44,11 +57,16 @@ export interface SyncRequest {
    * Whether the request was sent by the periodic repair task, rather than when the records began to differ.
    */
   readonly periodic: boolean;
-  /** For each of `nodes`, how old the sender's newest evidence is; -1 for none at all. */
+  /**
+   * For each of `nodes`: the age of the sender's newest proof that the node is alive, or -1 if it has none.
+   */
   readonly ages: readonly Micros[];
 }
 
-/** The leader's response: its own view, regardless of the replicated records. */
+/**
+ * The leader's response to a sync request. It contains the leader's own view of which nodes are online,
+ * regardless of the replicated records.
+ */
 export interface SyncResponse {
   readonly kind: 'sync-response';
   /** The leader's local send time. A response that is older than the leader's last heartbeat is ignored. */
@@ -65,9 +83,15 @@ export interface StatusState {
   readonly peers: readonly (PeerStatus | undefined)[];
   /** The newest view received from a leader with a lease; null for none. */
   readonly leaderReport: LeaderReport | null;
-  /** The view that this controller sends while it holds a lease; null otherwise. */
+  /**
+   * The view of online nodes that this controller sends in its heartbeats while it leads with a lease, and
+   * otherwise null.
+   */
   readonly view: LeaderView | null;
-  /** Whether this controller has stalled recently, which invalidates delay samples. */
+  /**
+   * The punctuality of this controller's heartbeat timer. After a stall, received heartbeats are not used to
+   * measure network delay.
+   */
   readonly pace: Pace;
   /** Local time for which the expiry timer is set; -1 if it is not set. */
   readonly expiresAt: Micros;
@@ -145,8 +169,8 @@ export interface PeerStatus {
   /** The peer's timestamp in its newest received heartbeat; -1 for none. */
   readonly heardSentAt: Micros;
   /**
-   * The heartbeat that arrived last: the peer's timestamp in it, and (`lastAt`) its local arrival time; -1 for none
-   * or unknown.
+   * The peer's timestamp in the heartbeat that arrived last, even if that was out of order, or -1 if none has
+   * arrived. `lastAt` is its local arrival time, or -1 if that is unknown.
    */
   readonly lastSentAt: Micros;
   readonly lastAt: Micros;
@@ -156,7 +180,10 @@ export interface PeerStatus {
   readonly isPreferred: boolean;
 }
 
-/** Initial moving average, in microseconds: the mean of the documented profile's 50 to 200 ms. */
+/**
+ * The moving average of the one-way delay before the first sample, in microseconds. It is the middle of the
+ * 50 to 200 ms for which status convergence is specified.
+ */
 export const INITIAL_DELAY = 125_000;
 
 /** Returns the status of a new peer, which is offline until it is proven alive. */

@@ -30,7 +30,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
     expect(status.peers[1]?.provenAt).toBe(100 * MS);
   });
 
-  it('lets a peer go offline when the newest proof has aged past base + 2 × average, and not before (S1.3)', () => {
+  it('marks a peer offline when its last proof of liveness is older than the base timeout plus twice the average delay, and not before (S1.3)', () => {
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const peer = status.peers[1] ?? expect.unreachable();
     const deadline = 100 * MS + timeoutOf(peer, settings.heartbeat);
@@ -80,8 +80,8 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
   });
 });
 
-describe('the timeout adapts to the delay (S1.3)', () => {
-  it('is base + 2 × the moving average of the one-way delay, with a weight of 1/8 per sample', () => {
+describe('the timeout after which a peer counts as offline (S1.3)', () => {
+  it('is the base timeout plus twice the moving average of the one-way delay, in which each sample has a weight of 1/8', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 3 * SECOND }), { maxLength: 40 }), (delays) => {
         const { out } = recordingOutbox();
@@ -106,7 +106,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     );
   });
 
-  it('takes no delay sample from a heartbeat queued during its own pause, but accepts it as proof', () => {
+  it('is not raised by a heartbeat that was queued while the receiver was paused, which still proves liveness', () => {
     const { out } = recordingOutbox();
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const resumed = at(9 * SECOND, follower());
@@ -119,7 +119,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     expect(punctual.pace.catchingUp).toBe(false);
   });
 
-  it("takes no delay sample from a heartbeat queued during the peer's pause", () => {
+  it('is not raised by a heartbeat that was queued while the peer was paused', () => {
     const { out } = recordingOutbox();
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const message = heartbeat(1, { sentAt: 2, echo: 200 * MS, held: -1 });
@@ -132,7 +132,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     expect(timeoutOf(unseenPeer(1, 0), fixed)).toBe(2 * SECOND);
   });
 
-  it('samples reordered heartbeats too, so that the average is not biased towards fast deliveries', () => {
+  it('takes reordered heartbeats into account, so that the average delay is not biased towards fast deliveries', () => {
     const once = statusWithProofs([1], 300 * MS, 100 * MS);
     const { out } = recordingOutbox();
     // The timers fire on time, so no message counts as queued.
@@ -143,7 +143,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
     expect(status.peers[1]).toMatchObject({ delay, provenAt: 100 * MS });
   });
 
-  it('echoes the newest heartbeat for proof, and the one that arrived last for the delay', () => {
+  it('relies on two echoes: the newest heartbeat proves liveness, and the one that arrived last measures the delay', () => {
     const { out, effects } = recordingOutbox();
     const started = startStatus(at(0, follower()), out);
     const first = onHeartbeat(started, 1, heartbeat(1, { sentAt: 7 }), at(300 * MS, follower()), out);
@@ -154,7 +154,7 @@ describe('the timeout adapts to the delay (S1.3)', () => {
 });
 
 describe('heartbeats', () => {
-  it('go to every peer, and echo the newest heartbeat of each with the time it was held', () => {
+  it("go to every peer, and echo that peer's newest heartbeat together with the time since it arrived", () => {
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const { out, effects } = recordingOutbox();
     onBeat(status, at(500 * MS, follower()), out);
@@ -191,7 +191,7 @@ describe('heartbeats', () => {
     expect(effects.beat).toBe(settings.heartbeat.interval);
   });
 
-  it("carry a leader's view while it holds a lease, and none after", () => {
+  it("carry a leader's view of the online nodes only while it holds a lease", () => {
     const status = statusWithProofs([1], 300 * MS, 100 * MS);
     const { out } = recordingOutbox();
     const held = onBeat(status, at(500 * MS, leader(400 * MS)), out);
@@ -199,7 +199,7 @@ describe('heartbeats', () => {
     expect(onBeat(held, at(9 * SECOND, leader(400 * MS)), out).view).toBeNull();
   });
 
-  it('include a member that is being removed, which the others list until that is committed', () => {
+  it('report the status of a member whose removal is not yet committed, because the others still list it', () => {
     const { out, effects } = recordingOutbox();
     const lacking = { index: 9, members: MEMBERS.slice(0, 2), removed: [] };
     const now = 10 * SECOND;

@@ -19,14 +19,17 @@ export interface StatusOutbox {
   repairAfter(delay: Micros): void;
   /** Proposes a status change to Raft. */
   propose(command: StatusCommand): void;
-  /** Reports a change of a peer's `LocalState`. */
+  /**
+   * Reports that this controller's own observation of a peer (`LocalState`) has changed between online and
+   * offline.
+   */
   localStatus(node: NodeId, online: boolean, age: Micros): void;
 }
 
 /** The controller state that the status component reads. */
 export interface StatusContext {
   readonly raft: RaftState<Replicated>;
-  /** The highest configuration index persisted as committed. */
+  /** The log index of the latest configuration that the controller has recorded on disk as committed. */
   readonly settled: LogIndex;
   readonly settings: ControllerSettings;
   readonly now: Micros;
@@ -46,7 +49,10 @@ export function isOnline(status: StatusState, self: NodeId, node: NodeId): boole
   return isOnlineLocally(status, self, node);
 }
 
-/** `LocalState`: whether this controller itself sees `node`. */
+/**
+ * Returns whether this controller's own heartbeats show `node` as online (`LocalState`), regardless of what
+ * the leader reports. A controller always sees itself as online.
+ */
 export function isOnlineLocally(status: StatusState, self: NodeId, node: NodeId): boolean {
   return node === self || status.peers[node]?.online === true;
 }
@@ -129,7 +135,10 @@ function withPace(status: StatusState, pace: Pace): StatusState {
   });
 }
 
-/** Whether the heartbeat timer is long overdue. */
+/**
+ * Returns whether the heartbeat timer last fired more than two intervals ago, which means that this
+ * controller has stalled.
+ */
 function isLate(pace: Pace, context: StatusContext): boolean {
   return context.now - pace.beatAt > 2 * context.settings.heartbeat.interval;
 }
@@ -166,8 +175,8 @@ export function sendHeartbeats(status: StatusState, context: StatusContext, out:
 }
 
 /**
- * Updates the view that this controller sends while it leads with a lease. Returns the same object if nothing
- * changed.
+ * Updates the view of online nodes that this controller sends in its heartbeats while it leads with a lease.
+ * Returns the same state object if nothing has changed.
  */
 export function withView(status: StatusState, context: StatusContext): StatusState {
   const { raft, now } = context;

@@ -39,7 +39,7 @@ const following: ClusterView = {
 const types = (events: readonly ClusterEvent[]): readonly string[] => events.map((event) => event.eventType);
 
 describe("cluster events in OpenZiti's format", () => {
-  it('golden: a node joins, leads, loses a peer, and is alone', () => {
+  it('match the golden text while a node joins, becomes leader, loses a peer, and is left alone', () => {
     const leading: ClusterView = { ...following, term: 4, isLeader: true, leader: 0 };
     const alone: ClusterView = { ...leading, isLeader: false, leader: -1, connected: [], isReadOnly: true };
     const lines = [
@@ -73,7 +73,7 @@ describe("cluster events in OpenZiti's format", () => {
     expect(types(clusterEvents(following, { ...following, index: 8 }, 1))).toEqual(['members.changed']);
   });
 
-  it('a leader that directly follows another one is no event, as the cluster has had a leader all the time', () => {
+  it('report nothing about a missing leader when one leader directly follows another', () => {
     expect(types(clusterEvents(following, { ...following, term: 4, leader: 0 }, 1))).toEqual([]);
   });
 

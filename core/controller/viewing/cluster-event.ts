@@ -51,7 +51,7 @@ export interface ClusterEvent {
 /** A controller's view of its cluster. */
 export interface ClusterView {
   readonly id: NodeId;
-  /** Raft's term: leadership is gained once in each. */
+  /** The current Raft term. It is needed to report the gain of leadership once per term. */
   readonly term: number;
   readonly isLeader: boolean;
   /** The known leader, or -1 if there is none. */
@@ -62,7 +62,7 @@ export interface ClusterView {
   readonly members: readonly ClusterPeer[];
   /** The peers that are connected, sorted by id, members or not. */
   readonly connected: readonly ClusterPeer[];
-  /** Whether writes are refused because versions are mixed. */
+  /** Whether the cluster is read-only because its controllers run different versions. */
   readonly isReadOnly: boolean;
   /** Connected non-members that will be reported with `peer.not_member`. */
   readonly nonMembers: readonly NonMember[];

@@ -29,7 +29,10 @@ function clusterView(state: ControllerState): ClusterView {
   };
 }
 
-/** Whether a `peer.not_member` event is due, which needs no change of the view. */
+/**
+ * Returns whether a connected non-member has exceeded its grace period, so that a `peer.not_member` event is
+ * due even though the controller's view of the cluster has not changed.
+ */
 export function isReportDue({ view }: ControllerState, now: Micros): boolean {
   return view !== null && view.nonMembers.length > 0 && nextReport(view) <= now;
 }
@@ -94,13 +97,17 @@ export function connectedNodes(state: ControllerState): readonly NodeId[] {
   return nodes.sort((a, b) => a - b);
 }
 
-/** Whether a member is so new that it need not have responded yet. Evaluated at heartbeat times. */
+/**
+ * Returns whether a member was added so recently that its first heartbeat is not overdue yet at the local
+ * time `beatAt`.
+ */
 function isAwaited(peer: PeerStatus, { fixed }: ControllerState, beatAt: Micros): boolean {
   return beatAt < peer.awaitedAt + fixed.settings.heartbeat.baseTimeout;
 }
 
 /**
- * Whether, at this heartbeat, the wait has expired for a new member that is reported as connected but is not online.
+ * Returns whether a new member that is still reported as connected has failed to prove that it is online
+ * within the base timeout, as of the local time `beatAt`.
  */
 export function hasNewPeerTimedOut(state: ControllerState, beatAt: Micros): boolean {
   for (const { id } of state.view?.connected ?? []) {
@@ -177,7 +184,10 @@ export function nextReport({ nonMembers }: ClusterView): Micros {
   return next;
 }
 
-/** Adds an event for each non-member whose grace period has expired, and returns the others. */
+/**
+ * Appends a `peer.not_member` event to `events` for each connected non-member that has not joined within
+ * {@link NON_MEMBER_GRACE}. Returns the non-members that still have time.
+ */
 export function reportNonMembers(
   view: ClusterView,
   at: Micros,

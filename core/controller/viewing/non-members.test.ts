@@ -36,7 +36,7 @@ describe('a non-member that connects to the leader', () => {
     expect(nonMembersIn(alone, { ...visited, isLeader: false }, 7)).toEqual([]);
   });
 
-  it('is reported although the leader has changed since', () => {
+  it('is still reported after a minute if the leader has changed in the meantime', () => {
     const view = waiting(7);
     expect(nonMembersIn(view, { ...view, isLeader: false, leader: 1 }, 8)).toEqual(view.nonMembers);
   });

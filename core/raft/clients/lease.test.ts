@@ -6,7 +6,7 @@ import { testOptions } from '../testing/test-options.ts';
 const MILLION = 1_000_000n;
 
 describe('the lease (dissertation, 6.4.1)', () => {
-  it('ends before every vote guard that it depends on, for any clocks within the drift bound', () => {
+  it('ends before any voter that it relies on may vote for another candidate, for all clocks within the drift bound', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 60_000_000 }),

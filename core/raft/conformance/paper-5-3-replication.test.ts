@@ -198,7 +198,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.leader(0).progress[1]?.inflight).toEqual([5, 7, 9]);
   });
 
-  it('a full window does not block heartbeats, and followers never reject them', () => {
+  it('heartbeats are sent even at the limit of appends in flight, and followers never reject them', () => {
     const { c, propose } = leading({ maxInflight: 1 });
     propose(3);
     c.drop();
@@ -256,7 +256,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.state(0)).toBe(state);
   });
 
-  it('a rejection of an append from before the current pipeline does not restart the pipeline', () => {
+  it('a rejection of an append that was sent before the leader last restarted replication to that peer is ignored', () => {
     const { c, propose } = leading();
     propose(3);
     const { since } = c.leader(0).progress[1] ?? expect.unreachable();
@@ -269,7 +269,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.leader(0).progress[1]?.mode).toBe('probe');
   });
 
-  it('each refusal halves a wide window, down to 16, and acknowledgements widen it up to the limit', () => {
+  it('each rejection halves the limit on appends in flight, down to 16, and acknowledgements raise it again up to maxInflight', () => {
     const { c, propose } = leading({ maxAppendEntries: 1, maxInflight: 100, maxPending: 1000 });
     propose(400);
     expect(take(c, 'append', 0, 1)).toHaveLength(100);
@@ -285,7 +285,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect([22, 54, 118, 218].map((index) => answer(index))).toEqual([32, 64, 100, 100]);
   });
 
-  it('reordered appends are repaired with a single probe', () => {
+  it('a follower that rejected reordered appends catches up after a single probe', () => {
     const { c, propose } = leading();
     propose(3);
     const [first, second, third] = take(c, 'append', 0, 1);

@@ -45,7 +45,7 @@ describe('taking a snapshot (paper, section 7)', () => {
     expect(c.effects.filter((kind) => kind === 'save')).toHaveLength(1);
   });
 
-  it('trailingLogs may be zero', () => {
+  it('the log may keep no entries after a snapshot (trailingLogs is zero)', () => {
     const { log, snapshot } = compacting(0).state(0).durable;
     expect(snapshot.index).toBe(7);
     expect(log).toMatchObject({ baseIndex: 7, length: 1 });
@@ -183,7 +183,7 @@ describe('sending a snapshot (paper, section 7)', () => {
   it.each([
     ['something that was sent two heartbeats later is answered', true, 2],
     ['a heartbeat timeout has passed without any answer', false, 10],
-  ])('the snapshot is sent again when %s', (_when, answers, expected) => {
+  ])('an unacknowledged snapshot is sent again when %s', (_when, answers, expected) => {
     const c = sending();
     c.drop();
     let rounds = 0;

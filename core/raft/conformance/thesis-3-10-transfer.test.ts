@@ -18,7 +18,7 @@ function calm(): TestCluster {
 }
 
 describe('leadership transfer (dissertation, 3.10)', () => {
-  it('the target campaigns at once, the others vote despite recent leader contact, and the request succeeds', () => {
+  it('the target starts an election at once, the others vote despite recent leader contact, and the transfer request succeeds', () => {
     const c = calm();
     expect(c.awaitResponse(c.request(0, { kind: 'transfer', tag: 7, target: 1 }))).toEqual({
       kind: 'transferred',
@@ -163,7 +163,7 @@ describe('leadership transfer (dissertation, 3.10)', () => {
   });
 });
 
-describe('the vote guard during a leadership transfer', () => {
+describe('the vote guard (the period after leader contact in which a voter grants no vote) during a leadership transfer', () => {
   it("does not block the target's vote request for the next term", () => {
     const c = calm();
     const log = { lastIndex: 2, lastTerm: 2 };

@@ -32,7 +32,7 @@ describe('one change at a time (dissertation, 4.1)', () => {
     expect(change(c, { kind: 'remove', id: 1 })).toMatchObject({ reason: 'CHANGE_IN_PROGRESS' });
   });
 
-  it('no change begins before an entry of the leader’s own term is committed (the bug of 2015)', () => {
+  it("no change begins before an entry of the leader's own term is committed (the single-server change bug of 2015)", () => {
     const c = new TestCluster();
     c.fire(0, ELECTION);
     c.deliverAll(({ message }) => message.kind !== 'append');

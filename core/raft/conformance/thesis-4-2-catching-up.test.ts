@@ -49,7 +49,7 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     expect(exchange(c, 1, 3, request)).toMatchObject({ granted: true });
   });
 
-  it('a staging member is promoted automatically after a catch-up round shorter than an election timeout', () => {
+  it('a staging member (a learner that is to become a voter) is promoted after a catch-up round shorter than an election timeout', () => {
     const c = electedCluster();
     change(c, add(3, 'staging'));
     runHeartbeatRound(c);
@@ -58,7 +58,7 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     expect(c.state(0).configuration.index).toBe(4);
   });
 
-  it('a round that takes an election timeout is followed by another', () => {
+  it('a catch-up round that takes an election timeout is followed by another round instead of a promotion', () => {
     const c = electedCluster();
     c.isolate(3);
     change(c, add(3, 'staging'));
@@ -92,7 +92,7 @@ describe('learners and catching up (dissertation, 4.2.1)', () => {
     expect(c.leaders()).toEqual([0]);
   });
 
-  it('a learner that keeps up is promoted to voter at once, one that lags becomes staging first', () => {
+  it('a learner that keeps up is promoted to voter at once, while one that lags must first catch up as a staging member', () => {
     const c = electedCluster();
     change(c, add(3, 'learner'));
     change(c, add(4, 'learner'));

@@ -145,7 +145,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(c.leaders()).toEqual([]);
   });
 
-  it('a new member that reads configurations from before it joined is not removed', () => {
+  it('a new member does not consider itself removed when it replays configurations from before it joined', () => {
     const c = new TestCluster({
       nodes: 4,
       members: [voter(0), voter(1), voter(2)],
@@ -174,7 +174,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(c.notes.some(({ node, note }) => node === 2 && note.kind === 'snapshot-installed')).toBe(true);
   });
 
-  it('the configuration is withheld from the members that it removes or demotes until it is committed', () => {
+  it('an uncommitted configuration is not sent to the member that it removes or demotes', () => {
     for (const kind of ['remove', 'demote'] as const) {
       const c = electedCluster();
       c.request(0, { kind: 'change', tag: 0, change: { kind, id: 2 } });
@@ -189,7 +189,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     }
   });
 
-  it('a new leader also withholds an uncommitted configuration that it finds in its log', () => {
+  it('a new leader does not send an inherited uncommitted configuration to the member that it removes or demotes', () => {
     const c = electedCluster();
     c.request(0, { kind: 'change', tag: 0, change: { kind: 'remove', id: 2 } });
     c.deliver(({ to, message }) => to === 1 && message.kind === 'append');
@@ -209,7 +209,7 @@ describe('removal (dissertation, 4.2.2 and 4.2.3)', () => {
     expect(c.state(2).durable.removed).toBe(true);
   });
 
-  it('an even number of voters elects a leader when the one that made the change is gone', () => {
+  it('an even number of voters can still elect a leader after the leader that changed the membership has failed', () => {
     const c = new TestCluster({ nodes: 4 });
     c.elect(0);
     runHeartbeatRound(c);

@@ -9,7 +9,7 @@ function command(session: number, sequence: number, word: string) {
 }
 
 describe('client sessions (dissertation, 6.3)', () => {
-  it('a command is answered with its result, and the tag is echoed', () => {
+  it('the response to a command carries its result, and echoes the number with which the client tagged the request', () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
@@ -79,7 +79,7 @@ describe('client sessions (dissertation, 6.3)', () => {
     ]);
   });
 
-  it('a command older than the last one is refused as stale', () => {
+  it("a command with a lower sequence number than the session's last one is refused as stale", () => {
     const c = new TestCluster();
     c.elect(0);
     const session = c.openSession(0);
@@ -139,7 +139,7 @@ describe('pending client requests', () => {
     expect(c.responses.get(second)).toMatchObject({ reason: 'BUSY' });
   });
 
-  it('a deposed leader responds to all of them: writes have an unknown outcome, and reads are refused', () => {
+  it('a deposed leader responds to every pending request: writes get an unknown outcome, and reads are refused', () => {
     const c = new TestCluster();
     c.elect(0);
     const write = c.request(0, { kind: 'open-session', tag: 1 });
@@ -168,7 +168,7 @@ describe('pending client requests', () => {
   });
 });
 
-describe('applying in batches', () => {
+describe('applying committed entries in batches', () => {
   it('continues after a delay, and responds to each proposal when its entry is applied', () => {
     const c = new TestCluster({ options: { maxApplyBatch: 2, applyDelay: 10_000 } });
     c.elect(0);

@@ -46,7 +46,7 @@ describe('read-index (dissertation, 6.4)', () => {
     expect(c.responses.has(request)).toBe(true);
   });
 
-  it('a rejection of a stale term echoes no round, because its receiver may lead the later term by then', () => {
+  it('the rejection of an append from an earlier term does not echo its heartbeat round, which could confirm a read in a later term', () => {
     const c = calm();
     const { term } = c.state(1).durable;
     c.receive({ from: 0, to: 1, message: { ...append(1, term - 1, [0, 0]), round: 42, sentAt: 7 * ms } });
@@ -127,7 +127,7 @@ describe('lease reads (dissertation, 6.4.1)', () => {
     expect(c.awaitResponse(request)).toMatchObject({ kind: 'answer' });
   });
 
-  it('reads that wait for the first entry of the term are confirmed when it is committed', () => {
+  it("reads that wait for the leader's first commit in its term are confirmed by the lease at that commit", () => {
     const c = new TestCluster({ options: { reads: 'lease' } });
     c.fire(0, ELECTION);
     c.deliverAll(({ message }) => message.kind !== 'append');

@@ -56,7 +56,7 @@ describe('the lease (dissertation, 6.4.1)', () => {
     expect(leaseUntil(c.state(0))).toBe(end);
   });
 
-  it("is shortened when a new voter's last contact is older than that of the others", () => {
+  it('is shortened by a new voter whose last response is older than those of the other voters', () => {
     const c = new TestCluster({ nodes: 2, members: [voter(0), { ...voter(1), suffrage: 'learner' }] });
     c.elect(0);
     c.elapse(300 * ms);
@@ -142,7 +142,7 @@ describe('the vote guard (the period in which a member grants no votes)', () => 
     expect(guardUntil(fresh.state(0))).toBe(fresh.now + 1000 * ms);
   });
 
-  it('lasts longer than every lease that depends on it', () => {
+  it("lasts longer than any leader's lease that relies on this member not voting", () => {
     const c = elected();
     for (let i = 0; i < 20; i += 1) {
       c.elapse(100 * ms);

@@ -8,8 +8,8 @@ import { sendContextOf, sendNewEntries } from '../replication/replicate.ts';
 import type { RaftState } from '../types/state.ts';
 
 /**
- * Called when a leader's commit index has advanced from `before`. If that commits the active configuration, sends it
- * to the peers from which it was withheld.
+ * Handles an advance of the leader's commit index from `before`. If that commits the active configuration,
+ * the leader now sends it to the peers that it removes or demotes, which do not receive it earlier.
  */
 export function onConfigurationCommit<M extends MachineTypes>(
   state: RaftState<M>,

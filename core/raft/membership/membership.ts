@@ -178,9 +178,10 @@ function isCaughtUp<M extends MachineTypes>(
 }
 
 /**
- * Whether the leader would still pass check-quorum with the new voter. A voter that is working off a backlog may have
- * all entries while its responses are old: as the second voter of two, or the fourth of six with two down, it would
- * make the leader step down at the next heartbeat.
+ * Returns whether the leader would still have recent enough contact with a quorum (check-quorum) if the
+ * voters were those of `membership`. A new voter that is working off a backlog may have all entries while its
+ * responses are old. If a quorum needs that voter, as in a cluster of two, the leader would step down at its
+ * next heartbeat.
  */
 function hasQuorumContact<M extends MachineTypes>(
   state: RaftState<M>,

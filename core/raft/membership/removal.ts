@@ -26,7 +26,10 @@ export function isRemovedBy<M extends MachineTypes>(
   return wasRemoved(committed, state.fixed.self, state.durable.incarnation);
 }
 
-/** Emits a note for each configuration committed in `(before, commit]`; `active` is the latest in the log. */
+/**
+ * Emits a log event for each configuration entry that is committed when the commit index advances from
+ * `before` to `commit`. `active` is the latest configuration in the log.
+ */
 export function noteCommitted<M extends MachineTypes>(
   log: Log<M>,
   active: Configuration,

@@ -294,7 +294,10 @@ function nextFromHint<M extends MachineTypes>(log: Log<M>, message: AppendRespon
   return lastOfTerm === NO_INDEX ? message.conflictIndex : lastOfTerm + 1;
 }
 
-/** Promotes a staging peer that has caught up, and drops a removed peer that has its removal entry. */
+/**
+ * Advances a peer's membership change after its response. A peer that is to become a voter is promoted once
+ * it has caught up. Replication to a removed peer stops once it has the entry that removes it.
+ */
 function advanceMembershipChange<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,

@@ -25,7 +25,10 @@ export interface SendContext<M extends MachineTypes> {
   readonly commit: LogIndex;
 }
 
-/** Returns the values for sending the member's current log in heartbeat round `round`. */
+/**
+ * Collects the values that all messages of a leader's step share, such as its term, log and commit index, for
+ * heartbeat round `round`.
+ */
 export function sendContextOf<M extends MachineTypes>(
   state: RaftState<M>,
   round: number,
@@ -106,8 +109,8 @@ function sendHeartbeat<M extends MachineTypes>(
 }
 
 /**
- * Returns the last log index that may be sent to the peer. It stops short of a configuration that is withheld
- * from the peer.
+ * Returns the last log index that may be sent to the peer. That is the end of the log, unless an uncommitted
+ * configuration removes or demotes this peer; then it is the index before that entry.
  */
 function sendableUpTo<M extends MachineTypes>(log: Log<M>, peer: Progress): LogIndex {
   return peer.membershipChange?.kind === 'withheld' ? peer.membershipChange.before - 1 : lastIndex(log);
@@ -141,7 +144,10 @@ export function probe<M extends MachineTypes>(
   });
 }
 
-/** Sends as many appends as the window allows to a peer in `replicate` mode. Does nothing in other modes. */
+/**
+ * Sends AppendEntries requests to a peer until it has been sent the whole log or the limit of requests in
+ * flight is reached. Does nothing unless the peer is in `replicate` mode.
+ */
 export function sendAppends<M extends MachineTypes>(
   context: SendContext<M>,
   id: NodeId,

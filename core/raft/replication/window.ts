@@ -10,15 +10,19 @@ import type { Progress } from '../types/state.ts';
 const MIN_WINDOW = 16;
 
 /**
- * Halves the peer's window after a rejected append. A peer rejects every append that overtakes another, so a wide
- * pipeline may deliver only one or two entries before it is resent whole.
+ * Halves the limit on AppendEntries requests in flight to a peer (its window) after a rejection. A peer
+ * rejects every request that overtakes another, so with a high limit only one or two of many requests may
+ * succeed before all are resent.
  */
 export function shrinkWindow(peer: Progress, options: RaftOptions): Progress {
   const half = Math.ceil((peer.window ?? options.maxInflight) / 2);
   return withWindow(peer, Math.max(MIN_WINDOW, half), options);
 }
 
-/** Grows the peer's window by one for each acknowledged append, as in TCP slow start. */
+/**
+ * Raises the limit on AppendEntries requests in flight to a peer (its window) by one for each acknowledged
+ * request, as in TCP slow start.
+ */
 export function growWindow(peer: Progress, acknowledged: number, options: RaftOptions): Progress {
   return peer.window === undefined ? peer : withWindow(peer, peer.window + acknowledged, options);
 }

@@ -127,7 +127,7 @@ describe('an immutable log view', () => {
     );
   });
 
-  it('appends in place only if it is the longest view of its array', () => {
+  it('appends in place only if no other view of the same array is longer', () => {
     const empty = emptyLog<WordList>(0, 0);
     const one = appendEntry(empty, wordEntry(1, 'a'));
     const two = appendEntry(one, wordEntry(1, 'b'));

@@ -10,7 +10,7 @@ import { configurationAt, memberWithId } from './members.ts';
 
 type Peers = readonly (Progress | undefined)[];
 
-/** The initial progress of a new leader's peers. */
+/** Returns the replication progress with which a newly elected leader starts for each of its peers. */
 export function peersAtElection<M extends MachineTypes>(state: RaftState<M>, now: Micros): Peers {
   const active = state.configuration;
   const { log, snapshot } = state.durable;

@@ -84,7 +84,7 @@ describe('quorum arithmetic', () => {
     );
   });
 
-  it('gives the same result with the counting shortcuts as with sorting', () => {
+  it('gives the same results with its fast paths, which only count, as with sorting all values', () => {
     fc.assert(
       fc.property(cluster, fc.integer({ min: -1, max: 12 }), (members, than) => {
         const { configuration, peers } = setUp(members);

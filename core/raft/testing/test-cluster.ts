@@ -189,8 +189,8 @@ export class TestCluster extends TestNetwork {
   }
 
   /**
-   * Moves the clock forward, lets the timers of `ids` fire when they are due, and delivers everything at once after
-   * each. Timers of other nodes are held back.
+   * Advances the clock by `duration`. The timers of the nodes `ids` fire when they are due, and all messages
+   * are delivered after each timer. The timers of other nodes do not fire.
    */
   elapse(duration: Micros, ids: readonly NodeId[] = this.ids()): void {
     const end = this.now + duration;

@@ -18,7 +18,10 @@ export type Entry<M extends MachineTypes> =
   | {
       readonly kind: 'command';
       readonly term: Term;
-      /** The client's session (see {@link Sessions}), or {@link NO_SESSION}, and the command's number within it, from 1. */
+      /**
+       * The id of the client's session (see {@link Sessions}), or {@link NO_SESSION}. `sequence` is the
+       * command's number within that session, from 1.
+       */
       readonly session: number;
       readonly sequence: number;
       readonly command: M['Command'];
@@ -56,7 +59,10 @@ export interface Snapshot<M extends MachineTypes> {
   /** The configuration in force at `index`. */
   readonly configuration: Configuration;
   readonly machine: M['State'];
-  /** The sessions are part of the replicated state: without them a retry after an install would be applied twice. */
+  /**
+   * The client sessions at the snapshot's index. Without them, a member that installs the snapshot would
+   * apply a retried command twice.
+   */
   readonly sessions: Sessions<M>;
 }
 

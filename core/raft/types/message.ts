@@ -26,8 +26,8 @@ export interface VoteRequest {
   readonly incarnation: number;
   readonly preVote: boolean;
   /**
-   * Whether the election was triggered by a TimeoutNow from the leader of `term - 1`. Voters in that term
-   * then skip their vote guard.
+   * Whether the election is part of a leadership transfer, triggered by a TimeoutNow from the leader of `term
+   * - 1`. Voters in that term then vote even though they have recently heard from the leader.
    */
   readonly transfer: boolean;
   readonly lastIndex: LogIndex;

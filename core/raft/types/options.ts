@@ -24,14 +24,15 @@ export interface RaftOptions {
   /** Assumed max clock drift, in parts per million, by which the lease is shortened. */
   readonly clockDriftPpm: number;
   /**
-   * `lease`: a leader with a valid lease serves reads at once. `read-index`: a round of heartbeats confirms every read.
+   * How a leader confirms linearizable reads. With `lease`, it serves them at once while its lease is valid.
+   * With `read-index`, a round of heartbeats confirms every read.
    */
   readonly reads: 'lease' | 'read-index';
   /** Max entries per AppendEntries message; at least 1. */
   readonly maxAppendEntries: number;
   /**
-   * Max AppendEntries messages with entries in flight to one peer; at least 1. Rejections narrow a wide window
-   * temporarily.
+   * The maximum number of unacknowledged AppendEntries requests with entries per peer; at least 1. Rejections
+   * temporarily lower a high limit.
    */
   readonly maxInflight: number;
   /** Number of applied entries between snapshots; at least 1. */

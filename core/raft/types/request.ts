@@ -6,13 +6,14 @@ import type { MachineTypes } from './machine.ts';
 /** A request of a client or an operator to a member. */
 export type RaftRequest<M extends MachineTypes> =
   /**
-   * Opens a session. `tag` is echoed. `client`, a unique number from 0, lets the leader deduplicate retries while it is
-   * opening the session; without it, each retry opens another, which can evict those of other clients.
+   * Opens a client session. The response echoes `tag`, a number that the client chooses. `client` is a unique
+   * id from 0, with which the leader recognizes retries of this request. Without it, each retry opens another
+   * session, which can evict those of other clients.
    */
   | { readonly kind: 'open-session'; readonly tag: number; readonly client?: number }
   /**
    * Proposes a command, which is applied exactly once for each (session, sequence) pair. The response echoes
-   * `tag`.
+   * `tag`, a number that the client chooses.
    */
   | {
       readonly kind: 'command';
@@ -36,7 +37,10 @@ export type Refusal =
   | 'NOT_LEADER'
   /** Too many requests are pending, or leadership is being transferred. */
   | 'BUSY'
-  /** The leader stepped down, or the change was overtaken: it may or may not take effect. */
+  /**
+   * The request may or may not take effect, for example because the leader stepped down before it was
+   * committed.
+   */
   | 'UNKNOWN_OUTCOME'
   /** Another membership change is under way, or the leader has not committed in its own term yet. */
   | 'CHANGE_IN_PROGRESS'

@@ -22,7 +22,10 @@ export const NOT_FOUND = -1;
 /** The request id of an operation that the leader started itself, for which no response is sent. */
 export const NO_REQUEST = -1;
 
-/** The tag that accompanies {@link NO_REQUEST}. */
+/**
+ * The placeholder for a client's request number (`tag`) in an operation that the leader started itself; see
+ * {@link NO_REQUEST}.
+ */
 export const NO_TAG = -1;
 
 /** The client id of a request that opens no session, or whose client did not identify itself. */

@@ -17,7 +17,8 @@ export interface RaftState<M extends MachineTypes> {
   /** The leader of `durable.term`, or -1 while unknown. */
   readonly leader: NodeId;
   /**
-   * Local time of the last contact with the leader, or of the start if that is later. The vote guard counts from here.
+   * The local time of the last contact with the leader, or of the member's start if that is later. The member
+   * grants no vote for one heartbeat timeout after this time.
    */
   readonly heardAt: Micros;
   /**
@@ -54,8 +55,8 @@ export type Role<M extends MachineTypes> = Follower | PreCandidate | Candidate |
 export interface Follower {
   readonly kind: 'follower';
   /**
-   * A transfer for which this node, as leader, sent TimeoutNow; its request gets a response once the outcome is
-   * known.
+   * The leadership transfer for which this node sent TimeoutNow while it was the leader, or null. It is kept
+   * after stepping down, so that the requester gets a response once the outcome is known.
    */
   readonly transfer: Transfer | null;
 }
@@ -129,7 +130,10 @@ export interface Progress {
   readonly next: LogIndex;
   /** Last index of each append with entries in flight, oldest first; at most `maxInflight`. Only in `replicate`. */
   readonly inflight: readonly LogIndex[];
-  /** Max appends in flight while rejections keep the limit below `maxInflight`; otherwise undefined. */
+  /**
+   * The current limit on AppendEntries requests in flight to this peer while rejections keep it below
+   * `maxInflight`, and otherwise undefined.
+   */
   readonly window?: number | undefined;
   /**
    * The highest heartbeat round that the peer has acknowledged. `ackedSentAt` is the local send time of the
@@ -143,7 +147,10 @@ export interface Progress {
    * acknowledged. A snapshot is also resent after a heartbeat timeout.
    */
   readonly sentAt: Micros;
-  /** Local time at which the current pipeline or probe began: rejections of earlier messages are ignored. */
+  /**
+   * The local time at which the leader last began to probe this peer or to stream entries to it. Rejections
+   * of requests that were sent earlier are ignored.
+   */
   readonly since: Micros;
   /** The peer's state in an ongoing membership change, or null if no change concerns this peer. */
   readonly membershipChange: CatchingUp | WithheldConfiguration | Leaving | null;

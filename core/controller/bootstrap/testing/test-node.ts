@@ -35,7 +35,7 @@ export interface TestNode {
   contacts: (Contact | undefined)[];
   /** The time at which the node's timer fires, or Infinity if it is not set. */
   timerDue: number;
-  /** The effects that have not been performed yet. The first is a save that is not yet durable. */
+  /** The node's effects that wait for a save to become durable. The first item is that save. */
   unsaved: Effect[];
   saveDue: number;
   /** The clusters that were bootstrapped without this node, and that it has requested to join. */

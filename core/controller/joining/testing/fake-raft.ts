@@ -7,7 +7,10 @@ export interface FakeEntry {
   readonly term: number;
   readonly members: readonly Member[] | null;
   readonly record: BoundRecord | null;
-  /** The ticket of the request for which the leader proposed this entry, or -1 if there was none. */
+  /**
+   * The incarnation of the joining member for which the leader proposed this entry, or -1 if no join caused
+   * the entry.
+   */
   readonly ticket: number;
 }
 

@@ -28,7 +28,7 @@ export class JoinChecker {
   readonly requests = new Map<number, TrackedRequest>();
   readonly notes: { readonly node: NodeId; readonly note: JoinNote }[] = [];
   readonly exercised = { adds: 0, joined: 0, refused: 0, unknown: 0, unbound: 0, givenUp: 0, superseded: 0 };
-  /** The nodes that lost their disks. Their members no longer exist, but are still in the configuration. */
+  /** The nodes that have lost their disks. The configuration may still list their old incarnations. */
   readonly wiped = new Set<NodeId>();
   private readonly joins = new Map<string, JoinProgress>();
   private readonly tickets = new Map<string, ClusterId>();
