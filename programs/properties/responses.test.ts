@@ -41,12 +41,15 @@ it('a terminated client is distinguished from errors of the service', async () =
 it.each([
   ['async () => false', ['answers with false']],
   ['() => (calls += 1) % 2 === 0 && 0', ['answers with a result', 'answers with false']],
-])('results of %s are counted separately if they are false', async (source, kinds) => {
-  const system = defineSystem({
-    nodes: { app: programWith(`let calls = 0; export const ask = ${source};`) },
-    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
-    requests: { app: [{ call: 'ask' }] },
-    faults: [],
-  });
-  expect(Object.keys((await runSystem(system, 1)).measures).sort()).toEqual(kinds);
-});
+])(
+  "the run's summary counts the result false separately from other results of the function %s",
+  async (source, kinds) => {
+    const system = defineSystem({
+      nodes: { app: programWith(`let calls = 0; export const ask = ${source};`) },
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+      requests: { app: [{ call: 'ask' }] },
+      faults: [],
+    });
+    expect(Object.keys((await runSystem(system, 1)).measures).sort()).toEqual(kinds);
+  },
+);

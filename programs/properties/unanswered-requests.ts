@@ -14,7 +14,10 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
   let requestCount = 0;
   /** The number of requests without a response, by request target. */
   const unanswered = new Map<string, number>();
-  /** The first wait that was found in a program when one of these requests failed. */
+  /**
+   * What a program was found to be waiting for, such as a database lock, when the first of the unanswered
+   * requests failed.
+   */
   let cause: string | undefined;
   return {
     watches: [

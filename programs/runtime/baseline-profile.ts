@@ -5,7 +5,10 @@ import { runToEnd } from './settle.ts';
 
 /** Duration of the fault-free observation run. */
 const OBSERVED_MICROS = 15 * SECOND;
-/** A fixed seed, so that every run's faults are tuned to the same profile. */
+/**
+ * The seed of the fault-free run in which a system's programs are profiled. It is fixed, so that the faults
+ * of every run are tuned to the same profile.
+ */
 const SEED = 'habits';
 
 /**

@@ -83,7 +83,7 @@ it('serves every request of a service that listens only after many round trips',
   }
 });
 
-it("waits for a server that still refuses a called program's connections", async () => {
+it('calibration does not count a program as ready while the server that it connects to still refuses connections', async () => {
   const system = defineSystem({
     nodes: {
       app: programWith(`

@@ -21,8 +21,8 @@ import { formatTarget, isFetch } from './requests/requests.ts';
 import { runToEnd } from './settle.ts';
 
 /**
- * The maximum startup time of a service. `MAX_STRAGGLER_WAIT` limits the wait for its other targets once one
- * has responded.
+ * The maximum time that calibration waits for a service to start. Once one of the servers or programs that
+ * get requests has responded, `MAX_STRAGGLER_WAIT` limits the wait for the others.
  */
 const MAX_STARTUP = 120 * SECOND;
 const MAX_STRAGGLER_WAIT = 15 * SECOND;
@@ -38,7 +38,7 @@ const MAX_SAMPLING = 10 * SECOND;
 const STARTUP_MARGIN = 1.25;
 const GRANULARITY = 100 * MILLISECOND;
 
-/** The service time where no request was served. */
+/** The time that a request is assumed to take if the calibration run served none. */
 const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
 
 /**
@@ -85,7 +85,10 @@ function targetOf(node: string, request: unknown): string {
   return /^https?:\/\/[^/?#]+/.exec(request.url)?.[0] ?? `${node}/`;
 }
 
-/** Groups requests by target. Within a group, each kind of request appears once before any is repeated. */
+/**
+ * Groups requests by the server or program that must serve them. Within a group, each kind of request appears
+ * once before any is repeated.
+ */
 function byTarget(requests: readonly TimedRequest[]): ReadonlyMap<string, readonly TimedRequest[]> {
   const seen = new Set<string>();
   const isFirst = ({ node, body }: TimedRequest): boolean =>
@@ -131,8 +134,8 @@ class ReadinessProbe {
   private readonly served: { readonly target: string; readonly requestedAt: Micros; readonly at: Micros }[] =
     [];
   /**
-   * The targets that got `ECONNREFUSED` before they served any request. Loading its module does not make such
-   * a target ready.
+   * The servers and programs whose probe requests failed with `ECONNREFUSED` before any was served. For
+   * these, having loaded their module does not count as being ready.
    */
   private readonly refused = new Set<string>();
 
@@ -205,7 +208,7 @@ class ReadinessProbe {
   }
 }
 
-/** The union of two profiles. */
+/** Combines what two runs observed of a system's programs, such as their timer delays, into one profile. */
 function mergeProfiles(a: ProgramProfile, b: ProgramProfile): ProgramProfile {
   const union = <V>(one: readonly V[] = [], other: readonly V[] = []): V[] => [
     ...new Set([...one, ...other]),

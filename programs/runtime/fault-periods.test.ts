@@ -17,22 +17,29 @@ it.each<[Fault, string, number]>([
   [{ kind: 'isolate', node: 'server', only: 'connection' }, 'reset server', 1],
   // The recovery phase heals this fault.
   [{ kind: 'cut', link }, 'cut ann → server', 10],
-])('names the fault period of %j at 1 s "%s", and ends it at %i s', async (fault, name, end) => {
-  const system = defineSystem({
-    nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
-    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
-  });
-  await loadPrograms(system);
-  const plan = { faults: [{ at: SECOND, fault }], requests: [] };
-  const spec = system.build({ ...system.generate(1), plan, span: { chaos: 10 * SECOND, recovery: SECOND } });
-  const monitors: FaultPeriods[] = [];
-  const watch = [
-    (view: ConstructorParameters<typeof FaultPeriods>[0]) => {
-      const monitor = new FaultPeriods(view, system.clientTerms ?? ANY_CLIENT);
-      monitors.push(monitor);
-      return monitor;
-    },
-  ];
-  await runToEnd(createWorld({ ...spec, watch }));
-  expect(monitors[0]?.all).toEqual([{ name, from: SECOND, until: end * SECOND }]);
-});
+])(
+  'reports the fault %j, injected at 1 s, as a period named "%s" that ends at %i s',
+  async (fault, name, end) => {
+    const system = defineSystem({
+      nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+    });
+    await loadPrograms(system);
+    const plan = { faults: [{ at: SECOND, fault }], requests: [] };
+    const spec = system.build({
+      ...system.generate(1),
+      plan,
+      span: { chaos: 10 * SECOND, recovery: SECOND },
+    });
+    const monitors: FaultPeriods[] = [];
+    const watch = [
+      (view: ConstructorParameters<typeof FaultPeriods>[0]) => {
+        const monitor = new FaultPeriods(view, system.clientTerms ?? ANY_CLIENT);
+        monitors.push(monitor);
+        return monitor;
+      },
+    ];
+    await runToEnd(createWorld({ ...spec, watch }));
+    expect(monitors[0]?.all).toEqual([{ name, from: SECOND, until: end * SECOND }]);
+  },
+);

@@ -23,7 +23,7 @@ const triggerOf = (fault: object): { phase?: string; n?: number } => (fault as {
 const inTransactions = ({ faults }: FaultPlan) =>
   faults.filter(({ fault }) => triggerOf(fault).phase === 'transaction');
 
-it('repeats one request in a burst, more often than a pool has connections', () => {
+it('a generated burst repeats one request more often than a connection pool has connections', () => {
   const bursts = plansOf(['connect', 'statement']).flatMap(({ requests }) =>
     [...new Set(requests.map(({ at }) => at))].map((at) => requests.filter((each) => each.at === at)),
   );
@@ -32,14 +32,14 @@ it('repeats one request in a burst, more often than a pool has connections', () 
   expect(new Set(bursts.map((burst) => burst[0]?.body))).toEqual(new Set(['read', 'write']));
 });
 
-it('aborts a transaction in each burst, sometimes one that had to wait for a connection', () => {
+it('a generated fault aborts a database transaction in each burst of requests, sometimes one that had to wait for a connection', () => {
   const plans = plansOf(['connect', 'begin', 'transaction', 'commit', 'statement']);
   for (const plan of plans)
     for (const { at } of plan.requests) expect(inTransactions(plan).map((each) => each.at)).toContain(at);
   expect(plans.flatMap(inTransactions).some(({ fault }) => (triggerOf(fault).n ?? 0) > 10)).toBe(true);
 });
 
-it('adds no such fault without transactions, or if the system excludes its kinds', () => {
+it('generates no fault that aborts a transaction if the service uses none, or if the system excludes that kind of fault', () => {
   expect(plansOf(['connect', 'statement']).flatMap(inTransactions)).toEqual([]);
   const kinds = plansOf(['transaction'], ['kill']).flatMap(({ faults }) =>
     faults.map(({ fault }) => fault.kind),

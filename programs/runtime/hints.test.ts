@@ -51,7 +51,7 @@ it('explains the error when a property reads a state that the program does not e
   expect(await remedyOf({ state: () => ({ seats: 0 }) })).toBeUndefined();
 });
 
-it('gives no such explanation when a property tolerates the missing state', async () => {
+it('a violation has no hint about the option state when the property tolerates a program without one', async () => {
   const file = '../testing/echo-server.ts';
   const system = defineSystem({
     nodes: { quiet: program(file), full: program(file, { state: () => ({ seats: 0 }) }) },

@@ -32,6 +32,13 @@ export const RETRY_MICROS = 100_000;
 /**
  * The simulated operating system for one start of a program: its clock, timers, random numbers and network
  * ports.
+ *
+ * A step takes no virtual time unless the program becomes *busy*, for example through synchronous file calls
+ * or a busy wait. Its local clock then runs ahead of the world's. Until the world has caught up, the step's
+ * outputs are held back (`held`) and new inputs are queued (`postponed`).
+ *
+ * All timers of the program and its children share one timer of the world, the *wake-up timer*, which
+ * `settle` sets at the end of each step.
  */
 export class Kernel {
   readonly self: NodeIndex;
@@ -82,11 +89,14 @@ export class Kernel {
   }[] = [];
   /** The outputs that are held back until the program is no longer busy, and the timer that releases them. */
   private held: { readonly outputs: (() => void)[]; readonly timer: Timer } | null = null;
-  /** When the world's wake-up timer is set to fire; null if it is not set. */
+  /**
+   * The time for which the world's single timer for this node is set, to wake the program for its next timer
+   * or the end of its busy time. It is null if that timer is not set.
+   */
   private wakeAt: Micros | null = null;
   /**
-   * The child processes and threads that share this program's wake-up timer; null if this program is itself a
-   * child.
+   * The child processes and threads of the program, which are woken by the same timer of the world. It is
+   * null if this program is itself a child.
    */
   childProcesses: ChildProcesses | null = null;
 
@@ -312,7 +322,10 @@ export class Kernel {
     this.out.setTimer(0, delay, delay);
   }
 
-  /** Records that the shared wake-up timer fired for another program. */
+  /**
+   * Records that the node's single wake-up timer is no longer set, because it has fired for another of the
+   * node's processes or threads.
+   */
   markWoken(): void {
     this.wakeAt = null;
   }

@@ -52,8 +52,9 @@ export async function loadPrograms(
 }
 
 /**
- * Profiles and calibrates a system, and returns its code digest. The digest covers the modules that this
- * profiling loads, which are the same in every process, whatever seeds follow.
+ * Runs a system without faults to measure its programs' timer delays, startup time and capacity, and returns
+ * the digest of its code. The digest covers the modules that these runs load, which are the same in every
+ * process, whatever seeds follow.
  */
 async function profileSystem(system: DefinedSystem): Promise<string> {
   if (system.learn !== undefined) {

@@ -16,7 +16,10 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
    * have loaded so far. If `earlier` is given, the program starts in that release.
    */
   load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
-  /** Returns the behaviour that was observed of the program with this state, to which faults are tuned. */
+  /**
+   * Returns what has been observed of the running program whose node has the state `state`, such as its timer
+   * delays. Generated faults are tuned to it.
+   */
   habits(state: unknown): ObservedBehaviour;
   /** Whether the program's module has finished evaluating, including top-level `await`, or the program has exited. */
   hasLoaded(state: unknown): boolean;

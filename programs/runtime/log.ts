@@ -2,7 +2,7 @@ import { program } from './current.ts';
 import { splitLogEntries } from './labels/log-lines.ts';
 import type { LogNote } from './labels/log-lines.ts';
 
-/** The level of the console method that is currently writing. */
+/** The log level of the console method that is currently writing. */
 let current: LogNote['level'] | null = null;
 
 /** Writes a line to the trace. */
@@ -16,7 +16,7 @@ export function log(level: LogNote['level'], text: string): void {
     } satisfies LogNote);
 }
 
-/** Runs `write`, logging its output at this level. */
+/** Calls `write`, and logs any output that the program produces meanwhile with the log level `level`. */
 export function writeAs(level: LogNote['level'], write: () => void): void {
   current = level;
   try {

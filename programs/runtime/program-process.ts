@@ -245,20 +245,27 @@ function initialFiles({ directory = '/' }: Code, files: InitialFiles): InitialFi
   );
 }
 
-/** Whether a program without exposed state is still running, so that its state is unchanged. */
+/**
+ * Returns whether the state that properties see of a program is still the initial one: the program is
+ * running, and exposes only the empty object.
+ */
 function hasInitialState({ termination, exposedStateJson }: RunningProgram): boolean {
   return termination.exitCode === null && !termination.hasFinished && exposedStateJson === '{}';
 }
 
 /**
- * Whether the running process must be replaced by the other version. A running migration gets signals like any other
- * program.
+ * Returns whether a SIGTERM for this node is part of an upgrade or downgrade, and so must replace its process
+ * with the other version. For a migration that is true only before it has started; once it runs, it gets
+ * signals like any other program.
  */
 function isOutdated(version: NodeVersion | null): boolean {
   return version !== null && (version.isMigration ? version.running === 'old' : version.isChanging);
 }
 
-/** Switches to the installed version, and returns the note for the restart. */
+/**
+ * Makes the version that an upgrade or downgrade has installed the node's running version. Returns the trace
+ * note that records the restart.
+ */
 function switchToInstalledVersion(version: NodeVersion | null): StartNote {
   if (version === null) return { kind: 'start' };
   version.running = version.installed;

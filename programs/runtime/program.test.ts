@@ -121,7 +121,7 @@ describe("a plan's request to a program", () => {
     expect(words({ ...response, request: 'GET /own' })).toBe('200 OK (GET /own) 7');
   });
 
-  it('finds no state before the program has exported the values that it is computed from', async () => {
+  it('fails to find a state while the program has not yet exported the values that the option state reads', async () => {
     const seen = new Set<unknown>();
     const { result } = await run(
       defineSystem({
@@ -154,7 +154,7 @@ describe("a plan's request to a program", () => {
   });
 });
 
-describe('a misconfigured program', () => {
+describe('a misconfigured system of programs', () => {
   const broken = (file: string): DefinedSystem =>
     defineSystem({ nodes: { a: program(file) }, properties: [nothing] });
 
@@ -214,7 +214,7 @@ describe('a misconfigured program', () => {
     });
   });
 
-  it('proves nothing if every request goes to a host that does not exist', async () => {
+  it('leaves the property requests-answered unexercised if every request goes to a host that does not exist', async () => {
     const isExercised = async (host: string): Promise<boolean> => {
       const system = defineSystem({
         nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
@@ -253,7 +253,7 @@ describe('assertions in programs', () => {
     ['read', 'linearizable', 'No order of the operations explains this response'],
     ['throw', 'no-crash', 'a lie'],
     ['reject', 'no-crash', 'a lie'],
-  ])('fail for an incorrect program: %s', async (lies, property, message) => {
+  ])('violate a property when a program misbehaves in the way "%s"', async (lies, property, message) => {
     const { result } = await run(system(lies), 1);
     expect(result.violation).toMatchObject({ property, message, node: 'a' });
   });

@@ -79,12 +79,12 @@ describe('a program that exits', () => {
 describe('a signal', () => {
   const signal = (name: 'SIGTERM' | 'SIGKILL'): Fault => ({ kind: 'crash', node: 'server', signal: name });
 
-  it('can be handled if it is SIGTERM', async () => {
+  it('can be handled by the program if it is SIGTERM', async () => {
     const { server } = await outcome({ HANDLES: 'yes' }, {}, signal('SIGTERM'));
     expect(server).toEqual(['start', 'SIGTERM', 'exit 0', 'start']);
   });
 
-  it('otherwise terminates the process, but not the machine', async () => {
+  it('that the program does not handle terminates its process, but not its machine', async () => {
     expect((await outcome({}, {}, signal('SIGTERM'))).server).toEqual(['start', 'start']);
     const killed = await outcome({ HANDLES: 'yes' }, {}, signal('SIGKILL'));
     expect(killed).toEqual({
@@ -94,7 +94,7 @@ describe('a signal', () => {
     });
   });
 
-  it('waits for its trigger, like other crash faults', async () => {
+  it('with a when clause is sent only once that trigger occurs, like other crash faults', async () => {
     const fault: Fault = { kind: 'crash', node: 'server', signal: 'SIGKILL', when: { on: 'send', n: 3 } };
     expect((await outcome({}, {}, fault)).server).toEqual(['start', 'start']);
   });

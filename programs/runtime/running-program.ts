@@ -90,7 +90,10 @@ export class RunningProgram {
   lateResponseAt = -Infinity;
   /** Releases the program's real resources after the run; null if it holds none. */
   release: (() => void) | null = null;
-  /** An error that the program's handlers have already received. */
+  /**
+   * The last uncaught error that was passed to the program's handlers where it was thrown. It is remembered
+   * so that they do not get it again when it is rethrown.
+   */
   private handledError: { readonly error: unknown } | null = null;
   private operations = 0;
   /** The machine's power loss count when the program started. */
@@ -160,7 +163,7 @@ export class RunningProgram {
     this.locals.clear();
   }
 
-  /** The id of a client's next operation. */
+  /** Returns a new id for an operation that the program records for a linearizability check. */
   nextOperation(): number {
     this.operations += 1;
     return this.operations;
@@ -191,7 +194,11 @@ export class RunningProgram {
     for (let last = this.tryWake(null); last !== null; last = this.tryWake(last));
   }
 
-  /** Calls the next due timer, if it is of the same kind as `last`. Returns its owner if it throws, else null. */
+  /**
+   * Calls the next due timer. If its callback throws, handles the error and returns the timer's owner;
+   * otherwise returns null. `last` is the owner of a timer that has just thrown, or null: after such an
+   * error, only a timer of the same class runs in the same step.
+   */
   private tryWake(last: TimerOwner | null): TimerOwner | null {
     const { kernel } = this;
     const next = kernel.timers.due(kernel.now)?.owner ?? null;

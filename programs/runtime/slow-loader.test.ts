@@ -4,7 +4,7 @@ import { loadPrograms } from './load-programs.ts';
 import { program } from './program.ts';
 import { runToEnd } from './settle.ts';
 
-it('exposes the state of a slowly loading program later, and locates an error in its source file', async () => {
+it('a program with a slow top-level await exposes its state only once it has loaded, and its errors are located in its source file', async () => {
   const seen: unknown[] = [];
   const state = ({ loaded }: { loaded: readonly string[] }): object => ({ count: loaded.length });
   const system = defineSystem({

@@ -29,8 +29,8 @@ export interface StartNote {
 }
 
 /**
- * Returns whether a program can accept requests after this trace note, or undefined if the note does not
- * change that.
+ * Returns true if a trace note records that a program has started, and false if it records an exit by error
+ * or signal, after which the program accepts no requests. Returns undefined for any other note.
  */
 export function runsAfter(note: unknown): boolean | undefined {
   const lifecycleNote = note as EndNote | StartNote | null;
@@ -58,7 +58,10 @@ export class Termination {
    * requests.
    */
   hasFinished = false;
-  /** The capture callback, which receives all uncaught errors instead of the other handlers. */
+  /**
+   * The callback set with `process.setUncaughtExceptionCaptureCallback`, or null. It receives all uncaught
+   * errors instead of the other handlers.
+   */
   capture: ((error: unknown) => void) | null = null;
   /** Passes an error to the domain in which it was thrown. Returns false if there is none. */
   passToDomain: ((error: unknown) => boolean) | null = null;

@@ -30,7 +30,10 @@ export interface Timer {
 export class TimerQueue {
   private readonly heap: Timer[] = [];
   private added = 0;
-  /** A cached timer that keeps the program alive: searching for another is slow. */
+  /**
+   * The timer that was last found to keep the program alive. It is checked first, because searching all
+   * timers is slow.
+   */
   private cachedKeepAlive: Timer | undefined;
 
   add(due: Micros, callback: () => void, owner: TimerOwner | null = null, since = 0): Timer {
@@ -60,7 +63,10 @@ export class TimerQueue {
     return this.heap.some(({ owner, callback }) => callback !== null && owner !== null);
   }
 
-  /** Whether the cached timer still keeps the program alive. */
+  /**
+   * Whether the timer that was last found to keep the program alive still does so. The other timers are not
+   * searched, so false is inconclusive.
+   */
   get hasCachedKeepAlive(): boolean {
     return this.cachedKeepAlive !== undefined && keepsAlive(this.cachedKeepAlive);
   }

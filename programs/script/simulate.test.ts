@@ -113,7 +113,7 @@ describe('a script fails', () => {
     expect(readFileSync(file, 'utf8')).toContain('"e":"start"');
   });
 
-  it('and reports which files were synced', async () => {
+  it('with a message whose last events show which files were synced', async () => {
     const message = await failure(async (world) => {
       await world.start('server', program('../testing/journal-server.ts'));
       await world.fetch('http://server/hello');

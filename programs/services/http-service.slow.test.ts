@@ -98,7 +98,7 @@ describe('a service', () => {
     });
   });
 
-  it('loses responses after the effect, and fails or rejects requests before it', async () => {
+  it('executes a request whose response it loses, but not one that it fails or rate-limits', async () => {
     await withService(mail(), async (ask, world) => {
       const after = async (fault: ServiceFault) => {
         await world.call('api', 'mishap', fault);
@@ -122,7 +122,7 @@ describe('a service', () => {
     [{ faults: [], mishaps: [] }, 'mishaps is another name for faults'],
     [{ quota: { requests: 5, per: 1000 } }, 'quota is written as'],
     [{ webhook: '' }, "there is no option 'webhook'"],
-  ])('rejects %j', (options, message) => {
+  ])('rejects the invalid options %j', (options, message) => {
     expect(() => mail(options as object)).toThrow(`httpService: ${message}`);
   });
 
@@ -150,7 +150,7 @@ describe('webhooks', () => {
     ['reorderedWebhook', ['m2', 'm1']],
     // The service keeps their order, so the second one waits.
     ['lateWebhook', ['m1', 'm2']],
-  ])('%s', async (fault, ids) => {
+  ])('arrive in the order and number that the fault %s causes', async (fault, ids) => {
     await withService(mail(), async (ask, world) => {
       await world.call('api', 'mishap', fault);
       for (const body of [1, 2]) await ask(URL, post(body));
@@ -173,7 +173,7 @@ describe('webhooks', () => {
   });
 });
 
-describe('seeds', () => {
+describe('the seeds of a system with a mock service', () => {
   /** Returns the service faults of several runs, and whether any occurred after the fault phase. */
   async function drawn(
     mishaps: readonly ServiceFault[],

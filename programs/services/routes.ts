@@ -1,6 +1,6 @@
 import { unescape } from 'node:querystring';
 
-/** Untyped JSON. */
+/** The type of a parsed JSON value. It is `any`, so that route handlers can read fields without casts. */
 type Parsed = ReturnType<typeof JSON.parse>;
 
 /** The argument of a mock service's route handler. */

@@ -59,7 +59,10 @@ export function expectServiceFault(name: unknown): asserts name is ServiceFault 
     throw new TypeError(`there is no fault '${String(name)}'; available: ${SERVICE_FAULTS.join(', ')}`);
 }
 
-/** Possible rates of a fault in one run. Each fault is absent from half of the runs, because one can mask another. */
+/**
+ * The probabilities from which each run picks how often a mock service injects each kind of fault. Half of
+ * them are 0, so each fault is absent from half of the runs, because one can mask another.
+ */
 const RATES = [0, 0, 0, 0.02, 0.1, 0.3];
 
 /** Draws the faults of one service in one run. */

@@ -30,7 +30,10 @@ const WAYS = {
   'a function made by code made from text': () => Function('return Function("return globalThis")()')(),
 };
 
-/** The ways that do not lead to the simulated `process`. @type {string[]} */
+/**
+ * The names of the entries of `WAYS` through which the program reaches a `process` other than the simulated
+ * one. @type {string[]}
+ */
 export const leaks = [];
 /** The results of the program's network, file and crypto calls. @type {unknown[]} */
 export const found = [];

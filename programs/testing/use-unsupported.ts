@@ -21,7 +21,8 @@ const bindingOf = Reflect.get(process, 'binding') as (
   name: string,
 ) => Readonly<Record<string, () => unknown>>;
 /**
- * Calls of unsupported APIs, by the name in their error message. Catching the error does not save the run.
+ * Calls of Node APIs that are not simulated, keyed by the name that their error message gives. Each ends the
+ * run, even if the program catches the error.
  */
 /** These calls use APIs that only some versions of Node have. */
 const NEWER: Readonly<Record<string, () => unknown>> = {

@@ -83,8 +83,9 @@ interface Callee {
 }
 
 /**
- * Calls an addon function under its rule, with caching and seeding. The call counts as asynchronous if it
- * returns a promise, or returns nothing and has not yet called the callback in its last argument.
+ * Calls a function of a native addon, and applies its `CallRule`: arguments and random results come from the
+ * simulation, and expensive results are cached. The call counts as asynchronous if it returns a promise, or
+ * returns nothing and has not yet called the callback in its last argument.
  */
 function callAddon(real: Call, given: readonly unknown[], callee: Callee): unknown {
   const { id, rule } = callee;

@@ -51,11 +51,11 @@ async function run(
   return { result, hash };
 }
 
-it('covers every addon that runs by default', () => {
+it('the addon tests include every native addon that is allowed by default', () => {
   expect(Object.keys(VERSIONS)).toEqual(expect.arrayContaining([...KNOWN_ADDONS.keys()]));
 });
 
-it('gives the same results as plain Node, including from the cache', async () => {
+it('native addons give the same results in a simulation as in plain Node, also when the results come from the cache', async () => {
   const script = `import(${JSON.stringify(FILE)}).then(async ({ computed }) => console.log(JSON.stringify(await computed())))`;
   const expected: unknown = JSON.parse(execFileSync(process.execPath, ['-e', script], { encoding: 'utf8' }));
   const first = await run('computed');
@@ -72,7 +72,7 @@ it('gives sharp the files of the simulated disk', async () => {
   await expect(run('tiles')).rejects.toThrow('uses sharp with tiles');
 });
 
-it('draws salts and durations from the seed', async () => {
+it('the salts and durations of password hashes in native addons come from the seed', async () => {
   const [first, other] = [await run('salted'), await run('salted', 2)];
   expect(await run('salted')).toEqual(first);
   const results = [first, other].flatMap(
@@ -83,7 +83,7 @@ it('draws salts and durations from the seed', async () => {
   expect(results.at(-1)?.elapsed).toBeGreaterThanOrEqual(30);
 });
 
-it('runs another addon only if the option allows it', async () => {
+it('a native addon that is not allowed by default runs only if the option addons lists it', async () => {
   await expect(run('isValidUtf8')).rejects.toThrow('the native addon utf-8-validate');
   expect((await run('isValidUtf8', 1, { addons: ['utf-8-validate'] })).result).toBe(true);
 });

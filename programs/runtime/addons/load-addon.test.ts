@@ -50,12 +50,15 @@ it.each([
   ['host', 'the native addon serial (imported by host < app.js)'],
   ['prebuilt', 'the native addon prebuilt (imported by app.js)'],
   ['@prisma/client', 'add engineType = "client" to the generator block'],
-])('refuses the addon of %s by name', async (name, message) => {
-  const app = program(join(root, 'app.js'), { args: [name] });
-  await expect(simulate(1, (world) => world.start('app', app))).rejects.toThrow(message);
-});
+])(
+  'refuses to load the native addon of the package %s, with a message that explains it',
+  async (name, message) => {
+    const app = program(join(root, 'app.js'), { args: [name] });
+    await expect(simulate(1, (world) => world.start('app', app))).rejects.toThrow(message);
+  },
+);
 
-it('reports a refusal that the program catches, unless the addon is optional', async () => {
+it('reports a refused native addon even if the program catches the error, unless the addon is only an optional speed-up', async () => {
   const system = defineSystem({
     nodes: { app: program(join(root, 'catches.js')) },
     faults: [],

@@ -43,7 +43,10 @@ export function loadAddon({ path, realPath, importers }: Addon): unknown {
   return wrapAddon(loadReal(name, realPath, realPath), name, realPath, KNOWN_ADDONS.get(name) ?? {});
 }
 
-/** A program's replacement for one of the `ADDON_FINDERS`: the installed package, run on the real machine. */
+/**
+ * Returns a program's replacement for a package that searches for `.node` files, such as `bindings`. The
+ * replacement runs the installed package on the real machine, where those files are.
+ */
 export function addonFinder(finderName: string): (request?: unknown) => unknown {
   return function find(request) {
     const simulated = SIMULATED.get(posix.basename(String(request)));
@@ -84,8 +87,8 @@ process.exit();`;
 const probeSignals = new Map<string, string | null>();
 
 /**
- * Requires an addon, or calls a finder with `argument`. A child process tries it first: an addon built for a newer
- * Node would crash Lockstep without a message.
+ * Loads a native addon on the real machine, or calls a package that searches for one with `argument`. A child
+ * process tries it first, because an addon built for a newer Node would crash Lockstep without a message.
  */
 function loadReal(name: string, from: string, specifier: string, argument: unknown = null): unknown {
   const call = JSON.stringify([from, specifier, argument]);

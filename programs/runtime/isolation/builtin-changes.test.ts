@@ -51,26 +51,29 @@ const programOf = (changes: typeof CHANGES): string => `
 it.each([
   ['at once', { ...CHANGES, ...OF_NODE }],
   ['later', CHANGES],
-])("keeps a program's changes to built-in objects %s private to that program", async (when, changes) => {
-  const file = join(temporaryProject({ 'main.cjs': programOf(changes) }), 'main.cjs');
-  const all = Object.keys(changes).join();
-  const { isSafeInteger } = Number;
-  const [changer, other] = [program(file, { args: [when] }), program(file)];
-  for (const seed of [1, 2])
-    await simulate(seed, async (world) => {
-      await world.start('other', other);
-      await world.start('changer', changer);
-      await world.sleep('1s');
-      await world.start('second', changer);
-      await world.sleep('1s');
-      expect(world.logs('other')).toEqual(['none', 'none']);
-      expect([world.logs('changer'), world.logs('second')]).toEqual([
-        ['none', all],
-        ['none', all],
-      ]);
-    });
-  const left = [Reflect, [], Object(''), Object(1n), globalThis, new EventEmitter()].filter(
-    (each) => 'added' in each,
-  );
-  expect([left, 'implicit' in globalThis, Number.isSafeInteger]).toEqual([[], false, isSafeInteger]);
-});
+])(
+  "keeps a program's changes to built-in objects invisible to other programs when it makes them %s",
+  async (when, changes) => {
+    const file = join(temporaryProject({ 'main.cjs': programOf(changes) }), 'main.cjs');
+    const all = Object.keys(changes).join();
+    const { isSafeInteger } = Number;
+    const [changer, other] = [program(file, { args: [when] }), program(file)];
+    for (const seed of [1, 2])
+      await simulate(seed, async (world) => {
+        await world.start('other', other);
+        await world.start('changer', changer);
+        await world.sleep('1s');
+        await world.start('second', changer);
+        await world.sleep('1s');
+        expect(world.logs('other')).toEqual(['none', 'none']);
+        expect([world.logs('changer'), world.logs('second')]).toEqual([
+          ['none', all],
+          ['none', all],
+        ]);
+      });
+    const left = [Reflect, [], Object(''), Object(1n), globalThis, new EventEmitter()].filter(
+      (each) => 'added' in each,
+    );
+    expect([left, 'implicit' in globalThis, Number.isSafeInteger]).toEqual([[], false, isSafeInteger]);
+  },
+);

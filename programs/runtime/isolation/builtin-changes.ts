@@ -27,9 +27,15 @@ class RunIsolation {
   private readonly unowned: PropertyChange[] = [];
   /** The program whose changes are in place. */
   private active: IsolatedProgram | null = null;
-  /** Whether only `active` has run since the last comparison. */
+  /**
+   * Whether no program other than `active` has run since the built-in objects were last compared with their
+   * snapshots, so that any change can be attributed to `active`.
+   */
   private isCertain = true;
-  /** Whether a comparison is due before another program runs. */
+  /**
+   * Whether the built-in objects must be compared with their snapshots before another program runs, because
+   * the active program may have changed them.
+   */
   private isDue = false;
 
   enter(program: IsolatedProgram): void {
@@ -43,7 +49,8 @@ class RunIsolation {
   }
 
   /**
-   * Announces that the active program may be about to change a built-in object, so that a comparison follows.
+   * Announces that the active program may be about to change a built-in object, so that the built-ins are
+   * compared with their snapshots before another program runs.
    */
   expectChanges(): void {
     if (!this.isCertain) this.compare();
@@ -84,7 +91,10 @@ export function watchInEveryRun(values: readonly unknown[]): void {
   if (run !== null) for (const value of values) run.objects.watch(value);
 }
 
-/** Registers the current program, which is about to run its code. */
+/**
+ * Registers the current program, which is about to run its code, so that its changes to built-in objects are
+ * hidden from other programs.
+ */
 export function isolate(program: IsolatedProgram): void {
   guardDefinitions();
   if (run === null) {
@@ -95,7 +105,11 @@ export function isolate(program: IsolatedProgram): void {
   run.enter(program);
 }
 
-/** Begins a step of this program; null ends the step. Changes stay in place until another program with code runs. */
+/**
+ * Called when a step of `program` begins, or with null when it ends. Undoes the previous program's changes to
+ * built-in objects, and reapplies this program's. Changes stay in place until another program with user code
+ * runs.
+ */
 export function switchBuiltins(program: IsolatedProgram | null): void {
   isInStep = program !== null;
   if (program !== null) run?.enter(program);

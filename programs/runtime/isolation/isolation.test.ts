@@ -123,7 +123,7 @@ describe('a program', async () => {
     expect(names.filter((name) => !(name in globalObject(null, console, () => undefined)))).toEqual([]);
   });
 
-  it('would be detected by these tests if it reached the real machine', async () => {
+  it('cannot reach the real machine unnoticed: the detectors of these tests see real file and socket calls', async () => {
     const calls = await synchronousCallsOf(() => {
       existsSync(import.meta.filename);
       return Promise.resolve();

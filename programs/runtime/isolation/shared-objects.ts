@@ -39,7 +39,10 @@ function setProperty(target: object, key: PropertyKey, property: PropertyDescrip
 
 /** The own properties of an object, as they were last seen. */
 class Snapshot {
-  /** Set if an accessor may have changed, which the quick comparison does not notice. */
+  /**
+   * Whether the object must be compared property by property at the next update, because one of its accessors
+   * may have changed. The usual quick comparison would not notice that.
+   */
   isSuspect = false;
   private readonly target: object;
   private count = 0;

@@ -11,6 +11,9 @@ it.each([
   ],
   [`{"title":"${long}${long}`, `{"title":"${'x'.repeat(70)}…`],
   [`no JSON,\n  ${long}${long}`, `no JSON, ${'x'.repeat(71)}…`],
-])('shortens long JSON values before it drops fields: %s', (text, expected) => {
-  expect(shortenContent(text)).toBe(expected);
-});
+])(
+  'shortens a long text for a report, and in JSON cuts long values before it drops fields: %s',
+  (text, expected) => {
+    expect(shortenContent(text)).toBe(expected);
+  },
+);

@@ -112,10 +112,13 @@ describe('the code digest', () => {
     ['late.js', true],
     ['src/plugins/one.js', true],
     ['unused.js', false],
-  ])('changes with %s: %s', async (file, isCovered) => {
-    const folder = temporaryProject(TREE);
-    const before = await digestIn(folder);
-    writeTree(folder, { [file]: '// changed' });
-    expect((await digestIn(folder)) !== before).toBe(isCovered);
-  });
+  ])(
+    'changes after an edit of %s only if the program may load that file (expected: %s)',
+    async (file, isCovered) => {
+      const folder = temporaryProject(TREE);
+      const before = await digestIn(folder);
+      writeTree(folder, { [file]: '// changed' });
+      expect((await digestIn(folder)) !== before).toBe(isCovered);
+    },
+  );
 });

@@ -10,7 +10,10 @@ export interface Linkage {
   /** One object for each of the module's import entries. */
   readonly imports: readonly object[];
   readonly define: (getters: readonly Getter[]) => void;
-  /** A promise that an async module awaits before its first statement, or null if it runs immediately. */
+  /**
+   * A promise that an async module awaits before its first statement, so that its variables can be created
+   * before it is evaluated. It is null if the module runs immediately.
+   */
   readonly gate: Promise<void> | null;
 }
 
@@ -172,7 +175,10 @@ export class EsModules {
     }
   }
 
-  /** Creates the module's variables and hoisted functions. An async module without a gate also runs. */
+  /**
+   * Creates an ES module's variables and hoisted functions. A module with top-level `await` also starts to
+   * run, unless `gate` is a promise that it must first wait for.
+   */
   private instantiate(record: ModuleRecord, gate: Promise<void> | null): unknown {
     const { code, edges } = record;
     const define = (getters: readonly Getter[]): void => void (record.getters = getters);
@@ -187,8 +193,8 @@ export class EsModules {
   }
 
   /**
-   * Instantiates an async module before its turn, because an import cycle reads one of its exports. Its
-   * statements wait at a gate until it is evaluated.
+   * Creates the variables of a module with top-level `await` ahead of its evaluation, because an import cycle
+   * reads one of its exports. Its statements are suspended on a promise until its turn to be evaluated comes.
    */
   private instantiateEarly(record: ModuleRecord): void {
     let open = (): void => undefined;

@@ -33,7 +33,7 @@ export class ModuleFinder {
   private readonly disk: DiskModules;
   /** Returns the file extensions that are registered in `require.extensions`. */
   private readonly extensions: () => readonly string[];
-  /** The first importer of each module. */
+  /** For each loaded module's path, the path of the module that first imported or required it. */
   private readonly firstImporters = new Map<string, string>();
 
   constructor(project: ProjectModules, disk: DiskModules, extensions: () => readonly string[]) {

@@ -25,6 +25,6 @@ export interface ProgramLoader {
   realPath(path: string): string | null;
   /** Returns the module context for code that `eval` or `new Function` is generating now. */
   generatedContext(): object;
-  /** The program's current values of these globals. */
+  /** Returns the current values of the named global variables in the program's own global object. */
   valuesOf(globals: readonly string[]): readonly unknown[];
 }

@@ -21,7 +21,10 @@ export interface LoadedProject {
   readonly sourceLocations: SourceLocations;
 }
 
-/** Sets up the current program's globals and loader, and runs its entry module. Returns the exports so far. */
+/**
+ * Sets up the current program's globals and module loader, and runs its entry module. Returns that module's
+ * exports, which may be incomplete if it is suspended at a top-level `await`.
+ */
 export function startProgram(
   { modules, sourceLocations }: LoadedProject,
   entry: Entry,

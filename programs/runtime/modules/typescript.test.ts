@@ -21,7 +21,7 @@ const DECORATED = {
 };
 
 it.each(['commonjs', 'esnext'])(
-  'gives decorators the types of parameters, with module %s',
+  'emits parameter types as decorator metadata when the tsconfig option module is %s',
   async (module) => {
     const options = { module, experimentalDecorators: true };
     expect(await logsWith({ ...options, emitDecoratorMetadata: true }, DECORATED)).toEqual([

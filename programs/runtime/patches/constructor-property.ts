@@ -37,14 +37,20 @@ export function defineConstructor(
   applyConstructor(added);
 }
 
-/** Switches the constructors between program code and other code. */
+/**
+ * Sets the `constructor` property of the patched prototypes, such as `Date.prototype`, to the value that
+ * programs see if `isOfProgram` is true, and otherwise to the value that all other code sees.
+ */
 export function switchConstructors(isOfProgram: boolean): void {
   if (isProgram === isOfProgram) return;
   isProgram = isOfProgram;
   for (const each of all) applyConstructor(each);
 }
 
-/** Recomputes the constructors for non-program code. */
+/**
+ * Recomputes the `constructor` that the patched prototypes, such as `Date.prototype`, have while no program
+ * is running.
+ */
 export function refreshConstructors(): void {
   for (const each of all) {
     each.elsewhere = each.findElsewhere();

@@ -2,15 +2,18 @@ import { Interface, createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { currentProgramOrNull } from '../current.ts';
 
-/** The prototype shared by the callback and promise interfaces. */
+/** The prototype that the `Interface` classes of `node:readline` and `node:readline/promises` share. */
 const SHARED_PROTOTYPE = Object.getPrototypeOf(Interface.prototype) as object;
 
-/** The field in which an interface stores the real time of a carriage return; 0 if the last character was not one. */
+/**
+ * The key under which a `readline` interface stores the real time of a carriage return, or 0 if the last
+ * character was not one.
+ */
 const SAW_RETURN_AT = findSawReturnAtSymbol();
 
 /**
- * For each interface, the time of its last carriage return on the program's clock, or null if the last
- * character was not one.
+ * For each `readline` interface, the time of its last carriage return on the program's clock, or null if the
+ * last character was not one.
  */
 const seenAt = new WeakMap<object, number | null>();
 

@@ -18,9 +18,12 @@ it.each([
   ['id=1; Path=/; Secure', 'http://shop.example/', 0, ''],
   ['id=1; Path=/; Max-Age=2; Expires=Thu, 01 Jan 1970 00:00:01 GMT', 'http://shop.example/', 1999, 'id=1'],
   ['id=1; Path=/; Expires=Thu, 01 Jan 1970 00:00:01 GMT', 'http://shop.example/', 1000, ''],
-])('after %s, sends a request to %s at %i ms with the cookie %j', (header, url, now, expected) => {
-  expect(sentAfter(header, url, now)).toBe(expected);
-});
+])(
+  'after the header Set-Cookie: %s, a request to %s at %i ms carries the cookie %j',
+  (header, url, now, expected) => {
+    expect(sentAfter(header, url, now)).toBe(expected);
+  },
+);
 
 it('sends no cookie to another site, whatever the Set-Cookie header contains', () => {
   const part = fc.oneof(

@@ -48,7 +48,7 @@ describe('a request that needs a field of an earlier response', () => {
     expect(view.state(1)).toMatchObject({ answer: { body: { url: '/1/2' } } });
   });
 
-  it('takes a bare field from an unnamed response, if one has it', () => {
+  it('prefers a response without a name (option as) for a placeholder without a prefix, such as {id}', () => {
     const earlier = new EarlierResponses();
     const pay = { url: '/orders/{id}/payment' };
     const response = (body: unknown, as?: string): void => {

@@ -45,9 +45,12 @@ export const NO_RESPONSE = 'no answer has had';
 /** A node's earlier responses, for filling in placeholders: the latest value of each field. */
 export class EarlierResponses {
   private readonly named = new Map<string, unknown>();
-  /** The fields of unnamed responses. */
+  /** The latest value of each field in the responses whose request had no option `as` to name them. */
   private readonly unnamed = new Map<string, unknown>();
-  /** The fields of all responses: the fallback while no unnamed one has had a field. */
+  /**
+   * The latest value of each field in all responses, whether or not their request named them with `as`. A
+   * placeholder such as `{id}` falls back to it while no unnamed response has had that field.
+   */
   private readonly fields = new Map<string, unknown>();
   private readonly others: ReadonlyMap<string, EarlierResponses>;
 

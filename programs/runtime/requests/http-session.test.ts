@@ -64,7 +64,7 @@ describe('httpClient', () => {
     ]);
   });
 
-  it('counts as having tested nothing if every protected request got 401', async () => {
+  it('makes a run count as having tested nothing if every request that needs a login got 401', async () => {
     const asRoot = (path: string): HttpRequest => ({
       url: `http://api${path}`,
       headers: { authorization: 'root' },
@@ -100,7 +100,7 @@ describe('CookieJar', () => {
     ['a=1; Path=/; Max-Age=5; Expires=Fri, 01 Jan 2027 00:00:00 GMT', 'http://a.shop/', ''],
     ['a=1; Path=/; Expires=Thu, 01 Jan 2026 00:00:11 GMT', 'http://a.shop/', 'a=1'],
     ['a=1; Path=/; Expires=Thu, 01 Jan 1970 00:00:00 GMT', 'http://a.shop/', ''],
-  ])('%s at %s gives %j', (header, url, expected) => {
+  ])('after the header Set-Cookie: %s, gives a request to %s the cookie %j', (header, url, expected) => {
     expect(sentTo(url, header)).toBe(expected);
   });
 

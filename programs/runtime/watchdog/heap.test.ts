@@ -10,6 +10,9 @@ it.each([
   [['--max-old-space-size=300', '--max-old-space-size=256'], 256],
   [['--max-old-space-size=0'], 448],
   [['--max-old-space-size=4096'], 448],
-])('with the options %j, a heap of 448 MB holds %d MB of long-lived objects', (options, expected) => {
-  expect(heapCapacity(options, 448 * MB)).toBe(expected * MB);
-});
+])(
+  'with the Node options %j and a heap limit of 448 MB, the capacity for long-lived objects is %d MB',
+  (options, expected) => {
+    expect(heapCapacity(options, 448 * MB)).toBe(expected * MB);
+  },
+);

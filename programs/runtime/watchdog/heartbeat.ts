@@ -7,15 +7,18 @@ export const shared = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_
  */
 export const HEARTBEAT = 0;
 
-/** The index in `shared` of a flag that is set while an inspection is pending. */
+/**
+ * The index in `shared` of a flag that is set from when the watchdog thread requests to interrupt and inspect
+ * the watched thread until that has happened.
+ */
 export const PENDING = 1;
 
 /** The index in `shared` of a flag that is set while the watchdog may stop steps. */
 export const WATCHING = 2;
 
 /**
- * The index in `shared` of the process uptime, in tenths of a second, from which no inspection may start. The
- * value 0 means no limit.
+ * The index in `shared` of the process uptime, in tenths of a second, from which the watchdog may no longer
+ * interrupt the watched thread. The value 0 means no limit.
  */
 export const PAUSE_AT = 3;
 

@@ -1,8 +1,8 @@
 import { PAUSE_AT, shared } from './heartbeat.ts';
 
 /**
- * The time, in milliseconds, within which an inspection is assumed to end. It normally takes a few
- * milliseconds, unless it collects garbage.
+ * The time, in milliseconds, within which the watchdog is assumed to finish inspecting an interrupted step.
+ * That normally takes a few milliseconds, unless it collects garbage.
  */
 const MAX_INSPECTION_MS = 2000;
 

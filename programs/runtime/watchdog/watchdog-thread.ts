@@ -4,13 +4,16 @@ import { HEARTBEAT, PAUSE_AT, PENDING, WATCHING, shared } from './heartbeat.ts';
 const TICK_MS = 100;
 
 /**
- * The number of ticks without a heartbeat after which the watched thread is inspected. Growth of the process
- * by `MAX_GROWTH_BYTES` also triggers an inspection.
+ * The number of the watchdog's 100 ms intervals without progress after which it interrupts the watched thread
+ * to inspect it. Growth of the process by `MAX_GROWTH_BYTES` also triggers an inspection.
  */
 const MAX_STALLED_TICKS = 3;
 const MAX_GROWTH_BYTES = 128 * 2 ** 20;
 
-/** The number of ticks after which a pending inspection is abandoned and retried. */
+/**
+ * The number of the watchdog's 100 ms intervals after which a request to inspect the watched thread is
+ * abandoned and made again.
+ */
 const MAX_WAIT_TICKS = 100;
 
 /**

@@ -55,9 +55,13 @@ function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512, 
 it.each([
   ['a loop that catches everything', 'for (;;) try { for (;;); } catch {}', 1],
   ['a loop in a thread of the campaign', 'for (;;);', 2],
-])('fails the run of %s, and reports its source line', { timeout: 130_000 }, (_, handler, jobs) => {
-  expect(campaign(handler, jobs)).toMatch(/blocks its event loop[^]*running +at app\.mjs:2:/);
-});
+])(
+  "the watchdog fails a run with %s, and reports the loop's source line",
+  { timeout: 130_000 },
+  (_, handler, jobs) => {
+    expect(campaign(handler, jobs)).toMatch(/blocks its event loop[^]*running +at app\.mjs:2:/);
+  },
+);
 
 it('fails the run of an endless promise chain', { timeout: 130_000 }, () => {
   expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
@@ -76,14 +80,20 @@ const SLOW_INSPECTIONS = `
   };
   syncBuiltinESMExports();`;
 
-it('lets a script time out while the watchdog inspects its step', { timeout: 130_000 }, () => {
+it('a vm script still times out while the watchdog is inspecting its step', { timeout: 130_000 }, () => {
   const report = campaign(ENDLESS_SCRIPT, 1, '60', 512, SYSTEM + SLOW_INSPECTIONS);
   expect(report).toContain('Script execution timed out after 50ms');
 });
 
-it('fails the run of a loop around scripts that time out', { timeout: 130_000 }, () => {
-  expect(campaign(`for (;;) try { ${ENDLESS_SCRIPT} } catch {}`, 1, '7')).toContain('blocks its event loop');
-});
+it(
+  'the watchdog fails a run with an endless loop around vm scripts that time out',
+  { timeout: 130_000 },
+  () => {
+    expect(campaign(`for (;;) try { ${ENDLESS_SCRIPT} } catch {}`, 1, '7')).toContain(
+      'blocks its event loop',
+    );
+  },
+);
 
 const LEAK = 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)';
 

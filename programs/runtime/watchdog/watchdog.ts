@@ -19,8 +19,8 @@ const MAX_STEP_BYTES = 2 ** 30;
 const STEPS_PER_CHECK = 8;
 
 /**
- * The divisors that lower a limit for a function that has exceeded it before. Reports and shrinking repeat
- * such a run many times.
+ * The divisors by which the watchdog lowers its CPU time limit and its memory limit for a function that has
+ * exceeded that limit before. Reports and shrinking repeat such a run many times.
  */
 const REPEAT_DIVISOR = { seconds: 20, bytes: 8 };
 

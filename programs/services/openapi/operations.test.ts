@@ -62,7 +62,7 @@ it.each([
   ['UTF-16', Buffer.from(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`, 'utf16le')],
   ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
   ['Windows-1252', Buffer.from(TEXT, 'latin1')],
-])('reads %s', (_, bytes) => {
+])('reads an OpenAPI file that is encoded as %s', (_, bytes) => {
   expect(loadOpenApi(written(bytes)).digest).toBe(loadOpenApi(written(TEXT)).digest);
 });
 
@@ -78,17 +78,20 @@ it.each([
   ['      operationId', '\toperationId', 9, 'invalid YAML or JSON'],
   ['openapi: 3.0.3', "swagger: '2.0'", 1, 'this is Swagger 2'],
   ['{ default: v2 }', '{}', 4, 'the variable version has no default'],
-])('names the line where %s has become %s', (right, wrong, line, message) => {
-  const file = written(TEXT.replace(right, wrong));
-  let found: ProgramError | undefined;
-  try {
-    loadOpenApi(file);
-  } catch (error) {
-    found = error as ProgramError;
-  }
-  expect(found?.message).toContain(message);
-  expect(found?.position).toMatchObject({ file, line });
-});
+])(
+  'reports the line of the mistake when %s in an OpenAPI file is replaced with %s',
+  (right, wrong, line, message) => {
+    const file = written(TEXT.replace(right, wrong));
+    let found: ProgramError | undefined;
+    try {
+      loadOpenApi(file);
+    } catch (error) {
+      found = error as ProgramError;
+    }
+    expect(found?.message).toContain(message);
+    expect(found?.position).toMatchObject({ file, line });
+  },
+);
 
 it('follows a reference into another file, and locates an error there', () => {
   const other = written('Thing:\n  type: thing\n', 'things.yaml');
@@ -166,7 +169,7 @@ it.each([
     { id: 1, next: 'week' },
     { id: 1, next: 'week' },
   ],
-])('ends the pagination of the list %j', (example, body) => {
+])('turns the example list %j into a last page, so that clients stop paginating', (example, body) => {
   const link = { example: '</a?page=2>; rel="next", </a?page=1>; rel="first"' };
   const response = respond('GET /a', { paths: { '/a': { get: returning({ example }, { Link: link }) } } });
   expect(response.body).toEqual(body);

@@ -29,7 +29,7 @@ it.each([
   ['charges', `${CHARGE}&metadata[cart]=${'x'.repeat(501)}`, 'parameter_invalid', 'metadata'],
   ['customers', 'metadata[cart][item]=1', 'parameter_invalid', 'metadata'],
   ['refunds', 'charge=ch_9', 'resource_missing', 'charge'],
-])('rejects %s with %.60s, without any effect', (path, form, code, param) => {
+])('rejects a POST to %s with the invalid form %.60s, without any effect', (path, form, code, param) => {
   const { post, state, webhooks } = payments();
   expect(post(path, form)).toMatchObject({ status: 400, body: { error: { code, param } } });
   expect([state.customers, state.paymentIntents, state.charges, state.refunds, webhooks].flat()).toEqual([]);
@@ -39,7 +39,7 @@ describe('an unimplemented parameter', () => {
   it.each([
     ['transfer_data[destination]=acct_1', 'transfer_data'],
     ['expand[0]=balance_transaction', 'expand'],
-  ])('%s is reported before the request has an effect, unless it is ignored', (extra, parameter) => {
+  ])('such as %s is reported before the request has an effect, unless it is ignored', (extra, parameter) => {
     const { post, state } = payments();
     expect(() => post('charges', `${CHARGE}&${extra}`)).toThrow(expect.objectContaining({ parameter }));
     expect(state.charges).toEqual([]);
@@ -71,7 +71,7 @@ describe('a card', () => {
     ['pm_card_chargeDeclinedInsufficientFunds', 'card_declined', 'insufficient_funds'],
     ['pm_card_chargeDeclinedExpiredCard', 'expired_card', 'expired_card'],
     ['pm_card_chargeDeclined', 'card_declined', 'generic_decline'],
-  ])('%s is declined', (card, code, decline_code) => {
+  ])('with the test token %s is declined', (card, code, decline_code) => {
     const payment_intent = { status: 'requires_payment_method', last_payment_error: { code } };
     expect(payments().post('payment_intents', PAY + card)).toMatchObject({
       status: 402,
@@ -109,7 +109,7 @@ it.each([
   ['created[gt]=2&created[lte]=4', [4, 3], false],
   ['created=2', [2], false],
   ['customer=cus_1', [], false],
-])('lists %s', (query, numbers, has_more) => {
+])('returns the matching page of charges for the list query %s', (query, numbers, has_more) => {
   const mock = payments();
   for (mock.now = 1000; mock.now <= 5000; mock.now += 1000) mock.post('charges', CHARGE);
   const data = numbers.map((number) => ({ id: `ch_${number}` }));

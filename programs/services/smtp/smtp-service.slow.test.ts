@@ -72,7 +72,7 @@ it.each([
   ['rateLimit', /450 4\.7\.0/, 0],
   ['lostAnswer', /ECONNRESET/, 1],
   ['slowAnswer', /^250/, 1],
-])('injects the fault %s', (fault, outcome, delivered) =>
+])('the mock SMTP server injects the fault %s into a delivery', (fault, outcome, delivered) =>
   withMail(async (world, state) => {
     await world.call('mail', 'fault', fault);
     expect(await world.call('shop', 'send', 'smtp://mail:25', RECEIPT)).toMatch(outcome);

@@ -3,7 +3,7 @@ import type { Envelope } from './mail-message.ts';
 /** What the server does next on a connection. */
 export type SmtpAction =
   | { readonly kind: 'reply'; readonly text: string; readonly then?: 'close' | 'tls' }
-  /** The client waits for the reply to this message. */
+  /** A complete mail message to deliver. The client waits for the server's reply to it. */
   | { readonly kind: 'message'; readonly envelope: Envelope };
 
 const reply = (text: string): SmtpAction => ({ kind: 'reply', text });

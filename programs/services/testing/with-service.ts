@@ -20,7 +20,10 @@ export const caller = program(fileURLToPath(new URL('caller.ts', import.meta.url
   state: ({ hooks }: { hooks: unknown }) => ({ hooks }),
 });
 
-/** Runs a script with the nodes `api` and `shop`. */
+/**
+ * Runs a test script in a simulation with two nodes: `api`, the mock service under test, and `shop`, a
+ * program that sends it requests and receives its webhooks.
+ */
 export async function withService(
   service: ProgramProcess,
   script: (ask: SendRequest, world: ScriptWorld) => Promise<void>,

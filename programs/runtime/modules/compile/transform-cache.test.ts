@@ -7,7 +7,7 @@ import type { TransformedModule } from './transformed-module.ts';
 
 const entry = (code: string): TransformedModule => ({ code }) as TransformedModule;
 
-it('serves short and long entries to a later process, and treats a truncated entry as a miss', () => {
+it('the transform cache returns short and long entries to a later process, and treats a truncated entry as a miss', () => {
   const folder = temporaryProject({});
   const entries = { short: entry('a\n b'), long: entry('c'.repeat(5000)), torn: entry('d') };
   const first = new TransformCache(folder);

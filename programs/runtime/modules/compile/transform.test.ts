@@ -23,7 +23,7 @@ it.each([
   expect(isSloppy(code)).toBe(expected);
 });
 
-it('does not backtrack over the comments at the start of a file', () => {
+it('the check for "use strict" does not take exponential time on a file that starts with many comments', () => {
   const banner = `${'/'.repeat(80)}\n//   indented   \n`.repeat(20);
   expect(isSloppy(`${banner}run();`)).toBe(true);
 });

@@ -27,7 +27,7 @@ export interface TransformSettings {
  * previous one. `quick` does not parse CommonJS that needs no rewriting.
  */
 export const EFFORTS = ['quick', 'parse', 'lower'] as const;
-/** How thoroughly a file is transformed. */
+/** How thoroughly a source file is parsed and rewritten before it runs: one of {@link EFFORTS}. */
 export type Effort = (typeof EFFORTS)[number];
 
 const SPACE_OR_COMMENT = /\s+|\/\/.*|\/\*[^]*?\*\//y;
