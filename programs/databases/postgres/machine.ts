@@ -34,8 +34,29 @@ const UNKNOWN_ROLE = '28000';
 const UNKNOWN_DATABASE = '3D000';
 
 /**
- * Relays messages between simulated clients and the real PostgreSQL server. Only one session runs at a time,
- * and a blocked one is stopped with SIGSTOP; otherwise the operating system would decide their order.
+ * Relays messages between simulated clients and the real PostgreSQL server, for one start of its node. Only
+ * one session runs at a time, and a blocked one is stopped with SIGSTOP; otherwise the operating system would
+ * decide their order.
+ *
+ * Between two tasks of {@link enqueue}, each session in `sessions` is in one of these states:
+ *
+ * - *Starting*: `backend` is null, because the client's startup message has not arrived yet.
+ * - *Idle*: `backend` is open and `waitsSince` is null. Its process waits for the client.
+ * - *Blocked*: `waitsSince` is set. Its statement waits for a lock or sleeps, its process is stopped, and
+ * further requests of its client stay queued. Only this class continues the process: after another process
+ * has woken it, when its timer is due, or to cancel or terminate it.
+ * - *Abandoned*: it is blocked, and `isAbandoned` is set because its client has disconnected. It ends once
+ *   its
+ * statement has completed.
+ *
+ * A session is *running* only within a task, while {@link waitForResponse} waits for it. A session whose
+ * backend has closed is removed at the end of the task, after its last messages have been forwarded.
+ *
+ * A stopped process acts on a signal only once it is continued. SIGTERM, SIGINT and SIGALRM are therefore
+ * always followed by SIGCONT, which is harmless if the process is not stopped. In the opposite order, the
+ * process would run for an unpredictable time before the signal arrived. These signals are sent through the
+ * machine file, which counts them, so that the process does not appear idle before it has handled them. A
+ * bare SIGSTOP or SIGCONT runs no handler, and is sent directly.
  */
 export class DatabaseMachine {
   role: ReplicationRole | null = null;
@@ -50,7 +71,10 @@ export class DatabaseMachine {
   private readonly asyncCommits: AsyncCommits;
   private readonly clients: ClientSessions;
   private alarm: Timer | null = null;
-  /** Whether a transaction may have committed since the last check. One step can have several. */
+  /**
+   * Whether a transaction may have committed since the invariants were last checked. One task can commit
+   * several, so they are also checked before each further statement, which could hide a violation.
+   */
   private hasUncheckedCommit = false;
 
   constructor(data: DatabaseData, program: RunningProgram, watched: WatchedState) {
@@ -99,7 +123,11 @@ export class DatabaseMachine {
     });
   }
 
-  /** Simulates a power loss: sessions end, and their uncommitted work is rolled back. */
+  /**
+   * Applies a crash of the node to the real server: sessions end, and their uncommitted work is rolled back.
+   * It is called on the previous start's machine when the node starts again. The server process itself is
+   * restarted only if that changes the data.
+   */
   async crash(): Promise<void> {
     if (await this.asyncCommits.hasUnflushedCommits()) {
       await this.data.server?.restart();
@@ -115,7 +143,12 @@ export class DatabaseMachine {
     await server.restart();
   }
 
-  /** Enqueues work on the server. Virtual time stops until the server has processed all its consequences. */
+  /**
+   * Enqueues work on the server. Virtual time stops until the server has processed all its consequences.
+   *
+   * Tasks run one at a time. Each consists of `work` and then of fixed phases, in which every phase must see
+   * the effects of the earlier ones; see the comments in the body.
+   */
   enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
       this.syncMachineFile();
@@ -290,12 +323,18 @@ export class DatabaseMachine {
     if (last?.kind === 'Z') this.clients.onResponse(client, String(last.body) !== 'I', session.respondsAt);
   }
 
-  /** Resumes the woken sessions one by one, in the order in which they blocked. */
+  /**
+   * Resumes the blocked sessions that another process has woken, one by one in the order in which they
+   * blocked, until none is left. A resumed session may wake further ones.
+   */
   private async resumeBlocked(): Promise<void> {
     while (await this.resumeNext());
   }
 
-  /** Resumes the first woken session that has at least `signals` pending signals. Returns whether there was one. */
+  /**
+   * Resumes the longest-blocked session that another process has woken and that has at least `signals`
+   * unhandled signals, and serves its client's queued requests. Returns whether there was such a session.
+   */
   async resumeNext(signals = 0): Promise<boolean> {
     const next = findWokenSession(this.data.server, this.sessions, signals);
     if (next === null) return false;

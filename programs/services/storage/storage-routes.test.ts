@@ -31,15 +31,18 @@ it.each<[Record<string, string>, number]>([
   [{ 'if-unmodified-since': BEFORE, 'if-match': `"0", ${ETAG}` }, 200],
   [{ 'if-modified-since': BEFORE, 'if-none-match': ETAG }, 304],
   [{ 'if-match': '"0"' }, 412],
-])('evaluates %j for a read and for the source of a copy', (conditions, status) => {
-  const { call } = storage();
-  expect(call('GET /b/a', '', conditions).status).toBe(status);
-  const ofSource = Object.entries(conditions).map(
-    ([name, value]) => [`x-amz-copy-source-${name}`, value] as const,
-  );
-  const copy = call('PUT /b/copy', '', { 'x-amz-copy-source': 'b/a', ...Object.fromEntries(ofSource) });
-  expect(copy.status).toBe(status === 200 ? 200 : 412);
-});
+])(
+  'evaluates the conditional headers %j for a GetObject and for the source of a CopyObject',
+  (conditions, status) => {
+    const { call } = storage();
+    expect(call('GET /b/a', '', conditions).status).toBe(status);
+    const ofSource = Object.entries(conditions).map(
+      ([name, value]) => [`x-amz-copy-source-${name}`, value] as const,
+    );
+    const copy = call('PUT /b/copy', '', { 'x-amz-copy-source': 'b/a', ...Object.fromEntries(ofSource) });
+    expect(copy.status).toBe(status === 200 ? 200 : 412);
+  },
+);
 
 it.each<[Record<string, string>, string | number]>([
   [{ 'content-md5': createHash('md5').update('y').digest('base64') }, 200],
@@ -49,17 +52,20 @@ it.each<[Record<string, string>, string | number]>([
   [{ 'content-md5': 'AAAA' }, 'InvalidDigest'],
   [{ 'if-none-match': '"0"' }, 'NotImplemented'],
   [{ 'x-amz-copy-source': 'b/a' }, 'InvalidRequest'],
-])('checks a write with %j', (headers, expected) => {
-  const { outcome, state } = storage();
-  expect(outcome('PUT /b/a', 'y', headers)).toBe(expected);
-  expect(state.objects['b/a']?.text).toBe(expected === 200 ? 'y' : 'x');
-});
+])(
+  'accepts or rejects a PutObject with the headers %j, and writes only if it is accepted',
+  (headers, expected) => {
+    const { outcome, state } = storage();
+    expect(outcome('PUT /b/a', 'y', headers)).toBe(expected);
+    expect(state.objects['b/a']?.text).toBe(expected === 200 ? 'y' : 'x');
+  },
+);
 
 it.each([
   [0, 'MalformedXML'],
   [1000, 200],
   [1001, 'MalformedXML'],
-])('handles a request to delete %i keys', (count, expected) => {
+])('accepts a DeleteObjects request only with 1 to 1,000 keys (here: %i)', (count, expected) => {
   const { outcome, state } = storage();
   expect(outcome('POST /b?delete', '<Object><Key>a</Key></Object>'.repeat(count))).toBe(expected);
   expect('b/a' in state.objects).toBe(expected !== 200);
