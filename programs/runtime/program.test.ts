@@ -121,7 +121,7 @@ describe("a plan's request to a program", () => {
     expect(words({ ...response, request: 'GET /own' })).toBe('200 OK (GET /own) 7');
   });
 
-  it('fails to find a state while the program has not yet exported the values that the option state reads', async () => {
+  it('finds the state undefined until the program has exported the values that the option state reads', async () => {
     const seen = new Set<unknown>();
     const { result } = await run(
       defineSystem({

@@ -30,10 +30,7 @@ const WAYS = {
   'a function made by code made from text': () => Function('return Function("return globalThis")()')(),
 };
 
-/**
- * The names of the entries of `WAYS` through which the program reaches a `process` other than the simulated
- * one. @type {string[]}
- */
+/** The keys of `WAYS` whose global object does not have the simulated `process`. @type {string[]} */
 export const leaks = [];
 /** The results of the program's network, file and crypto calls. @type {unknown[]} */
 export const found = [];

@@ -129,11 +129,16 @@ export class DatabaseMachine {
    * restarted only if that changes the data.
    */
   async crash(): Promise<void> {
+    // With asynchronous commit, some acknowledged commits are only in the server's memory, and the crash must
+    // lose them. So the server is killed as it is, without the flush below. That ends all its backends too,
+    // and only the connections to them remain to be closed.
     if (await this.asyncCommits.hasUnflushedCommits()) {
       await this.data.server?.restart();
       for (const { backend } of this.sessions) backend?.close();
       return;
     }
+    // Every commit is durable, so ending the sessions has the same effect as a crash, unless crash recovery
+    // itself changes data, as it does for unlogged tables and sequences.
     for (const session of [...this.sessions]) await this.end(session);
     const { server } = this.data;
     if (server === null || !(await server.losesStateInCrash())) return;
@@ -151,16 +156,25 @@ export class DatabaseMachine {
    */
   enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
+      // The server gets the current virtual time, a random seed and the state of its disk before it runs.
       this.syncMachineFile();
       await work();
+      // No server exists until the first client has logged in.
       if (this.data.server === null) return;
+      // 1. The work may have released locks. The sessions that waited for them run first, because they may
+      //    commit, notify or exit, which all later phases must see.
       await this.resumeBlocked();
+      // 2. No client statement runs from here on, so all notifications and terminations are known.
       await this.deliverAsyncMessages();
+      // 3. The invariants see the final committed data of this task.
       await this.checkInvariants();
+      // 4. A primary ships the log that has been flushed by now to its standbys.
       await this.role?.afterRound(this.data.server);
+      // 5. Commits that are still unflushed get a later task that flushes them.
       await this.asyncCommits.scheduleFlush((task) => {
         this.enqueue(task);
       });
+      // 6. The next timer is known only now, when every session is idle or blocked.
       this.setAlarm();
     });
   }
@@ -291,8 +305,11 @@ export class DatabaseMachine {
     while (!session.hasResponse) {
       await backend.waitForData(timeout);
       timeout = Math.min(TIMEOUT_MS.max, 2 * timeout);
+      // `hasResponse` is checked again, because the response may arrive while `isWaiting` is awaited.
       if (session.hasResponse || !(await server.isWaiting(backend.pid)) || session.hasResponse) continue;
       const { realPid, waitsFor } = server.machine.process(backend.pid);
+      // Once stopped, the process cannot take a released lock by itself. Its `called` flag is cleared, so that
+      // only a wake-up from now on makes `resumeNext` continue it.
       signal(realPid, 'SIGSTOP');
       server.machine.clear(backend.pid, 'called');
       if (session.waitsSince === null && waitsFor === 'others') {
@@ -399,6 +416,7 @@ export class DatabaseMachine {
     const machine = this.data.server?.machine;
     // If the process had not yet reached its wait after a response, it would count the signal as handled.
     if (session.waitsSince === null) await this.waitUntilIdle(backend);
+    // The expired alarm is cleared before the signal, because the handler may set the next one.
     machine?.clear(backend.pid, 'alarm');
     machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');
     await this.waitUntilIdle(backend);

@@ -33,14 +33,29 @@ export interface ServerKind {
 /**
  * Returns the shell script that starts and stops servers, reading one command per line. Its input closes when
  * the thread that started it ends, for whatever reason, and it then removes all servers and their files.
+ *
+ * The commands are `start NAME SOURCE`, `restart NAME` and `end NAME`. Each server is run by a background
+ * subshell, which prints the server's name once it has exited for good. The main loop and these subshells
+ * communicate through files in the temporary folder:
+ *
+ * - `NAME.pid` holds the pid of the server's current process. It is absent while the server is about to start.
+ * - `NAME.again` requests a restart: when the process exits, the subshell starts it again on the same data.
+ * - `NAME.over` records that the server has exited and will not be restarted.
+ * - `closed` records that the script's input has closed, so that no server may be restarted any more.
+ *
+ * The folder `NAME` holds the server's data, `NAME.log` its output, and `NAME.machine` the clock and random seed
+ * that it shares with the simulator. The data is deleted when the server has exited for good, unless its name
+ * begins with `template`. Such a server only builds the data from which other servers are copied, so its data
+ * stays until the whole temporary folder is removed.
  */
 const scriptOf = ({ prepare, command }: ServerKind): string => `
 programs=$1
 folder=$2
 cd "$2" || exit
 preloaded=$3
+# Stops the server named by the first argument. The second argument is KILL or QUIT.
 end() {
-  # It may be about to start.
+  # A starting server has no pid file yet. Wait for that file, unless the server or the folder is already gone.
   until { read -r server <"$1.pid"; } 2>/dev/null; do
     if [ -e "$1.over" ] || [ ! -d "$folder" ]; then return; fi
     sleep 0.01
@@ -49,8 +64,8 @@ end() {
     kill -KILL "$server" 2>/dev/null
     return
   fi
-  # What it has started itself is gone before it is. Others would have to clear up after a server that is killed, and in
-  # containers nobody does. One that does not hear it is killed after a second.
+  # SIGQUIT lets the server end and reap its child processes before it exits. After SIGKILL, the init process would have
+  # to reap them, and in many containers it does not. A server that is still running after a second is killed.
   kill -QUIT "$server" 2>/dev/null
   (
     for left in 9 8 7 6 5 4 3 2 1 0; do
@@ -64,6 +79,7 @@ names=
 while read -r order name source; do
   case $order in
     restart)
+      # The marker must exist before the server exits, which is when its subshell checks for it.
       : >"$name.again"
       end "$name" KILL
       continue
@@ -78,7 +94,7 @@ while read -r order name source; do
     while :; do
       ${prepare}
       (
-        # Its number: \$\$ is that of the first shell.
+        # Read the pid of this subshell, which exec passes on to the server. \$\$ would be the pid of the main shell.
         read -r process rest </proc/self/stat
         echo "$process" >"$name.pid"
         export LD_PRELOAD="$preloaded" LOCKSTEP_MACHINE="$PWD/$name.machine"
@@ -86,14 +102,17 @@ while read -r order name source; do
       ) >"$name.log" 2>&1 </dev/null
       if [ ! -e "$name.again" ]; then break; fi
       rm "$name.again" "$name.pid"
-      # This is looked for last, and made before all servers are ended.
+      # The main shell creates the file closed before it ends all servers, and it is checked here after the old pid file
+      # is gone. So either this loop stops, or the main shell waits for the new pid and ends the restarted server.
       if [ -e closed ]; then break; fi
     done
     : >"$name.over"
+    # The data of a template outlives its server, because other servers start from copies of it.
     case $name in template*) ;; *) rm -rf "$name" "$name.machine" "$name.pid" ;; esac
     echo "$name"
   ) &
 done
+# The input has closed: prevent restarts, end the remaining servers, and remove the folder.
 : >closed
 for name in $names; do if [ ! -e "$name.over" ]; then end "$name" QUIT; fi; done
 wait
@@ -114,7 +133,9 @@ export class ServerSupervisor {
   readonly folder: string;
   readonly kind: ServerKind;
   private readonly shell: ChildProcess;
+  /** The names of the servers that have exited for good. */
   private readonly ended = new Set<string>();
+  /** For each server that has not exited yet, the callback that was passed to {@link start}, if any. */
   private readonly endings = new Map<string, () => void>();
 
   constructor(kind: ServerKind) {
@@ -169,7 +190,7 @@ export class ServerSupervisor {
     this.shell.stdin?.write(`restart ${name}\n`);
   }
 
-  /** Stops a server immediately, and removes its data. */
+  /** Stops a server immediately, and removes its data unless its name begins with `template`. */
   end(name: string): void {
     this.shell.stdin?.write(`end ${name}\n`);
   }

@@ -17,8 +17,8 @@ const [NOW, PORT, USE_LANDLOCK, CONFINEMENT, REFUSED_PORT, SOCKET, TEMPORARY, RU
 const PORTS = 65_536;
 const [ROUTES, SIZE] = [FLAGS + PORTS, FLAGS + 3 * PORTS];
 /**
- * The values in the shared file's flag byte for a TCP port: a sandboxed process has listened on that port, or
- * a connection to it was refused.
+ * The shared file has a byte of flags for each TCP port. `LISTENS` masks the bits that are set if a sandboxed
+ * process has listened on the port, and `WAS_REFUSED` is the value if a connection to it was refused.
  */
 const [LISTENS, WAS_REFUSED] = [3, 4];
 const CONFINEMENTS = [null, 'landlock', 'seccomp', 'library'] as const;
