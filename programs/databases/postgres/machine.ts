@@ -43,11 +43,10 @@ const UNKNOWN_DATABASE = '3D000';
  * - *Starting*: `backend` is null, because the client's startup message has not arrived yet.
  * - *Idle*: `backend` is open and `waitsSince` is null. Its process waits for the client.
  * - *Blocked*: `waitsSince` is set. Its statement waits for a lock or sleeps, its process is stopped, and
- * further requests of its client stay queued. Only this class continues the process: after another process
- * has woken it, when its timer is due, or to cancel or terminate it.
+ *   further requests of its client stay queued. Only this class continues the process: after another process
+ *   has woken it, when its timer is due, or to cancel or terminate it.
  * - *Abandoned*: it is blocked, and `isAbandoned` is set because its client has disconnected. It ends once
- *   its
- * statement has completed.
+ *   its statement has completed.
  *
  * A session is *running* only within a task, while {@link waitForResponse} waits for it. A session whose
  * backend has closed is removed at the end of the task, after its last messages have been forwarded.
@@ -168,7 +167,7 @@ export class DatabaseMachine {
       await this.deliverAsyncMessages();
       // 3. The invariants see the final committed data of this task.
       await this.checkInvariants();
-      // 4. A primary ships the log that has been flushed by now to its standbys.
+      // 4. A primary ships the log flushed so far, and a promoted standby checks its inherited invariants.
       await this.role?.afterRound(this.data.server);
       // 5. Commits that are still unflushed get a later task that flushes them.
       await this.asyncCommits.scheduleFlush((task) => {
