@@ -256,14 +256,17 @@ describe('the launcher', () => {
     expect({ status, stdout }).toEqual({ status: 130, stdout: 'interrupted' });
   });
 
-  test.each(['SIGINT', 'SIGTERM'])('handles %s until the bundle does', async (signal) => {
-    repository.write(
-      'cli/main.ts',
-      `setTimeout(() => 1, 30_000);\nprocess.kill(process.pid, '${signal}');\n`,
-    );
-    const { status, stderr } = await sim();
-    expect({ status, stderr }).toEqual({ status: 130, stderr: 'interrupted before the command began\n' });
-  });
+  test.each(['SIGINT', 'SIGTERM'])(
+    'handles %s itself until the bundled command has installed its own handler',
+    async (signal) => {
+      repository.write(
+        'cli/main.ts',
+        `setTimeout(() => 1, 30_000);\nprocess.kill(process.pid, '${signal}');\n`,
+      );
+      const { status, stderr } = await sim();
+      expect({ status, stderr }).toEqual({ status: 130, stderr: 'interrupted before the command began\n' });
+    },
+  );
 
   test('rejects an unknown entry point', async () => {
     repository.write('dev/bench/run-benchmark.ts', says('bench'));

@@ -45,7 +45,7 @@ describe('a look-alike of an ASCII character is reported with its position', () 
       `${HEAD}properties: [state–machine]\n`,
       /\(3:19 is a dash that is not a hyphen \(U\+2013\): write -\)/,
     ],
-  ])('%s of a scenario', async (_, text, message) => {
+  ])('for %s in a scenario file', async (_, text, message) => {
     expect(await run('--scenario', file('mine.yaml', text), '--seed', '1')).toBe(2);
     expect(sandbox.stderr).toMatch(message);
   });
@@ -97,13 +97,13 @@ describe('a scenario is found', () => {
   });
 });
 
-describe('a fraction where a share belongs', () => {
+describe('a bare number in place of a percentage', () => {
   it.each([
     ['0.05', '5%'],
     ['.5', '50%'],
     ['0.01..0.05', '1%..5%'],
     ['3', '3%'],
-  ])('%s is read as %s', async (written, meant) => {
+  ])('such as %s is rejected with the suggestion %s', async (written, meant) => {
     expect(await run('--scenario', file('mine.yaml', `${HEAD}network: { loss: ${written} }\n`))).toBe(2);
     expect(sandbox.stderr).toContain(`did you mean ${meant}?`);
   });

@@ -49,7 +49,7 @@ describe('a run with a given plan', () => {
       { requests: [{ at: 0, node: 'client1', body: { kind: 'operation', op: 'get', key: 0 } }] },
       /not an operator action/,
     ],
-  ])('refuses %j', (plan, message) => {
+  ])('is rejected for the invalid plan %j', (plan, message) => {
     expect(() => specOf(plan)).toThrow(message);
   });
 });
@@ -76,7 +76,7 @@ describe('controllerCluster', () => {
       { properties: [always('one leader per term', () => true)] },
       /already is a property 'one-leader-per-term'/,
     ],
-  ])('refuses wrong options (%#)', (options, message) => {
+  ])('rejects invalid options with a message that names the error (case %#)', (options, message) => {
     expect(() => controllerCluster(options as ControllerClusterOptions)).toThrow(message);
   });
 });

@@ -17,7 +17,9 @@ import type { Request, Subcommand } from '../subcommand.ts';
 
 const DEFAULT_MS = 120_000;
 
-/** The command `check`. */
+/**
+ * The subcommand `check`, which finds races and half-finished requests in a service without any invariants.
+ */
 export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   name: 'check',
   about: 'find races and half-finished requests in a service, without invariants',

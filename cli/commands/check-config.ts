@@ -53,7 +53,10 @@ function table(lines: readonly SettingLine[], show: Printer): string[] {
   });
 }
 
-/** The command `check-config`. */
+/**
+ * The subcommand `check-config`, which validates a controller's configuration and prints its effective
+ * settings.
+ */
 export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
   name: 'check-config',
   about: "validate a controller's configuration and print its effective settings",

@@ -55,7 +55,7 @@ export function list(request: ListRequest, show: Printer, backend: SimulationBac
   return EXIT.passed;
 }
 
-/** The command `list`. */
+/** The subcommand `list`, which prints the scenarios, properties and known bugs. */
 export const LIST: Subcommand<ListRequest> = {
   name: 'list',
   about: 'list scenarios, properties and mutants',

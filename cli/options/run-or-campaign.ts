@@ -20,7 +20,10 @@ import {
 /** The maximum cluster size, as in scenario files. It keeps a typo from exhausting the memory. */
 const MAX_NODES = 101;
 
-/** The default seed range of a campaign that waits for something, which may never happen. */
+/**
+ * The default seed range of a campaign that runs until a condition is met, such as `--until-covered`. It
+ * bounds the campaign, because the condition may never be met.
+ */
 export const DEFAULT_SEEDS = '1..1000';
 
 /**

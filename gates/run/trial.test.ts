@@ -27,7 +27,7 @@ const trials = (canBeReported: (input: GateInput) => boolean): TrialRunner<GateI
   new TrialRunner(spec, { budget: 100, canBeReported });
 
 describe('a smaller input during shrinking', () => {
-  it('is accepted even if it cannot be reported, until one that can is found', () => {
+  it('is accepted although it cannot be written to a report, but only until a failing input that can is found', () => {
     const judged = trials(({ name }) => name === 'short');
     expect(judged.passes({ crashes: 4, name: 'too long' })).toBe(false);
     expect(judged.passes({ crashes: 3, name: 'too long' })).toBe(false);

@@ -17,7 +17,7 @@ export interface ShrinkOutcome<D> {
   readonly best: FailingTrial<D>;
   /** The number of runs that shrinking made. */
   readonly attempts: number;
-  /** Whether the budget was used up. */
+  /** Whether shrinking stopped because it had used its maximum number of runs. */
   readonly spent: boolean;
 }
 
@@ -57,7 +57,10 @@ export class TrialRunner<D, T extends ProcessTypes> {
   private best: FailingTrial<D> | null = null;
   private attempts = 0;
   private isReportable = false;
-  /** Requests in the plans of these runs, and requests that reached a node. */
+  /**
+   * The number of requests in the plans of the runs before the first failure (`planned`), and how many of
+   * them reached a node (`delivered`).
+   */
   private readonly requests = { planned: 0, delivered: 0 };
   private error: { thrown: unknown } | null = null;
 

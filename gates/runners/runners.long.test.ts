@@ -63,7 +63,7 @@ it.each([
   ['npx jest', /Tests: +1 failed, 3 passed/, /1 failed, 3 skipped/],
   ['node --test counter.js', /pass 3\n. fail 1/, /pass 0\n. fail 1/],
 ])(
-  '%s runs gate, simulate and runSystem, and replays a failure',
+  '`%s` runs tests that use gate, simulate and runSystem, and replays a failure',
   { timeout: 600_000 },
   (command, all, alone) => {
     const output = shell(command);

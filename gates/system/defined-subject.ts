@@ -14,8 +14,8 @@ import { yieldNow } from './subject.ts';
 import type { ObservedRun, GateSubject } from './subject.ts';
 
 /**
- * Returns the subject for a system that a test has defined or imported. The runner is loaded lazily, because
- * most gates pass and do not need it.
+ * Wraps a system that a test has defined or imported in the interface through which a gate runs, reports and
+ * replays it. The runner is loaded lazily, because most gates pass and do not need it.
  */
 export function definedSubject(system: DefinedSystem, location: TestLocation): GateSubject {
   return {

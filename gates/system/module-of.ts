@@ -19,8 +19,8 @@ import type { CampaignSubject, GateSubject } from './subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
- * See {@link GateSubject.report}. It runs the system's module if there is one, and otherwise the system as the
- * test defined it.
+ * Reruns and shrinks a failing seed of a test's system, and returns the report, as {@link GateSubject.report}
+ * requires. It runs the system's module if there is one, and otherwise the system as the test defined it.
  */
 export async function reportOfDefined(
   system: DefinedSystem,
@@ -39,7 +39,10 @@ export async function reportOfDefined(
   return runInTest(loaded.path, seed, location, backend, module === null ? byTest(location) : undefined);
 }
 
-/** See {@link GateSubject.campaign}. */
+/**
+ * Prepares a test's system for the runner's campaigns, as {@link GateSubject.campaign} requires. `seed` is
+ * the first seed.
+ */
 export async function campaignOfDefined(
   system: DefinedSystem,
   seed: Seed,
@@ -71,7 +74,10 @@ function eitherOf(inTest: StackOf, inModule: StackOf): StackOf {
   };
 }
 
-/** See {@link GateSubject.replay}. */
+/**
+ * Replays the trace in `file` with a test's system, and returns its verdict and report, as
+ * {@link GateSubject.replay} requires.
+ */
 export function replayOfDefined(
   system: DefinedSystem,
   file: string,

@@ -13,7 +13,8 @@ import type { GateSubject } from './subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
- * Returns the subject for a scenario, given by its name or path.
+ * Opens a scenario, given by its name or path, and wraps it in the interface through which a gate runs,
+ * reports and replays it.
  *
  * @throws {CommandError} if the scenario is missing or invalid
  */

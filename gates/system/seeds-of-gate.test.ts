@@ -12,9 +12,12 @@ describe('a gate over a scenario that holds its seed', () => {
     ['begins with it', {}, none, false, { own: [], from: 7 }],
     ['takes another one that it names instead', { seed: 4 }, none, true, { own: [], from: 4 }],
     ['runs it before the fresh ones of a build', {}, fresh, false, { own: [7], from: 1000 }],
-  ])('uses the expected seeds: %s', (_what, options, overrides, isRegression, seeds) => {
-    expect(seedsOfGate({ seeds: [7] }, options, overrides, isRegression)).toEqual(seeds);
-  });
+  ])(
+    "chooses its seeds from the scenario's seed and the overrides: it %s",
+    (_what, options, overrides, isRegression, seeds) => {
+      expect(seedsOfGate({ seeds: [7] }, options, overrides, isRegression)).toEqual(seeds);
+    },
+  );
 
   it('runs a text seed before all others', () => {
     expect(seedsOfGate({ seeds: ['a1'] }, {}, none, false)).toEqual({ own: ['a1'], from: 1 });
@@ -22,7 +25,7 @@ describe('a gate over a scenario that holds its seed', () => {
 });
 
 describe('a gate that names its seed', () => {
-  it('still runs that seed as a regression test in a build with fresh seeds', () => {
+  it('still runs that seed as a regression test if the environment sets other seeds', () => {
     expect(seedsOfGate({}, { seed: 4 }, fresh, true)).toEqual({ own: [4], from: 1000 });
     expect(seedsOfGate({}, { seed: 4 }, fresh, false)).toEqual({ own: [], from: 1000 });
   });

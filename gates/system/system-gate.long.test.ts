@@ -238,7 +238,7 @@ describe('a test file with gates', () => {
     return [...report.matchAll(new RegExp(`^ {2}${name} {2,}(.*)$`, 'gm'))].map(([, line = '']) => line);
   }
 
-  it('has a test for each of them', () => {
+  it('runs each gate as a test of its own', () => {
     expect(stdout).toContain('2 failed | 1 passed (3)');
   });
 

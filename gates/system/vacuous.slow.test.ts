@@ -98,7 +98,7 @@ describe('a campaign is vacuous', () => {
       '',
       'no program reached another',
     ],
-  ])('%s', async (_what, nodes, requests, reason) => {
+  ])('for a system %s', async (_what, nodes, requests, reason) => {
     // The selection of properties makes no difference, although omitted ones need not be exercised.
     const { code, document } = await campaignOf(nodes, requests, '--properties', 'it-holds');
     expect(document.vacuous?.join('\n')).toContain(reason);
@@ -111,7 +111,7 @@ describe('a campaign is not vacuous', () => {
     ['whose requests are answered', `${SERVED}, ann: httpClient()`, ANN],
     ['of a program that is alone', `ann: program('./client.ts')`, `ann: [{ call: 'works' }]`],
     ['of a program that nobody asks', SERVED, ''],
-  ])('%s', async (_what, nodes, requests) => {
+  ])('for a system (case: %s)', async (_what, nodes, requests) => {
     const { code, document } = await campaignOf(nodes, requests);
     expect([code, document.verdict, document.vacuous]).toEqual([0, 'passed', undefined]);
   });

@@ -12,7 +12,10 @@ interface RunOccurrences {
 /** Requests of one kind that were refused for the same reason. */
 export type RefusalKind = NonNullable<RunCounts['refused']>[number] & RunOccurrences;
 
-/** Nodes that ran at the end without belonging to the system. */
+/**
+ * A group of nodes that were running at the end of a campaign's runs without being members of the cluster,
+ * with the number of such runs.
+ */
 export type NonMemberKind = NonNullable<RunCounts['nonMembers']>[number] & RunOccurrences;
 
 /** The runs in which a considerable share of the client operations was not served. */
@@ -26,8 +29,8 @@ export interface OutageRuns {
 }
 
 /**
- * All findings of one kind, represented by the first run's finding. If the findings have a count, the first
- * one with the highest count represents them.
+ * All findings of one kind in a campaign, such as `slow-disk`, represented by the first run's finding. If the
+ * findings have a count, the first one with the highest count represents them.
  */
 export type RemarkKind = Omit<Finding, 'subjects'> & RunOccurrences;
 

@@ -3,7 +3,9 @@ import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
 
 /** How many of its coverage goals (`sometimes` properties and required properties) a campaign has reached. */
 export interface Coverage {
-  /** The number of states to reach and properties to exercise. */
+  /**
+   * The total number of coverage goals: `sometimes` properties to reach, and required properties to exercise.
+   */
   readonly wanted: number;
   /** The number of coverage goals that at least one run reached. */
   readonly seen: number;

@@ -56,7 +56,10 @@ export interface CampaignSummary {
   /** The failures grouped by kind, in order of first occurrence. */
   readonly kinds: readonly FailureKind[];
   readonly measures: Readonly<Record<string, Measure>>;
-  /** Histograms by measure name, for the checklist rows that have a measure and a limit. */
+  /**
+   * The distribution of each measure that a property in the summary bounds, such as the failover time, keyed
+   * by the measure's name.
+   */
   readonly histograms: ReadonlyMap<string, Histogram>;
   /**
    * The number of the scenario's faults and requests that had to be skipped, and the number of runs that

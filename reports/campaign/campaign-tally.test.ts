@@ -156,7 +156,7 @@ describe('the tally of a campaign', () => {
     }
   });
 
-  it('keeps the first remark of each kind, or the one with the highest count', () => {
+  it('keeps one finding of each kind as its example: the first, or the one with the highest count', () => {
     const remarksOf = (seeds: readonly number[]): CampaignTally => {
       const tally = new CampaignTally(frame);
       for (const seed of seeds) {

@@ -100,7 +100,10 @@ function findingsOf(run: TalliedRun): readonly Finding[] {
 /** Accumulates the results of a campaign's runs in seed order, and can summarise them at any time. */
 export class CampaignTally {
   private readonly frame: CampaignSettings;
-  /** A hash chain over the hashes of the runs. A resumed campaign can continue it from any link. */
+  /**
+   * A running hash over the hashes of the runs so far, in seed order. Its current value is all that a resumed
+   * campaign needs to continue it.
+   */
   private hash = '';
   private readonly byProperty = new Map<string, PropertyTally>();
   private readonly observations = new Map<string, PooledMeasure>();
@@ -222,8 +225,8 @@ export class CampaignTally {
   }
 
   /**
-   * Returns the number of failure kinds that the violated property has so far, if this violation is of a new
-   * kind. Otherwise returns null.
+   * If this violation is unlike all earlier failures, returns how many distinct kinds of failure its property
+   * has had so far. Otherwise returns null.
    */
   newKindOf(violation: Violation): number | null {
     return this.failed.isNew(violation) ? this.failed.kindsOf(violation.property) : null;

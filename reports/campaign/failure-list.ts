@@ -14,8 +14,8 @@ const MAX_KEPT = 10_000;
 const MAX_KINDS = 1_000;
 
 /**
- * A group of similar failures: they have the same property, the same kind of location and the same message
- * pattern.
+ * A group of similar failures: they violate the same property at the same kind of node, with messages that
+ * differ only in names and numbers.
  */
 export interface FailureKind {
   /** The text that identifies the group. */
@@ -81,7 +81,7 @@ export class FailureList {
     return [...this.bySignature.values()];
   }
 
-  /** The first failures, in order of seed. */
+  /** The stored failures, in seed order. Those beyond {@link MAX_KEPT} are only counted. */
   all(): CampaignFailure[] {
     return [...this.kept];
   }

@@ -8,7 +8,10 @@ export interface Histogram {
 
 const MAX_BINS = 40;
 
-/** The fraction of the range that is added as a margin beyond the limit. */
+/**
+ * The extra room that a histogram shows beyond the measure's limit, as a fraction of the distance from its
+ * lower edge to that limit.
+ */
 const MARGIN = 0.1;
 
 /** The histogram of values with their frequencies. Its range includes 0 and the limit. */

@@ -27,7 +27,7 @@ it('names a request that always failed while other requests succeeded', () => {
   ]);
 });
 
-it('reports nothing if there were few attempts, or if no request succeeded at all', () => {
+it('names no request as never succeeding if there were few attempts, or if no request succeeded at all', () => {
   expect(inVain(requests({ 'GET /': 9 }, { 'POST /a': 2 }))).toEqual([]);
   expect(inVain(requests({}, { 'POST /a': 30 }))).toEqual([]);
 });
@@ -38,7 +38,7 @@ it('names the most frequent requests that never succeeded, and counts the others
   expect([first, more]).toEqual(['POST /b never succeeded: 6 × 409 (sold)', 'nor did 2 other requests']);
 });
 
-it('combines all runs, provided that each run counts its requests separately', () => {
+it('combines the requests that never succeeded over all runs, provided that each run has a count for each request', () => {
   const tally = new EvidenceTally();
   tally.add({ attempts: requests({ 'GET /': 1 }, { 'POST /a': 3, 'POST /b': 3 }) });
   tally.add({ attempts: requests({ 'POST /a': 1 }, {}) });

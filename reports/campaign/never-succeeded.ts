@@ -2,7 +2,10 @@ import type { AlikeAttempts } from '../../sim/index.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from './evidence.ts';
 
-/** With fewer attempts than this, all of them can fail by chance, for example during a partition. */
+/**
+ * The minimum number of failed attempts before a request is reported as never succeeding. With fewer, all of
+ * them can fail by chance, for example during a partition.
+ */
 const MIN_ATTEMPTS = 3;
 
 /** The maximum number of requests that are named, and of failure reasons for each. */

@@ -69,7 +69,7 @@ describe('runs count as having tested nothing', () => {
     expect(nothingTested(first.evidence)).toEqual([]);
   });
 
-  it('and the number of distinct failure reasons that are stored is bounded', () => {
+  it('with a bounded number of distinct failure reasons, beyond which they are counted together', () => {
     const counter = new AttemptCounter('requests');
     for (let i = 0; i < 1000; i += 1) counter.fail(`reason ${i}`);
     expect(counter.attempts?.failures).toHaveLength(21);

@@ -2,7 +2,10 @@ import type { AttemptKind, Attempts, Finding } from '../../sim/index.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence, ProgramEvidence } from './evidence.ts';
 
-/** With fewer attempts than this, all of them can fail by chance, for example during a partition. */
+/**
+ * The number of failed attempts below which a report adds that their total failure may be chance, for example
+ * because of a partition.
+ */
 const MIN_ATTEMPTS = 20;
 
 /** The maximum number of failure reasons that are named. */
@@ -51,8 +54,9 @@ export function mayBeChance({ attempts, programs }: Evidence): boolean {
 }
 
 /**
- * Returns the remarks that do not repeat what `nothingTested` reports. If the runs tested something, it
- * returns all remarks, beginning with those about runs that tested nothing and about program exits.
+ * Removes the findings that would repeat the explanation of why the runs tested nothing (see
+ * `nothingTested`). If the runs tested something, it returns all findings, beginning with those about single
+ * runs that tested nothing and about program exits.
  */
 export function withoutRepeatedRemarks<R extends Pick<Finding, 'kind' | 'text'>>(
   remarks: readonly R[],

@@ -19,9 +19,15 @@ export interface PooledState {
   readonly sumParts?: readonly number[];
   readonly min: number;
   readonly max: number;
-  /** Width of the cells that values are counted in; 0: each value has its own. */
+  /**
+   * The width of the intervals ("cells") into which values are rounded down for counting, or 0 if each
+   * distinct value is counted exactly.
+   */
   readonly grid: number;
-  /** Lower edge of a cell, and how often its values were observed. */
+  /**
+   * Pairs of a value and the number of its observations. If `grid` is not 0, the value is the lower edge of
+   * an interval of that width.
+   */
   readonly counts: readonly (readonly [number, number])[];
 }
 

@@ -58,7 +58,7 @@ describe('the checklist', () => {
     [0, '0 grants'],
     [11, '11 grants'],
     [1_001, '1,001 grants'],
-  ])('writes the plural for %i', (n, figure) => {
+  ])("uses the right singular or plural in a headline's text for a count of %i", (n, figure) => {
     const { rows } = checklistOf({
       infos: withHeadlines([info('a')], [{ title: 'a', property: 'a', figure: '{grants.n} grant(s)' }]),
       results: [{ id: 'a', kind: 'always', status: 'held', exercised: 1 }],

@@ -6,7 +6,9 @@ import { formatFigure } from './format-figure.ts';
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
 export interface Checklist {
   readonly rows: readonly ChecklistRow[];
-  /** The counts of the properties that have no row of their own, excluding `sometimes` properties. */
+  /**
+   * The counts of the properties that the checklist does not list by name, excluding `sometimes` properties.
+   */
   readonly others: { readonly held: number; readonly notExercised: number };
 }
 
@@ -36,7 +38,10 @@ export interface CheckedResults {
 
 type Result = CheckedResults['results'][number];
 
-/** The checklist lists every property individually if that takes at most this many rows. */
+/**
+ * If a system has at most this many checklist rows with one for each property, all its properties are listed
+ * by name instead of being counted.
+ */
 const MAX_ROWS = 8;
 
 const DEFAULT_FIGURE = '{checks} check(s)';

@@ -3,7 +3,7 @@ import type { Measure, Summary } from '../../sim/index.ts';
 import { measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 
-/** The values of a figure's placeholders. */
+/** The values for the placeholders in the text beside a headline, such as `{checks}` and `{limit}`. */
 interface FigureValues {
   readonly checks: number;
   readonly measures: Readonly<Record<string, Measure>>;
@@ -14,7 +14,10 @@ interface FigureValues {
 
 const NO_VALUE = 'n/a';
 
-/** Fills in the placeholders of a headline's figure. */
+/**
+ * Fills in the placeholders of the text beside a headline. For example, `{checks} check(s)` becomes `12
+ * checks`.
+ */
 export function formatFigure(
   figure: string,
   { checks, measures, measure = '', limit }: FigureValues,

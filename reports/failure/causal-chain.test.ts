@@ -45,7 +45,7 @@ it('shows the faults that were active when a liveness property timed out', () =>
 });
 
 describe('the chain from a fault to a violation', () => {
-  it('includes the step that triggered a deferred crash, and the messages sent before it', () => {
+  it('includes the step that triggered a crash which waited for a save or send, and the messages sent before it', () => {
     const crash: Fault = { kind: 'crash', node: 'keeper', when: { on: 'save', n: 1 }, for: 5 };
     const events = numbered([
       [0, 'start', { node: 'keeper', disk: 'blank' }],
@@ -108,22 +108,25 @@ describe('the chain from a fault to a violation', () => {
       { kind: 'partition', groups: [['leader'], ['a']], oneWay: true },
       false,
     ],
-  ])('uses %s to explain why a timer fired that messages used to reset', (_, what, isCause) => {
-    const beat = (t: number): [number, string, Fields] => {
-      const effects = [{ timer: 'election', due: t + 30 }];
-      return [t, 'deliver', { node: 'a', from: 'leader', sentAt: t - 1, message: 'beat', effects }];
-    };
-    const events = numbered([
-      beat(10),
-      beat(20),
-      [25, 'fault', fault(what)],
-      [50, 'timer', { node: 'a', timer: 'election', effects: [{ note: 'stands' }, send('b', 'vote')] }],
-      [51, 'deliver', { node: 'b', from: 'a', sentAt: 50, message: 'vote', effects: [{ save: 2 }] }],
-      [53, 'durable', { node: 'b', effects: [send('a', 'granted')] }],
-    ]);
-    // Where no fault is the cause, the chain begins with the message that the timer was set with.
-    expect(chainTo('b', events)).toEqual(isCause ? [3, 4, 5, 6] : [2, 4, 5, 6]);
-  });
+  ])(
+    'blames a fault for a timeout only if it blocked the messages that used to reset the timer: %s',
+    (_, what, isCause) => {
+      const beat = (t: number): [number, string, Fields] => {
+        const effects = [{ timer: 'election', due: t + 30 }];
+        return [t, 'deliver', { node: 'a', from: 'leader', sentAt: t - 1, message: 'beat', effects }];
+      };
+      const events = numbered([
+        beat(10),
+        beat(20),
+        [25, 'fault', fault(what)],
+        [50, 'timer', { node: 'a', timer: 'election', effects: [{ note: 'stands' }, send('b', 'vote')] }],
+        [51, 'deliver', { node: 'b', from: 'a', sentAt: 50, message: 'vote', effects: [{ save: 2 }] }],
+        [53, 'durable', { node: 'b', effects: [send('a', 'granted')] }],
+      ]);
+      // Where no fault is the cause, the chain begins with the message that the timer was set with.
+      expect(chainTo('b', events)).toEqual(isCause ? [3, 4, 5, 6] : [2, 4, 5, 6]);
+    },
+  );
 
   it('leads from a timer to the lost message that it waited for, and to the preceding request', () => {
     const lost = { ...send('b', 'outcome'), fate: 'lost' };
@@ -181,7 +184,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('a', events)).toEqual([1, 11, 12, 13]);
   });
 
-  it('leads to each witness event, and includes the conflicting changes to a file', () => {
+  it('leads to each event that the property needs to see, and includes the conflicting changes to a file', () => {
     const did = (kind: string, how: 'reads' | 'changes') => ({ did: { kind }, [how]: ['/lock'] });
     const events = numbered([
       [1, 'request', { node: 'a', from: null, body: 'work', effects: [send('nas', 'take')] }],

@@ -5,7 +5,10 @@ import { timersBetweenSenders } from './timers-between-senders.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
 
-/** The maximum causal distance at which a fault still counts as an explanation. */
+/**
+ * The maximum total weight of the causal edges from a fault to the violation at which the fault still counts
+ * as an explanation. A message weighs 1, and an earlier state change 4 or more.
+ */
 const MAX_DISTANCE = 20;
 
 /** The maximum number of events in a chain that does not begin with a fault. */
@@ -76,8 +79,8 @@ function positionsOf(events: readonly TraceEvent[], numbers: readonly number[]):
 }
 
 /**
- * Returns the chain for a violation without witnesses, as when the run cannot be repeated. The last message
- * that each node received is then the best guess.
+ * Returns the causal chain of a violation if the events that the property needs are not known, as when the
+ * run cannot be repeated. The last message that each node received is then the best guess.
  */
 function chainWithoutWitnesses(
   events: readonly TraceEvent[],

@@ -19,10 +19,16 @@ export interface Cause {
   readonly via?: number;
 }
 
-/** The causal distance of a direct cause: a message, or a fault at the node itself. */
+/**
+ * The weight of a causal edge from a direct cause: a message, or a fault at the node itself. The reported
+ * chain is the one with the smallest total weight.
+ */
 const NEAR = 1;
 
-/** The minimum causal distance of an earlier state change of the node. A start with a lost disk is closer. */
+/**
+ * The minimum weight of a causal edge from an earlier state change of the same node. It is higher than that
+ * of a message, so chains prefer messages. A start with a lost disk weighs less.
+ */
 const STATE = 4;
 
 /**
@@ -170,7 +176,10 @@ export class Causes {
     return null;
   }
 
-  /** Whether an event is among the triggers of a later one. */
+  /**
+   * Whether the event at position `from` led to the one at `to` through a sequence of messages, saves and
+   * timers.
+   */
   private leadsTo(from: number, to: number): boolean {
     let at: number | null = to;
     while (at !== null && at > from) at = this.trigger(at);
@@ -186,8 +195,8 @@ export class Causes {
   }
 
   /**
-   * Returns the position of the step in which a deferred crash took the node down before this restart, or
-   * null if the crash was not deferred.
+   * If this event is a restart after a crash that waited for a save or send, returns the position of the step
+   * that triggered the crash. Otherwise returns null.
    */
   private deferredCrashStep(event: TraceEvent, node: string, before: number, armed: number): number | null {
     if (event.e !== 'start') return null;
@@ -337,7 +346,10 @@ export class Causes {
     );
   }
 
-  /** When each sender sent the last message that the node had received by then. */
+  /**
+   * Returns, for each sender, the send time of the last message that `node` received from it before the event
+   * at position `before`.
+   */
   private lastHeard(node: string, before: number): ReadonlyMap<string, Micros> {
     const heard = new Map<string, Micros>();
     for (const [, event] of this.backwards(node, before)) {

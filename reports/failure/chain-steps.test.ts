@@ -42,7 +42,7 @@ it("shows a send whose trigger is not in the chain, and the message's delay", ()
   ]);
 });
 
-it('marks a message that is sent before its state is saved, and the steps that only one node shows', () => {
+it('marks a message that is sent before its state is saved, and flags the state changes that no later message reveals', () => {
   const chain: TraceEvent[] = [
     { n: 1, t: 1, e: 'deliver', node: 'a', from: 'z', sentAt: 0, message: 'one', effects: [{ save: 9 }] },
     { n: 2, t: 2, e: 'timer', node: 'b', timer: 't', effects: [{ send: 'c', message: vote, fate: 'sent' }] },

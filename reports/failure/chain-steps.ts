@@ -36,8 +36,8 @@ export interface ChainStep {
    */
   readonly isEvidence?: true;
   /**
-   * Set if the node logged a note, or used a resource that several steps change, such as a file. A shortened
-   * chain omits routine steps before these.
+   * Set if the step did something notable: the node logged a note, or used a resource that several steps
+   * change, such as a file. If a report must shorten the chain, it omits other steps before these.
    */
   readonly isAction?: true;
   /** Set on the entry for a missed deadline, whose `node` is null if the whole system missed it. */
@@ -67,7 +67,10 @@ export function weightOf({ node, isNeeded, isEvidence, isAction }: ChainStep): n
 interface ChainContext {
   /** The events without which the property is not violated, if they are known. */
   readonly witnesses?: readonly Witness[];
-  /** Describes how an event changed its node's state. Without it, only the changes of witnesses are shown. */
+  /**
+   * Describes how an event changed its node's state. Without this function, state changes are shown only for
+   * the events in `witnesses`.
+   */
   readonly changeOf?: ((event: number) => string | null) | undefined;
   /** Whether the plan was shrunk, so that the violation needs all its faults and requests. */
   readonly isShrunk?: boolean;
@@ -248,7 +251,10 @@ interface StepEvents {
   readonly ended: TraceEvent;
   readonly before: readonly TraceEvent[];
   readonly after: readonly TraceEvent[];
-  /** The message that the node is handling after a wait, or null if there is none. */
+  /**
+   * The message whose handler the node is still running when its code resumes after an `await`, or null if
+   * there is none.
+   */
   readonly client: TraceEvent | null;
 }
 

@@ -52,7 +52,10 @@ function usersOf(
   { since, end }: { readonly since: number; readonly end: number },
 ): readonly number[] {
   const users: number[] = [];
-  /** The reads that have been collected since the last write was passed, going backwards. */
+  /**
+   * The reads that the backward scan has collected since it last passed a write to their resource. They are
+   * counted against `MAX_READERS`.
+   */
   let read: ResourceUse[] = [];
   for (let at = end; at >= since && users.length < MAX_CONFLICTS; at--) {
     const changes = usesOf(events[at], 'changes').filter((use) => has(chainUses, use));

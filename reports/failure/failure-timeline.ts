@@ -74,10 +74,13 @@ export interface ViolationAnalysis {
   readonly states?: SubsystemStates | null | undefined;
 }
 
-/** How many events and faults a report shows. */
+/** The maximum number of last events that a failure report lists. `FAULTS_SHOWN` is that of faults. */
 const EVENTS_SHOWN = 16;
 const FAULTS_SHOWN = 6;
-/** This many of the very last events are shown even if they are routine, because one of them is the cause. */
+/**
+ * The number of events just before a violation that a report shows even if they are routine, because one of
+ * them is the cause.
+ */
 const LAST_SHOWN = 5;
 
 /** The number of latest events that are kept in memory. Earlier ones rarely explain anything. */

@@ -3,8 +3,8 @@ import type { RunSpan, Subsystem, TraceEvent, Violation } from '../../sim/index.
 import { nodeOf } from './trace-fields.ts';
 
 /**
- * The run's phases and the violated property's subsystem, which decide whether a violation is a missed
- * deadline.
+ * The phases of a run, and the part of the system that its violated property reads. They decide whether the
+ * violation counts as a missed deadline.
  */
 interface DeadlineContext {
   readonly span: Pick<RunSpan, 'chaos' | 'recovery'>;
@@ -40,8 +40,8 @@ function isRevealedByTime({ atMicros, node, since }: Violation, last: TraceEvent
 }
 
 /**
- * Whether the violated property had a deadline. A check that a subsystem's property makes at the end of the
- * run is not one.
+ * Whether the violated property had a deadline: either the violation states when its clock started, or a
+ * property with a known subsystem blamed a node before the end of the run. A final check is not a deadline.
  */
 function hasDeadline({ node, since, atMicros }: Violation, { span, subsystem }: DeadlineContext): boolean {
   if (since !== undefined) return true;

@@ -32,6 +32,9 @@ it.each([
     { failing: 'does nothing more', passing: 'saves' },
   ],
   ['a fault', step(null, 'FAULT crash a'), step('b', 'timer t fires'), { failing: 'crash a', passing: null }],
-])('names the difference between two steps that differ in %s', (_title, event, instead, expected) => {
-  expect(differenceOf({ event, instead })).toEqual(expected);
-});
+])(
+  "names the first difference between a failing and a passing run's step (case: %s)",
+  (_title, event, instead, expected) => {
+    expect(differenceOf({ event, instead })).toEqual(expected);
+  },
+);

@@ -41,7 +41,10 @@ export function isStepOf(subsystem: Subsystem, { input, events }: NodeStep): boo
   return input.e === 'start' ? input.t > 0 : subsystem.includes(input['message'] ?? input['body']);
 }
 
-/** A chain without the steps of other subsystems. Faults stay, and so do the events with the numbers in `kept`. */
+/**
+ * Returns a causal chain without the steps that do not belong to the subsystem which the violated property
+ * reads. Faults stay, and so do the events whose numbers are in `kept`.
+ */
 export function withinSubsystem(
   chain: readonly TraceEvent[],
   subsystem: Subsystem,

@@ -16,19 +16,25 @@ import { effectsOf, nodeOf } from './trace-fields.ts';
 const LATE_MICROS = 1_000_000;
 
 /**
- * The maximum number of nodes whose state is listed. The last slot is used only if the violation names that
- * many nodes.
+ * The maximum number of nodes whose state is listed at the end of a causal chain. One fewer is listed unless
+ * the violation itself names this many.
  */
 const MAX_NODES = 3;
 
 /** The text that marks the event from which a missed deadline was counted. */
 const CLOCK_STARTS = 'the deadline counts from here';
 
-/** The explanation of a violation that is available without the state of its subsystem. */
+/**
+ * The results of the analyses that do not need to know which state the violated property reads: the generic
+ * causal chain, a missed deadline, and the events that the property needs.
+ */
 interface GenericFindings {
   /** The chain that follows from messages, timers and faults alone. */
   readonly generic: readonly ChainStep[];
-  /** The entry of the missed deadline, if there is one. */
+  /**
+   * The final step of the chain that reports a missed deadline, as a list of one. It is empty for other
+   * violations.
+   */
   readonly ending: readonly ChainStep[];
   /** The numbers of the events without which the property is not violated. */
   readonly witnesses: readonly number[];
@@ -56,7 +62,10 @@ export function subsystemChain(
   );
 }
 
-/** The change of conditions that started the clock of a deadline, if there was one at that time. */
+/**
+ * Returns the chain step for the fault or recovery at the time `since`, from which a missed deadline was
+ * counted. The list is empty if there was no such event.
+ */
 function faultAt(
   since: Micros | undefined,
   events: readonly TraceEvent[],
@@ -120,8 +129,8 @@ function inputOf(step: NodeStep, { overtaken }: Selection, vocabulary: Vocabular
 }
 
 /**
- * Returns the effects to show for a step. A decisive step shows all its messages, and other steps show only
- * those to nodes in the chain.
+ * Returns the effects to show for a step of the causal chain. A step in which the property saw the violation
+ * shows all its messages within the subsystem, and other steps show only those to nodes in the chain.
  */
 function shownEffects(step: NodeStep, { steps, nodes, decisive }: Selection, subsystem: Subsystem): Effect[] {
   const isShown = (to: unknown): boolean =>

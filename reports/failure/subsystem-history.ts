@@ -18,7 +18,10 @@ export interface StepChanges {
 /** The state of a subsystem over a whole run. */
 export interface SubsystemStates {
   readonly subsystem: Subsystem;
-  /** The changes of the step that was released in this event. */
+  /**
+   * Returns how the subsystem's fields changed in the step whose state became visible in this event, which is
+   * once its saves were durable.
+   */
   changesIn(event: number): StepChanges;
   /** The latest fields of a node, or undefined if it has none. A node that is down keeps its last ones. */
   latest(node: string): NodeFields | undefined;

@@ -9,20 +9,34 @@ import { senderOf, patternOf } from './trace-fields.ts';
 /** The most steps of nodes in a chain, apart from the second copies of duplicated messages. */
 const MAX_STEPS = 12;
 
-/** How many of the latest state changes are selected at the violating node, and at each other node involved. */
+/**
+ * The number of the violating node's latest state changes that are candidates for the causal chain.
+ * `OTHER_CHANGES` is that of each other node involved.
+ */
 const OWN_CHANGES = 5;
 const OTHER_CHANGES = 2;
 
-/** This many of the violating node's changes rank above those of the other nodes. */
+/**
+ * The number of the violating node's latest state changes that are preferred to those of other nodes when the
+ * causal chain has no room for all.
+ */
 const PREFERRED_CHANGES = 3;
 
-/** The maximum number of steps that are selected because they are witnesses of the violation. */
+/**
+ * The maximum number of steps that enter the causal chain because the property is not violated without them.
+ */
 const MAX_WITNESSES = 4;
 
-/** How many kinds of input are represented by their latest occurrence at the violating node. */
+/**
+ * The number of different timers and kinds of message whose latest occurrence at the violating node is a
+ * candidate for the causal chain.
+ */
 const LATEST_INPUTS = 3;
 
-/** How many messages are followed backwards from the decisive step. */
+/**
+ * The maximum number of messages that the causal chain follows backwards from the step in which the property
+ * saw the violation.
+ */
 const MAX_HOPS = 4;
 
 /** The steps that explain a violation. */
@@ -31,7 +45,11 @@ export interface Selection {
   readonly steps: readonly NodeStep[];
   /** The steps in which the property saw the violation. Empty for a missed deadline. */
   readonly decisive: ReadonlySet<NodeStep>;
-  /** The steps whose routine changes matter too: the decisive ones, their senders, the latest inputs, and the witnesses. */
+  /**
+   * The steps for which the report also shows changes of routine fields (`Subsystem.details`): those in which
+   * the property saw the violation, the sender of their input, the violating node's latest inputs, and those
+   * that the violation needs.
+   */
   readonly detailed: ReadonlySet<NodeStep>;
   /** The steps that received a message after a later one from the same sender. */
   readonly overtaken: ReadonlySet<NodeStep>;
@@ -126,7 +144,10 @@ export function selectSteps(
   };
 }
 
-/** The steps of a run, with the queries that the selection needs. */
+/**
+ * All steps of a run's nodes, with the queries that {@link selectSteps} uses to choose those that explain a
+ * violation.
+ */
 class StepIndex {
   /** The steps that changed the subsystem's state, oldest first. The initial starts do not count. */
   readonly changing: readonly NodeStep[];

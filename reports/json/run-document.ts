@@ -57,9 +57,15 @@ export interface RunDocument {
   readonly programs?: readonly ProgramEvidence[];
   /** The result of shrinking the failure. */
   readonly shrunk?: ShrunkDocument;
-  /** The regression test that `--keep` has written for a shrunk scenario that passes. */
+  /**
+   * The files of the regression test that `--keep` has written, if the run was of a shrunk scenario and
+   * passed.
+   */
   readonly kept?: KeptTest;
-  /** The result of trying other timings. Present if another simulator version shrank the scenario, and the run passed. */
+  /**
+   * The result of rerunning a shrunk scenario with other timings, to see whether its bug still exists.
+   * Present if another simulator version shrank the scenario, and the run passed.
+   */
   readonly recheck?: NonNullable<RunReport['recheck']>;
   /** The explanation of why clients waited. */
   readonly explanation?: object;

@@ -39,8 +39,8 @@ export interface PageRun {
   /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
   /**
-   * How often the run still failed when it was branched after certain events. Absent if that was not
-   * measured.
+   * The failure rate of reruns that branch off this run after certain events, with other random delays.
+   * Absent if that was not measured.
    */
   readonly curve?: readonly FailureShare[];
 }
@@ -100,7 +100,10 @@ export interface PageFault {
 
 /** The time in which a fault was in effect. */
 export interface FaultSpan {
-  /** The event that injected or armed the fault, and the one in which it took effect. */
+  /**
+   * The number of the event that injected the fault, or made it wait for its trigger. `event` is the one in
+   * which it took effect.
+   */
   readonly plannedIn: number;
   readonly event: number;
   readonly from: Micros;

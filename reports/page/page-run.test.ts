@@ -3,7 +3,7 @@ import { violatedReport } from '../testing/sample.ts';
 import { pageRunOf } from './page-run.ts';
 import { MAX_STEPS } from './story.ts';
 
-it("fills the page's chain up to its limit, even if one event has two steps", () => {
+it('fills the causal chain of an HTML report up to its limit, even if one event has two steps', () => {
   const last = violatedReport.result.violation?.event ?? 0;
   const events = Array.from({ length: MAX_STEPS + 5 }, (_, at) => last - at);
   const chain = events.map((n) => ({ n, at: n, node: 'a', words: 'sends a message' }));

@@ -95,8 +95,8 @@ function mostImportantEvents(chain: readonly ChainStep[], last: number): readonl
 }
 
 /**
- * Returns all steps of a subsystem's chain, which was selected to be read in full. Entries of the same event
- * become one step.
+ * Converts every step of a causal chain for the HTML report, without shortening it. It is used for chains
+ * that were already selected by the violated property's state. Entries of the same event become one step.
  */
 function wholeChain(chain: readonly ChainStep[]): Pick<PageRun, 'chain' | 'steps'> {
   const events = [...new Set(chain.map(({ n }) => n))];

@@ -24,7 +24,10 @@ import { COLUMNS, EVENT_KINDS } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
 
-/** Recording of states stops after this many changes, because a larger page would not open. */
+/**
+ * The maximum number of state changes that are recorded for the HTML report. Later states are omitted,
+ * because a larger page would not open.
+ */
 const MAX_CHANGES = 4_000_000;
 
 /** A run's events and states, ready to be written into a page. */

@@ -4,7 +4,10 @@ import { campaignCommand, pageCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import type { RunReport } from './run-report.ts';
 
-/** The last seed of the suggested campaign. */
+/**
+ * The last seed of the campaign that a passing run's summary suggests as the next command. That campaign
+ * starts at seed 1.
+ */
 const NEXT_SEEDS = 200;
 
 /**

@@ -11,6 +11,9 @@ export interface RecheckReport {
   readonly simulator: string;
   /** The number of runs that were made with other seeds and timings. */
   readonly runs: number;
-  /** Whether the last of those runs violated the property. */
+  /**
+   * Whether one of the reruns with other timings violated the property again. The reruns stop at the first
+   * that does.
+   */
   readonly reproduced: boolean;
 }

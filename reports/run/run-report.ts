@@ -58,9 +58,15 @@ export interface RunReport extends RunEvidence {
   readonly alreadyShrunk?: boolean;
   /** The result of shrinking. Absent if shrinking was not requested or did not succeed. */
   readonly shrunk?: ShrunkReport;
-  /** The regression test that `--keep` has written for a shrunk scenario that passes. That of a failure is part of `shrunk`. */
+  /**
+   * The files of the regression test that `--keep` has written, if the run was of a shrunk scenario and
+   * passed. For a failed run, they are in `shrunk`.
+   */
   readonly kept?: KeptTest;
-  /** The result of trying other timings. Present if another simulator version shrank the scenario, and the run passed. */
+  /**
+   * The result of rerunning a shrunk scenario with other timings, to see whether its bug still exists.
+   * Present if another simulator version shrank the scenario, and the run passed.
+   */
   readonly recheck?: RecheckReport;
 }
 

@@ -50,7 +50,10 @@ export interface KeptTest {
 
 /** How reliably a shrunk scenario fails in the same way. */
 export interface Robustness {
-  /** The number of runs behind each of the counts `seeds` and `timings`. */
+  /**
+   * The number of runs in each of the two measurements: with other seeds (`seeds`), and with other seeds and
+   * varied timings (`timings`).
+   */
   readonly runs: number;
   /** The number of failures among the seeds 1 to `runs`. */
   readonly seeds: number;

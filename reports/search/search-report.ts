@@ -14,7 +14,10 @@ export interface SearchReport {
   readonly bounds: Required<SearchBounds>;
   /** Whether the system's `explore.within` excludes some states from the search. */
   readonly isNarrowed: boolean;
-  /** Ids of the invariants, and of the properties that only seeds can check. */
+  /**
+   * The ids of the invariants that the search checked. `unchecked` lists the properties that only seeded runs
+   * can check.
+   */
   readonly checked: readonly string[];
   readonly unchecked: readonly string[];
   readonly ending: SearchEnding;

@@ -154,7 +154,10 @@ function reachedBoundsOf({ bounds, reached }: SearchReport): string {
   ].join(' and ');
 }
 
-/** One line for each kind of thing that the search has missed. */
+/**
+ * Formats one line each for the states, messages and timers that the search never reached, omitting empty
+ * lists.
+ */
 function neverReachedOf({ neverReached }: SearchReport): string[] {
   if (neverReached === null) return [];
   const line = (title: string, names: readonly string[]): string[] => {

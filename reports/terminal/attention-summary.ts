@@ -12,7 +12,10 @@ const MAX_LINES = 8;
 /** The minimum number of lines, so that at least one warning is named before "and more". */
 const MIN_LINES = 2;
 
-/** Sorts a run's findings for a summary: the worst observation, then those with a hint, then the rest. */
+/**
+ * Sorts a run's findings for a summary: first the worst observation, then the findings that have a hint for a
+ * fix, then the rest.
+ */
 export function mostUsefulFirst(findings: readonly Finding[]): readonly Finding[] {
   // Findings without a hint are ordered by severity, so the first of them is the worst.
   const [first, ...others] = findings.filter(({ remedy: hint }) => hint === undefined);

@@ -81,8 +81,8 @@ function statesLines({ properties, checklist }: CampaignSummary): string[] {
 }
 
 /**
- * A required property counts as rarely exercised below this fraction of the runs, provided that there were
- * enough runs.
+ * A required property is reported as rarely exercised if fewer than this fraction of a campaign's runs
+ * exercised it, provided that there were at least `MIN_RUNS_FOR_RATES` runs.
  */
 const RARE_FRACTION = 0.05;
 const MIN_RUNS_FOR_RATES = 20;
@@ -190,7 +190,10 @@ function failureLines(
   ];
 }
 
-/** The findings that the summary lists: not those that another line has, nor the expected effects of generated faults. */
+/**
+ * Returns the warnings that a campaign's summary lists. It omits those that repeat why nothing was tested,
+ * and those that are expected effects of generated faults.
+ */
 function remainingWarnings({
   attention,
   evidence,

@@ -9,7 +9,10 @@ import { formatCount, moment } from '../../sim/format/text/number-format.ts';
 /** The maximum number of lines of a causal chain in a summary. */
 export const CHAIN_LINES = 16;
 
-/** The line limits for one step, tried in order until the whole chain fits. */
+/**
+ * The maximum numbers of lines for each step of a causal chain. They are tried in order, until the whole
+ * chain fits into its space.
+ */
 const LINES_OF_STEP = [5, 3, 2] as const;
 
 interface ShownStep {

@@ -39,7 +39,7 @@ describe('the client lines of a report', () => {
   it.each([
     [0, 'during a fault: crash db at 0:05'],
     [23.5, '23.5 s of it after the last fault had ended: crash db at 0:05'],
-  ])('name the fault that the longest outage outlasted by %d s', (seconds, line) => {
+  ])('name the fault before the longest outage, which outlasted that fault by %d s', (seconds, line) => {
     const fault = { name: 'crash db', at: 5 * SECOND, outlastedBy: seconds * SECOND };
     const longest = { from: 5 * SECOND, length: 24 * SECOND, fault };
     const outages = { times: 1, longest, all: [longest] };

@@ -12,12 +12,18 @@ import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
-/** The maximum number of lines for one text. The full report has the whole text. */
+/**
+ * The maximum number of lines for one text of a violation in the summary, such as its expected or actual
+ * value. The full report has the whole text.
+ */
 const LINES = 3;
 /** The maximum number of lines for the violation's message, and for its hint. */
 const LINES_FOUND = 5;
 
-/** The maximum number of entries of one clue. */
+/**
+ * The maximum number of entries that the summary shows under each label of debugging hints, such as a
+ * program's last log lines.
+ */
 const CLUE_LINES = 4;
 
 const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';

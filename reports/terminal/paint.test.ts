@@ -8,7 +8,7 @@ describe('the decision to use colours', () => {
     ['not with NO_COLOR', true, { NO_COLOR: '1' }, plainPaint],
     ['with an empty NO_COLOR, which says nothing', true, { NO_COLOR: '' }, colourPaint],
     ['not on a dumb terminal', true, { TERM: 'dumb' }, plainPaint],
-  ])('%s', (_, isTerminal, environment, paint) => {
+  ])('says whether to colour the output: %s', (_, isTerminal, environment, paint) => {
     expect(paintFor({ isTerminal, environment })).toBe(paint);
   });
 });

@@ -24,7 +24,10 @@ export function runReport(report: RunReport, paint: Paint): string[] {
   return [passedLine(report, paint), ...attentionLine(report, paint), ...runTables(report, paint)];
 }
 
-/** The verdict on a run that violated nothing. */
+/**
+ * Formats the `PASSED` or `VACUOUS` line of a run without a violation, with its scenario, seed, size and
+ * virtual time.
+ */
 export function passedLine(report: RunReport, paint: Paint): string {
   const { seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
   const size = [
@@ -72,7 +75,10 @@ export function verdictLine(report: RunReport, paint: Paint): string {
   return `${paint.red('violated')}  ${run}  ${result.violation.property}: ${violationTexts(result.violation).message}`;
 }
 
-/** The properties of one kind, each with how often it was exercised, in two halves side by side. */
+/**
+ * Formats a table of properties with how often each was exercised. To save lines, the second half of the list
+ * is printed beside the first.
+ */
 function propertyTable(properties: readonly PropertyResult[], title: string, paint: Paint): string[] {
   if (properties.length === 0) return [];
   const half = Math.ceil(properties.length / 2);

@@ -84,7 +84,9 @@ export interface CheckedConfiguration extends NodeSettings {
   readonly ignored?: readonly FileDiagnostic[];
 }
 
-/** The overrides that command-line options apply to a scenario. */
+/**
+ * The overrides that command-line options apply to a scenario, such as its number of nodes or its duration.
+ */
 export interface ScenarioChanges extends ScenarioChoices {
   /** Path of a configuration for the nodes. */
   readonly config: string | null;
@@ -110,7 +112,10 @@ export interface OpenScenario {
    * not store it.
    */
   readonly seeds?: readonly Seed[];
-  /** Present if the scenario was shrunk by a different version of the simulator. */
+  /**
+   * The recorded failure, and a variant of the scenario with other timings. Present only if the scenario was
+   * shrunk by a different version of the simulator, so that a passing run may not mean that the bug is fixed.
+   */
   readonly stale?: StaleScenario;
   /**
    * Generates everything that the seed determines, and returns the run. With `quick`, the run skips checks
@@ -327,7 +332,10 @@ export interface SearchableSystem {
    * @throws {CommandError} if the system's code is faulty
    */
   guarded<R>(work: () => R): R;
-  /** Executes the seed's ordinary run without properties, for an observer. */
+  /**
+   * Executes the seed's ordinary simulated run without checking properties, with `watch` attached. The search
+   * uses it to learn which states and messages seeded runs reach.
+   */
   watchRun(watch: Watch<ProcessTypes>, yieldNow: YieldNow): Promise<void>;
   /** Minimises an order: returns one that violates the same property and has no unnecessary step. */
   minimize(order: EventOrder): EventOrder;
@@ -338,7 +346,10 @@ export interface SearchableSystem {
   failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
 }
 
-/** A shrunk scenario that another simulator wrote. It can pass only because timings have changed since. */
+/**
+ * A shrunk scenario that another version of the simulator wrote. It may pass only because timings have
+ * changed since, although its bug still exists.
+ */
 export interface StaleScenario extends Omit<RecheckReport, 'runs' | 'reproduced'> {
   /** The same scenario, in which each seed also varies the times of the plan. */
   readonly varied: OpenScenario;

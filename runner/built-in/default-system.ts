@@ -31,7 +31,7 @@ export const DEFAULT_SYSTEM = {
   catalogue: scenarioFolder(scenarios, DEFAULT_SCENARIO, form),
   fallback: FALLBACK_SCENARIO,
   obstacleToDefault,
-  /** The parts of the system that are small enough for a search of every order, by name. */
+  /** The parts of the built-in system that are small enough for the model checker (`explore`), by name. */
   searched: MODEL_CHECKED_SYSTEMS,
   /** The import path through which a user's module extends the built-in system, with its exports. */
   entryPoint: ['lockstep/controllers', controllers] as const,

@@ -13,11 +13,15 @@ import { isSystemPath } from '../files/system-path.ts';
  * cannot see.
  */
 
-/** The number of seeds per check, and the check's time limit in milliseconds. */
+/**
+ * `SEEDS` is the number of ordinary seeded runs with which the result of a model-checking search is compared.
+ * `SEEDS_MS` is the time limit for them, in milliseconds.
+ */
 const [SEEDS, SEEDS_MS] = [10, 1000];
 
 /**
- * Yields the seeds of one check until its time limit, each with a `yieldNow` that ends the run at the limit.
+ * Yields the seeds for the ordinary runs that cross-check a model-checking search, until their time limit.
+ * Each comes with a `yieldNow` that ends its run at that limit.
  */
 function* seedsInTime(host: Host): Generator<readonly [number, YieldNow]> {
   const start = host.clock();

@@ -46,7 +46,7 @@ function mark(directory: string, word: string): void {
 
 describe('the output of a failure', () => {
   it.each([[['--seed', '17']], [['--seeds', '17..17']]])(
-    'is moved aside when the same run fails again, %j, and the newest has the documented path',
+    'is moved aside when the same run fails again with the options %j, so that the newest output has the documented path',
     async (argv) => {
       const directory = 'reports/out/chaos-17';
       for (const [word, aside] of [
@@ -132,7 +132,7 @@ describe('--junit exits with code 2 instead of replacing an input file', () => {
     ['a trace', ['replay', 'in.yaml']],
   ];
   it.each(ways.flatMap(([way, to]) => commands.map(([what, argv]) => [what, way, argv, to] as const)))(
-    'for the input %s, %s',
+    'if it names %s that the command reads (path: %s)',
     async (_what, _way, argv, to) => {
       mkdirSync(path('sub'));
       writeFileSync(path('in.yaml'), 'mine');

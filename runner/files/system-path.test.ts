@@ -50,11 +50,14 @@ describe('a scenario’s file names its system', () => {
     ['file://elsewhere/lock.ts', 'file://elsewhere/lock.ts is not a local file'],
     ['./lock', 'a folder/lock: there is no such file'],
     ['../a folder', 'a folder: it is a folder'],
-  ])('and if %s does not exist, the error names both files', async (system, message) => {
-    expect(await named(system)).toBe(2);
-    expect(sandbox.stderr).toContain(`error: ${message}`);
-    expect(sandbox.stderr).toContain(`a folder/mine.yaml names it: system: ${system}`);
-  });
+  ])(
+    'and the error for the unusable path %s names both the scenario and the module',
+    async (system, message) => {
+      expect(await named(system)).toBe(2);
+      expect(sandbox.stderr).toContain(`error: ${message}`);
+      expect(sandbox.stderr).toContain(`a folder/mine.yaml names it: system: ${system}`);
+    },
+  );
 
   it('and --system accepts the same forms, and prints commands with the resolved path', async () => {
     const failing = ['--system', pathToFileURL(module()).href, '--seed', String(FAILING)];

@@ -40,7 +40,10 @@ export interface SearchState extends Pick<SearchProgress, 'states' | 'depth' | '
   readonly elapsedMs: number;
 }
 
-/** Receives the state of one operation while it lasts. */
+/**
+ * A progress display for one operation. It receives the operation's current state through `update`, until
+ * `end` is called.
+ */
 export interface Meter<State> {
   update(state: State): void;
   /** Called when the operation is over. It may be called more than once. */

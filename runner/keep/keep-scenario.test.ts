@@ -61,7 +61,7 @@ describe('--keep', () => {
   });
 });
 
-describe('the test of a kept scenario', () => {
+describe('the regression test that --keep writes for a scenario', () => {
   const failure = { scenario: 'out/scenario.yaml', text: 'system: controllers\n', property: 'one-leader' };
   const manifest = (test: string): Record<string, string> => ({
     'package.json': JSON.stringify({ scripts: { test } }),
@@ -104,7 +104,7 @@ describe('the test of a kept scenario', () => {
       'lockstep/regressions/NAME.test.mjs',
       "from 'lockstep/node-test'",
     ],
-  ])('follows the conventions of %s', (_model, files, path, entry) => {
+  ])('follows the test conventions of a project (case: %s)', (_model, files, path, entry) => {
     write(files);
     const { test } = keepScenario(failure, sandbox.directory);
     expect(test.replace(/one-leader-[\da-f]{6}/, 'NAME')).toBe(path);
@@ -116,7 +116,7 @@ describe('the test of a kept scenario', () => {
     expect(keepScenario(failure, sandbox.directory).install).toBe('npm install -D fast-check@4');
   });
 
-  it('is not replaced when the same failure is kept again', () => {
+  it('is not overwritten when --keep stores the same failure again', () => {
     const { test } = keepScenario(failure, sandbox.directory);
     write({ [test]: 'edited' });
     expect(keepScenario(failure, sandbox.directory).test).toBe(test);

@@ -25,7 +25,10 @@ export interface KeptFailure {
   readonly property: string;
 }
 
-/** Where the scenarios of the built-in cluster are kept: in Lockstep's own checkout, and in a project. */
+/**
+ * The folder in which `--keep` stores scenarios of the built-in cluster in Lockstep's own checkout.
+ * `PROJECT_FOLDER` is the one in a user's project.
+ */
 const CHECKOUT_FOLDER = 'scenarios/kept';
 const PROJECT_FOLDER = 'lockstep/regressions';
 

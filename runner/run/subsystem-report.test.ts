@@ -140,7 +140,7 @@ describe('the chain of a duplicated message', () => {
   it.each<[string, ReportFormatters]>([
     ['with a subsystem', { subsystem: () => subsystem }],
     ['without one', {}],
-  ])('has both copies, and marks the second, %s', async (_title, words) => {
+  ])('shows both copies and marks the second, for a system %s', async (_title, words) => {
     const { chain } = await explain(oneVote, ['vote'], 1, words);
     const received = chain
       .filter(({ node }) => node === 'bob')

@@ -7,7 +7,7 @@ import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 const SHRUNK = './reports/out/tickets-37/scenario.yaml';
 
-it('an older shrunk scenario of programs still fails although it ends before the wrong response', async () => {
+it('a shrunk scenario from an older release still fails, although its duration now ends before the wrong response', async () => {
   const sandbox = new Sandbox();
   for (const file of ['server.ts', 'server-system.ts'])
     writeFileSync(join(sandbox.directory, file), releasedText(file));

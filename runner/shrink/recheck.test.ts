@@ -42,13 +42,16 @@ describe('a stored failure that needs different timings with the current simulat
     ['was renamed', RACE_SCENARIO.replace('race-shrunk', 'issue-7'), null],
     ['has another summary', RACE_SCENARIO.replace(/summary: .*/, 'summary: a race'), null],
     ['records another simulator', shrunkWith('0123456789012345'), '0123456789012345'],
-  ])('is found if its file %s', async (_how, text, recordedSimulator) => {
-    expect(await documentOf(text, '--no-shrink')).toMatchObject({
-      verdict: 'violated',
-      violation: { property: 'no-race' },
-      recheck: { property: 'no-race', recordedSimulator, simulator: sandbox.codeDigest, reproduced: true },
-    });
-  });
+  ])(
+    'is found again by trying other timings if its scenario file %s',
+    async (_how, text, recordedSimulator) => {
+      expect(await documentOf(text, '--no-shrink')).toMatchObject({
+        verdict: 'violated',
+        violation: { property: 'no-race' },
+        recheck: { property: 'no-race', recordedSimulator, simulator: sandbox.codeDigest, reproduced: true },
+      });
+    },
+  );
 
   it('comes with commands that repeat it, and with a file to replace the old one', async () => {
     const { files, shrunk } = await documentOf(RACE_SCENARIO);
@@ -70,20 +73,20 @@ describe('a stored failure that needs different timings with the current simulat
     ['another seed is asked for', RACE_SCENARIO, ['--seed', '4']],
     ['another duration is asked for', RACE_SCENARIO, ['--duration', '3s']],
     ['its property is not checked', RACE_SCENARIO, ['--properties', 'no-crash']],
-  ])('is not searched for if %s', async (_why, text, options) => {
+  ])('is not searched for with other timings if %s', async (_why, text, options) => {
     const document = await documentOf(text, ...options);
     expect(document.verdict).toBe('passed');
     expect(document).not.toHaveProperty('recheck');
   });
 
-  it('is mentioned by a campaign', async () => {
+  it('is mentioned in a note when a campaign runs its scenario', async () => {
     write('stored.yaml', RACE_SCENARIO);
     await run('--scenario', './stored.yaml', '--seeds', '1..2', '--jobs', '1');
     expect(sandbox.stdout).toContain('code has changed since this scenario was shrunk');
   });
 });
 
-it('a fixed system passes after the runs with other timings, and nobody is asked to edit the file', async () => {
+it('an old shrunk scenario passes once its bug is fixed, after runs with other timings, and without a request to edit the file', async () => {
   write('race.ts', raceSystem(1, 0));
   expect(await documentOf(RACE_SCENARIO)).toMatchObject({
     verdict: 'passed',
@@ -94,7 +97,7 @@ it('a fixed system passes after the runs with other timings, and nobody is asked
   expect(sandbox.stderr).not.toContain('shrunkWith');
 });
 
-it('shrinking moves a plan from the edge of the times that fail to their middle', async () => {
+it("shrinking moves a plan's times from the edge of the interval in which it fails to its middle", async () => {
   write('race.ts', raceSystem(1000, 1400));
   const { shrunk } = await documentOf(RACE_SCENARIO, '--shrink-for', '1m');
   expect(shrunk?.robustness).toEqual({ runs: 20, seeds: 20, timings: 20, percent: 5 });

@@ -18,7 +18,10 @@ const MAX_EVENTS = 500_000;
 /** The percentages by which the plan's intervals vary. Successive seeds cycle through them. */
 const SPREADS = [5, 20, 50];
 
-/** Factor by which the runs last longer: a shrunk scenario ends right after its failure. */
+/**
+ * The factor by which a shrunk scenario's runs are prolonged when other timings are tried. The scenario ends
+ * right after its original failure, which may now come later.
+ */
 const PROLONGED = 1.5;
 
 /**
@@ -47,7 +50,10 @@ export function isOwnSeed({ seeds = [] }: Pick<OpenScenario, 'seeds'>, seed: See
   return seeds.length !== 1 || seeds[0] === seed;
 }
 
-/** Runs the varied scenario until its property is violated. Then `runs` of the report is the seed that fails. */
+/**
+ * Runs a shrunk scenario with varied timings, for the seeds 1, 2, 3 and so on, until its property is violated
+ * again or the limits are reached. After a violation, the report's `runs` is also the failing seed.
+ */
 export async function recheck(
   { varied, ...stale }: StaleScenario,
   yieldNow: YieldNow,

@@ -21,14 +21,14 @@ async function searched(fails: (input: SystemInput) => boolean) {
   return { plans, inputs };
 }
 
-it('rejects a plan that is no more robust after only a few runs', async () => {
+it('stops measuring a candidate plan after a few runs if it cannot fail more reliably than the current one', async () => {
   const { plans, inputs } = await searched(({ seed }) => Number(seed) < 18);
   expect(plans).toEqual([[SECOND, 17, 17]]);
   // Of the six runs that passed, three would have to fail now.
   expect(inputs.filter(({ span }) => span.chaos > 3 * SECOND)).toHaveLength(4);
 });
 
-it('measures a better plan with all runs', async () => {
+it('measures a candidate plan with all runs if it fails more reliably than the current one', async () => {
   const { plans } = await searched(({ seed, span }) =>
     span.chaos > 3 * SECOND ? seed !== 2 : Number(seed) < 18,
   );

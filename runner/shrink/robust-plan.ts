@@ -2,7 +2,10 @@ import type { Robustness } from '../../reports/index.ts';
 import { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from '../../sim/index.ts';
 import type { SystemInput } from '../../sim/index.ts';
 
-/** Seeds that each figure of {@link Robustness} is measured with. */
+/**
+ * The number of seeds in each of the two measurements of how reliably a shrunk plan fails: with its own
+ * timings, and with varied ones.
+ */
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 
 /**
@@ -31,10 +34,16 @@ const ROBUST = 36;
 /** The number of additional failures that a plan needs to replace another. A smaller gain may be chance. */
 const MIN_GAIN = 3;
 
-/** Factors by which the run is prolonged: for a failure that comes later with other seeds, and for one that is up to chance. */
+/**
+ * The factors by which a shrunk run is prolonged to make it fail more reliably: one for a failure that comes
+ * later with other seeds, and one for a failure that depends on chance.
+ */
 const PROLONGED = [1.5, 4];
 
-/** How often the intervals are moved at most. With all measurements, the search takes at most 300 runs. */
+/**
+ * The maximum number of times that a plan's intervals are adjusted to make it fail more reliably. Including
+ * all measurements, the search takes at most 300 runs.
+ */
 const MAX_ROUNDS = 3;
 
 /** Whether the run of an input fails in the same way as the shrunk run. */
@@ -81,8 +90,8 @@ function failuresOf({ robustness }: RobustPlan): number {
 }
 
 /**
- * Measures a plan's robustness, and gives it a seed that fails. Returns null as soon as it cannot beat
- * `rival`.
+ * Measures in how many runs a plan fails, and gives it a seed that fails. Returns null as soon as it cannot
+ * fail clearly more often than `rival`, the best plan so far.
  */
 async function measurePlan(
   input: SystemInput,

@@ -29,7 +29,10 @@ interface Candidates<C, T extends ProcessTypes> {
   withPlanOf?(candidate: C, input: SystemInput): C;
 }
 
-/** The number of passing candidates that are kept. The latest ones are the closest to the smallest run. */
+/**
+ * The number of shrinking candidates that passed and are remembered, to find the passing run that is most
+ * similar to the failing one. The latest candidates are the closest to the smallest run.
+ */
 const PASSED_KEPT = 20;
 
 /** The search for a smaller run that fails in the same way. */
@@ -47,7 +50,10 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
    * A cache for {@link RunShrinking.best}: the failure that it was last computed for, and the resulting run.
    */
   private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun } | null = null;
-  /** Whether a failing candidate could be written to a file. */
+  /**
+   * Whether any failing candidate so far could be written as a scenario file. From then on, shrinking accepts
+   * only such candidates.
+   */
   private isWritable = false;
   /** The last candidates that violated nothing. */
   private readonly passed: C[] = [];

@@ -36,7 +36,7 @@ afterEach(() => {
   sandbox.remove();
 });
 
-it('runs the default scenario under the name of the module, and shows its property', async () => {
+it('a module that extends the built-in cluster runs the default scenario under its own name, and shows its property', async () => {
   expect(await run('--system', './leader-online.ts', '--seeds', '1..1', '--jobs', '1', '--no-shrink')).toBe(
     1,
   );
@@ -45,7 +45,7 @@ it('runs the default scenario under the name of the module, and shows its proper
   expect(sandbox.stdout).toContain('✓ single leader');
 });
 
-it('shrinks a failure to a scenario and a trace that name the module, and fail until it changes', async () => {
+it('a module that extends the built-in cluster shrinks a failure to a scenario and a trace that name it, and that fail until it changes', async () => {
   writeFileSync(at('joins.yaml'), JOINS);
   expect(await run('--scenario', './joins.yaml', '--seed', '1')).toBe(1);
   const [scenario, trace] = ['reports/out/joins-1/scenario.yaml', 'reports/out/joins-1/shrunk/trace.jsonl'];
@@ -62,7 +62,7 @@ it('shrinks a failure to a scenario and a trace that name the module, and fail u
   expect(await run('--scenario', scenario)).toBe(0);
 });
 
-it('reports a mistake in a scenario at its line', async () => {
+it('a module that extends the built-in cluster reports a mistake in a scenario at its line', async () => {
   writeFileSync(at('joins.yaml'), JOINS.replace('as-offline', 'as-ofline'));
   expect(await run('--scenario', './joins.yaml')).toBe(2);
   expect(sandbox.stderr).toMatch(new RegExp(`joins\\.yaml:10:14: [^]*${PROPERTY}`));

@@ -5,10 +5,10 @@ import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { MODULE, isSystemConfiguration } from './plain-form.ts';
 
 /**
- * The form of a user's module that extends a built-in system. Scenario files and traces are those of the built-in system, but
- * they name the module, so that the command loads it for them.
+ * Returns the scenario format for a user's module that extends a built-in system. Scenario files and traces
+ * are those of the built-in system, but they name the module, so that the command loads it for them.
  *
- * @param builtIn the value of `system:` that the built-in form reads and writes
+ * @param builtIn the value of `system:` that the built-in format reads and writes
  * @param directory the directory from which the module's path starts
  */
 export function extendingForm(

@@ -28,7 +28,7 @@ function campaign(sql: string) {
   return sandbox.run(createBackend(sandbox.host()), '--system', 'system.mjs', ...options);
 }
 
-it('names the first statement whose response differs', async () => {
+it('names the first SQL statement whose response differs between two runs of one seed', async () => {
   expect(await campaign("select pg_read_file('/proc/sys/kernel/random/uuid')")).toBe(EXIT.notDeterministic);
   expect(sandbox.stderr).toMatch(/response of db to app's select\s+pg_read_file/);
   expect(sandbox.stderr).not.toContain('property');

@@ -2,7 +2,10 @@ import type { ImpureCall } from '../../sim/index.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 
-/** How far the clock is shifted, in milliseconds: another hour, minute, second and millisecond. */
+/**
+ * The time by which the real clock is shifted when a run is repeated to detect impure processes, in
+ * milliseconds. It changes the hour, the minute, the second and the millisecond.
+ */
 const LATER = 3_661_001;
 
 const later = (time: unknown): unknown => Number(time) + LATER;

@@ -171,7 +171,10 @@ export interface SystemConfiguration {
   readonly settings?: NonNullable<SystemInput['settings']>;
   /** The fixed order of events. If absent, the seed decides the order. */
   readonly order?: EventOrder;
-  /** The calibration that the load was generated from, if any. */
+  /**
+   * The measured startup and service times from which the run's requests were generated, if the system is a
+   * service.
+   */
   readonly calibration?: NonNullable<SystemInput['calibration']>;
   /** The service-level objectives, if there are any. */
   readonly objectives?: Objectives;

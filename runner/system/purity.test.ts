@@ -39,32 +39,35 @@ function working(step: string, before = ''): void {
 const ONE_RUN = ['--seed', '1'];
 const CAMPAIGN = ['--seeds', '1..9', '--jobs', '1'];
 
-describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the source location of an impure process', (argv) => {
-  it.each([
-    ['Math.random()', 'Math.random'],
-    ['Date.now()', 'Date.now'],
-    ['new Date()', 'new Date'],
-    ['Date()', 'Date'],
-    ['performance.now()', 'performance.now'],
-    ['crypto.randomUUID()', 'crypto.randomUUID'],
-    ['setTimeout(() => {}, 1)', 'setTimeout'],
-  ])('that calls %s, whatever it does with the result', async (call, name) => {
-    working(call);
-    expect(await run('--system', 'my.ts', ...argv)).toBe(3);
-    expect(sandbox.stderr).toMatch(/^error: my\.ts:8:\d+: a calls /);
-    expect(sandbox.stderr).toContain(
-      `a calls ${name} when it handles its timer work: only the seed may determine`,
-    );
-  });
+describe.each([[ONE_RUN], [CAMPAIGN]])(
+  'the command with the options %j names the source location of an impure process',
+  (argv) => {
+    it.each([
+      ['Math.random()', 'Math.random'],
+      ['Date.now()', 'Date.now'],
+      ['new Date()', 'new Date'],
+      ['Date()', 'Date'],
+      ['performance.now()', 'performance.now'],
+      ['crypto.randomUUID()', 'crypto.randomUUID'],
+      ['setTimeout(() => {}, 1)', 'setTimeout'],
+    ])('that calls %s, whatever it does with the result', async (call, name) => {
+      working(call);
+      expect(await run('--system', 'my.ts', ...argv)).toBe(3);
+      expect(sandbox.stderr).toMatch(/^error: my\.ts:8:\d+: a calls /);
+      expect(sandbox.stderr).toContain(
+        `a calls ${name} when it handles its timer work: only the seed may determine`,
+      );
+    });
 
-  it('that changes a value in place', async () => {
-    working('state.list.push(1);');
-    expect(await run('--system', 'my.ts', ...argv)).toBe(2);
-    expect(sandbox.stderr).toMatch(
-      /^error: my\.ts:8:16: a changes a value in place when it handles its timer work/,
-    );
-  });
-});
+    it('that changes a value in place', async () => {
+      working('state.list.push(1);');
+      expect(await run('--system', 'my.ts', ...argv)).toBe(2);
+      expect(sandbox.stderr).toMatch(
+        /^error: my\.ts:8:16: a changes a value in place when it handles its timer work/,
+      );
+    });
+  },
+);
 
 it.each([1, 2])(
   'a campaign with %i jobs detects data that a process keeps outside its state',
@@ -86,7 +89,7 @@ it.each([1, 2])(
 );
 
 it.each([[ONE_RUN], [CAMPAIGN]])(
-  '%j names the stack frames of an error that a process throws',
+  'the command with the options %j names the stack frames of an error that a process throws',
   async (argv) => {
     working('nameOf(undefined);', 'function nameOf(node) { return node.name; }');
     expect(await run('--system', 'my.ts', ...argv, '--no-shrink', '--verbose')).toBe(1);

@@ -49,7 +49,10 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
 const LEFT_BEHIND =
   'The module was loaded again in between: a property or a process keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
 
-/** Returns the form that reads and writes a system's scenario files. */
+/**
+ * Returns a system's scenario format: the object that parses its scenario files into run inputs, and writes
+ * shrunk runs back.
+ */
 export function formOf(loaded: LoadedSystem, { directory }: Pick<Host, 'directory'>): AnyForm {
   const { form } = loaded.system;
   if (form === undefined) return plainForm(loaded, directory);

@@ -63,7 +63,10 @@ const anything: Schema<Plain> = {
 /** The parts of a run that a seed can generate where a file does not state them. */
 const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
 
-/** The keys that would have no effect in a file with steps. */
+/**
+ * The keys that a scenario file must not have together with `steps` (an explicit order of events), because
+ * they would have no effect.
+ */
 const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery'];
 
 /** The keys that the scenario file of every system has. */

@@ -43,7 +43,7 @@ function showMerged(merged: readonly MergedCampaign[], show: Printer): void {
     }
 }
 
-/** The command `merge`. */
+/** The subcommand `merge`, which combines the results of a campaign that was split with `--shard`. */
 export const MERGE: Subcommand<Request & MergeRequest & JunitOptions> = {
   name: 'merge',
   about: 'combine the results of a campaign split with --shard',

@@ -8,7 +8,7 @@ import { EXIT } from '../../exit-code.ts';
 import { jobsOf } from '../../options/raw-options.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** The command `worker`. */
+/** The subcommand `worker`, which executes runs for campaigns that were started with `--queue`. */
 export const WORKER: Subcommand<Request & WorkerRequest & { readonly mutant: string | null }> = {
   name: 'worker',
   about: 'execute runs for campaigns started with --queue',

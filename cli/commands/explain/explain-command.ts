@@ -53,7 +53,7 @@ function showExplanation(explanation: Explanation, show: Printer): ExitCode {
   return explanation.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
 }
 
-/** The command `explain`. */
+/** The subcommand `explain`, which finds the faults that made clients wait in a run. */
 export const EXPLAIN: Subcommand<ExplainRequest> = {
   name: 'explain',
   about: 'find the faults that made clients wait in a run',

@@ -208,7 +208,7 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
     [['explain', 'calm', '--scenario', 'chaos'], 'explain takes one run'],
     [['--seeds', '1..5', '--explain'], '--explain requires a single run'],
     [['--seed', '1', '--explain-for', '5s'], '--explain-for requires --explain'],
-  ])('refuses %j', async (argv, message) => {
+  ])('rejects the arguments %j with exit code 2', async (argv, message) => {
     expect(await run(...argv)).toBe(2);
     expect(sandbox.stderr).toContain(message);
   });

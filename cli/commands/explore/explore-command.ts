@@ -27,7 +27,9 @@ const MAX_TIMES = 1_000_000;
 
 const NAMES = [...DEFAULT_SYSTEM.searched.keys()];
 
-/** The command `explore`. */
+/**
+ * The subcommand `explore`, which model-checks a system of pure processes by searching every order of events.
+ */
 export const EXPLORE: Subcommand<Request & ExploreRequest> = {
   name: 'explore',
   about: 'model-check a system of pure processes: search every order of events',

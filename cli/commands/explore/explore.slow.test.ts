@@ -85,7 +85,7 @@ describe('the steps in a scenario file', () => {
     ['to: backup, sent: 2', 'to: bakup, sent: 2', /steps\.yaml:7:.*bakup/],
     ['steps:', 'duration: 1s\nsteps:', /duration together with steps/],
     ['request: increment', 'reqest: increment', /unknown step reqest/],
-  ])('are refused with %s as %s', async (right, wrong, message) => {
+  ])('are rejected with exit code 2 if "%s" is replaced by "%s"', async (right, wrong, message) => {
     write('steps.yaml', STEPS.replace(right, wrong));
     expect(await run('--scenario', './steps.yaml')).toBe(2);
     expect(sandbox.stderr).toMatch(message);
@@ -202,7 +202,7 @@ describe('explore rejects', () => {
     ],
     ['requests: {', 'explore: { within() {} }, requests: {', 2, /within must return true or false/],
     ['import { always,', 'import { httpClient, always,', 2, /runs programs/],
-  ])('code with %s as %s', async (right, wrong, code, message) => {
+  ])('a system in whose source "%s" is replaced by "%s"', async (right, wrong, code, message) => {
     const nodes = wrong.includes('httpClient') ? 'nodes: { user: httpClient(),' : 'nodes: {';
     write('register.ts', FIXED.replace(right, wrong).replace('nodes: {', nodes));
     expect(await explore()).toBe(code);
@@ -222,10 +222,13 @@ describe('explore rejects', () => {
     expect(sandbox.stderr).toContain('a module-level variable');
   });
 
-  it.each([['explore'], ['--seed=1']])('a misspelt known bug of the Raft core, with %s', async (word) => {
-    expect(await run(word, '--system', 'lockstep:raft', '--mutant', 'no-nop')).toBe(2);
-    expect(sandbox.stderr).toContain('did you mean no-noop?');
-  });
+  it.each([['explore'], ['--seed=1']])(
+    'a misspelt known bug of the Raft core, with a suggestion, when invoked with %s',
+    async (word) => {
+      expect(await run(word, '--system', 'lockstep:raft', '--mutant', 'no-nop')).toBe(2);
+      expect(sandbox.stderr).toContain('did you mean no-noop?');
+    },
+  );
 
   it('a scenario of the controllers', async () => {
     expect(await run('explore', '--scenario', 'chaos')).toBe(2);

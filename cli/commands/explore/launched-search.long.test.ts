@@ -53,12 +53,15 @@ describe('Viewstamped Replication', { timeout: 0 }, () => {
     ['any-log', 10, []],
     ['no-nonce', 17, ['--crashes', '2']],
     ['longest-log', 14, ['--requests', '2', '--timers', '2', '--crashes', '0']],
-  ])('has %s found in %i steps', async (mutant, steps, bounds) => {
-    const found = await explored(...system, '--mutant', mutant, ...bounds);
-    expect(found.run?.violation?.property).toBe('a-committed-operation-keeps-its-place');
-    expect(found.counterexample?.steps.length).toBeLessThanOrEqual(steps);
-    await expectReplays(found, mutant);
-  });
+  ])(
+    'with the known bug %s violates an invariant within %i steps of a search',
+    async (mutant, steps, bounds) => {
+      const found = await explored(...system, '--mutant', mutant, ...bounds);
+      expect(found.run?.violation?.property).toBe('a-committed-operation-keeps-its-place');
+      expect(found.counterexample?.steps.length).toBeLessThanOrEqual(steps);
+      await expectReplays(found, mutant);
+    },
+  );
 });
 
 describe('the Raft core', { timeout: 0 }, () => {
@@ -67,18 +70,21 @@ describe('the Raft core', { timeout: 0 }, () => {
     ([, ...cells]) => cells,
   );
 
-  it('has at least twenty known bugs in the table', () => {
+  it("has at least twenty known bugs in the documentation's table of search results", () => {
     expect(rows.length).toBeGreaterThanOrEqual(20);
   });
 
-  it.each(rows)('has %s found by %s in %s steps', async (mutant, scenario, steps) => {
-    const found = await explored('--scenario', scenario, '--mutant', mutant);
-    expect(found.counterexample?.steps).toHaveLength(Number(steps));
-    await expectReplays(found, mutant);
-  });
+  it.each(rows)(
+    'with the known bug %s fails in a search of the scenario %s after %s steps',
+    async (mutant, scenario, steps) => {
+      const found = await explored('--scenario', scenario, '--mutant', mutant);
+      expect(found.counterexample?.steps).toHaveLength(Number(steps));
+      await expectReplays(found, mutant);
+    },
+  );
 
   it.each([...new Set(rows.map(([, scenario]) => scenario ?? ''))])(
-    'passes %s without a bug',
+    'without a bug shows no violation in a search of the scenario %s',
     async (scenario) => {
       const { document } = await launched('explore', '--out', out, '--scenario', scenario, '--for', '8s');
       expect(document).toMatchObject({ verdict: 'incomplete', properties: { neverExercised: [] } });

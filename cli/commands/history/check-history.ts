@@ -150,7 +150,7 @@ function interruptedCheck(file: string, known: LinearizabilityVerdict | undefine
 /** The maximum value of `--steps`. A longer search would take hours. */
 const MAX_STEPS = 1_000_000_000_000;
 
-/** The command `check-history`. */
+/** The subcommand `check-history`, which checks whether a history of client operations is linearizable. */
 export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
   name: 'check-history',
   about: 'check whether a client history is linearizable, and show where it is not',

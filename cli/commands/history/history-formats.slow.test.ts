@@ -137,7 +137,7 @@ describe('a history in EDN', () => {
       '{:process 1, :type :invoke, :f :txn, :value []}',
       /^error: history:2:32: found "txn", expected :f to be "read"/,
     ],
-  ])('is refused with %s', async (_, line, message) => {
+  ])('is rejected with its position if it contains %s', async (_, line, message) => {
     expect(await check(`{:process 0, :type :invoke, :f :read}\n${line}\n`, 'register')).toBe(2);
     expect(sandbox.stderr).toMatch(message);
   });

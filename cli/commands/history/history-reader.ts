@@ -16,7 +16,10 @@ interface Invocation {
   readonly line: number;
   readonly f: HistoryFunction;
   readonly input: HistoryInput;
-  /** Whether the operation's value is a list of key and value, as that of its response then is. */
+  /**
+   * Whether the invocation's value has the form `[key, value]`, as Jepsen writes it for independent objects.
+   * Its response must then have that form too.
+   */
   readonly isKeyed: boolean;
 }
 

@@ -34,14 +34,19 @@ describe('the initial value of a register', () => {
     ['cas-register', json],
     ['kv', json.replaceAll('"read"', '"get","key":"a"')],
     ['kv', edn.replaceAll(':read', ':get, :key 1').replaceAll(':write', ':put, :key 1')],
-  ])('can be given, and is suggested if it alone makes the history fail: %s, %s', async (model, text) => {
-    expect(await check(text, model)).toBe(1);
-    expect(sandbox.stdout).toMatch(/The history is linearizable if (the register|each key) starts with 0\./);
-    expect(sandbox.stdout).toContain(`check-history history --model ${model} --initial=0\n`);
-    expect(await check(text, model, '--initial=0')).toBe(0);
-    expect(await check(text, model, '--initial', '-1')).toBe(1);
-    expect(sandbox.stdout).toContain('that no order explains, starting with -1:');
-  });
+  ])(
+    'can be given, and is suggested if it alone makes the history fail (model %s, history %s)',
+    async (model, text) => {
+      expect(await check(text, model)).toBe(1);
+      expect(sandbox.stdout).toMatch(
+        /The history is linearizable if (the register|each key) starts with 0\./,
+      );
+      expect(sandbox.stdout).toContain(`check-history history --model ${model} --initial=0\n`);
+      expect(await check(text, model, '--initial=0')).toBe(0);
+      expect(await check(text, model, '--initial', '-1')).toBe(1);
+      expect(sandbox.stdout).toContain('that no order explains, starting with -1:');
+    },
+  );
 
   const read3 = `{:process 1, :type :invoke, :f :read} {:process 1, :type :ok, :f :read, :value 3}`;
 

@@ -3,10 +3,13 @@ import { columns, count, formatCount } from '../../../reports/index.ts';
 import type { BadWindow, Operation, Scalar } from '../../../sim/index.ts';
 import type { HistoryInput } from './history-models.ts';
 
-/** The maximum number of operations that are shown of a window. Of a larger one, the last are shown. */
+/**
+ * The maximum number of operations that are shown from the non-linearizable part of a history. If it has
+ * more, the last ones are shown.
+ */
 const MAX_SHOWN = 60;
 
-/** One operation of the window, as `--json` has it. Lines count from 1. */
+/** One operation in the non-linearizable part of a history, as `--json` prints it. Lines count from 1. */
 interface WindowOperation {
   readonly process: string | number;
   readonly f: string;

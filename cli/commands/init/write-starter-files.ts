@@ -130,7 +130,7 @@ async function initService(show: Printer, host: CommandHost): Promise<ExitCode> 
   return EXIT.passed;
 }
 
-/** The command `init`. */
+/** The subcommand `init`, which writes an example with a bug, or a system for the user's own service. */
 export const INIT: Subcommand<InitRequest> = {
   name: 'init',
   about: 'create an example with a bug, or a system for your own service',

@@ -152,7 +152,10 @@ async function withReadErrors<T>(file: string, read: () => Promise<T>): Promise<
   }
 }
 
-/** The command `replay-recording`. */
+/**
+ * The subcommand `replay-recording`, which replays the recordings of live controllers and compares them step
+ * by step.
+ */
 export const REPLAY_RECORDING: Subcommand<ReplayRecordingRequest> = {
   name: 'replay-recording',
   about: 'replay the recordings of live controllers and compare step by step',

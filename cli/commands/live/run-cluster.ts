@@ -115,7 +115,7 @@ function usageText(
   return `${lines.join('\n')}\n`;
 }
 
-/** The command `cluster`. */
+/** The subcommand `cluster`, which runs a local cluster of three controllers until Ctrl-C. */
 export const CLUSTER: Subcommand = {
   name: 'cluster',
   about: 'run a local cluster of three controllers until Ctrl-C',

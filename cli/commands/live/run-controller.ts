@@ -18,7 +18,7 @@ export interface ControllerRequest extends Request {
   readonly record: string | null;
 }
 
-/** Runs one controller until Ctrl-C or SIGTERM. SIGHUP makes it read its certificates. */
+/** Runs one controller until Ctrl-C or SIGTERM. SIGHUP makes it reload its certificates. */
 export function runController({ config, record }: ControllerRequest, host: CommandHost): Promise<ExitCode> {
   let running: RunningController | undefined;
   const stopListening = host.onHangUp?.(() => void running?.onSighup());
@@ -65,7 +65,7 @@ export function startFailure(error: unknown, file: string, outcome: string): unk
     : new CommandError('configuration', `${outcome}: ${(error as Error).message}`);
 }
 
-/** The command `controller`. */
+/** The subcommand `controller`, which runs one controller of a cluster on this machine until Ctrl-C. */
 export const CONTROLLER: Subcommand<ControllerRequest> = {
   name: 'controller',
   about: 'run one controller of a cluster on this machine, until Ctrl-C',

@@ -82,7 +82,7 @@ describe('mutants', () => {
       'Seed 2 violates no-crash',
     ],
   ])(
-    'says why a bug was missed whose campaign has the %s hash and the failures %j',
+    "explains why a known bug was missed, if its campaign's hash is %s compared with the correct code's, and its failures are %j",
     async (hash, failures, why, words) => {
       const says = (argv: readonly string[]): string =>
         withBug(argv) ? JSON.stringify({ schema: 1, hash, failures }) : campaignOf();
@@ -165,25 +165,28 @@ describe('mutants', () => {
     ['before any is tried', 1, 'INTERRUPTED  0 of 0 known bugs that were tried are found', 0],
     ['while the second is', 2, 'INTERRUPTED  1 of 1 known bugs that were tried are found', 1],
     ['while the code without them is run', 3, 'INTERRUPTED  2 of 2 known bugs that were tried are found', 2],
-  ])('exits with code 130 on Ctrl-C %s, and never reports success', async (_, at, said, tried) => {
-    // The JSON output of a campaign that was interrupted before its first run.
-    const stopped = JSON.stringify({ schema: 1, error: { kind: 'interrupted', message: 'interrupted' } });
-    const says = (): string => {
-      if (launched.length < at) return campaignOf(1);
-      sandbox.pressCtrlC();
-      return stopped;
-    };
-    const argv = ['--seeds', '1..4', '--jobs', '1'];
-    expect(await run(says, ...argv)).toBe(130);
-    expect(sandbox.stderr).toBe('');
-    expect(sandbox.stdout).toContain(said);
-    launched = [];
-    expect(await run(says, ...argv, '--json', '--junit', 'r.xml')).toBe(130);
-    const document = JSON.parse(sandbox.stdout) as { interrupted?: boolean; mutants: unknown[] };
-    expect([document.interrupted, document.mutants.length]).toEqual([true, tried]);
-    const xml = readFileSync(join(sandbox.directory, 'r.xml'), 'utf8');
-    expect(outcomes(xml)).toMatchObject({ completed: 'error' });
-  });
+  ])(
+    'exits with code 130 on Ctrl-C during a search for known bugs (%s), and never reports success',
+    async (_, at, said, tried) => {
+      // The JSON output of a campaign that was interrupted before its first run.
+      const stopped = JSON.stringify({ schema: 1, error: { kind: 'interrupted', message: 'interrupted' } });
+      const says = (): string => {
+        if (launched.length < at) return campaignOf(1);
+        sandbox.pressCtrlC();
+        return stopped;
+      };
+      const argv = ['--seeds', '1..4', '--jobs', '1'];
+      expect(await run(says, ...argv)).toBe(130);
+      expect(sandbox.stderr).toBe('');
+      expect(sandbox.stdout).toContain(said);
+      launched = [];
+      expect(await run(says, ...argv, '--json', '--junit', 'r.xml')).toBe(130);
+      const document = JSON.parse(sandbox.stdout) as { interrupted?: boolean; mutants: unknown[] };
+      expect([document.interrupted, document.mutants.length]).toEqual([true, tried]);
+      const xml = readFileSync(join(sandbox.directory, 'r.xml'), 'utf8');
+      expect(outcomes(xml)).toMatchObject({ completed: 'error' });
+    },
+  );
 
   it('requires --mutant to name a known bug that is bundled into the code', async () => {
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-nop')).toBe(2);

@@ -188,7 +188,7 @@ async function forEachParallel<T>(
 /** The default seed range for each known bug. */
 const DEFAULT_SEEDS = '1..200';
 
-/** The command `mutants`. */
+/** The subcommand `mutants`, which measures how quickly each known bug is found. */
 export const MUTANTS: Subcommand<MutantsRequest> = {
   name: 'mutants',
   about: 'measure how quickly each known bug is found',

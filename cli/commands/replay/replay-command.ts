@@ -10,7 +10,7 @@ import { showRun } from '../run/show-run.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
-/** The command `replay`. */
+/** The subcommand `replay`, which repeats the run of a trace and compares it event by event. */
 export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
   name: 'replay',
   about: 'replay a trace and compare event by event',

@@ -69,7 +69,7 @@ export async function showTrace(
   });
 }
 
-/** The command `show`. */
+/** The subcommand `show`, which shows a trace as an HTML report, or a part of it as text. */
 export const SHOW: Subcommand<ShowTraceRequest> = {
   name: 'show',
   about: 'show a trace as an HTML report, or a part of it as text',

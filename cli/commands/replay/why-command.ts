@@ -11,7 +11,7 @@ import type { Request, Subcommand } from '../../subcommand.ts';
 /** The default time limit of the `why` command. */
 const DEFAULT_MS = 60_000;
 
-/** The command `why`. */
+/** The subcommand `why`, which finds the event after which the failure in a trace became likely. */
 export const WHY: Subcommand<Request & TraceAnalysis> = {
   name: 'why',
   about: 'find the event after which the failure of a trace became likely',

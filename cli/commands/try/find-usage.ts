@@ -3,7 +3,10 @@ import type { Persistence, PackageKind } from './package-kinds.ts';
 import { subjectsOf } from './subjects.ts';
 import type { Usage } from './usage.ts';
 
-/** The way of using a package that the search settled on. */
+/**
+ * The code for using a package (its setup and calls) that `try` has chosen by experiment, with that
+ * experiment's result.
+ */
 export interface FoundUsage {
   readonly kind: PackageKind;
   readonly usage: Usage;

@@ -5,7 +5,9 @@ import { simulate } from '../../../programs/script/simulate.ts';
 import { IMPORTS, asFunctionBody } from './usage.ts';
 import type { Usage } from './usage.ts';
 
-/** One export of a package, as the probe has found it. */
+/**
+ * One export of a package, as found by the probe: a simulated program that loads the package and inspects it.
+ */
 export interface PackageExport {
   /** The expression that refers to the export, such as `pkg.default.Store`. */
   readonly path: string;
@@ -15,7 +17,10 @@ export interface PackageExport {
   readonly instanceMethods: readonly string[];
 }
 
-/** The calls that the probe has recorded in place of `lockstep/assert`. */
+/**
+ * The observations of the probe (a simulated program that exercises a package): the jobs that it completed,
+ * when it held the lock, and whether it wrote a file.
+ */
 export interface ProbeRecord {
   readonly done: readonly string[];
   /** The periods in which the process held the lock, by its machine's clock. */
@@ -23,7 +28,10 @@ export interface ProbeRecord {
   readonly hasWritten: boolean;
 }
 
-/** A process of the probe. All processes of one experiment share a machine. */
+/**
+ * One simulated process that runs the package under test in an experiment of `try`. All processes of one
+ * experiment share a machine.
+ */
 export interface ProbeProcess {
   /** Calls one of the functions of the usage. */
   call(name: string, ...values: readonly unknown[]): Promise<unknown>;

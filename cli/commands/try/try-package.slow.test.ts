@@ -57,7 +57,7 @@ it('has several processes of one machine take a lock', async () => {
   expect(sandbox.stdout).toContain('2 owners, at ');
 });
 
-it('hands jobs to a queue', async () => {
+it('tests a queue package by giving it jobs, and reports a violation of done-at-least-once', async () => {
   expect(await tried('short-queue')).toBe(1);
   expect(sandbox.stdout).toContain('done-at-least-once');
 });
@@ -84,7 +84,7 @@ it.each([
   [['hasty-store', '--property', 'confirmedIsKept', '--call', 'keep'], 'WRITE,READ'],
   [['hasty-store', '--property', 'fast'], 'confirmedIsKept'],
   [['hasty-store', '--seeds', 'many'], '--seeds'],
-])('refuses %j', async (argv, message) => {
+])('rejects the arguments %j', async (argv, message) => {
   expect(await tried(...argv)).toBe(2);
   expect(sandbox.stderr).toContain(message);
 });

@@ -164,7 +164,10 @@ function writeNew(files: Readonly<Record<string, string>>, { directory }: Comman
   for (const { at, text } of all) writeFileWhole(at, text);
 }
 
-/** The command `try`. */
+/**
+ * The subcommand `try`, which generates a system for an installed package, runs it, and shows the first
+ * failure.
+ */
 export const TRY: Subcommand<TryRequest> = {
   name: 'try',
   about: 'generate a system for an installed package, run it, and show the first failure',

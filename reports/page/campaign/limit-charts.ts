@@ -9,7 +9,10 @@ import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { escapeHtml } from '../html.ts';
 import { descriptionOf } from './tables.ts';
 
-/** Vertical layout in pixels. Horizontal positions are percentages, so text keeps its size at any width. */
+/**
+ * The space above a chart's bars, in pixels. Vertical positions are in pixels, while horizontal ones are
+ * percentages, so that text keeps its size at any width.
+ */
 const TOP = 24;
 const BASELINE = 184;
 const HEIGHT = BASELINE + 22;

@@ -1,6 +1,6 @@
 /**
- * The first character of the base 85 alphabet. Four bytes take five characters, where base64 needs a
- * fifteenth more. The text goes into a script element, so `<` is replaced.
+ * The character code of the first digit in the base 85 alphabet. Base 85 encodes four bytes in five
+ * characters, which is more compact than base64. The text goes into a script element, so `<` is replaced.
  */
 const FIRST = '#'.charCodeAt(0);
 const LESS = '<'.charCodeAt(0);

@@ -1,4 +1,7 @@
-/** This many of the newest texts are encoded by their age. */
+/**
+ * The number of most recently added texts that are referred to by how many texts came after them, instead of
+ * by their index. Small codes compress better.
+ */
 const RECENT = 64;
 
 /**

@@ -10,7 +10,7 @@ import { roleHistoryOf } from '../story.ts';
 import { ticksIn } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** Height of the axis above the lanes, and of the lane of each node. */
+/** The height of the time axis above the lanes, in pixels. `LANE` is the height of each node's lane. */
 export const AXIS = 26;
 export const LANE = 44;
 
@@ -23,7 +23,10 @@ const FOOTER = 16;
  */
 const MAX_ARROWS = 3_000;
 
-/** The number of events after the window that are searched for messages sent within it. */
+/**
+ * The number of events after the visible time range that are searched for deliveries of messages which were
+ * sent within it, so that their arrows can be drawn.
+ */
 const BEYOND = 300;
 
 /** The width of one bar of the event rate, in pixels. */

@@ -4,7 +4,7 @@ import type { DecodedRun } from '../decoded-run.ts';
 import { xOf } from './draw-timeline.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** Height of the curve, and the room above and below it, in pixels. */
+/** The height of the failure-rate chart in pixels. `MARGIN` is the room above and below it. */
 const HEIGHT = 44;
 const MARGIN = 5;
 

@@ -6,7 +6,7 @@ import type { FaultSpan } from '../page-data.ts';
 import { LANE, lanesOf, xOf, yOf } from './draw-timeline.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** Estimated size of a label, in pixels. */
+/** The estimated width of one character of a fault's label, in pixels. */
 const CHARACTER_WIDTH = 6.2;
 const PADDING = 7;
 const HEIGHT = 16;

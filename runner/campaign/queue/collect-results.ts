@@ -17,7 +17,7 @@ const COUNT_EVERY_MS = 5_000;
 /** How many of the slowest seeds are kept. */
 const SLOWEST = 10;
 
-/** The parts of a running campaign that collecting results needs. */
+/** The state of a running campaign, such as its tally, into which the results of queue workers are merged. */
 interface CampaignParts extends Pick<RunningCampaign, 'inputs' | 'elapsed' | 'saveIfDue'> {
   readonly tally: Pick<RunningCampaign['tally'], 'runs' | 'append' | 'progress'>;
   readonly progress: Pick<RunningCampaign['progress'], 'update'>;

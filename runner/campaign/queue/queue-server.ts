@@ -17,7 +17,7 @@ const LOCK_MS = 10_000;
 /** The interval of the check for expired locks. */
 const STALLED_EVERY_MS = 5_000;
 
-/** A range is abandoned after this many workers have died while running it. */
+/** The number of workers that may die while running one range of seeds, after which the range is given up. */
 const MAX_STALLED = 10;
 
 /** The connection to the server that keeps the queues. It reports when the connection is lost, and when it is back. */

@@ -20,7 +20,10 @@ export interface WorkerRequest {
   readonly jobs: number | null;
 }
 
-/** The maximum number of workers' refusals that are kept for the campaign's coordinator. */
+/**
+ * The maximum number of messages from workers that cannot run a campaign, for example because their code
+ * differs, that the queue keeps for the machine that started it.
+ */
 const MAX_REFUSALS = 20;
 
 /** The interval at which the queue is polled for campaigns. */

@@ -1,8 +1,8 @@
 import type { SeedRange } from '../workers/worker-pool.ts';
 
 /**
- * The target duration of a range. It is long compared with the millisecond that a range costs the
- * coordinator, and short enough to lose with a worker.
+ * The target time that a worker needs for one range of seeds, in milliseconds. It is long compared with the
+ * millisecond that a range costs the coordinator, and short enough that little is lost if the worker dies.
  */
 const RANGE_MS = 5_000;
 

@@ -15,8 +15,8 @@ import { SeedRanges } from './seed-ranges.ts';
 const MIN_WAITING = 128;
 
 /**
- * The queue holds at most this multiple of the wanted number of ranges, including finished ones that cannot
- * be counted yet.
+ * Limits the seed ranges in the queue to this multiple of the number that should be waiting. The count
+ * includes finished ranges, whose results must wait for those of earlier seeds.
  */
 const MAX_AHEAD = 16;
 
@@ -36,17 +36,20 @@ export class SharedSeeds {
   private readonly queue: Queue;
   private readonly seeds: SeedRange;
   private readonly ranges: SeedRanges;
-  /** The first seed that is not counted yet. */
+  /** The first seed whose result has not yet been merged into the campaign's tally. */
   private due: number;
-  /** The ranges in the queue, in order. */
+  /** The seed ranges that are in the queue and whose results have not been merged yet, in seed order. */
   private ahead: SeedRange[] = [];
   /** The ranges that are known to be finished, by their first seed. */
   private readonly done = new Map<number, Job>();
   /** Whether the queue may hold further ranges from an interrupted attempt at this campaign. */
   private mayHaveMore = true;
-  /** The number of workers' refusals that have been read so far. */
+  /** The number of messages that have been read from workers which refused to join the campaign. */
   private refusalsRead = 0;
-  /** The ids of the jobs that were counted, but are still in the queue. */
+  /**
+   * The ids of the queue jobs whose results have been merged, but which have not been removed from the queue
+   * yet.
+   */
   private counted: string[] = [];
 
   /** `due` is the first seed that is still needed. The earlier ones are already counted. */

@@ -31,7 +31,7 @@ export class CampaignRecord {
   private readonly prefix: string;
   private readonly name: string;
   private readonly out: string;
-  /** A description of the scenario or system, for error messages. */
+  /** A description of the campaign's scenario or system, for error messages. */
   private readonly named: string;
   /** Path or name of the scenario. */
   private readonly scenario: string;

@@ -39,8 +39,8 @@ export function mergeShards(request: MergeRequest, host: Host): readonly MergedC
 }
 
 /**
- * Keeps only the shrunk runs that a single machine would have made. Each shard shrinks one failure of each
- * kind, but a single machine shrinks only the one with the fewest events.
+ * Removes the shrunk runs that an unsharded campaign would not have. Each shard shrinks one failure of each
+ * kind, but a single machine shrinks only the one with the fewest events among all seeds.
  */
 function withSoonestShrunk(summary: CampaignSummary): CampaignSummary {
   const soonest = new ShortestFailures(summary.failures);

@@ -2,8 +2,8 @@ import type { WorkerPool, CompletedRun, CompletedRange, SeedRange } from './work
 import { SeedChunks } from './seed-chunks.ts';
 
 /**
- * The maximum number of seeds that may finish while an earlier one is still running. Their results are kept
- * in memory.
+ * The maximum number of seeds that may finish while an earlier one is still running. Results are consumed in
+ * seed order, so theirs are kept in memory until then.
  */
 const MAX_AHEAD = 1_024;
 

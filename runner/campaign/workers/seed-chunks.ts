@@ -1,6 +1,9 @@
 import type { SeedRange } from './worker-pool.ts';
 
-/** The target duration of a chunk: long compared with the cost of handing it out, but short for the user. */
+/**
+ * The target time for one chunk, a batch of seeds that is given to a thread, in milliseconds. It is long
+ * compared with the cost of handing out a chunk, but short for the user.
+ */
 const CHUNK_MS = 200;
 
 /** The maximum number of seeds in a chunk, because the estimate of a run's duration changes. */

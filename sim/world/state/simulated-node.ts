@@ -51,7 +51,10 @@ export interface ArmedFault {
   isTaken?: boolean;
 }
 
-/** The simulator's state of one node: its process, power, disk, timers, inbox and held effects. */
+/**
+ * The simulator's state of one node: its process, power, disk, timers and inbox, and the effects of its last
+ * step that still wait for a save to become durable.
+ */
 export class SimulatedNode<T extends ProcessTypes> {
   readonly index: NodeIndex;
   readonly name: string;
@@ -83,9 +86,14 @@ export class SimulatedNode<T extends ProcessTypes> {
   savingSince: Micros = -1;
   /** Whether the save in progress started while a fault slowed the disk. */
   savingSlowly = false;
-  /** Whether inputs must wait, because the node is paused, is saving, or has held effects. */
+  /**
+   * Whether inputs must wait in the inbox, because the node is paused, is saving, or has not yet performed
+   * all effects of its last step.
+   */
   busy = false;
-  /** Whether the node is in the ready list. */
+  /**
+   * Whether the node is in the `ReadyList`, the queue of nodes that can handle an input from their inbox now.
+   */
   ready = false;
   /**
    * Increases at every start and stop, so that events which were scheduled for an earlier incarnation can be
@@ -112,7 +120,8 @@ export class SimulatedNode<T extends ProcessTypes> {
   armed: ArmedFault[] = [];
 
   /**
-   * The effects that wait for a save, from the index `heldAt` on. `heldSaves` counts the saves among them.
+   * The effects of the last step that must wait until a save is durable, from the index `heldAt` on.
+   * `heldSaves` counts the saves among them.
    */
   held: EffectList<T> | null = null;
   heldAt = 0;

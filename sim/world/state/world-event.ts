@@ -32,13 +32,19 @@ export const PLAN_REQUEST: EventKind = 9;
 export const RESUME: EventKind = 10;
 /** The chaos phase ends, and the recovery begins. */
 export const RECOVERY: EventKind = 11;
-/** A message or request is dropped. This kind is only hashed, and never queued. */
+/**
+ * The event kind for a message or request that is dropped. It is only mixed into the run's hash, and never
+ * enters the event queue.
+ */
 export const DROP: EventKind = 12;
-/** A node goes down. This kind is only hashed, and never queued. */
+/**
+ * The event kind for a node that goes down. It is only mixed into the run's hash, and never enters the event
+ * queue.
+ */
 export const STOP: EventKind = 13;
 /**
- * The stale arrival of a message that {@link expediteMessages} has rescheduled. This kind is only queued, and
- * never hashed.
+ * The event kind that marks the old arrival of a message which {@link expediteMessages} has rescheduled. Such
+ * an event stays in the queue, but is not mixed into the run's hash.
  */
 export const OUTDATED: EventKind = 14;
 
@@ -55,7 +61,10 @@ export class WorldEvent<T extends ProcessTypes> implements Queued<WorldEvent<T>>
   /** The index of the sender, if there is one. */
   from = 0;
   number = 0;
-  /** The link's epoch when a message was sent, or the timer's generation when it fired. */
+  /**
+   * A counter that reveals a stale event: for a message, how often its link had been cut when it was sent
+   * (the link's `epoch`); for a timer, its `generation` when it fired.
+   */
   stamp = 0;
   sentAt: Micros = 0;
   /**

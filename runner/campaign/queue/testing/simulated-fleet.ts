@@ -26,7 +26,10 @@ export interface Fleet {
 
 /** The efficiency and correctness of a simulated fleet. */
 export interface FleetOutcome {
-  /** The time of the runs that were counted, divided by that of all threads until they were lost or the last run was counted. */
+  /**
+   * The fleet's utilization, from 0 to 1: the time spent on runs whose results were used, divided by the
+   * total time of all threads until they were lost or the campaign ended.
+   */
   readonly busyShare: number;
   readonly elapsedMs: number;
   /** The number of results that the coordinator has merged. */
