@@ -132,7 +132,7 @@ describe('--junit exits with code 2 instead of replacing an input file', () => {
     ['a trace', ['replay', 'in.yaml']],
   ];
   it.each(ways.flatMap(([way, to]) => commands.map(([what, argv]) => [what, way, argv, to] as const)))(
-    'if it names %s that the command reads (path: %s)',
+    'if it names %s that the command reads, %s',
     async (_what, _way, argv, to) => {
       mkdirSync(path('sub'));
       writeFileSync(path('in.yaml'), 'mine');

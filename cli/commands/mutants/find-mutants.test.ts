@@ -82,7 +82,7 @@ describe('mutants', () => {
       'Seed 2 violates no-crash',
     ],
   ])(
-    "explains why a known bug was missed, if its campaign's hash is %s compared with the correct code's, and its failures are %j",
+    "explains why a known bug was missed, from its campaign's hash (%s) and its failures (%j)",
     async (hash, failures, why, words) => {
       const says = (argv: readonly string[]): string =>
         withBug(argv) ? JSON.stringify({ schema: 1, hash, failures }) : campaignOf();
