@@ -4,7 +4,7 @@ import type { BalancerSettings } from './balancer-settings.ts';
 import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
 import { simulatedChoices } from './testing/simulated-choices.ts';
 
-describe('balance', () => {
+describe("the load balancer's choice of a server (HAProxy's balance setting)", () => {
   const names = ['ctrl1', 'ctrl2', 'ctrl3'];
   const clients = Array.from({ length: 30 }, (_, client) => client);
   const spread = (balance: NonNullable<BalancerSettings['balance']>): readonly number[] => {
@@ -12,7 +12,7 @@ describe('balance', () => {
     return names.map((name) => chosen.filter((each) => each === name).length);
   };
 
-  it('"first" fills one server, while the other algorithms spread the clients', () => {
+  it('"first" sends all clients to one server, while the other algorithms spread them', () => {
     expect(spread('first')).toEqual([30, 0, 0]);
     expect(spread('source')).toEqual([10, 10, 10]);
     expect(spread('leastconn')).toEqual([10, 10, 10]);
@@ -40,7 +40,7 @@ describe('balance', () => {
   });
 });
 
-it('a plain check is printed without the HTTP check for the leader', () => {
+it('prints an HAProxy configuration without httpchk if the balancer only checks TCP connections', () => {
   const settings = { ...BALANCER_PROFILES.fast, mode: 'tcp', check: 'tcp', balance: 'source' } as const;
   const text = haproxyConfiguration(settings, []);
   expect(text).toContain('  balance source\n');

@@ -88,7 +88,7 @@ export interface BalancerSettings {
   readonly shutdownSessions?: true;
 }
 
-/** The settings that a balancer profile defines. */
+/** The health check settings that a named profile in {@link BALANCER_PROFILES} defines. */
 type BalancerProfile = Pick<BalancerSettings, 'inter' | 'fall' | 'rise'>;
 
 /** HAProxy's defaults, and a profile that fails over within seconds. */

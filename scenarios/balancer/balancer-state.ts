@@ -11,7 +11,10 @@ export interface BalancerState {
   readonly connections: readonly Connection[];
   /** The index of the server that round robin tries first for the next connection. */
   readonly turn: number;
-  /** The last tag that was assigned to a check or a forwarded request. */
+  /**
+   * The last number that the balancer assigned to a health check or a forwarded request. Responses echo this
+   * number (tag), which matches them to their requests.
+   */
   readonly tag: number;
 }
 
@@ -26,7 +29,7 @@ export interface BalancerFixed {
 /** One server, as the balancer sees it. */
 export interface Backend {
   readonly health: ServerHealth;
-  /** The tag of the check in progress, or 0 if there is none. */
+  /** The number (tag) that identifies the health check in progress, or 0 if there is none. */
   readonly check: number;
   /** Whether the check's connection is established and its request has been sent. */
   readonly connected: boolean;
@@ -37,9 +40,15 @@ export interface Connection {
   readonly client: NodeIndex;
   /** The index of the connection's server, or -1 while it is closed. */
   readonly server: number;
-  /** The client's tag of its latest request. */
+  /**
+   * The number (tag) with which the client identified its latest request. The balancer restores it in the
+   * response.
+   */
   readonly clientTag: number;
-  /** The balancer's tag of the forwarded request, or 0 once it has a response. */
+  /**
+   * The number (tag) under which the balancer forwarded the client's request, or 0 once the server has
+   * responded.
+   */
   readonly tag: number;
   /** Whether the last response was a refusal. */
   readonly refused: boolean;
@@ -48,7 +57,7 @@ export interface Connection {
 /** An error from the balancer itself: no server is up, or the client's connection was closed. */
 export interface BalancerRefusal {
   readonly kind: 'balancer-refusal';
-  /** The client's tag of the failed request. */
+  /** The number with which the client identified the request that has failed. */
   readonly tag: number;
   readonly reason: 'NO_SERVER' | 'CLOSED';
 }

@@ -116,7 +116,7 @@ describe('the load balancer (S3.3)', () => {
     expect(standing.timers).toEqual(['check ctrl1 in 500 ms']);
   });
 
-  it('limits the connection and the response separately if a check timeout is set', () => {
+  it('applies separate timeouts to connecting and to the response if a check timeout is set', () => {
     const limits = (connectTimeout: number): readonly string[] => {
       const standing = new Standing('tcp', { timeout: 800_000, connectTimeout });
       standing.connect(0);
@@ -173,7 +173,7 @@ describe('the load balancer (S3.3)', () => {
     expect(standing.ask(CLIENT, 99)).toBe('→7 NO_SERVER (99)');
   });
 
-  it('returns a response to the client that sent the request, under the tag of the request', () => {
+  it("returns a response to the client that sent the request, with the client's original request number", () => {
     const standing = new Standing('http');
     standing.ask(CLIENT, 41);
     standing.ask(OTHER, 41);
@@ -191,13 +191,13 @@ it("forwards operators' requests, and returns the response", () => {
   expect(standing.from(0, { kind: 'operated', tag: 1, outcome })).toEqual(['→7 operated']);
 });
 
-describe('in tcp mode (S3.4)', () => {
+describe('the load balancer in tcp mode (S3.4)', () => {
   const answered = (standing: Standing, tag: number): Standing => {
     standing.from(0, { kind: 'answer', tag, index: 1, answer: null });
     return standing;
   };
 
-  it('keeps a connection with its server', () => {
+  it("keeps sending a client's requests to the server of its connection", () => {
     const standing = new Standing('tcp');
     expect(standing.ask(CLIENT)).toBe('→0 read');
     expect(answered(standing, 1).ask(CLIENT)).toBe('→0 read');
@@ -249,7 +249,7 @@ describe('in tcp mode (S3.4)', () => {
   });
 });
 
-describe('the equivalent HAProxy configuration', () => {
+describe('the HAProxy configuration that is printed for the simulated balancer', () => {
   it('matches the golden text', () => {
     const servers = [
       { name: 'ctrl1', address: '192.0.2.1:1280' },
@@ -292,7 +292,7 @@ describe('the equivalent HAProxy configuration', () => {
   });
 });
 
-describe('a plain check', () => {
+describe('a TCP-only health check', () => {
   it('passes once the connection is established, and sends no request', () => {
     const balancer = new Standing('tcp', { check: 'tcp', rise: 1 });
     expect(balancer.check(0)).toEqual([]);

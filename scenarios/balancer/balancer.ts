@@ -101,7 +101,10 @@ function endCheck(state: BalancerState, server: number, passed: boolean, out: Ou
   return { fixed, backends: after, connections: open, turn, tag };
 }
 
-/** `on-marked-down shutdown-sessions`: closes all connections to the server. */
+/**
+ * Closes all client connections to a server that has been marked down, as HAProxy's `on-marked-down
+ * shutdown-sessions` does.
+ */
 function closeConnections(
   connections: readonly Connection[],
   server: number,

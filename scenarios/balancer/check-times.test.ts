@@ -28,8 +28,8 @@ const anySettings = fc.record(
   { requiredKeys: ['inter', 'fall', 'rise', 'mode'] },
 );
 
-describe('the time for which a server is marked wrongly (S3.3)', () => {
-  it('is at most 12 s with HAProxy’s defaults if it is silent, and 6 s if it responds with 429', () => {
+describe('the time that the load balancer takes to mark a server down or up (S3.3)', () => {
+  it("is at most 12 s with HAProxy's defaults for a silent server, and 6 s for one that responds with 429", () => {
     expect(downWithin(standard, Infinity)).toBe(12 * SECOND);
     expect(downWithin(standard, ANSWERED)).toBe(6 * SECOND + 3 * ANSWERED);
     expect(upWithin(standard, ANSWERED)).toBe(6 * SECOND + 2 * ANSWERED);
@@ -39,21 +39,24 @@ describe('the time for which a server is marked wrongly (S3.3)', () => {
     ['silence', Infinity],
     ['no-handshake', Infinity],
     [429, ANSWERED],
-  ])('stays within the computed bounds for any settings if it fails by %s', (answer, failing) => {
-    fc.assert(
-      fc.property(anySettings, (settings) => {
-        const responses = [200, ...Array.from({ length: settings.fall }, () => answer)] as const;
-        const [down, up] = simulatedMarks(settings, [{ name: 'ctrl1', responses }], 60);
-        expect([down?.up, up?.up]).toEqual([false, true]);
-        expect((down?.after ?? 0) * SECOND).toBeLessThanOrEqual(downWithin(settings, failing) + ANSWERED);
-        expect((up?.after ?? 0) * SECOND).toBeLessThanOrEqual(upWithin(settings, ANSWERED));
-      }),
-      { seed: 1 },
-    );
-  });
+  ])(
+    'stays within the computed bounds for any settings if the server fails its checks with %s',
+    (answer, failing) => {
+      fc.assert(
+        fc.property(anySettings, (settings) => {
+          const responses = [200, ...Array.from({ length: settings.fall }, () => answer)] as const;
+          const [down, up] = simulatedMarks(settings, [{ name: 'ctrl1', responses }], 60);
+          expect([down?.up, up?.up]).toEqual([false, true]);
+          expect((down?.after ?? 0) * SECOND).toBeLessThanOrEqual(downWithin(settings, failing) + ANSWERED);
+          expect((up?.after ?? 0) * SECOND).toBeLessThanOrEqual(upWithin(settings, ANSWERED));
+        }),
+        { seed: 1 },
+      );
+    },
+  );
 });
 
-it('a limit is too short if no response can arrive within it', () => {
+it('reports a health check timeout as too short if no response can arrive within it', () => {
   const ms = (each: number): number => each * MILLISECOND;
   const short = (settings: Partial<BalancerSettings>): unknown =>
     findShortLimit({ ...standard, ...settings }, ms(100));

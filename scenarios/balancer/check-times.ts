@@ -24,9 +24,9 @@ export function longestCheck(settings: BalancerSettings): Micros {
 }
 
 /**
- * Returns the longest time that a server stays marked up after it starts failing checks, each within
- * `failing`. The last passed check is followed by `inter`, and then by `fall` failed checks that are
- * `fastinter` apart. A check without a response takes its maximum duration.
+ * Returns the longest time that a server stays marked up after it starts to fail health checks. `failing` is
+ * the time that a failing check takes; one without a response takes its maximum duration. The last passed
+ * check is followed by `inter`, and then by `fall` failed checks that are `fastinter` apart.
  */
 export function downWithin(settings: BalancerSettings, failing: Micros): Micros {
   const { inter, fastinter = inter, fall } = settings;
@@ -34,9 +34,9 @@ export function downWithin(settings: BalancerSettings, failing: Micros): Micros 
 }
 
 /**
- * Returns the longest time that a server stays marked down after it starts passing checks, each within
- * `passing`. A check in progress may still fail after its maximum duration. It is followed by `downinter`,
- * and then by `rise` passed checks that are `fastinter` apart.
+ * Returns the longest time that a server stays marked down after it starts to pass health checks. `passing`
+ * is the time that a passing check takes. A check in progress may still fail after its maximum duration. It
+ * is followed by `downinter`, and then by `rise` passed checks that are `fastinter` apart.
  */
 export function upWithin(settings: BalancerSettings, passing: Micros): Micros {
   const { inter, fastinter = inter, downinter = inter, rise } = settings;

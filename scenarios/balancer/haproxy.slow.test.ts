@@ -129,8 +129,8 @@ it.each<Partial<BalancerSettings>>([{}, { check: 'tcp', balance: 'source' }])(
   },
 );
 
-describe.concurrent('HAProxy with a plain check', () => {
-  it('keeps servers up that accept connections, whatever they respond, like the simulated one', async () => {
+describe.concurrent('the real HAProxy with TCP-only health checks', () => {
+  it('keeps every server up that accepts connections, whatever it responds, as the simulated balancer does', async () => {
     const settings = { ...articles, check: 'tcp' } as const;
     const servers = failing(20);
     expect(simulatedMarks(settings, servers, SECONDS)).toEqual([]);
@@ -146,7 +146,7 @@ describe.concurrent('HAProxy with a plain check', () => {
     ['leastconn', 'leastconn'],
     ['first', 'first'],
     ['source', 'source'],
-  ] as const)('and balance %s chooses servers as the simulated one does', async (word, balance) => {
+  ] as const)('chooses the same servers as the simulated balancer with balance %s', async (word, balance) => {
     const names = ['ctrl1', 'ctrl2', 'ctrl3'];
     const lines = [`balance ${word}`, 'default-server inter 100ms fall 1'];
     const haproxy = await Haproxy.start(
@@ -187,18 +187,21 @@ describe.concurrent('HAProxy with a plain check', () => {
   });
 });
 
-describe.concurrent('HAProxy with the articles’ configuration', () => {
-  it.each(CASES)('and %s marks servers as the simulated one does (S3.3)', async (_name, lines, more) => {
-    const settings = { ...articles, ...more };
-    const servers = failing(settings.fall);
-    const simulated = simulatedMarks(settings, servers, SECONDS);
-    expect(await measureMarks(lines, servers, simulated)).toEqual(simulated);
-  });
+describe.concurrent('the real HAProxy with the published configuration for OpenZiti', () => {
+  it.each(CASES)(
+    'marks servers up and down as the simulated balancer does, with %s (S3.3)',
+    async (_name, lines, more) => {
+      const settings = { ...articles, ...more };
+      const servers = failing(settings.fall);
+      const simulated = simulatedMarks(settings, servers, SECONDS);
+      expect(await measureMarks(lines, servers, simulated)).toEqual(simulated);
+    },
+  );
 
   it.each([
     ['keeps clients connected to a server that it marks down', [], 'open'],
     ['closes their connections with shutdown-sessions', [`default-server ${SHUTDOWN_SESSIONS}`], 'closed'],
-  ])('%s (S3.4)', async (_name, lines, expected) => {
+  ])('when a server fails its checks, %s (S3.4)', async (_name, lines, expected) => {
     const responses = Array.from({ length: 20 }, (_, check): CheckResponse => (check < 3 ? 200 : 429));
     const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, responses }));
     // A busy machine delays checks. `inter` is also the timeout of their TLS handshake, and `timeout check` that of the response.

@@ -26,16 +26,22 @@ describe("a server's health, as HAProxy counts it (S3.3)", () => {
     ['+---+-++', 'UUUddddU'],
     ['-+-++', 'ddddU'],
     ['-++---', 'ddUUUd'],
-  ])('with fall 3 and rise 2: %s gives %s', (checks, expected) => {
-    expect(marks(checks)).toBe(expected);
-  });
+  ])(
+    'with fall 3 and rise 2, the checks %s (+ passed, - failed) give the states %s (U up, d down)',
+    (checks, expected) => {
+      expect(marks(checks)).toBe(expected);
+    },
+  );
 
   it.each([
     ['+-+--+', 'UUUUdU'],
     ['-+--', 'dUUd'],
-  ])('with fall 2 and rise 1: %s gives %s', (checks, expected) => {
-    expect(marks(checks, { fall: 2, rise: 1 })).toBe(expected);
-  });
+  ])(
+    'with fall 2 and rise 1, the checks %s (+ passed, - failed) give the states %s (U up, d down)',
+    (checks, expected) => {
+      expect(marks(checks, { fall: 2, rise: 1 })).toBe(expected);
+    },
+  );
 
   it('goes down after exactly fall failures in a row, and up after exactly rise passes, whatever came before', () => {
     const counts = fc.record({ fall: fc.integer({ min: 1, max: 5 }), rise: fc.integer({ min: 1, max: 5 }) });

@@ -5,7 +5,7 @@ import { comparisonTable } from '../../cli/compare/comparison-table.ts';
 import { DETECTION_VARIANTS } from './detection-variants.ts';
 import { atOnce } from '../../sim/index.ts';
 
-describe('the comparison of the old and the new online status (S1.6)', () => {
+describe('the comparison of adaptive failure detection with a fixed 15 s timeout (S1.6)', () => {
   it('produces the golden table that the docs show', () => {
     const convergence = { n: 1_234, min: 0, p50: 590, p99: 2_113, max: 2_315, mean: 700 };
     const table = comparisonTable([
@@ -28,7 +28,7 @@ describe('the comparison of the old and the new online status (S1.6)', () => {
     ]);
   });
 
-  it('shows on the same runs that the new status converges in time, while the old one takes up to 15 s', () => {
+  it('shows on the same runs that statuses converge in time with the adaptive timeout, and take up to 15 s with the fixed one', () => {
     let runs = 0;
     const [built, old] = atOnce(
       compareInSlices(openScenario('status-convergence'), [7], DETECTION_VARIANTS, () => (runs += 1)),

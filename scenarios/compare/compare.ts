@@ -18,10 +18,13 @@ export interface VariantResult {
 
 const BOUND_MS = 3_000;
 
-/** Only this property is checked, so that no other violation ends the compared runs early. */
+/** The only property that the compared runs check, so that no other violation ends them early. */
 const MEASURED = ['converges-in-3s'] as const;
 
-/** The number of events in one slice, which takes about a tenth of a second. */
+/**
+ * The number of simulator events after which the comparison yields to its caller. They take about a tenth of
+ * a second.
+ */
 const SLICE_EVENTS = 8_192;
 
 /**

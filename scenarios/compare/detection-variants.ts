@@ -8,15 +8,20 @@ export interface DetectionVariant {
   apply(controller: ControllerLayerSettings): ControllerLayerSettings;
 }
 
-/** The heartbeat interval of the old variant. OpenZiti's channels send one every 10 s. */
+/**
+ * The heartbeat interval of the variant with a fixed timeout, in microseconds. OpenZiti's channels send a
+ * heartbeat every 10 s.
+ */
 const OLD_INTERVAL = 10 * SECOND;
 
-/** The fixed timeout that the articles describe (requirement S1.6: "up to 15 s"). */
+/**
+ * The offline timeout of the variant with a fixed timeout, in microseconds (requirement S1.6: "up to 15 s").
+ */
 const OLD_TIMEOUT = 15 * SECOND;
 
 /**
- * The compared variants: the articles' design, and the previous one, which has a fixed timeout regardless of
- * latency and syncs its records only that often.
+ * The failure detectors that are compared: the controllers' own, whose timeout adapts to the latency, and one
+ * with a fixed 15 s timeout that also syncs its status records only every 15 s.
  */
 export const DETECTION_VARIANTS: readonly DetectionVariant[] = [
   { name: 'as built', apply: (controller) => controller },

@@ -2,7 +2,7 @@ import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
 
-/** OpenZiti's transports. */
+/** The transport names with which an OpenZiti address can begin, such as `tls`. */
 export const SCHEMES = ['tls', 'tcp', 'dtls', 'udp', 'quic', 'ws', 'wss', 'transwarp', 'transwarptls'];
 
 /**

@@ -38,11 +38,11 @@ describe('an invalid controller file (S0.1, S4.1)', () => {
     },
   );
 
-  it.each(SETTING_MISTAKES)('has one problem for $what', ({ text }) => {
+  it.each(SETTING_MISTAKES)('is reported with exactly one problem for $what', ({ text }) => {
     expect(problemsOf(text)).toHaveLength(1);
   });
 
-  it('is reported completely, in the order of the file', () => {
+  it('is reported with all its problems, in file order', () => {
     const text = [
       'raft:',
       '  initialMembers: [tls:a:1]',

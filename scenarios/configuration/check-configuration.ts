@@ -14,7 +14,7 @@ const MAX_APPEND_ENTRIES = 1024;
 /** The shortest timeout that hashicorp/raft accepts. */
 const MIN_TIMEOUT = 5 * MILLISECOND;
 
-/** The longest round trip under the documented conditions: 200 ms each way. */
+/** The longest round trip for which status convergence is specified, in microseconds: 200 ms each way. */
 const ROUND_TRIP = 400 * MILLISECOND;
 
 type Path = readonly [section: 'raft' | 'controller' | 'eviction', ...keys: string[]];
@@ -157,8 +157,9 @@ function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: YamlL
 }
 
 /**
- * Checks that a reservation lasts until its node is bound. The node is reserved before the entry is proposed,
- * so it must cover one step and the bind timeout.
+ * Checks that a joining node's reservation for a cluster lasts until the join is complete. The node is
+ * reserved before its configuration entry is proposed, so the reservation time must cover one step timeout
+ * plus the bind timeout.
  */
 function checkReservation(complete: CompleteConfiguration, root: Node, top: YamlLocation): void {
   const keys = ['reservationTime', 'bindTimeout', 'stepTimeout'] as const;

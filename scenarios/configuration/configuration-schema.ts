@@ -15,9 +15,15 @@ import type { ControllerConfig } from './settings.ts';
 
 /** Returns the schema of the `raft` section. */
 function raftSchema(form: ValueSchemas) {
-  /** Shorter timeouts would flood a run with heartbeats, and with longer ones nothing would happen. */
+  /**
+   * The schema of a Raft timeout, from 1 ms to 1 h. Shorter timeouts would flood a run with heartbeats, and
+   * with longer ones nothing would happen.
+   */
   const timeout = form.duration(MILLISECOND, HOUR);
-  /** OpenZiti ignores shorter values, but here they are an error (S4.1). */
+  /**
+   * The schema of a threshold for the warning that there is no leader, from 10 s to 24 h. OpenZiti ignores
+   * shorter values, but here they are an error (requirement S4.1).
+   */
   const leaderlessTimeout = form.duration(10 * SECOND, 24 * HOUR);
   return record(
     'the Raft settings of a controller',
@@ -105,8 +111,8 @@ function raftSchema(form: ValueSchemas) {
 export type RaftSettings = ValueOf<ReturnType<typeof raftSchema>>;
 
 /**
- * Returns the schema of the `controller` section. The articles' indentation is ambiguous, so
- * `state_sync_interval` may be next to `heartbeat:` or inside it, but not in both places.
+ * Returns the schema of the `controller` section. `state_sync_interval` may be next to `heartbeat:` or inside
+ * it, because its indentation in the published example is ambiguous, but not in both places.
  */
 function controllerSchema(form: ValueSchemas): Schema<ControllerConfig> {
   const timeout = form.duration(MILLISECOND, HOUR);
@@ -324,7 +330,10 @@ function configurationSchema(form: ValueSchemas): Schema<ControllerConfiguration
 /** The schema of a scenario's `config`, whose values may be ranges. */
 export const drawnConfiguration = configurationSchema(RANGE_VALUES);
 
-/** The schema of a controller's own file, whose values are single. */
+/**
+ * The schema of a controller's own configuration file, in which each setting has one value instead of a
+ * range.
+ */
 export const plainConfiguration = configurationSchema(SINGLE_VALUES);
 
 /**

@@ -16,7 +16,7 @@ function example(name: string): string {
 }
 
 describe("a controller's file", () => {
-  it("accepts the articles' settings verbatim (S0.1, S1.7, S4.1)", () => {
+  it('accepts the published settings in docs/examples/articles.yaml verbatim (S0.1, S1.7, S4.1)', () => {
     expect(configurationOf(example('articles'))).toEqual({
       raft: { warnWhenLeaderlessFor: [90_000_000, 90_000_000], reads: 'read-index' },
       controller: {
@@ -78,7 +78,7 @@ describe("a controller's file", () => {
   it.each([
     ['beside heartbeat', 'controller:\n  heartbeat: { base_timeout: 2s }\n  state_sync_interval: 7s'],
     ['inside it', 'controller:\n  heartbeat:\n    base_timeout: 2s\n    state_sync_interval: 7s'],
-  ])('accepts state_sync_interval %s (S1.7)', (_where, text) => {
+  ])('may have state_sync_interval %s (S1.7)', (_where, text) => {
     expect(configurationOf(text).controller).toEqual({
       heartbeat: { base_timeout: [2_000_000, 2_000_000] },
       state_sync_interval: [7_000_000, 7_000_000],

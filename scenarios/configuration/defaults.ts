@@ -18,7 +18,10 @@ import type {
 
 export { RAFT_DEFAULTS };
 
-/** The default settings of a controller: those of the articles, and otherwise OpenZiti's. */
+/**
+ * The default settings of a controller. They are the values that the requirements specify (see
+ * `docs/examples/articles.yaml`), and otherwise OpenZiti's.
+ */
 export const CONTROLLER_DEFAULTS: ControllerLayerSettings = {
   heartbeat: { interval: 250 * MILLISECOND, baseTimeout: 2 * SECOND, dynamicAdjustment: true },
   stateSyncInterval: 5 * SECOND,
@@ -50,7 +53,10 @@ export interface CompleteConfiguration extends ControllerConfiguration {
     readonly join: Required<JoinConfig>;
   };
   readonly discovery: DiscoveryConfig & Required<Pick<DiscoveryConfig, 'bootstrapExpect' | 'retry'>>;
-  /** Without `after` no member is ever removed for silence. */
+  /**
+   * The settings for removing unreachable members automatically. If `after` is omitted, no member is ever
+   * evicted.
+   */
   readonly eviction: EvictionConfig & Required<Pick<EvictionConfig, 'minVoters'>>;
 }
 

@@ -28,11 +28,14 @@ describe('a Go duration', () => {
     );
   });
 
-  it.each(['', '5', '.s', '1d', '5 s', 's', '1e3ms', '--1s', '1s-', '2562048h'])('cannot be %j', (text) => {
-    expect(goDuration(text)).toBeNull();
-  });
+  it.each(['', '5', '.s', '1d', '5 s', 's', '1e3ms', '--1s', '1s-', '2562048h'])(
+    'is rejected if it is written as %j',
+    (text) => {
+      expect(goDuration(text)).toBeNull();
+    },
+  );
 
-  it.each(['0', '+0', '-0', '0s', '.0s', '0.h'])('can be zero: %s', (text) => {
+  it.each(['0', '+0', '-0', '0s', '.0s', '0.h'])('is zero if it is written as %s', (text) => {
     expect(Math.abs(goDuration(text) ?? 1)).toBe(0);
   });
 });
@@ -53,6 +56,6 @@ it.each([
   ['!!str 5', 'string', '5'],
   ['!path 5', 'string', '5'],
   ['5s', 'string', '5s'],
-])('%s is parsed as the Go value %s', (written, type, text) => {
+])('parses the YAML scalar %s as a Go value of type %s', (written, type, text) => {
   expect(goValueOf(parseDocument(`a: ${written}`).get('a', true))).toEqual({ type, text });
 });

@@ -55,7 +55,7 @@ function plainValue(written: string): GoValue {
   return { type: 'string', text: written };
 }
 
-/** Nanoseconds in each unit. */
+/** The number of nanoseconds in each unit of a Go duration, such as `ms` or `h`. */
 const UNITS: Readonly<Record<string, number>> = {
   ns: 1,
   us: 1e3,

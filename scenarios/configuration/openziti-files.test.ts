@@ -79,14 +79,14 @@ controller: { heartbeat: { base_timeout: &two 2s }, join: { stepTimeout: *two } 
   });
 
   it.each([['True'], ["'TRUE'"], ['"true"'], ['"${PREFERRED}"']])(
-    'may prefer a leader with %s',
+    'makes the controller a preferred leader with preferredLeader: %s',
     (written) => {
       const { configuration } = read(`cluster: { preferredLeader: ${written} }`, { PREFERRED: 'true' });
       expect(configuration.raft?.preferredLeader).toBe(true);
     },
   );
 
-  it('is parsed more strictly as part of a scenario', () => {
+  it('has its settings parsed more strictly when they are part of a scenario', () => {
     const mistakesOf = (config: string): readonly string[] => {
       const text = `name: mine\nsummary: mine\nsystem: controllers\ncluster: { config: ${config} }\n`;
       const parsed = parseScenario('s.yaml', text, { properties: [] });
@@ -159,7 +159,7 @@ describe('environment variables', () => {
   });
 });
 
-describe('a value that only OpenZiti reads', () => {
+describe('a setting that OpenZiti reads and Lockstep does not use', () => {
   it.each([
     ['cluster: { logLevel: warning }', 'warn'],
     ['cluster: { snapshotInterval: 120 }', '120s'],
@@ -207,7 +207,7 @@ describe('a value that only OpenZiti reads', () => {
     ['web: [{ options: { minTLSVersion: TLS1.4 } }]', 'TLS1.0'],
     ['web: [{ apis: [] }]', null],
     ['tls: { handshakeTimeout: ten }', null],
-  ])('prevents its start: %s', (text, nearest) => {
+  ])('is reported as preventing OpenZiti from starting if it is invalid: %s', (text, nearest) => {
     const { faults } = read(text, { ENTRIES: '500' });
     expect(faults.map((fault) => fault.nearest)).toEqual([nearest]);
     expect(faults[0]?.expected).toContain('(OpenZiti does not start otherwise)');
@@ -226,7 +226,7 @@ describe('a value that only OpenZiti reads', () => {
     'cluster: { electionTimeout: "5s", snapshotThreshold: 0x1F4, trailingLogs: 1_000, logLevel: "OFF" }',
     'commandRateLimiter: { enabled: perhaps, maxQueued: 10 }',
     'edge: { api: { address: "${HOST}:1280" }, enrollment: { signingCert: { cert: "${CERT}" } } }',
-  ])('does not prevent its start: %s', (text) => {
+  ])('is accepted if OpenZiti starts with it: %s', (text) => {
     expect(read(text).faults).toEqual([]);
   });
 });
@@ -246,7 +246,7 @@ it('uses the last occurrence of a duplicate key', () => {
   expect(ignored.map(({ line }) => line)).toEqual([2, 3, 5]);
 });
 
-describe('a template', () => {
+describe("an unrendered template of a controller's file", () => {
   it.each([
     ['db: "{{ .Home }}/ctrl.db"', 1, 6],
     ['v: 3\n{{- if .Values.edge }}\nedge: {}\n{{- end }}', 2, 1],
@@ -256,7 +256,7 @@ describe('a template', () => {
     ['{# by ops #}\nv: 3', 1, 1],
     ['v: 3\ndb: {{\n  db }}', 2, 5],
     ['%{ if clustered }\ncluster: {}\n%{ endif }', 1, 1],
-  ])('is recognized: %j', (text, line, column) => {
+  ])('is rejected at the position of its first placeholder: %j', (text, line, column) => {
     const parsed = parseConfiguration('ctrl.yml', text);
     expect(parsed.ok ? [] : parsed.problems).toMatchObject([
       { line, column, expected: expect.stringContaining('a template, which has to be rendered') as string },
@@ -286,15 +286,15 @@ describe('a template', () => {
   });
 });
 
-describe('the predicted start of OpenZiti', () => {
-  it('is as a member of a cluster', () => {
+describe('the prediction of whether OpenZiti starts with a file', () => {
+  it('is a cluster member for a complete file with a cluster section', () => {
     expect(read(COMPLETE).start).toMatchObject({ outcome: 'cluster', reasons: [] });
   });
 
   it.each([
     ['db alone', COMPLETE.replace(/^cluster.*$/m, 'db: ctrl.db')],
     ['db beside raft, which it ignores', COMPLETE.replace('cluster:', 'db: ctrl.db\nraft:')],
-  ])('is as a single controller with %s', (_, text) => {
+  ])('is a single controller without Raft for a file with %s', (_, text) => {
     expect(read(text).start).toMatchObject({ outcome: 'alone', reasons: [] });
   });
 
@@ -305,18 +305,18 @@ describe('the predicted start of OpenZiti', () => {
     ['a folder', /\{ dataDir.*/, 'cluster.dataDir is missing'],
     ['an address', / {2}options.*/, 'ctrl.options.advertiseAddress is missing'],
     ['a cluster', /^cluster.*$/m, 'cluster is missing, and so is db'],
-  ])('is refused without %s', (_, part, reason) => {
+  ])('is a refusal for a file without %s', (_, part, reason) => {
     const { start } = read(COMPLETE.replace(part, ''));
     expect(start.outcome).toBe('refused');
     expect(start.reasons).toEqual([expect.stringContaining(reason) as string]);
   });
 
-  it('is refused for raft without db, because raft has had no effect since 1.4.0', () => {
+  it('is a refusal for a file with raft but no db, because raft has had no effect since 1.4.0', () => {
     const { start } = read(COMPLETE.replace('cluster:', 'raft:'));
     expect(start.reasons).toEqual([expect.stringContaining('since 1.4.0, OpenZiti ignores raft') as string]);
   });
 
-  it('is refused if only the cluster section has an address, with a hint for the fix', () => {
+  it('is a refusal, with a hint for the fix, if only the cluster section has an address', () => {
     const own = COMPLETE.replace(/ {2}options.*/, '').replace(
       'dataDir',
       'advertiseAddress: tls:c:1, dataDir',
@@ -338,13 +338,13 @@ describe('the predicted start of OpenZiti', () => {
       ['web[0].apis[0].binding', 'web[0].bindPoints[0].address'],
     ],
     ['edge:\nweb: []\nprofile:\nnetwork: ~', []],
-  ])('is refused for %s, with the missing keys', (text, missing) => {
+  ])('names the required keys that are missing in %s', (text, missing) => {
     const { start, faults } = read(`${COMPLETE}\n${text}`);
     expect(start.reasons.map((reason) => reason.replace(/ is missing: .*/, ''))).toEqual(missing);
     expect(faults).toEqual([]);
   });
 
-  it('depends on the variables that are set', () => {
+  it('depends on which environment variables are set', () => {
     const text = COMPLETE.replace('/var/lib/ziti', '"${DATA}"');
     expect(read(text).start.reasons).toEqual([expect.stringContaining('cluster.dataDir') as string]);
     expect(read(text, { DATA: '/data' }).start.outcome).toBe('cluster');

@@ -66,7 +66,10 @@ const network = optional(
   ['routerConnectSetupTimeout', { is: 'duration', text: true, from: 1 }],
 );
 
-/** The rules for `cluster`, in addition to the validation of the keys that the simulation uses. */
+/**
+ * OpenZiti's rules for the values in the `cluster` section. Lockstep's own schema also validates the keys
+ * that the simulation uses.
+ */
 const cluster = section(
   ['dataDir', text],
   ['snapshotThreshold', number],
@@ -85,7 +88,9 @@ const heartbeats = optional(
   ['closeUnresponsiveTimeout', durationString],
 );
 
-/** `ctrl.options`, most of which openziti/channel 5.0.27 reads. */
+/**
+ * OpenZiti's rules for the values in `ctrl.options`, most of which the library openziti/channel 5.0.27 reads.
+ */
 const channel = optional(
   ['outQueueSize', { is: 'number', from: 0, orFloat: true }],
   ['connectTimeout', { is: 'duration', text: true, from: 30 * MILLISECOND, to: MINUTE }],

@@ -1,6 +1,9 @@
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 
-/** The settings of a controller above Raft. The names are those of the articles (requirement S1.7). */
+/**
+ * The settings in the `controller` section of a controller's file, which configure the layer above Raft
+ * (requirement S1.7).
+ */
 export interface ControllerConfig {
   readonly heartbeat?: HeartbeatConfig;
   readonly state_sync_interval?: Range;

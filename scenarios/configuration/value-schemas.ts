@@ -27,8 +27,8 @@ export interface ValueSchemas {
   /** The schema of a boolean. */
   readonly boolean: Schema<boolean>;
   /**
-   * Returns the fields for keys without an effect, with the validation that this kind of file applies to
-   * them.
+   * Returns the schema fields for keys that have no effect in a simulation. A scenario validates their
+   * values. A controller's own file accepts any value, because OpenZiti's rules are checked separately.
    */
   unused(keys: readonly AnyField[]): readonly AnyField[];
 }
@@ -47,7 +47,10 @@ export const SINGLE_VALUES: ValueSchemas = {
   count: (min, max) => asRange(count(min, max)),
   boolean: {
     ...booleanSchema,
-    /** OpenZiti compares the text case-insensitively, so `True`, `yes` and `"true"` are also true. */
+    /**
+     * Parses a boolean as OpenZiti does, which compares the text case-insensitively. `True`, `yes` and
+     * `"true"` are therefore all true.
+     */
     read(node, location) {
       const { text } = goValueOf(node);
       return /^(true|false)$/i.test(text)

@@ -32,7 +32,7 @@ export interface ServiceFixed {
   readonly deployment: string;
   /** The address of each node of the deployment, by index. */
   readonly addresses: readonly string[];
-  /** The number of nodes, from the first on, that a DNS returns. */
+  /** The number of nodes that a DNS service returns. They are the nodes with the lowest indices. */
   readonly named: number;
   /** The time to live of a registry entry. */
   readonly lifetime: Micros;

@@ -10,8 +10,8 @@ type Out = Outbox<ClusterTypes>;
 const LIE_END_TIMER = 0;
 
 /**
- * Returns a DNS or registry that responds to lookups (requirement S0.2). It responds correctly unless the
- * plan makes it lie.
+ * Returns a simulated DNS or registry that responds to controllers' lookups (requirement S0.2). It responds
+ * correctly unless the run's fault plan orders wrong responses for a while.
  */
 export function serviceProcess(service: ServiceFixed): Process<ClusterTypes> {
   return {
@@ -62,7 +62,7 @@ function liveEntries({ service, registered: entries }: ServiceState, now: Micros
   return entries.filter(({ at }) => now - at < service.lifetime);
 }
 
-/** Returns the nodes of a correct response. */
+/** Returns the nodes that the discovery service lists when it responds correctly. */
 function truthOf(state: ServiceState, now: Micros): readonly NodeIndex[] {
   const { service } = state;
   if (service.kind === 'registry') return liveEntries(state, now).map(({ node }) => node);

@@ -6,8 +6,8 @@ import { clusterConfigurations, votersOf, memberNodes } from './members.ts';
 type AbsenceKind = 'down' | 'paused' | 'cutOff';
 
 /**
- * Measures how long each member was unavailable during the chaos phase. The recovery then restarts and heals
- * everything.
+ * Measures how long each member was down, paused or cut off while faults were being injected. The recovery
+ * phase that follows restarts all nodes and repairs all links.
  */
 export class Absences implements ClusterMonitor {
   private readonly view: View;
@@ -46,7 +46,9 @@ export class Absences implements ClusterMonitor {
     }
   }
 
-  /** The results, for use after the run. Each list has the longest absence first. */
+  /**
+   * The measured absences of the members, to be read after the run. Each list has the longest absence first.
+   */
   get facts(): RunFacts {
     for (const node of [...this.present.keys()]) this.end(node);
     const [absences, paused, cutOff] = (['down', 'paused', 'cutOff'] as const).map((kind) =>
@@ -61,7 +63,10 @@ export class Absences implements ClusterMonitor {
     };
   }
 
-  /** Whether the node was restarted by the recovery, and not by an operator. */
+  /**
+   * Returns whether the node was still down when the fault plan ended, so that the run's recovery phase
+   * restarted it.
+   */
   isStartedByRecovery(node: NodeIndex): boolean {
     return this.atPlanEnd?.down.has(node) === true;
   }

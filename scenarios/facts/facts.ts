@@ -5,7 +5,10 @@ import { contextOf } from '../system/prepare.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { Absences } from './absences.ts';
 
-/** A monitor that observes a run for one kind of finding. */
+/**
+ * A monitor that observes a run for one kind of finding: something that an operator should know about even if
+ * the run passed, such as a full disk.
+ */
 export interface FindingWatcher extends ClusterMonitor {
   /** Returns the findings. It is called once, after the run. */
   findings(): readonly Finding[];

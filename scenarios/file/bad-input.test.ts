@@ -68,7 +68,7 @@ describe('an invalid scenario file', () => {
     expect([seed?.line, seed?.column]).toEqual([5, 1]);
   });
 
-  it('has the same expectation whether it is empty or contains something else', () => {
+  it('is reported with the same expected content whether it is empty or is not a mapping', () => {
     for (const text of ['', '- a\n', 'chaos\n']) {
       expect(problemsOfText(text)[0]?.expected).toBe('a scenario: at least name and summary');
     }
@@ -88,7 +88,7 @@ describe('an invalid scenario file', () => {
     ['dashes without end', '- '.repeat(100_000), 'nested too deeply'],
     ['an indentation without end', `a:\n${' '.repeat(500)}b: c\n`, 'nested too deeply'],
     ['bytes that are no text', '\u0000\u0001\u0002', 'a scenario'],
-  ])('is recognized for %s', (_what, text, found) => {
+  ])('is rejected with a specific message if it consists of %s', (_what, text, found) => {
     const [problem] = problemsOfText(text);
     expect(problem).toBeDefined();
     expect(`${problem?.found ?? ''} ${problem?.expected ?? ''}`).toContain(found);

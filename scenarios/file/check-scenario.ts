@@ -266,7 +266,10 @@ function checkBalancer({ system, balancer, discovery, workload }: Scenario, repo
   }
 }
 
-/** Checks that plain Raft members get no operator actions that need bootstrap or join validation. */
+/**
+ * Reports the actions and episodes of a scenario that only controllers support, such as `init`, if its
+ * members may be plain Raft members.
+ */
 function checkOperator({ system, faults, chaos }: Scenario, report: ReportProblem): void {
   if (system === 'controllers') return;
   if (chaos?.episodes !== undefined)

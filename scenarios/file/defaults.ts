@@ -7,7 +7,10 @@ const every: Range = [5 * SECOND, 40 * SECOND];
 const lasts: Range = [1 * SECOND, 20 * SECOND];
 const backoff: Range = [50 * MILLISECOND, 200 * MILLISECOND];
 
-/** The defaults for the keys that a scenario file omits, unless a swarm draws them. */
+/**
+ * The default values of the keys that a scenario file omits. A swarm scenario instead draws many of them at
+ * random for each seed.
+ */
 export const DEFAULTS = {
   ...SCENARIO_DEFAULTS,
   raft: RAFT_DEFAULTS,
@@ -27,6 +30,9 @@ export const DEFAULTS = {
   kinds: { isolate: 2, partition: 2, crash: 2 },
   partitions: { halves: 2, minority: 2, bridge: 1, ring: 1, oneWay: 1 },
   atLeader: 0.5,
-  /** The maximum numbers of nodes, spares and clients that a swarm draws. */
+  /**
+   * The maximum numbers of nodes, spares and clients in a swarm scenario, whose seeds draw omitted settings
+   * at random.
+   */
   swarm: { nodes: 9, spares: 2, clients: 8 },
 } as const;

@@ -16,7 +16,7 @@ it.each([
   ['check: tcp-check', 'check: tcp'],
   ['check: httpchk', 'check: http'],
   ['balance: random(2)', 'balance: random'],
-])('%s is parsed as HAProxy parses it', (written, usual) => {
+])('parses the balancer settings "%s" as HAProxy does', (written, usual) => {
   expect(settingsOf(written)).toEqual(settingsOf(usual));
   expect(settingsOf(written)).toMatchObject({ fall: 3 });
 });
@@ -33,6 +33,6 @@ it.each(['uri', 'hdr(host)', 'url_param id'])(
   },
 );
 
-it('does not read a unitless end of a range as milliseconds', () => {
+it('does not read the end of a range as milliseconds if it has no unit', () => {
   expect(settingsOf('inter: 1..2s')).toMatch('did you mean 1s..2s?');
 });

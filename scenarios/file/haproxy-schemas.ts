@@ -9,7 +9,10 @@ import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import { BALANCE_ALGORITHMS, BALANCER_CHECKS, drawsOf } from '../balancer/balancer-settings.ts';
 import type { BalanceAlgorithm } from '../balancer/balancer-settings.ts';
 
-/** Shorter intervals would flood a run with checks. */
+/**
+ * The schema of a balancer's time with an explicit unit, from 1 ms to 1 h. Shorter intervals would flood a
+ * run with health checks.
+ */
 const withUnit = durationRange(MILLISECOND, HOUR);
 
 /** The schema of a time in HAProxy's notation, in which a number without a unit is in milliseconds. */

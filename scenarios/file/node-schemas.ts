@@ -12,7 +12,10 @@ export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '
 const MEMBER_PATTERN = 'ctrl[1-9]\\d{0,2}|@leader|@follower|@learner|@removed';
 const NODE_PATTERN = `${MEMBER_PATTERN}|client[1-9]\\d{0,2}|operator`;
 
-/** The kinds of message that members send each other, which an armed crash can wait for. */
+/**
+ * The kinds of message that members send each other. A scenario can make a node crash just after it has sent
+ * one of them.
+ */
 const MEMBER_MESSAGES = [
   'vote',
   'vote-response',

@@ -92,7 +92,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
   ),
 ];
 
-/** Returns the variant for an action whose only argument is a member. */
+/** Returns the schema of an operator action whose only argument is a member, such as `remove: ctrl2`. */
 function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Variant<ScenarioAction> {
   return variant(
     kind,
@@ -102,7 +102,7 @@ function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Va
   );
 }
 
-/** Returns the variant for one kind of action, with its conversions from and to the file's syntax. */
+/** Returns the schema of one kind of operator action, with its conversions from and to the file's syntax. */
 function variant<K extends OperatorKind, R extends { readonly at: Micros; readonly by?: NodeRef }>(
   key: K,
   schema: Schema<R>,

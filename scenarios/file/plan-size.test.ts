@@ -9,12 +9,12 @@ import type { Scenario } from './scenario.ts';
 
 const quiet: Scenario = { name: 'x', summary: 'y', workload: { clients: [0, 0] } };
 
-describe('the size of a plan', () => {
-  it('is unlimited without requests and faults', () => {
+describe("the estimated size of a scenario's fault plan", () => {
+  it('sets no limit on the duration of a run without requests and faults', () => {
     expect(checkPlanSize(quiet, MAX_RUN)).toBeNull();
   });
 
-  it('is reported with the responsible setting, the estimate, and the longest allowed run', () => {
+  it('is reported, if it is too large, with the responsible setting, the estimate, and the longest allowed run', () => {
     expect(checkPlanSize({ ...quiet, chaos: { every: [SECOND, SECOND] } }, 100 * HOUR)).toEqual({
       path: ['chaos', 'every'],
       found: 'about 360000 faults in 100h',
@@ -52,7 +52,7 @@ describe('the size of a plan', () => {
     );
   });
 
-  it('of a swarm never exceeds its estimate', () => {
+  it('is never exceeded by the plan that a swarm scenario generates', () => {
     for (let seed = 1; seed <= 60; seed += 1) {
       const { plan } = generateRun({ name: 'x', summary: 'y', chaos: { swarm: true } }, seed, {
         duration: 10 * MINUTE,

@@ -5,14 +5,14 @@ import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from './scenario.ts';
 
 /**
- * The size limits of a plan. It is generated before the run and kept in memory, so a typo must not exhaust
- * that memory.
+ * The maximum number of faults in a plan. The plan is generated before the run and kept in memory, so a typo
+ * in a scenario must not exhaust that memory.
  */
 const MAX_FAULTS = 100_000;
 const MAX_OPERATIONS = 500_000;
 const MAX_IDLE_PERIODS = 100_000;
 
-/** A burst is two to six operations, four on average. */
+/** The average number of operations in one of a client's bursts, which have two to six. */
 const OPERATIONS_IN_BURST = 4;
 /** The extremes that a swarm can draw: its shortest mean pause between faults, and its heaviest workload. */
 const SWARM = { pause: 450_000, rate: 25, bursts: 0.4, idle: [2 * SECOND, 30 * SECOND] } as const;

@@ -19,7 +19,7 @@ describe('the manual of scenario files', () => {
     expect(EXAMPLES.length).toBeGreaterThanOrEqual(5);
   });
 
-  it.each(EXAMPLES)('has a valid example %#', (example) => {
+  it.each(EXAMPLES)('has an example (number %#) that parses as a valid scenario', (example) => {
     // An example of a single section lacks the keys that every scenario starts with.
     const text = /^name:/m.test(example) ? example : `name: example\nsummary: a part\n${example}`;
     const parsed = parseScenario('example.yaml', text, VOCABULARY);

@@ -74,7 +74,7 @@ export const requestSchema: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest
 
 type Operation = ScenarioRequest['operation'];
 
-/** Returns the variant for one kind of operation, with its conversions from and to the file's syntax. */
+/** Returns the schema of one kind of client operation, with its conversions from and to the file's syntax. */
 function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'operation'>>(
   op: K,
   schema: Schema<R>,

@@ -53,7 +53,7 @@ describe('a scenario', () => {
     ]);
   });
 
-  it('has safe defaults: the lease is no longer than the vote guard', () => {
+  it("has safe defaults: a leader's lease ends before any voter may vote for another candidate", () => {
     expect(DEFAULTS.raft.leaderLeaseTimeout).toBeLessThanOrEqual(DEFAULTS.raft.heartbeatTimeout);
   });
 });

@@ -11,7 +11,10 @@ export const BALANCER_PROFILE_NAMES = [
   'fast',
 ] as const satisfies readonly (keyof typeof BALANCER_PROFILES)[];
 
-/** The options for which other nodes each node has as seeds. */
+/**
+ * The values of the scenario setting that decides how many of the other nodes each node has as discovery
+ * seeds.
+ */
 export const SEED_MODES = ['all', 'some', 'none', 'any'] as const;
 
 /** One of {@link SEED_MODES}. */
@@ -20,12 +23,18 @@ export type SeedMode = (typeof SEED_MODES)[number];
 /** A kind of fault that chaos can draw. */
 export type ChaosFault = Exclude<Fault['kind'], 'heal' | 'restart' | 'start'>;
 
-/** Chaos draws neither repairs nor the kinds that are stored as a form of another, such as `suspend`. */
+/**
+ * Returns whether seeds can generate this kind of fault at random. That excludes repairs, and kinds that are
+ * stored as a variant of another kind, such as `suspend`.
+ */
 function isChaosFault(key: FaultKey): key is ChaosFault {
   return FAULTS[key].kind === key && FAULTS[key].isRepair !== true;
 }
 
-/** The faults and actions that chaos can draw, and three sequences of them. A seed's plan depends on their order. */
+/**
+ * The kinds of fault and operator action that a seed can generate at random, and three scripted sequences of
+ * them. Changing their order changes the plan of every seed.
+ */
 export const CHAOS_KINDS = [
   'isolate',
   ...FAULT_KEYS.filter(isChaosFault).filter((key) => key !== 'isolate'),
@@ -43,7 +52,10 @@ export const CHAOS_KINDS = [
 /** One of {@link CHAOS_KINDS}. */
 export type ChaosKind = (typeof CHAOS_KINDS)[number];
 
-/** Sequences of faults and requests that a scenario can have in every run. */
+/**
+ * The names of the episodes: scripted sequences of faults and requests, such as the isolation of the leader,
+ * that a scenario can include in every run.
+ */
 export const EPISODES = [
   'joinBlank',
   'joinInitialized',

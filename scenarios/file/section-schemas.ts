@@ -57,10 +57,16 @@ const anyTime = durationRange(0, Infinity);
 
 const someTime = durationRange(1, Infinity);
 
-/** With shorter pauses, refused clients would retry in a busy loop. */
+/**
+ * The schema of a client's delay between attempts, from 1 ms to 1 h. With shorter delays, refused clients
+ * would retry in a busy loop.
+ */
 const pause = durationRange(MILLISECOND, HOUR);
 
-/** At a faster pace, all faults would be active at once. */
+/**
+ * The schema of the time between generated faults, which is at least 10 ms. With less, all faults would be
+ * active at once.
+ */
 const pace = durationRange(10 * MILLISECOND, MAX_RUN);
 
 const share = single(percentages);

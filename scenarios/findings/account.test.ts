@@ -21,7 +21,7 @@ const textsOf = (found: Partial<ClusterFindings>): readonly string[] =>
   accountOf({ ...nothing, ...found }, {}).summary.map(({ text }) => text);
 
 describe('the summary of a run of the cluster', () => {
-  it('lists actionable findings first', () => {
+  it("lists the findings that need an operator's action first", () => {
     const findings = [
       { kind: 'leaderless', subjects: ['ctrl2'], text: 'ctrl2 logged a warning' },
       { kind: 'disk-full', subjects: ['ctrl1'], text: 'ctrl1 stopped', remedy: 'Free space.' },
@@ -41,7 +41,7 @@ describe('the summary of a run of the cluster', () => {
   });
 });
 
-it('all findings appear in the sections, in the JSON fields, and in the campaign counts', () => {
+it("shows every finding of a run in the report's sections, in the JSON fields, and in the campaign's counts", () => {
   const refused = [refusal(3, 'X'), refusal(4, 'TIMEOUT'), refusal(5, 'X', { times: 12 })];
   const unserved = { asked: 58_681, unserved: 55_880, reason: 'OVERLOADED', times: 41_002 };
   const found = { ...nothing, refused, nonMembers: [outsider('ctrl3')], unserved };

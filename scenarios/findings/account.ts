@@ -21,7 +21,10 @@ export interface ClusterFindings {
 const NODES_NAMED = 4;
 const REQUESTS_NAMED = 3;
 
-/** Builds the cluster's own part of a run's report. */
+/**
+ * Builds the cluster-specific part of a run's report from its findings: the summary lines, the sections, the
+ * JSON fields and the campaign counts.
+ */
 export function accountOf(found: ClusterFindings, facts: RunFacts): RunAccount {
   const { refused, nonMembers, unserved } = found;
   const { down, absences, paused, cutOff } = facts;
@@ -143,7 +146,10 @@ function groupBy<T>(all: readonly T[], keyOf: (each: T) => string): (readonly [T
   return [...groups.values()];
 }
 
-/** The number of absences of each kind that are named, the longest first. */
+/**
+ * The maximum number of members that the report names as down, as paused or as cut off. Those with the
+ * longest absence are named.
+ */
 const MAX_NAMED_ABSENCES = 2;
 
 /** Formats the servers that were down when the plan ended, and how long servers were unavailable. */

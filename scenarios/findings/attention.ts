@@ -24,7 +24,10 @@ export interface Remark {
   readonly text: string;
   /** A hint for the fix. Absent if the text already contains it, or if no action is needed. */
   readonly remedy?: string;
-  /** The number of occurrences. If it is set, a campaign cites the run with the most; otherwise the first. */
+  /**
+   * The number of times that this happened in the run. If it is set, a campaign's report cites the run with
+   * the highest number, and otherwise the first run.
+   */
   readonly times?: number;
 }
 
@@ -58,7 +61,10 @@ export interface RefusedRequest {
 /** A running node that is not a member. */
 export interface NonMember {
   readonly node: string;
-  /** `removed`: it was a member once, and does not rejoin without an operator. */
+  /**
+   * Why the node is not a member: it has `never-joined`, or it was `removed` and does not rejoin without an
+   * operator.
+   */
   readonly status: 'removed' | 'never-joined';
   readonly found: string;
   readonly remedy: string;

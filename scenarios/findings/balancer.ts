@@ -21,9 +21,10 @@ interface StaleConnection {
 }
 
 /**
- * Reports load balancer settings that cannot work: health checks that time out before a response can arrive,
- * checks that do not detect the leader, and connections that stay at a server after it is marked down. It
- * also reports how long the rotation lagged behind the servers.
+ * Returns a watcher that reports load balancer settings that cannot work: health checks that time out before
+ * a response can arrive, checks that do not detect the leader, and connections that stay at a server after it
+ * is marked down. It also reports how long the balancer kept a dead server marked up, and a new leader marked
+ * down.
  */
 export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wakeAt'>): FindingWatcher {
   const { balancer } = facts.context;
@@ -100,8 +101,8 @@ function healthChecks({ context: { balancer, profile }, generated }: FindingCont
 }
 
 /**
- * The kinds of lag. `down`: a server that is down is still in rotation. `leads`: the leader is not yet in
- * rotation.
+ * The ways in which a load balancer can lag behind its servers. `down`: a server that is down is still marked
+ * up. `leads`: the leader is not marked up yet.
  */
 type Lag = 'down' | 'leads';
 
@@ -112,8 +113,8 @@ interface LagPeriod extends Span {
 }
 
 /**
- * Finds the server that stayed in rotation longest while it was down, and how long the new leader then stayed
- * out of rotation.
+ * Finds the server that the load balancer kept marked up longest while it was down, and how long the new
+ * leader then stayed marked down.
  */
 class RotationLags {
   private readonly facts: FindingContext;
@@ -131,7 +132,10 @@ class RotationLags {
     this.stoppedAt.set(node, this.facts.view.now);
   }
 
-  /** Samples the rotation. It is called once a second, which is the precision of the reported times. */
+  /**
+   * Records which servers the load balancer has marked up. It is called once a second, which is the precision
+   * of the reported times.
+   */
   sample({ fixed, backends }: BalancerState): void {
     const { now } = this.facts.view;
     for (const [position, server] of fixed.servers.entries()) {
@@ -151,7 +155,10 @@ class RotationLags {
     this.sampledAt = now;
   }
 
-  /** Returns at most one finding, which describes both lags. */
+  /**
+   * Returns at most one finding, which says how long a dead server stayed marked up and how long the new
+   * leader stayed marked down.
+   */
   findings(): readonly Finding[] {
     const { facts } = this;
     const { balancer } = facts.context;

@@ -18,8 +18,8 @@ function attemptsWith(...outcomes: readonly (ClientOutcome | null | undefined)[]
   return attempts;
 }
 
-describe('operations that were not served', () => {
-  it('report the most frequent reason, and count the writes that may have taken effect', () => {
+describe("the clients' unserved operations in a run's findings", () => {
+  it('are reported with the most frequent reason, and with the number of writes that may have taken effect', () => {
     const attempts = attemptsWith(read, timeout, full, full);
     expect(attempts.unserved(true)).toEqual({
       ...{ asked: 4, unserved: 3, reason: 'CLIENT_QUEUE_FULL', times: 2 },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { attentionAfter } from './testing/attention-after.ts';
 
 describe('the finding about clock errors', () => {
-  it('gives the advice that fits the clock errors of the run', () => {
+  it('gives advice that fits the cause: a suspended node, or a drifting clock', () => {
     const remedyOf = (fault: string, reads = 'read-index', system = 'controllers'): string | undefined => {
       const cluster = `{ nodes: 3, config: { raft: { reads: ${reads} } } }`;
       return attentionAfter(system, cluster, [fault])?.remarks?.[0]?.remedy;

@@ -74,7 +74,7 @@ describe('the findings of a passed run', () => {
       ['{ at: 10s, crash: ctrl1, for: 40s }', '{ at: 10s, crash: ctrl2, for: 40s }'],
       'ctrl3 logged CRITICAL: no leader for ',
     ],
-  ])('include %s', (_, cluster, faults, text) => {
+  ])('include a remark about %s', (_, cluster, faults, text) => {
     const remarks = attentionAfter('controllers', cluster, faults)?.remarks ?? [];
     expect(remarks.some((remark) => remark.text.startsWith(text))).toBe(true);
   });
@@ -82,7 +82,7 @@ describe('the findings of a passed run', () => {
   it.each([
     ['{ at: 10s, drift: { node: ctrl1, ppm: 600ppm } }', 'the clock of ctrl1 ran 600 ppm too fast'],
     ['{ at: 10s, suspend: { node: ctrl1, for: 5s } }', 'the clock of ctrl1 stopped for 5 s'],
-  ])('include a clock that leases cannot rely on, but only if leases are used: %s', (fault, text) => {
+  ])('include a clock error that breaks leases, but only if leases are used: %s', (fault, text) => {
     const remarksOf = (system: string, reads: string): readonly Remark[] => {
       const cluster = `{ nodes: 3, config: { raft: { reads: ${reads} } } }`;
       return attentionAfter(system, cluster, [fault])?.remarks ?? [];

@@ -30,7 +30,7 @@ it('names the server that kept its clients longest, and not one that a client le
   ]);
 });
 
-it('reports how long a dead server stayed in rotation, and its successor stayed out of it', () => {
+it('reports how long the balancer kept a dead server marked up, and the new leader marked down', () => {
   const cluster = '{ nodes: 3 }\nbalancer: { inter: 2s, fall: 5, rise: 2 }';
   const lagsAfter = (faults: readonly string[]): readonly string[] =>
     (

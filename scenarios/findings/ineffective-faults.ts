@@ -12,11 +12,15 @@ const MAX_NAMED = 3;
 export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: FindingContext): FindingWatcher {
   const planned = plan.faults.length;
   /**
-   * Only the faults that the scenario's file states are reported, because some generated faults always miss.
+   * The faults that the scenario's file lists explicitly. Only these are reported, because some randomly
+   * generated faults always have no effect.
    */
   const inFile = new Set(stated.map((position) => plan.faults[position]?.fault));
   const skipped: Fault[] = [];
-  /** Maps each armed fault to the planned fault that it was resolved from. */
+  /**
+   * Maps each fault that is waiting for its trigger, such as a crash at the next save, to the planned fault
+   * from which it came.
+   */
   const waiting = new Map<Fault, Fault>();
   let hasInjected = false;
   return {

@@ -176,7 +176,10 @@ function notSent(client: string): Refusal {
   };
 }
 
-/** Whether an action names a role, or no node at all. It is not worth reporting if no node fits. */
+/**
+ * Returns whether an operator's action names a role such as `@leader`, or no node at all. If no node fits
+ * such an action, that is not reported as a failed request.
+ */
 function isSymbolic(action: OperatorAction): boolean {
   const named = nodesOfAction(action);
   return named.length === 0 || named.some((node) => node.startsWith('@'));

@@ -13,7 +13,7 @@ it('names the servers that were down when the plan ended, and whether a majority
   ]);
 });
 
-it('reports how long and how often servers were unavailable, for two of each kind', () => {
+it('reports how long and how often servers were down, paused or cut off, naming at most two servers for each', () => {
   expect(serverLines({ absences: [absence('ctrl2', 3), absence('ctrl1')] })).toEqual([
     ['down: ctrl2 for 2 min 45 s (3 ×) and ctrl1 for 55 s'],
   ]);

@@ -14,7 +14,7 @@ it('reports a learner that an operator removed, and that joined again by itself'
   ]);
 });
 
-it('does not report it if the controller was stopped, or was asked to join', () => {
+it('does not report a removed learner that rejoins if it was stopped in between, or an operator requested the join', () => {
   const lost = '{ at: 30010ms, diskWipe: { node: ctrl4, for: 5s } }';
   expect(returnsAfter('{ at: 30s, remove: ctrl4 }', lost)).toEqual([]);
   const join = '{ at: 30010ms, join: { node: ctrl4, as: learner } }';

@@ -13,7 +13,7 @@ const balanced: Scenario = {
 };
 
 describe('generating a load balancer (S3.3, S3.4)', () => {
-  it('draws both profiles unchanged, and both modes', () => {
+  it('draws the standard and the fast profile with unchanged settings, and both tcp and http mode', () => {
     const generated = SEEDS.map((seed) => generateRun(balanced, seed).balancer);
     const { standard, fast } = BALANCER_PROFILES;
     const all = new Set(generated.map((each) => JSON.stringify(each)));
@@ -36,7 +36,7 @@ describe('generating a load balancer (S3.3, S3.4)', () => {
     }
   });
 
-  it("does not shift the seed's other draws", () => {
+  it('does not change the other values that the seed generates', () => {
     const { balancer, ...without } = balanced;
     const { balancer: generated, ...others } = generateRun(balanced, 7);
     expect([balancer, generated]).not.toContain(undefined);

@@ -62,7 +62,10 @@ const TARGETS = [
 ];
 const METHODS = ['GET', 'GET', 'GET', 'GET', 'HEAD', 'HEAD', 'POST', 'PUT', 'get', 'OPTIONS'];
 
-/** Draws miscellaneous HTTP requests to the members, in addition to a balancer's health checks. */
+/**
+ * Generates random HTTP requests to the members' web listeners, in addition to a load balancer's health
+ * checks.
+ */
 export function generateVisits(
   scenario: Scenario,
   streams: Streams,

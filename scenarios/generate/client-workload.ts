@@ -21,8 +21,9 @@ import {
 const VALUES_PER_CLIENT = 1_000_000;
 
 /**
- * The fractions of the recovery after which each client writes and reads again. There are two rounds, because
- * the network may lose a request. They are spaced out, because a queued operation can time out too.
+ * The times at which each client writes and reads again after the faults, as fractions of the recovery phase.
+ * There are two, because the network may lose a request. They are far apart, because a queued operation can
+ * time out too.
  */
 const RECOVERY_ROUNDS = [
   { write: 0.55, read: 0.65 },
@@ -164,7 +165,10 @@ const SWARM_MIXES = [
   { put: 1, get: 8 },
 ];
 
-/** Draws a swarm's request rate, in operations per second. */
+/**
+ * Draws the clients' request rate, in operations per second, for a swarm scenario (one whose seeds draw the
+ * omitted settings).
+ */
 function swarmRate(stream: Stream): number {
   const range = pickRange(stream, [
     { range: [0.5, 3], weight: 3 },

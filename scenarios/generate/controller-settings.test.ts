@@ -17,8 +17,8 @@ function calmOf(raft: RaftSettings): number | undefined {
   return generateRun(scenario, 1).controller?.leaderless.settledAfter;
 }
 
-describe('the stable period that ends a leaderless episode (S4.3, S4.5)', () => {
-  it('is as stated, and otherwise one election timeout', () => {
+describe('the time for which a leader must be known to end a leaderless period (S4.3, S4.5)', () => {
+  it('is the configured time, and by default one election timeout', () => {
     expect(calmOf({ leaderlessEndsAfter: [2 * SECOND, 2 * SECOND] })).toBe(2 * SECOND);
     expect(calmOf({ electionTimeout: [7 * SECOND, 7 * SECOND] })).toBe(7 * SECOND);
   });

@@ -101,8 +101,8 @@ type SwarmSettings = Pick<
 >;
 
 /**
- * Draws the controller settings of a swarm. Most runs keep the articles' settings, for which the bounds are
- * guaranteed.
+ * Draws the controller settings of a swarm scenario, whose seeds vary all omitted settings. Most runs keep
+ * the default settings, for which the time bounds are guaranteed.
  *
  * A few runs start with blank nodes that bootstrap the cluster themselves. `bootstrapExpect` is then a
  * majority of all nodes including spares, because only that guarantees a single cluster, and at most the

@@ -78,7 +78,10 @@ function generateSeeds(
   });
 }
 
-/** Draws a service's periods of wrong responses, which cover about `share` of the time up to `truth`. */
+/**
+ * Draws the periods in which a discovery service responds wrongly. They cover about the fraction `share` of
+ * the time before `truth`, from which on it always responds correctly.
+ */
 function generateLies(
   name: string,
   nodes: number,

@@ -13,7 +13,7 @@ const withThreshold = (warnAfter: number) => ({
 });
 
 describe('the default scenario', () => {
-  it('has the documented settings, a partition and an isolation with every seed, also in one minute', () => {
+  it('has the default controller settings, a partition and an isolation with every seed, even in a one-minute run', () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
         const { controller, profile, plan } = generateRun(chaos, seed, overrides);
@@ -28,7 +28,7 @@ describe('the default scenario', () => {
     );
   });
 
-  it('injects nothing else until the isolated leader has had time to warn', () => {
+  it('injects no other fault until the isolated leader has had time to log its leaderless warning', () => {
     for (let seed = 1; seed <= 50; seed += 1) {
       const { options, plan, voters } = generateRun(chaos, seed);
       const [isolation, next] = plan.faults.slice(3);

@@ -8,7 +8,7 @@ import type { ClusterSize } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';
 import { drawMultiple } from './random-values.ts';
 
-/** The settings that episodes depend on. */
+/** The settings of a run that its episodes (scripted sequences of faults and requests) depend on. */
 interface EpisodeContext {
   readonly size: ClusterSize;
   readonly timing: Timing;
@@ -16,7 +16,7 @@ interface EpisodeContext {
   readonly warnAfter: Micros;
 }
 
-/** The episodes of a run, before its duration is known. */
+/** The scripted sequences of faults and requests (episodes) of a run, before the run's duration is known. */
 export interface Episodes {
   /** No other fault is generated before this time, so that the initial episodes run undisturbed. */
   readonly quietUntil: Micros;
@@ -52,7 +52,10 @@ const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Str
   joinWithoutApi,
 };
 
-/** Generates the episodes that a scenario has in every run. Their quiet parts follow each other in the order given. */
+/**
+ * Generates the scripted sequences of faults and requests (episodes) that a scenario includes in every run.
+ * The parts that must run without other faults come first, in the order given.
+ */
 export function generateEpisodes(
   names: readonly Episode[],
   context: EpisodeContext,
@@ -87,7 +90,10 @@ export function delayActions(actions: readonly ScenarioAction[], delay: Micros):
 /** An address at which no node listens. */
 const UNUSED_ADDRESS = 'tls:nowhere.lockstep:1280';
 
-/** The first spare starts with a blank disk and is joined. Half of the time, the first request has a wrong address. */
+/**
+ * Generates the episode in which the first spare starts with a blank disk, and the operator requests its
+ * join. Half of the time, an earlier request has a wrong address.
+ */
 function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   if (size.spares === 0) return {};
   const node = memberName(size.voters);
@@ -106,8 +112,8 @@ function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
 }
 
 /**
- * The first spare starts while its API is down, and is asked to join. It is stopped again before its API comes up, so it is
- * still blank for a later episode.
+ * Generates the episode in which the first spare starts while its API is down, and the operator requests its
+ * join. The spare is stopped again before its API comes up, so it is still blank for a later episode.
  */
 function joinWithoutApi({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   if (size.spares === 0) return {};
@@ -124,8 +130,9 @@ function joinWithoutApi({ size }: EpisodeContext, stream: Stream): EpisodeParts 
 }
 
 /**
- * Initialized nodes are asked to join: a controller of another cluster, and a voter under another suffrage or address. Later
- * the first spare is removed, keeps its disk, and is asked to join.
+ * Generates the episode in which the operator tries to join initialized nodes: a controller of another
+ * cluster, and a voter under another suffrage or address. Later the first spare is removed, keeps its disk,
+ * and is asked to join.
  */
 function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   const join = (node: NodeRef) => ({ kind: 'join', node, via: anyVoter(size, stream) }) as const;
@@ -148,7 +155,10 @@ function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts
   return { quiet, later: { actions, length: requested + 5 * SECOND } };
 }
 
-/** The leader is isolated until after its warning is due. It steps down when its lease ends. */
+/**
+ * Generates the episode in which the leader is isolated for long enough to step down and log its leaderless
+ * warning.
+ */
 function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): EpisodeParts {
   const length = timing.leaderLeaseTimeout + timing.heartbeatInterval + warnAfter + 2 * SECOND;
   const fault = {
@@ -159,7 +169,10 @@ function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): E
   return { quiet: { actions: [{ at: 0, fault }], length } };
 }
 
-/** The nodes are split into three groups of about equal size until after their warnings are due. */
+/**
+ * Generates the episode in which the nodes are partitioned into three groups without a majority, for long
+ * enough to log their leaderless warnings.
+ */
 function loseQuorum({ size, timing, warnAfter }: EpisodeContext, stream: Stream): EpisodeParts {
   const names = Array.from({ length: size.voters + size.spares }, (_, index) => memberName(index));
   // Distribute the voters first, so that no group has a majority of them.

@@ -9,7 +9,10 @@ import type { ChaosSettings } from '../file/section-schemas.ts';
 export interface FaultContext {
   readonly streams: Streams;
   readonly timing: Timing;
-  /** The time unit of the chaos: see {@link electionScale}. */
+  /**
+   * The approximate duration of an election, in microseconds. The times of generated faults are multiples of
+   * it; see {@link electionScale}.
+   */
   readonly scale: Micros;
   /** The end of the chaos phase. No fault is injected at or after it. */
   readonly end: Micros;
@@ -18,12 +21,13 @@ export interface FaultContext {
   /** The nodes with blank disks, which are initially powered off. */
   readonly spares: readonly NodeRef[];
   /**
-   * The voters whose disks may be lost. They remain a minority even if all of {@link expendable} have left.
+   * The names of the voters whose disks a fault may destroy. They stay a minority of the voters even if all
+   * of {@link expendable} are removed.
    */
   readonly losable: readonly NodeRef[];
   /** Voters that the operator may remove or demote. */
   readonly expendable: readonly NodeRef[];
-  /** The spares that the operator may remove or demote for any reason. */
+  /** The names of the spares that the generated operator actions may remove or demote. */
   readonly dismissible: readonly NodeRef[];
   /** The number of times that the operator may remove or demote the leader. */
   readonly leadersExpendable: number;
@@ -72,8 +76,9 @@ export function anyLink(context: FaultContext, stream: Stream): { from: NodeRef;
 }
 
 /**
- * The limits for a fault budget: the fewest voters that can exist without an operator's action, whether
- * spares can be among them, and the most nodes that may be blank at once.
+ * The limits within which {@link chooseFaultBudget} selects the nodes that may lose their disks or be
+ * removed: the fewest voters that can exist without an operator's action, whether spares can be among them,
+ * and the most nodes that may be blank at once.
  */
 interface BudgetLimits {
   readonly fewest: number;

@@ -5,7 +5,10 @@ import type { ChaosKind } from '../file/scenario-keywords.ts';
 import { weightsOf, pickWeighted } from './random-values.ts';
 import type { ChaosSettings } from '../file/section-schemas.ts';
 
-/** The kinds that a swarm chooses from, with their weights. */
+/**
+ * The kinds of fault and operator action from which a swarm scenario's seeds choose, with their relative
+ * frequencies.
+ */
 export const SWARM_KINDS: Readonly<Partial<Record<ChaosKind, number>>> = {
   isolate: 4,
   partition: 4,

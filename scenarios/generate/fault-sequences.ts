@@ -45,9 +45,9 @@ function generateLeaderFault(context: FaultContext, stream: Stream): Fault {
 }
 
 /**
- * Arms a fault on every member, triggered after it has sent some appends, which only a leader does.
- * Successive leaders therefore fail with entries that all, some or none of the others have. If the run has
- * operator actions, some membership changes are requested meanwhile.
+ * Generates an ambush: every member gets a fault that is triggered once it has sent some appends, which only
+ * a leader does. Successive leaders therefore fail with entries that all, some or none of the others have. If
+ * the run has operator actions, some membership changes are requested meanwhile.
  */
 export function generateAmbush(
   context: FaultContext,
@@ -69,8 +69,8 @@ export function generateAmbush(
 }
 
 /**
- * Draws an armed fault for one member. It is often triggered before any node has received the first entry,
- * and otherwise among the responses or slightly later.
+ * Draws an isolation or a crash that is triggered when the member sends its nth append. The trigger is often
+ * the very first append, and otherwise one of the first few to each peer.
  */
 function generateArmedFault(context: FaultContext, node: NodeRef, peers: number, stream: Stream): Fault {
   const n = stream.chance(0.4) ? 1 : stream.int(1, Math.max(2, 4 * peers));
@@ -83,8 +83,8 @@ function generateArmedFault(context: FaultContext, node: NodeRef, peers: number,
 }
 
 /**
- * Draws a membership change for an ambush. If no disk can be lost, any voter may be demoted, because a
- * demotion is then always reversible.
+ * Draws a membership change to request while successive leaders fail (see {@link generateAmbush}). If no disk
+ * can be lost in this run, any voter may be demoted, because a demotion is then always reversible.
  */
 function generateChange(
   context: FaultContext,

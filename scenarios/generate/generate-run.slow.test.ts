@@ -36,7 +36,7 @@ describe('generating a run from a scenario', () => {
     expect(plans.size).toBe(MANY.length);
   });
 
-  it('can give the maximum number of operations', () => {
+  it('can generate a plan with the maximum number of client operations', () => {
     const scenario: Scenario = { name: 'x', summary: 'y', workload: { rate: [1000, 1000] } };
     const { requests } = generateRun(scenario, 1, { duration: 500 * SECOND }).plan;
     expect(requests.length).toBeGreaterThan(490_000);
@@ -107,7 +107,7 @@ describe('generating a run from a scenario', () => {
     expect({ ...generated, perNode: undefined }).toEqual({ ...alike, perNode: undefined });
   });
 
-  it('lists items as skipped if they name missing nodes or come too late', () => {
+  it('lists faults and requests as skipped if they name missing nodes or come after the end of the run', () => {
     const scenario: Scenario = {
       name: 'x',
       summary: 'y',
@@ -242,7 +242,7 @@ describe("the generator's random streams are independent", () => {
     }
   });
 
-  it('different conditions do not change the size of the cluster', () => {
+  it('different network conditions do not change the size of the cluster', () => {
     for (let seed = 0; seed < 20; seed++) {
       expect(generateRun({ ...chaos, network: { loss: [0.5, 0.5] } }, seed).voters).toBe(
         generateRun(chaos, seed).voters,

@@ -123,8 +123,9 @@ function generateStarts(
 }
 
 /**
- * Returns the default recovery: a minute, or twice the bound of *leader-returns* for these timeouts. Its
- * second half shows that clients are served again.
+ * Returns the default duration of the recovery phase, which follows the faults. It is a minute, or twice the
+ * time within which a leader must be elected with these timeouts if that is longer. Its second half shows
+ * that clients are served again.
  */
 function recoveryFor(timing: Timing): Micros {
   return Math.max(DEFAULTS.recovery, Math.ceil((leaderReturnsWithin(timing) * 2) / SECOND) * SECOND);
@@ -233,8 +234,9 @@ function generateClientSettings(
 }
 
 /**
- * Draws a swarm's attempt timeout. It is usually short, because clients that wait long for an isolated leader
- * give its successor little to commit.
+ * Draws the time for which a swarm scenario's clients wait for a response before they try another member. It
+ * is usually short, because clients that wait long for an isolated leader give its successor little to
+ * commit.
  */
 function swarmAttempt(stream: Stream, timing: Timing): Micros {
   return stream.chance(0.7)
@@ -309,7 +311,7 @@ function byTime<A extends { readonly at: Micros }>(items: readonly A[]): readonl
   return items.toSorted((a, b) => a.at - b.at);
 }
 
-/** Durations are drawn in a million steps between the ends of the range. */
+/** The number of steps between the ends of the range in which a run's duration is drawn. */
 const MILLION = 1_000_000;
 
 /**

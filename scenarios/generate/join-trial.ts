@@ -6,7 +6,10 @@ import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
 import { triggerOf } from './single-fault.ts';
 
-/** The time unit of a join trial, which is about the longest round trip of the documented profile. */
+/**
+ * The unit, in microseconds, in which the faults of an interrupted join are timed. It is about the longest
+ * round trip with the default network delays.
+ */
 const ROUND_TRIP: Micros = 400 * MILLISECOND;
 
 /**
@@ -113,8 +116,8 @@ function drawReceiver(context: FaultContext, node: NodeRef, stream: Stream): Nod
 }
 
 /**
- * Draws the fault of a join trial: a crash between two effects, a pause, or a cut between the leader and the
- * joining node.
+ * Draws the fault that interrupts a join: a crash between two effects of a step, a pause, or a cut link
+ * between the leader and the joining node.
  */
 function generateJoinFault(context: FaultContext, node: NodeRef, stream: Stream): Fault {
   const target = pickWeighted(stream, [

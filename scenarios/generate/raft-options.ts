@@ -8,23 +8,27 @@ import type { Timing } from './raft-timing.ts';
 import type { RaftSettings } from '../configuration/configuration-schema.ts';
 import { exactRange } from '../configuration/defaults.ts';
 
-/** The minimum replication rate to one peer in a swarm, in entries per second. */
+/**
+ * The minimum rate, in entries per second, at which randomly drawn Raft options must let a leader replicate
+ * to one peer.
+ */
 const SLOWEST_PER_SECOND = 25;
 
 /**
- * The minimum apply rate in a swarm, in entries per second. It is well above the clients' rate, so that a
- * node which replays its log catches up within the recovery.
+ * The minimum rate, in entries per second, at which randomly drawn Raft options must let a member apply
+ * entries. It is well above the clients' rate, so that a node which replays its log catches up within the
+ * recovery phase.
  */
 const SLOWEST_APPLYING = 100;
 
 /**
- * A lost message is resent only after a heartbeat timeout. Above this loss rate, batches of one entry would
- * be so slow that clients' retries pile up faster than they are committed.
+ * The message loss rate above which appends with a single entry are not drawn. A lost message is resent only
+ * after a heartbeat timeout, so clients' retries would pile up faster than they are committed.
  */
 const SOME_LOSS = 0.01;
 const BATCH_DESPITE_LOSS = 8;
 
-/** The options that a file states as ranges. */
+/** The names of the Raft options for which a scenario file can state a range of values. */
 type Ranged = Exclude<keyof RaftOptions & keyof RaftSettings, 'reads'>;
 
 /** Draws the settings of all members. `loss` is the share of messages that the network loses without a fault. */
@@ -67,7 +71,10 @@ export function generateRaftOptions(
   };
 }
 
-/** Draws a batch size. Batches of one expose bugs that larger batches hide. */
+/**
+ * Draws a limit on the entries in one batch: 1, 2 to 5, or 64. Batches of one expose bugs that larger batches
+ * hide.
+ */
 function swarmBatch(stream: Stream): number {
   const kind = pickWeighted(stream, [
     ['one', 4],
@@ -117,7 +124,10 @@ function swarmSessions(stream: Stream): number {
   return stream.chance(0.3) ? intIn(stream, [1, 4]) : DEFAULTS.raft.maxSessions;
 }
 
-/** Draws the apply delay. Half of the seeds apply immediately; the others lag, but always catch up. */
+/**
+ * Draws the delay between two batches of applied entries. It is 0 for half of the seeds, and otherwise short
+ * enough for members to catch up.
+ */
 function swarmApplyDelay(stream: Stream, batch: number): Micros {
   if (stream.chance(0.5)) return 0;
   const longest = Math.min(Math.floor((batch * SECOND) / SLOWEST_APPLYING), 400 * MILLISECOND);
@@ -125,8 +135,8 @@ function swarmApplyDelay(stream: Stream, batch: number): Micros {
 }
 
 /**
- * Draws the drift bound. Large bounds expose errors in the lease arithmetic that small ones keep within a
- * microsecond or two.
+ * Draws the maximum clock drift that Raft allows for, in parts per million. Large values expose errors in the
+ * lease arithmetic that small ones keep within a microsecond or two.
  */
 function swarmDriftBound(streams: Streams): number {
   return streams.stream('draw/drift-bound').weighted([

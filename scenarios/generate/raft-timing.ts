@@ -18,14 +18,17 @@ export interface Timing {
 }
 
 /**
- * Returns the approximate duration of a successful election, from the last contact with the leader. It is the
- * time unit of the chaos.
+ * Returns the approximate duration of a successful election, from the last contact with the old leader. The
+ * times of generated faults are multiples of it.
  */
 export function electionScale(timing: Timing): Micros {
   return 2 * timing.heartbeatTimeout + timing.electionTimeout;
 }
 
-/** Returns the bound of *leader-returns* for these timeouts. */
+/**
+ * Returns the time within which a connected majority must have a leader with these timeouts (the property
+ * leader-returns).
+ */
 export function leaderReturnsWithin({ heartbeatTimeout, electionTimeout, latency }: Timing): Micros {
   return 4 * heartbeatTimeout + 16 * electionTimeout + 20 * latency[1];
 }
@@ -102,8 +105,9 @@ function swarmClientLatency(stream: Stream, latency: Range): Range | undefined {
 }
 
 /**
- * Draws an election timeout. It is usually above ten one-way delays (below that, *leader-returns* only
- * reports liveness). Sometimes it is so short that elections collide, or even shorter than one delay.
+ * Draws a random election timeout. It is usually above ten one-way delays, below which the property
+ * leader-returns is not enforced. Sometimes it is so short that elections collide, or even shorter than one
+ * delay.
  */
 function swarmElectionTimeout(stream: Stream, longest: Micros): Micros {
   const minDelay = Math.max(longest, 12 * MILLISECOND);

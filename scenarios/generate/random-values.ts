@@ -1,7 +1,7 @@
 import type { Stream } from '../../sim/index.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 
-/** Shares are drawn in steps of a millionth. */
+/** The number of steps in which a fraction between 0 and 1 is drawn. */
 const MILLION = 1_000_000;
 
 /**

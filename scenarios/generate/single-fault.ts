@@ -22,7 +22,10 @@ export function generateFault(
   return faultsOf(context, kind, stream).map((fault) => ({ at, fault }));
 }
 
-/** Most kinds are drawn field by field. The others are aimed with knowledge of the cluster. */
+/**
+ * Draws the faults of one kind. Partitions and crashes have their own generators, and all other kinds are
+ * drawn field by field.
+ */
 function faultsOf(context: FaultContext, kind: PlainKind, stream: Stream): readonly Fault[] {
   if (kind === 'partition') return generatePartition(context, stream);
   if (kind === 'crash') return [generateCrash(context, stream)];

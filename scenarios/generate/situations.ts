@@ -36,8 +36,8 @@ const WRITES = { put: 4, cas: 2, get: 1 };
 const SITUATIONS = {
   none: {},
   /**
-   * Leaders fail while members are still applying old entries: logs are long, applying is slow, and followers
-   * restart.
+   * The situation in which leaders fail while members are still applying old entries: logs are long, applying
+   * is slow, and followers restart.
    */
   replay: {
     raft: {
@@ -48,14 +48,19 @@ const SITUATIONS = {
     workload: { rate: [15, 25], mix: WRITES },
     actions: generateFailuresDuringReplay,
   },
-  /** A member is replaced while a third one is away; the others are still a majority. */
+  /**
+   * The situation in which one member is replaced while another is unreachable, and the rest are still a
+   * majority.
+   */
   replacement: { cluster: { nodes: [4, 5] }, removes: true, actions: generateUnseenReplacement },
-  /** A snapshot follows every one to three entries while many clients write. */
+  /**
+   * The situation in which members take a snapshot after every one to three entries while many clients write.
+   */
   compaction: {
     raft: { snapshotThreshold: [1, 3], trailingLogs: [0, 2] },
     workload: { clients: [4, 8], rate: [20, 25], bursts: 0.4, mix: WRITES },
   },
-  /** Messages arrive twice and overtake each other while many clients write. */
+  /** The situation in which messages arrive twice and overtake each other while many clients write. */
   stragglers: {
     network: { latency: [0, 120 * MILLISECOND], duplicate: [0.1, 0.2], order: 'any' },
     workload: { clients: [4, 8], rate: [10, 25], mix: WRITES },
@@ -64,7 +69,10 @@ const SITUATIONS = {
 
 /** The situations for controllers only. Each defines its own cluster and chaos. */
 const CONTROLLER_SITUATIONS = {
-  /** Blank controllers compete to bootstrap the cluster, and are cut off or crash meanwhile. */
+  /**
+   * The situation in which blank controllers compete to bootstrap the cluster, and are cut off or crash
+   * meanwhile.
+   */
   bootstrap: {
     cluster: { nodes: [3, 5], spares: [0, 0], starts: [0, 5 * SECOND] },
     config: {
@@ -78,7 +86,10 @@ const CONTROLLER_SITUATIONS = {
       kinds: { isolate: 2, partition: 4, cut: 2, crash: 3, pause: 1 },
     },
   },
-  /** Nodes are joined, removed and joined again, and joins are interrupted at each step. */
+  /**
+   * The situation in which nodes are joined, removed and joined again, and joins are interrupted at each
+   * step.
+   */
   joins: {
     cluster: { nodes: [3, 5], spares: [2, 3] },
     config: {
@@ -91,7 +102,10 @@ const CONTROLLER_SITUATIONS = {
       kinds: { joinTrial: 12, remove: 4, isolate: 2, partition: 1, crash: 1, pause: 1, transfer: 1 },
     },
   },
-  /** Members stay away until they are evicted, while others join or are replaced, and catch up slowly or by a snapshot. */
+  /**
+   * The situation in which members stay away until they are evicted, while others join or are replaced, and
+   * catch up slowly or by a snapshot.
+   */
   turnover: {
     cluster: { nodes: [4, 5], spares: [1, 2] },
     config: { eviction: { after: [10 * SECOND, 15 * SECOND] } },
@@ -107,7 +121,9 @@ const CONTROLLER_SITUATIONS = {
     actions: (context, at, stream) =>
       stream.pick([generateUnseenReplacement, generateStalledPromotion])(context, at, stream),
   },
-  /** Each leader fails before it counts as stable. */
+  /**
+   * The situation in which each leader fails before it has led for long enough to end a leaderless period.
+   */
   flapping: {
     cluster: { nodes: [3, 3] },
     raft: {
@@ -126,7 +142,10 @@ const CONTROLLER_SITUATIONS = {
   },
 } as const satisfies Record<string, Situation>;
 
-/** Draws the situation of a seed. Only a swarm that is free to choose its kinds of fault has one. */
+/**
+ * Draws the seed's situation: a preset combination of settings and faults that independent draws would rarely
+ * produce. Only a swarm scenario that does not specify its kinds of fault gets one.
+ */
 export function generateSituation(
   { chaos, system, cluster }: Scenario,
   streams: Streams,
@@ -148,8 +167,9 @@ export function generateSituation(
 }
 
 /**
- * Returns the scenario with the situation's settings as defaults. A situation that keeps the swarm's chaos is
- * dense, so its duration is limited to the short end of the range.
+ * Returns the scenario with the settings of a situation (a preset combination of settings and faults) as its
+ * defaults. A situation that keeps the swarm's random faults has many events per second, so its duration is
+ * limited to the short end of the range.
  */
 export function inSituation(scenario: Scenario, situation: Situation): Scenario {
   if (situation === SITUATIONS.none) return scenario;

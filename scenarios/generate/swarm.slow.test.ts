@@ -25,9 +25,9 @@ const hasKind = (kind: string) => (generated: GeneratedRun) =>
 /** These are composed of the other kinds, or, like the join trial, exist only for controllers. */
 const SEQUENCES: readonly ChaosKind[] = ['figure8', 'ambush', 'burst', 'joinTrial'];
 
-describe('a swarm varies the conditions that can hide bugs', () => {
+describe('the runs that a swarm scenario generates', () => {
   it.each(CHAOS_KINDS.filter((kind) => kind in SWARM_KINDS && !SEQUENCES.includes(kind)))(
-    '%s occurs in a good share of the seeds, and is absent from a good share',
+    'include %s for many seeds, and omit it for many others',
     (kind) => {
       const occurs = share(hasKind(kind));
       expect(occurs).toBeGreaterThan(0.1);
@@ -68,13 +68,16 @@ describe('a swarm varies the conditions that can hide bugs', () => {
       0.15,
       0.7,
     ],
-  ])('%s', (_what, holds, least, most) => {
-    const found = share(holds);
-    expect(found).toBeGreaterThan(least);
-    expect(found).toBeLessThan(most);
-  });
+  ])(
+    'have %s for a share of the seeds that is neither too small nor too large',
+    (_what, holds, least, most) => {
+      const found = share(holds);
+      expect(found).toBeGreaterThan(least);
+      expect(found).toBeLessThan(most);
+    },
+  );
 
-  it('keeps clock drift within its bound, even with faults', () => {
+  it('keep clock drift within its bound, even with faults', () => {
     for (const generated of MANY) {
       expect(generated.profile.clocks.driftPpm).toBeLessThanOrEqual(generated.options.clockDriftPpm);
       for (const fault of faultsOf(generated)) {
@@ -84,7 +87,7 @@ describe('a swarm varies the conditions that can hide bugs', () => {
     }
   });
 
-  it('bootstraps with a majority of all nodes, so that there is only one cluster in any start order', () => {
+  it('bootstrap with a majority of all nodes, so that there is only one cluster in any start order', () => {
     const more = Array.from({ length: 1_200 }, (_, seed) => generateRun(chaos, MANY.length + seed));
     const founding = [...MANY, ...more].filter(({ controller }) => (controller?.bootstrapExpect ?? 0) > 0);
     expect(founding.length).toBeGreaterThan(15);
@@ -94,7 +97,7 @@ describe('a swarm varies the conditions that can hide bugs', () => {
     }
   });
 
-  it('aims about half of the faults that name a node at the leader, and in some seeds none', () => {
+  it('aim about half of the faults that name a node at the leader, and for some seeds none', () => {
     const aimed = MANY.map((generated) => {
       const crashes = faultsOf(generated).flatMap((fault) =>
         // An ambush arms every member, but hits only those that become leader.
@@ -109,7 +112,7 @@ describe('a swarm varies the conditions that can hide bugs', () => {
     expect(aimed.some((each) => each.leaders === 0)).toBe(true);
   });
 
-  it('has downtimes on both sides of an election', () => {
+  it('have downtimes both shorter and longer than an election', () => {
     const sides = MANY.flatMap((generated) => {
       const scale = 2 * generated.options.heartbeatTimeout + generated.options.electionTimeout;
       return faultsOf(generated).flatMap((fault) =>
@@ -121,7 +124,7 @@ describe('a swarm varies the conditions that can hide bugs', () => {
     expect(long).toBeLessThan(0.75);
   });
 
-  it('isolates learners as they are promoted, and has the leader crash before they are back', () => {
+  it('isolate learners as they are promoted, and crash the leader before they are back', () => {
     const unaware = ({ plan }: GeneratedRun): boolean =>
       plan.requests.some(({ at, body }) => {
         const action = body as { readonly kind: string; readonly node?: string };
@@ -189,11 +192,11 @@ describe('a swarm varies the conditions that can hide bugs', () => {
         network.latency[1] > 100_000 &&
         plan.requests.length > (8 * span.chaos) / 1e6,
     ],
-  ])('%s', (_what, least, holds) => {
+  ])('have %s for at least a minimum share of the seeds', (_what, least, holds) => {
     expect(share(holds)).toBeGreaterThan(least);
   });
 
-  it('arms crashes at saves, after saves, and after sends of every kind of message', () => {
+  it('trigger crashes at saves, after saves, and after sends of every kind of message', () => {
     const points = new Set<string>();
     for (const generated of MANY) {
       for (const fault of faultsOf(generated)) {

@@ -96,7 +96,7 @@ describe('the labels of messages', () => {
     [{ kind: 'outcome', status: 'done' }, 'done'],
     [{ kind: 'outcome', status: 'unknown', reason: 'TIMEOUT' }, 'unknown: TIMEOUT'],
     [{ kind: 'outcome', status: 'failed', reason: 'OVERLOADED' }, 'failed: OVERLOADED'],
-  ])('%j', (payload, text) => {
+  ])('describe %j in words', (payload, text) => {
     expect(words.payload(payload)).toBe(text);
   });
 
@@ -138,7 +138,7 @@ describe('the labels of notes', () => {
     [{ kind: 'snapshot-installed', index: 9, from: 1 }, 'installs the snapshot up to 9 of ctrl2'],
     [{ kind: 'transfer-started', term: 7, target: 1 }, 'transfers leadership of term 7 to ctrl2'],
     [{ kind: 'removed', index: 9 }, 'learns that it was removed from the configuration at 9'],
-  ])('%j', (note, text) => {
+  ])('describe the logged event %j in words', (note, text) => {
     expect(words.note(note)).toBe(text);
   });
 });

@@ -41,7 +41,7 @@ const mutants = readdirSync(fileURLToPath(FOLDER))
   }));
 
 describe('the known bugs', () => {
-  it('exist', () => {
+  it('are not an empty list', () => {
     expect(mutants.length).toBeGreaterThan(120);
   });
 
@@ -73,7 +73,7 @@ describe('the known bugs', () => {
   });
 });
 
-describe('the families', () => {
+describe('the groups of properties that known bugs name', () => {
   it.each(Object.entries(FAMILIES))('%s names only existing properties, each once', (_family, ids) => {
     expect(ids.length).toBeGreaterThan(0);
     expect(ids.filter((id) => !PROPERTY_IDS.includes(id))).toEqual([]);

@@ -51,7 +51,7 @@ faults:
     expect(shown.at(-1)).toMatchObject({ node: 'ctrl1', ending: 'removed' });
   });
 
-  it('end when a leader is first known, and not when it counts as stable', () => {
+  it('end at the first contact with a leader, and not when that leader has stayed for long enough', () => {
     const { shown } = episodesOf(quorumLost(''));
     const founding = shown.at(-1);
     // There is no leader before the first election.

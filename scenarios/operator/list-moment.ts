@@ -8,11 +8,14 @@ import type { ListTruth } from './list-truth.ts';
 /** The states of all running controllers at one time. It is cheap to take, because states are immutable. */
 export interface ListSnapshot {
   readonly at: number;
-  /** The number of entries in all lists that differ from the true status. */
+  /** The number of rows, over all controllers' lists, whose online status differs from the true one. */
   readonly wrong: number;
   /** The number of controllers whose list is not empty. */
   readonly observers: number;
-  /** The number of entries whose true status is known, so that they can be checked. */
+  /**
+   * The number of rows, over all controllers' lists, whose true online status is known, so that they can be
+   * checked.
+   */
   readonly checkable: number;
   readonly states: readonly (ControllerState | undefined)[];
   readonly connections: ConnectionTimes;
@@ -71,7 +74,10 @@ export function listMoment(snapshot: ListSnapshot, title: string, view: View): L
   return { at: snapshot.at, title, wrong, unjudged: countEntries('unjudged', observed), lists: observed };
 }
 
-/** Counts the entries with the given verdict, over all observers. */
+/**
+ * Counts the rows with the given verdict (correct, wrong or unknown) in the controller lists of all
+ * observers.
+ */
 function countEntries(verdict: EntryVerdict, lists: readonly ObservedList[]): number {
   const countIn = (rows: readonly ListedRow[]): number =>
     rows.filter((row) => row.verdict === verdict).length;

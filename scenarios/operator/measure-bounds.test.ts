@@ -14,12 +14,12 @@ function boundOf(of: GeneratedRun, results: Parameters<typeof measureBounds>[1])
 }
 
 describe('the bound on status convergence in the report (S1.6)', () => {
-  it('is 3 s if its property was checked', () => {
+  it('is reported as 3 s if the convergence property was checked', () => {
     expect(boundOf(generated, held)).toEqual({ measure: 'statusConvergenceMs', bound: 3000 });
     expect(boundOf(generated, [])).toEqual({ measure: 'statusConvergenceMs', bound: null });
   });
 
-  it('is absent with other settings than the articles’, and the report says why', () => {
+  it('is omitted if the heartbeat settings are not the documented ones, and the report says why', () => {
     const { controller } = generated;
     if (controller === undefined) throw new Error('the scenario has no controllers');
     const heartbeat = { ...controller.heartbeat, baseTimeout: 10_000_000 };

@@ -18,7 +18,7 @@ const lines = operatorReport(sampleOperator, sampleMeasures, layout);
 const text = (told: readonly string[]): string => `${told.join('\n')}\n`;
 
 describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
-  it('shows lists, warnings, episodes, audit, events, and measures against their bounds', async () => {
+  it('shows the controller lists, warnings, leaderless periods, status changes, events, and measures with their bounds', async () => {
     await expect(text(lines)).toMatchFileSnapshot('golden/operator.txt');
   });
 
@@ -28,7 +28,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(lines).toContain(`    ${sampleOperator.warnings.shown[0]?.line ?? ''}`);
   });
 
-  it('marks each measure as held, missed or reported only, and omits those that were not measured', () => {
+  it('marks each measure as within its bound, beyond it, or without a bound, and omits those that were not measured', () => {
     const verdictOf = (told: readonly string[], measure: string): string | undefined =>
       told
         .find((line) => line.startsWith(`  ${measure}`))
@@ -46,7 +46,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(verdictOf(late, 'status convergence')).toBe('MISSED');
   });
 
-  it('says that every entry is correct only if each was checked, and says when there are no lists', () => {
+  it('says that all listed statuses are correct only if each was checked, and says so if there are no lists', () => {
     const sample = sampleOperator.moments[0];
     const titleOf = (moment: Partial<ListMoment>): string | undefined =>
       operatorReport({ ...sampleOperator, moments: [{ ...sample, ...moment } as ListMoment] }, {}, layout)
@@ -59,7 +59,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(titleOf({ lists: [] })).toBe('no running controller lists any other');
   });
 
-  it('says so if there was nothing to see', () => {
+  it('says so if the run had nothing to show to an operator', () => {
     const none = { shown: [], total: 0 };
     const view = {
       moments: [],
@@ -75,7 +75,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     );
   });
 
-  it('appears in the text reports of watched runs, passed or not, but not in JSON', () => {
+  it('appears in the text report of a single observed run, whether it passed or not, but not in JSON', () => {
     const heading = 'What an operator would have seen';
     expect(runReport(passedReport, plainPaint)).not.toContain(heading);
     expect(runReport({ ...passedReport, operator }, plainPaint)).toContain(heading);

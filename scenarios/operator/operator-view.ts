@@ -6,9 +6,9 @@ export interface OperatorView {
   readonly moments: readonly ListMoment[];
   /** The warnings in the logs, in the order of time. */
   readonly warnings: Excerpt<LoggedLine>;
-  /** The changes of the agreed records, in the order of time. */
+  /** The changes of the controllers' replicated online statuses, in the order of time. */
   readonly audit: Excerpt<AuditedChange>;
-  /** The number of changes of the agreed records, by cause. */
+  /** The number of changes of the controllers' replicated online statuses, by cause. */
   readonly causes: Readonly<Record<string, number>>;
   /** The number of cluster events that all controllers reported, by type. */
   readonly events: Readonly<Record<string, number>>;
@@ -29,9 +29,12 @@ export interface ListMoment {
   readonly at: Micros;
   /** The reason why this time was selected, such as `before the first fault`. */
   readonly title: string;
-  /** The number of entries in all lists that differ from the true status. */
+  /** The number of rows, over all controllers' lists, whose online status differs from the true one. */
   readonly wrong: number;
-  /** The number of entries whose true status is unknown: see {@link EntryVerdict}. */
+  /**
+   * The number of rows, over all controllers' lists, whose true online status is unknown: see
+   * {@link EntryVerdict}.
+   */
   readonly unjudged: number;
   /** The distinct lists, the one with the most observers first. */
   readonly lists: readonly ObservedList[];
@@ -72,7 +75,10 @@ export interface LoggedLine {
   readonly line: string;
 }
 
-/** An audit record, with the time at which the first controller applied it. */
+/**
+ * The audit record of a change of a controller's replicated online status, with the time at which the first
+ * controller applied it.
+ */
 export interface AuditedChange {
   readonly at: Micros;
   readonly number: number;
@@ -80,7 +86,10 @@ export interface AuditedChange {
   readonly before: string;
   readonly after: string;
   readonly cause: string;
-  /** The age of the evidence in microseconds, or -1 if there was none. */
+  /**
+   * The age, in microseconds, of the leader's newest proof that the controller was alive, or -1 if it had
+   * none.
+   */
   readonly evidenceAge: Micros;
 }
 

@@ -44,7 +44,7 @@ describe('the operators’ view of a run', () => {
     expect(unwatched.result()).toEqual(result);
   });
 
-  it('samples the lists before the fault, at their worst, after they have converged, and at the end', () => {
+  it('samples the controller lists before the first fault, when they are most wrong, after they have converged, and at the end', () => {
     expect(view.moments.map(({ title }) => title)).toEqual([
       'before the first fault',
       'at its worst, after: isolate ctrl3 for 20 s',
@@ -92,7 +92,7 @@ describe('the operators’ view of a run', () => {
     }
   });
 
-  it('calls no entry correct whose true status is unknown, and waits for the first list', () => {
+  it('does not count a listed status as correct if the true one is unknown, and waits for the first non-empty list', () => {
     const slow = { kind: 'diskSlow', node: 'ctrl3', latency: [SECOND, 2 * SECOND] } as const;
     const isolated = { at: 40 * SECOND, fault: { ...isolation, node: 'ctrl2' } };
     const both = [{ at: 30 * SECOND, fault: slow }, isolated];
@@ -121,7 +121,7 @@ describe('the operators’ view of a run', () => {
     expect(onlineOf(1)).toEqual([false, false, true]);
   });
 
-  it('records each audit record once, and counts those that are not shown (S1.4)', () => {
+  it('records each status change once, and counts those that are not shown (S1.4)', () => {
     const { shown, total } = view.audit;
     expect(new Set(shown.map(({ number }) => number)).size).toBe(shown.length);
     expect(total).toBeGreaterThanOrEqual(shown.length);
@@ -130,7 +130,7 @@ describe('the operators’ view of a run', () => {
     expect(view.events['members.changed']).toBeGreaterThan(0);
   });
 
-  it('shows that the bounds held, where they were checked', () => {
+  it('shows that the measures were within their bounds if their properties were checked', () => {
     const bound = (name: string): number | null | undefined =>
       view.bounds.find(({ measure }) => measure === name)?.bound;
     expect(bound('statusConvergenceMs')).toBe(3_000);

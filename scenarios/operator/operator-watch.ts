@@ -46,7 +46,10 @@ class OperatorWatch implements ClusterMonitor {
    * only after it has taken effect.
    */
   private readonly states: (ControllerState | undefined)[] = [];
-  /** The snapshot from just before the last node went down, until the first fault is reported. */
+  /**
+   * The controllers' states from just before the last node went down. It is kept until the first fault is
+   * reported, because a fault is reported only after it has taken effect.
+   */
   private beforeStop: ListSnapshot | null = null;
 
   constructor(context: ClusterContext, view: View, report: Pick<Reporter, 'wakeAt'>) {
@@ -144,7 +147,10 @@ class OperatorWatch implements ClusterMonitor {
     this.audit.push({ at: now, number, node: this.view.name(node), before, after, cause, evidenceAge });
   }
 
-  /** Selects the audit records to show: those around the sampled lists, and the newest. */
+  /**
+   * Selects the status changes that the report shows: the first ones from the second sampled list onwards,
+   * and the newest ones.
+   */
   private selectAudit(): AuditedChange[] {
     const half = MAX_SHOWN.audit / 2;
     const from = this.taken[1]?.snapshot.at ?? Infinity;
@@ -204,10 +210,7 @@ export function operatorWatch(generated: GeneratedRun): OperatorWatchHandle {
   };
 }
 
-/**
- * The bound of requirement S1.6, and the maximum delay of a leaderless warning after its threshold, in
- * milliseconds.
- */
+/** The time within which controller lists must show the true status (requirement S1.6), in milliseconds. */
 const CONVERGENCE_BOUND_MS = 3_000;
 const WARNING_DELAY_BOUND_MS = 1_000;
 

@@ -23,12 +23,16 @@ export type ClientOperation =
   | { readonly kind: 'operation'; readonly op: 'change'; readonly change: MembershipChange }
   | { readonly kind: 'operation'; readonly op: 'transfer'; readonly target: NodeIndex | null }
   /**
-   * An operator command for controllers, which replaces `change` and `transfer`. Any controller forwards it
-   * to the leader, and responds within a timeout.
+   * An operator's command for controllers, such as a join or a removal. It is used instead of `change` and
+   * `transfer`, which are for plain Raft members. Any controller forwards it to the leader, and responds
+   * within a timeout.
    */
   | { readonly kind: 'operation'; readonly op: 'verb'; readonly verb: OperatorCommand };
 
-/** An operator command for controllers: a join or another membership operation, without its tag. */
+/**
+ * An operator's command for controllers: a join or another membership operation, without the request number
+ * (tag) that the client adds.
+ */
 export type OperatorCommand = Omit<JoinRequest, 'tag'> | Omit<OperateRequest, 'tag'>;
 
 /** The error code with which a controller refuses an operator command. */
@@ -78,7 +82,10 @@ export interface ClientState {
   readonly session: number;
   /** The sequence number of the last command in the session. */
   readonly sequence: number;
-  /** The tag of the current request, which every response echoes. */
+  /**
+   * The number (tag) that identifies the client's current request. Every response echoes it, so that late
+   * responses to earlier requests can be ignored.
+   */
   readonly tag: number;
   /** The number of times that the current command was sent. It is 0 while the session is being opened. */
   readonly sends: number;

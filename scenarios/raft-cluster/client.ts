@@ -11,7 +11,7 @@ import type {
 import { asClient, asRaftResponse } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
-/** The indexes of the client's timers in {@link clientProcess}. */
+/** The index of the client's timer for the response to one attempt; see {@link clientProcess}. */
 const ATTEMPT = 0;
 const BACKOFF = 1;
 

@@ -260,10 +260,7 @@ function mixValue(digest: number, value: unknown): number {
   }
 }
 
-/**
- * The approximate encoded sizes: of a payload's header, of an entry or a session, and of a key with its
- * value.
- */
+/** The approximate encoded size of the header of a message, request or response, in bytes. */
 const ENVELOPE_BYTES = 64;
 const ENTRY_BYTES = 40;
 const VALUE_BYTES = 12;

@@ -39,7 +39,7 @@ describe('a controller that the plan joins as a learner (S0.3)', () => {
     expect(learnersOf(scenarioOf('{ nodes: 3, spares: 1 }', faults))).toEqual([3]);
   });
 
-  it('does so when it comes back with a blank disk', () => {
+  it('joins as a learner when a former member comes back with a blank disk', () => {
     const faults = [
       '{ at: 10s, remove: ctrl2 }',
       '{ at: 12s, diskWipe: { node: ctrl2, for: 1s } }',
@@ -63,7 +63,7 @@ describe('a controller that the plan joins as a learner (S0.3)', () => {
     expect(learnersOf(scenarioOf('{ nodes: 3, spares: 1 }', faults))).toEqual([]);
   });
 
-  it('is one of four in stress-11', () => {
+  it('is configured as a learner for each of the four such nodes in the scenario stress-11', () => {
     expect(learnersOf(openScenario('stress-11'), 7_700_001)).toEqual([7, 8, 9, 10]);
   });
 });

@@ -1,4 +1,7 @@
-/** The main property of each headline, with the timers and kinds of message that only its subsystem uses. */
+/**
+ * For each of the four main properties, a pattern that matches the names of the timers and kinds of message
+ * that only its mechanism uses.
+ */
 const SERVED_BY: readonly (readonly [property: string, subjects: RegExp])[] = [
   ['one-leader-per-term', /^(election|transfer|vote|vote-response|timeout-now)$/],
   ['converges-in-3s', /^(beat|expiry|repair|sync-request|sync-response)$/],
@@ -6,7 +9,10 @@ const SERVED_BY: readonly (readonly [property: string, subjects: RegExp])[] = [
   ['join-rejects-initialised', /^join/],
 ];
 
-/** Returns the documented property that depends on a timer or a kind of message, if there is exactly one. */
+/**
+ * Returns the id of the main property (such as one-leader-per-term) whose mechanism uses this timer or kind
+ * of message, or undefined if it serves none of the four in particular.
+ */
 export function propertyServedBy(subject: string): string | undefined {
   return SERVED_BY.find(([, subjects]) => subjects.test(subject))?.[0];
 }

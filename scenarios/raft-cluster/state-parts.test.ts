@@ -34,7 +34,7 @@ function stepsOf(): readonly (readonly [State, State])[] {
   return steps;
 }
 
-describe('the parts of a state', () => {
+describe("the parts of a node's state that monitors can subscribe to", () => {
   const steps = stepsOf();
   const changedIn = (part: string, [before, after]: readonly [State, State]): boolean =>
     (stateParts.changed(before, after) & (1 << stateParts.names.indexOf(part))) !== 0;
@@ -81,7 +81,7 @@ describe('the parts of a state', () => {
     );
   });
 
-  it('of a client are the single part raft', () => {
+  it('consist of the single part raft for a client', () => {
     const clients = steps.filter(([before]) => asController(before) === undefined);
     expect(clients.length).toBeGreaterThan(10);
     for (const [before, after] of clients) {

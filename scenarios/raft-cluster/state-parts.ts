@@ -7,8 +7,8 @@ type Raft = ControllerState['raft'];
 type Progress = Extract<Raft['role'], { kind: 'leader' }>['progress'];
 
 /**
- * The bits of a controller's state parts. Plain members have only those of Raft, and non-members only the
- * first.
+ * The bit of the state part `raft` in a mask of changed parts (see {@link stateParts}). Every kind of node
+ * has this part, even one that is not a member.
  */
 const RAFT = 1 << 0;
 const STATUS = 1 << 1;

@@ -25,7 +25,7 @@ function world(committed: boolean): FakeWorld {
   return view;
 }
 
-describe('@removed', () => {
+describe('the role symbol @removed', () => {
   it('matches a member whose removal is committed, whether or not it is running or knows it', () => {
     expect(system.resolve('@removed', world(true))).toEqual([2]);
     const down = world(true);

@@ -3,7 +3,7 @@ import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
 import type { Variation } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 
-/** The settings that are durations. */
+/** The names of the Raft options that are durations. */
 const TIMES: ReadonlySet<string> = new Set<keyof RaftOptions>([
   'heartbeatInterval',
   'heartbeatTimeout',

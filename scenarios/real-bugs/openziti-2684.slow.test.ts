@@ -3,7 +3,7 @@ import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2684: the leadership-gained event is reported twice', () => {
   it.each([1, 2, 3])(
-    'each leader reports it once per term, despite transfers, crashes and isolation (seed %i)',
+    'each leader reports that it gained leadership once per term, despite transfers, crashes and isolation (seed %i)',
     (seed) => {
       const run = reproduce(
         {

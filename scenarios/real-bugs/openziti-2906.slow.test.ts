@@ -3,7 +3,7 @@ import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #2906: a controller that was removed stays listed', () => {
   it.each([1, 2, 3, 4, 5])(
-    'the leader changes in the middle of the removal, and the lists agree (seed %i)',
+    'all member lists agree after the leader has changed in the middle of a removal (seed %i)',
     (seed) => {
       const run = reproduce(
         {

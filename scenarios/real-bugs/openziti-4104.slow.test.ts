@@ -3,7 +3,7 @@ import { reproduce } from './testing/reproduce.ts';
 
 describe('OpenZiti #4104: a controller bootstraps a cluster while connected to another (split brain)', () => {
   it.each([1, 2, 3, 4, 5])(
-    'init is refused by members, by newcomers, and after restarts (seed %i)',
+    'cluster init is refused by members, by joining nodes, and after restarts (seed %i)',
     (seed) => {
       const run = reproduce(
         {

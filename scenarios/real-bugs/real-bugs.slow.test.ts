@@ -19,7 +19,7 @@ const breaks = rows.flatMap(({ properties, bugs, file }) =>
 );
 
 describe('docs/real-bugs.md', () => {
-  it('has a row for each case, and a case for each row', () => {
+  it('has a table row for each test file that reproduces a real bug, and a test file for each row', () => {
     const cases = readdirSync(folder).filter(
       (name) => name.endsWith('.test.ts') && name !== 'real-bugs.slow.test.ts',
     );

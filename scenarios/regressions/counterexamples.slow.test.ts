@@ -9,15 +9,18 @@ const commands = [
   ...page.matchAll(/^npm run sim -- --scenario \.\/(\S+) --mutant (\S+) --seed (\d+)$/gm),
 ].map(([, file = '', mutant = '', seed = '']) => ({ file, mutant, seed: Number(seed) }));
 
-it('the manual has two counterexamples', () => {
+it('the manual contains two scenario files that are counterexamples', () => {
   expect(commands).toHaveLength(2);
 });
 
-it.each(commands)('$file of the manual still loses a committed entry', async ({ file, mutant, seed }) => {
-  const [, text = ''] = page.split(`<!-- file: ${file} -->`)[1]?.split(/```(?:yaml)?\n/) ?? [];
-  const { play: playWithBug } = (await withBug(mutant, {
-    contents: `export { play } from './testing/run-scenario-text.ts';`,
-    resolveDir: fileURLToPath(new URL('.', import.meta.url)),
-  })) as { readonly play: typeof runScenarioText };
-  expect(playWithBug(file, text, seed).violation?.property).toBe('leader-completeness');
-});
+it.each(commands)(
+  "the manual's counterexample $file still loses a committed entry with its known bug in the code",
+  async ({ file, mutant, seed }) => {
+    const [, text = ''] = page.split(`<!-- file: ${file} -->`)[1]?.split(/```(?:yaml)?\n/) ?? [];
+    const { play: playWithBug } = (await withBug(mutant, {
+      contents: `export { play } from './testing/run-scenario-text.ts';`,
+      resolveDir: fileURLToPath(new URL('.', import.meta.url)),
+    })) as { readonly play: typeof runScenarioText };
+    expect(playWithBug(file, text, seed).violation?.property).toBe('leader-completeness');
+  },
+);

@@ -11,7 +11,7 @@ const files = readdirSync(FOLDER)
   .map((name) => name.slice(0, -'.yaml'.length));
 const regressions = tableOf(readFileSync(new URL('README.md', FOLDER), 'utf8'));
 
-describe('the regressions', () => {
+describe('the regression scenarios', () => {
   it('are at least eight, and each has a file in the folder and a row in README.md', () => {
     expect(files.length).toBeGreaterThanOrEqual(8);
     expect(regressions.map(({ name }) => name)).toEqual(files.sort());

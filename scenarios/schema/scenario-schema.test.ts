@@ -26,7 +26,7 @@ describe('the JSON schema of scenario files', () => {
     );
   });
 
-  it.each(SCENARIO_NAMES)('accepts %s', (name) => {
+  it.each(SCENARIO_NAMES)('accepts the built-in scenario %s', (name) => {
     const text = scenarioText(name);
     validate(parse(text));
     expect(validate.errors).toBeNull();

@@ -86,7 +86,7 @@ function isSame(one: Entry<CommandLog>, other: Entry<CommandLog>): boolean {
   return one.kind !== 'command' || other.kind !== 'command' || one.command === other.command;
 }
 
-/** Whether a member has the entry that another one has at an index, or a snapshot that includes it. */
+/** Returns whether the first member has the second member's entry at `index`, in its log or in a snapshot. */
 function has({ state }: RunningMember, { state: { durable } }: RunningMember, index: number): boolean {
   const { log } = state.durable;
   if (index > lastIndex(state)) return false;
@@ -181,8 +181,8 @@ interface MemberHistory {
 }
 
 /**
- * The invariants that need history. They add few states beyond those that the members' own states
- * distinguish.
+ * The invariants that compare a member with its own past, such as that its term never decreases. Remembering
+ * that past adds few states to the search.
  */
 export const HISTORY_INVARIANTS: readonly Family[] = [
   always<Member, readonly MemberHistory[]>('no member takes back its term, its vote or a commit', {

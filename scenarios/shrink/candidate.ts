@@ -4,8 +4,9 @@ import { exactRange } from '../configuration/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 
 /**
- * A candidate of the shrinker: a frozen scenario, and a seed for the remaining randomness (delays, timeouts,
- * discovery responses and HTTP visits).
+ * A run that the shrinker tries. It consists of a frozen scenario, which lists every setting, fault and
+ * request explicitly, and a seed for the remaining randomness (delays, timeouts, discovery responses and HTTP
+ * requests).
  */
 export interface Candidate {
   readonly scenario: Scenario;
@@ -34,8 +35,9 @@ export function tryScenarios(of: (from: FailingRun) => Iterable<Scenario>): RunP
 }
 
 /**
- * Returns a function that proposes a candidate with other small seeds. It proposes at least 2 and at most
- * `max`, and only as many as fit into a budget of `memberSeconds`.
+ * Returns a function that proposes the same scenario with other small seeds. It proposes at least 2 and at
+ * most `max` seeds, and only as many as fit into the budget `memberSeconds`, in members times virtual
+ * seconds.
  */
 export function otherSeeds(
   max: number,
@@ -50,8 +52,8 @@ export function otherSeeds(
 }
 
 /**
- * Returns the cost of running a frozen scenario in member-seconds: its members times its virtual time, and at
- * least 1.
+ * Returns the cost of running a scenario in member-seconds: its number of members times its virtual duration
+ * in seconds, and at least 1.
  */
 export function costOf({ cluster, duration, recovery = 0 }: Scenario): number {
   const members = (cluster?.nodes?.[0] ?? 1) + (cluster?.spares?.[0] ?? 0);
@@ -59,8 +61,9 @@ export function costOf({ cluster, duration, recovery = 0 }: Scenario): number {
 }
 
 /**
- * Wraps a seed proposer so that its runs are a quarter longer. A run is truncated at its failure, which comes
- * later with half of all seeds. Use it only for passes that do not remove time.
+ * Wraps a function that proposes other seeds, so that the proposed runs are a quarter longer. A failing run
+ * has been truncated at its failure, and half of all other seeds fail later than that. Use it only for
+ * shrinking passes that do not remove time.
  */
 export function withExtraTime(
   draws: (candidate: Candidate) => Iterable<Candidate>,

@@ -27,12 +27,14 @@ export const fewerNodes: RunPass = tryScenarios(function* ({ candidate: { scenar
   }
 });
 
-/** Returns the number of initial voters of a frozen scenario. */
+/**
+ * Returns the number of initial voters of a frozen scenario, which states every generated setting explicitly.
+ */
 export function votersOf({ cluster }: Scenario): number {
   return cluster?.nodes?.[0] ?? 1;
 }
 
-/** Returns the number of spares of a frozen scenario. */
+/** Returns the number of spares of a frozen scenario, which states every generated setting explicitly. */
 export function sparesOf({ cluster }: Scenario): number {
   return cluster?.spares?.[0] ?? 0;
 }

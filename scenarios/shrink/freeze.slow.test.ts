@@ -7,7 +7,7 @@ import { freezeScenario } from './freeze.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 
-describe('a frozen scenario', () => {
+describe('a frozen scenario, which lists everything that a seed has generated,', () => {
   it.each([
     'chaos',
     'swarm',
@@ -20,7 +20,7 @@ describe('a frozen scenario', () => {
     'slow-network',
     'preferred-leader',
     'crash-restart',
-  ])('gives the same run with that seed (%s)', (name) => {
+  ])('gives the same run as the scenario %s with that seed', (name) => {
     const scenario = openScenario(name);
     for (const seed of SEEDS) {
       const generated = generateRun(scenario, seed);

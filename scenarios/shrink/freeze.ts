@@ -71,7 +71,10 @@ export function freezeScenario(scenario: Scenario, generated: GeneratedRun, prop
   });
 }
 
-/** Returns a frozen scenario with the seed, the plan and the span of another run. */
+/**
+ * Returns a frozen scenario (see {@link freezeScenario}) in which the seed, the faults, the requests and the
+ * duration are those of another run.
+ */
 export function withPlanOf({ scenario }: Candidate, generated: GeneratedRun): Candidate {
   const { seed, span } = generated;
   const plan = { faults: frozenActions(scenario, generated), requests: frozenRequests(generated) };

@@ -81,7 +81,7 @@ describe('the members that remain after shrinking', () => {
 });
 
 describe('the clients that remain after shrinking', () => {
-  it('are renumbered, and the operator takes over the requests of dropped clients', () => {
+  it('are renumbered, and the operator sends the membership requests of the clients that were dropped', () => {
     const keepsSecond = ({ requests = [] }: Scenario): boolean =>
       requests.some(({ operation }) => operation.op === 'get' && operation.key === 1);
     const second = driven(lessWork, keepsSecond).best;
@@ -112,14 +112,14 @@ describe('shrinking time', () => {
     expect(faults).toHaveLength(2);
   });
 
-  it('tries the last actions alone first', () => {
+  it('first tries a run with only the last faults and operator actions', () => {
     const [first] = driven(lastActions, () => false).tried;
     expect(first?.faults?.map(({ at }) => at)).toEqual([10 * SECOND]);
     expect(first?.faults?.[0]).toHaveProperty('operator');
   });
 });
 
-describe('simpler settings', () => {
+describe("the shrinker's simpler settings", () => {
   it('are tried one by one, and as whole sections', () => {
     const { best } = driven(simplerSettings, () => true);
     expect(best.cluster).toEqual({ nodes: [3, 3], spares: [1, 1] });
@@ -130,8 +130,8 @@ describe('simpler settings', () => {
   });
 });
 
-describe('a pass over scenarios', () => {
-  it('continues at the same position of the list, and restarts until a whole list yields nothing', () => {
+describe('a shrinking pass that tries a list of smaller scenarios', () => {
+  it('continues at the same list position after a success, and starts over until no scenario in the list fails', () => {
     const lengths: number[] = [];
     const shorter = tryScenarios(function* ({ candidate: { scenario } }) {
       const { recovery = 0 } = scenario;
@@ -145,8 +145,8 @@ describe('a pass over scenarios', () => {
   });
 });
 
-describe('the same failure', () => {
-  it('has the same property, kind of node and message', () => {
+describe('a violation that the shrinker accepts as the same failure', () => {
+  it('has the same property, the same kind of node, and the same message apart from names and numbers', () => {
     const alike = { ...violation, node: 'ctrl1', message: 'ctrl1 and ctrl2 differ at 8.' };
     expect(sameFailure(violation, alike)).toBe(true);
     expect(sameFailure(violation, { ...violation, property: 'vote-sound' })).toBe(false);

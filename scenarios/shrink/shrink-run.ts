@@ -40,13 +40,19 @@ const farFewerActions = farFewerItems<Candidate, Violation, ScenarioAction>(acti
 
 const thenTruncate = (pass: RunPass): RunPass => inTurn(pass, truncateAtFailure);
 
-/** Seed proposers: a few seeds while runs are long, and many once they are cheap. */
+/** Proposes two other seeds for a shrunk scenario. It is used while runs are still long, and so expensive. */
 const fewSeeds = otherSeeds(2, Infinity);
 const manySeeds = otherSeeds(24, 600);
-/** The last actions of a long run may fail only with a rare seed. */
+/**
+ * Proposes up to 60 other seeds for a shrunk scenario, because the last actions of a long run may fail on
+ * their own only with a rare seed.
+ */
 const mostSeeds = otherSeeds(60, 1500);
 
-/** The passes that remove large parts, one at a time. Each makes all later runs faster. */
+/**
+ * The shrinking passes that remove large parts of a run, such as the whole workload, one at a time. Each
+ * success makes all later runs faster.
+ */
 const largeCuts: RunPass = inTurn(
   thenTruncate(redrawn(noWork, withExtraTime(fewSeeds))),
   thenTruncate(redrawn(lastActions, mostSeeds)),
@@ -73,13 +79,16 @@ const smallCuts: RunPass = repeated(
   ),
 );
 
-/** Budgets for small runs, in member-seconds. Controllers take one or two seconds of CPU time for 10,000. */
+/**
+ * The budget for a brief attempt to reproduce the failure with very small runs, in members times virtual
+ * seconds. With controllers, 10,000 take one or two seconds of CPU time.
+ */
 const QUICK_TRY = 10_000;
 const LONG_TRY = 80_000;
 
 /**
- * The complete strategy: first all large cuts at once, then one cut at a time, and finally the cosmetic
- * passes.
+ * The complete shrinking strategy. It first tries very small runs, then removes one part at a time, and
+ * finally rounds the values to make the result easier to read.
  */
 const allPasses: RunPass = function* (from) {
   const original = yield* inTurn(truncateAtFailure, thenTruncate(noWork))(from);

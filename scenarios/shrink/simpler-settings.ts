@@ -84,7 +84,7 @@ function isConstant(range: Range | undefined): boolean {
   return range !== undefined && range[0] === range[1];
 }
 
-/** The settings that are durations. */
+/** The names of the settings that are durations, which the shrinker tries to round. */
 const TIMES: readonly SettingPath[] = [
   ...DELAYS,
   ['cluster', 'config', 'raft', 'electionTimeout'],

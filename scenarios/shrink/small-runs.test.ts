@@ -54,7 +54,7 @@ function search(fails: (candidate: Candidate) => boolean): { best: Scenario; tri
   return { best: shrinker.best.candidate.scenario, tried };
 }
 
-describe('small runs', () => {
+describe('the very small runs that the shrinker draws from a failing run', () => {
   const { best, tried } = search(() => false);
 
   it('have at most two faults and four voters, and skip nothing in their plan', () => {
@@ -66,7 +66,7 @@ describe('small runs', () => {
     }
   });
 
-  it('stop at their budget, and are deterministic', () => {
+  it('are drawn deterministically, and only until their budget is used up', () => {
     expect(best).toBe(long);
     expect(tried.length).toBeGreaterThan(100);
     const costs = tried.slice(0, -1).map(({ scenario }) => costOf(scenario));
@@ -74,7 +74,7 @@ describe('small runs', () => {
     expect(search(() => false).tried).toEqual(tried);
   });
 
-  it('find an early fault that has to hit the leader, with one seed in three', () => {
+  it('reproduce a failure that needs an early fault on the leader, which only one seed in three provides', () => {
     const { best: found } = search(({ scenario, seed }) => {
       const pauses = faultsOf(scenario).some(
         ({ fault }) => fault.kind === 'pause' && fault.node === '@leader',

@@ -18,16 +18,20 @@ const MAX_SEED = 99;
 /** The minimum cost that a run counts against a budget, in member-seconds. */
 const MIN_COST = 50;
 
-/** Returns the budget for small runs in member-seconds, given the number of remaining faults. */
+/**
+ * A function that returns how much the shrinker may spend on very small runs, in members times virtual
+ * seconds, given the number of remaining faults.
+ */
 type RunBudget = (faults: number) => number;
 
 /**
- * Makes all large cuts at once. It draws small runs from the parts of the `original` run and of the smallest one so far: at most
- * {@link FEW_FAULTS} faults, on few nodes, soon after the start, and each with another seed. All have fewer faults than the
- * smallest run.
+ * Returns a shrinking pass that removes most of a failing run at once. It draws small runs from the parts of
+ * the `original` run and of the smallest one so far: at most {@link FEW_FAULTS} faults, on few nodes, soon
+ * after the start, and each with another seed. All have fewer faults than the smallest run.
  *
- * Removing one part at a time gets stuck where the other faults only bring the cluster into the state that the failure needs,
- * for example by making a certain node the leader. A small run reaches that state by chance, and costs a fraction of a long one.
+ * Removing one part at a time gets stuck where the other faults only bring the cluster into the state that
+ * the failure needs, for example by making a certain node the leader. A small run reaches that state by
+ * chance, and costs a fraction of a long one.
  */
 export function smallRuns(original: FailingRun, budget: RunBudget): RunPass {
   return repeated((from) => firstOf(from, drawnRuns([original, from], budget)));
@@ -90,7 +94,10 @@ function firstElectionOf({ cluster }: Scenario): Micros {
   );
 }
 
-/** Chooses few faults, and in half of the runs some operator actions. They keep their order. */
+/**
+ * Chooses the few faults of a small run from those of the failing run, and in half of the cases some of its
+ * operator actions too. They keep their order.
+ */
 function chooseActions(
   scenario: Scenario,
   maxFaults: number,

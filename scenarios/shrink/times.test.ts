@@ -26,7 +26,7 @@ function generatedFaults(): TimedFault[] {
   return [...found.values()].flat();
 }
 
-describe('simpler faults', () => {
+describe('the faults that the shrinker has simplified', () => {
   it('survive a round trip through a file, including the order of their fields, which the hash depends on', () => {
     const { cluster, duration = [0, 0] } = openScenario('swarm');
     const generated = generatedFaults();
@@ -59,8 +59,8 @@ const story: Scenario = {
   ],
 };
 
-describe('the last moments of a scenario', () => {
-  it('can start at any time, and keep their durations', () => {
+describe('the last actions of a scenario, run on their own by the shrinker,', () => {
+  it('can be moved to any start time, and keep their durations', () => {
     const last = suffixFrom(story, 50 * SECOND, 2 * SECOND);
     expect(last.faults).toEqual([
       { at: 2 * SECOND, fault: { kind: 'isolate', node: 'ctrl2', for: 3 * SECOND } },
@@ -68,7 +68,7 @@ describe('the last moments of a scenario', () => {
     expect(last.duration).toEqual([12 * SECOND, 12 * SECOND]);
   });
 
-  it('are tried with more seeds the shorter they are', () => {
+  it('are tried with more seeds the shorter their run is', () => {
     const draws = otherSeeds(24, 600);
     expect([...draws({ scenario: story, seed: 'a' })]).toHaveLength(2);
     const last = suffixFrom(story, 50 * SECOND, 0);

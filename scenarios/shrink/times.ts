@@ -111,9 +111,10 @@ function withDuration(scenario: Scenario, duration: number, recovery: number): S
 }
 
 /**
- * A pass that keeps only the last actions, on a fresh cluster: those of the last time, of the last two,
- * three, and so on in growing steps. Early actions explain least, and a run of a few seconds is cheap. The
- * kept actions start at the time of the original first action, or immediately.
+ * A shrinking pass that keeps only the last faults and operator actions, and runs them on a fresh cluster. It
+ * tries the actions of the last point in time, then of the last two, three, and so on in growing steps. Early
+ * actions explain least, and a run of a few seconds is cheap. The kept actions start at the time of the
+ * original first action, or immediately.
  */
 export const lastActions: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   const times = [...new Set((scenario.faults ?? []).map(({ at }) => at))].toSorted((a, b) => a - b);
@@ -128,7 +129,10 @@ export const lastActions: RunPass = tryScenarios(function* ({ candidate: { scena
   if (calm > 0) yield suffixFrom(scenario, calm, 0);
 });
 
-/** Returns the scenario from the time `from` on, moved so that this time is `lead` after the start. */
+/**
+ * Returns the part of the scenario from the time `from` onwards, shifted so that it begins `lead`
+ * microseconds after the start of the run.
+ */
 export function suffixFrom(scenario: Scenario, from: Micros, lead: Micros): Scenario {
   const late = <A extends { readonly at: Micros }>(items: readonly A[] | undefined): readonly A[] =>
     (items ?? []).filter(({ at }) => at >= from);

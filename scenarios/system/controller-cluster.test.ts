@@ -3,7 +3,7 @@ import { scenarioForm } from './scenario-form.ts';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
 
 describe('the built-in scenarios of the controller cluster', () => {
-  it('are those that the command documents', () => {
+  it('have exactly the documented names', () => {
     expect(SCENARIO_NAMES).toEqual([
       'calm',
       'changes-at-elections',

@@ -5,8 +5,8 @@ import type { Micros, ScenarioChoices } from '../../sim/index.ts';
 export const DEFAULT_SCENARIO = 'chaos';
 
 /**
- * The scenario that runs under the default's name if the options rule the default out. It supports any
- * options.
+ * The name of the scenario that runs instead of the default one if the command's options rule that out, for
+ * example with too many nodes. It supports any options.
  */
 export const FALLBACK_SCENARIO = 'swarm';
 

@@ -93,7 +93,7 @@ function runOf(voters: number, seed: number, plan: FaultPlan) {
 }
 
 describe('single leader, status convergence, leaderless warning and join validation', () => {
-  it.each([3, 4, 5])('hold with %i voters under the plans of fast-check', (voters) => {
+  it.each([3, 4, 5])('hold with %i voters under fault plans that fast-check generates', (voters) => {
     gate({
       of: fc.record({ seed: seeds(), plan: plans(voters) }),
       spec: ({ seed, plan }) => runOf(voters, seed, plan),

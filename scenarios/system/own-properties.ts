@@ -104,7 +104,10 @@ export function withOwnProperties(
   });
 }
 
-/** Describes the user's properties. Each gets a headline, so that summaries do not count it among the built-in ones. */
+/**
+ * Returns the descriptions of the user's own properties. Each is marked for its own line in a run's summary,
+ * so that it is not counted among the built-in ones.
+ */
 function ownInfos(families: readonly ClusterProperty[]): readonly PropertyInfo[] {
   const taken = new Set([...ALL_PROPERTIES, ...objectiveProperties()].map(({ id }) => id));
   const infos = families.flatMap((family, index) => {

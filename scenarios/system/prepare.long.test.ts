@@ -118,7 +118,7 @@ describe.each(SCENARIO_NAMES)('the scenario %s', (name) => {
   });
 });
 
-describe('swarm', () => {
+describe('the swarm scenario', () => {
   it('has runs of all lengths up to five virtual minutes, most with leader failures and healed partitions', () => {
     const runs = Array.from({ length: 24 }, (_, seed) => generateRun(chaos, seed));
     const lengths = runs.map(({ span }) => span.chaos).toSorted((a, b) => a - b);
@@ -133,7 +133,7 @@ describe('swarm', () => {
   });
 });
 
-describe('calm', () => {
+describe('the calm scenario', () => {
   it('keeps its first leader, and has no truncated log, unknown outcome or retry', () => {
     const calm = openScenario('calm');
     for (let seed = 1; seed <= 10; seed++) {

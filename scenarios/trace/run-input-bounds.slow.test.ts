@@ -17,7 +17,7 @@ function forged(scenario: string, path?: string, value?: unknown): unknown {
 }
 
 describe("the input in a trace's header", () => {
-  it.each(SCENARIO_NAMES)('is accepted for everything that %s generates', (name) => {
+  it.each(SCENARIO_NAMES)('is accepted for every run that the scenario %s generates', (name) => {
     for (let seed = 1; seed <= 20; seed += 1)
       expect(validateBounds(generateRun(openScenario(name), seed))).toBeNull();
     expect(validateBounds(forged(name))).toBeNull();

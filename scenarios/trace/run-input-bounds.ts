@@ -6,8 +6,8 @@ const MAX_MICROS = 1000 * 3600 * MILLION;
 type Bound = readonly [path: string, min: number, max: number];
 
 /**
- * The required numbers of an input, with bounds that cover everything a scenario can state or generate. An
- * untrusted trace is validated against them before anything is built.
+ * The numeric fields that the run input in a trace must have, with bounds that cover everything a scenario
+ * can state or generate. An untrusted trace is validated against them before anything is built.
  */
 const BOUNDS: readonly Bound[] = [
   ['voters', 1, 101],

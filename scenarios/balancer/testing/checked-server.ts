@@ -15,11 +15,11 @@ export interface CheckedServer {
 export interface ServerMark {
   readonly server: string;
   readonly up: boolean;
-  /** The seconds since the server's previous mark, or since its first check. */
+  /** The seconds since the balancer last marked this server up or down, or since its first check. */
   readonly after: number;
 }
 
-/** Sorts marks by server, for comparison. */
+/** Sorts a balancer's up and down events by server name, so that two lists of them can be compared. */
 export function sortByServer(marks: readonly ServerMark[]): readonly ServerMark[] {
   return marks.toSorted((a, b) => (a.server < b.server ? -1 : a.server > b.server ? 1 : 0));
 }

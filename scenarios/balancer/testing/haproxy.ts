@@ -11,7 +11,10 @@ import { MockController } from './mock-controller.ts';
 /** The path of HAProxy in Debian's package. */
 export const HAPROXY = '/usr/sbin/haproxy';
 
-/** Runs the real HAProxy with the articles' configuration on loopback, in front of mock controllers. */
+/**
+ * Runs the real HAProxy on loopback in front of mock controllers, with the configuration that is published
+ * for OpenZiti (`haproxy.cfg` in this folder).
+ */
 export class Haproxy {
   private readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-haproxy-'));
   /** The Unix socket to which clients connect. A TCP port might be taken before HAProxy starts. */
@@ -44,7 +47,10 @@ export class Haproxy {
     return new Haproxy(lines, controllers, isPlain);
   }
 
-  /** Collects HAProxy's up and down marks, until there are `expected` of them or the time is up. */
+  /**
+   * Collects the events in which HAProxy marks a server up or down, until there are `expected` of them or the
+   * timeout expires.
+   */
   async marks(expected: number, seconds: number): Promise<readonly ServerMark[]> {
     const { process, marked } = this;
     await new Promise<void>((resolve, reject) => {

@@ -6,7 +6,10 @@ import type { CheckResponse, CheckedServer } from './checked-server.ts';
 
 const identity = certificateFiles['certificates/server.pem'];
 
-/** The first byte of TLS, which health checks speak. */
+/**
+ * The first byte of a TLS handshake. It distinguishes a health check, which uses TLS, from a test client's
+ * connection.
+ */
 const HANDSHAKE = 0x16;
 
 /**
@@ -58,7 +61,10 @@ export class MockController {
     });
   }
 
-  /** Each check has a connection of its own. */
+  /**
+   * Handles one health check connection with the server's next scripted reaction: an HTTP status, silence, or
+   * no TLS handshake.
+   */
   private check(socket: Socket, data: Buffer): void {
     if (this.checks === 0) this.firstCheckAt = Date.now();
     const reaction = this.responses[this.checks] ?? 200;

@@ -11,7 +11,8 @@ import { sortByServer } from './checked-server.ts';
 import type { CheckedServer, ServerMark } from './checked-server.ts';
 
 /**
- * Returns the up and down marks of the simulated load balancer for these servers, within the given seconds.
+ * Runs the simulated load balancer against these scripted servers for the given seconds, and returns each
+ * event in which it marks a server up or down.
  */
 export function simulatedMarks(
   settings: BalancerSettings,

@@ -352,7 +352,10 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
   },
 ];
 
-/** Invalid YAML, and YAML that is never written on purpose. */
+/**
+ * Test cases of controller files with invalid YAML, or with YAML constructs that can only be mistakes, such
+ * as an alias without an anchor.
+ */
 export const DOCUMENT_MISTAKES: readonly ConfigurationMistake[] = [
   {
     what: 'an alias of nothing',

@@ -4,7 +4,10 @@ import type { ClockFormat, StateFields } from '../../../sim/index.ts';
 import { NONE, formatFlag, formatTime } from '../field-format.ts';
 import type { NodeNames } from '../field-format.ts';
 
-/** Returns the state of the leaderless clock, and the inputs that start and stop it. */
+/**
+ * Returns the report fields for a controller's leaderless warning: the known leader, since when there has
+ * been none, the level reported, and the past episodes.
+ */
 export function leaderlessState(
   { raft, leaderless }: ControllerState,
   names: NodeNames,
@@ -26,7 +29,10 @@ export function leaderlessState(
   };
 }
 
-/** Returns the thresholds of the leaderless clock, and the last contact with a leader. */
+/**
+ * Returns the report fields with the thresholds of a controller's leaderless warning, and its last contact
+ * with a leader.
+ */
 export function leaderlessDetails({ fixed, raft }: ControllerState, time: ClockFormat): StateFields {
   const { warnAfter, criticalAfter, settledAfter } = fixed.settings.leaderless;
   return {

@@ -33,7 +33,7 @@ function reportOf(mutant: string, seed: number, lines: readonly string[]): strin
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
-it('reports a vote that is counted twice under "single leader", with both copies', () => {
+it('reports a vote that is counted twice under the heading "single leader", and shows both copies of the message', () => {
   const report = reportOf('vote-counted-twice', 3, [
     ...['cluster: { nodes: 5 }', 'network: { duplicate: 100% }', 'duration: 10s'],
     'properties: [gossip-decides-nothing]',
@@ -46,7 +46,7 @@ it('reports a vote that is counted twice under "single leader", with both copies
   expect(report).not.toMatch(/hello|gossip probe|status heartbeat/);
 });
 
-it('shows the step that reset the clock of a missed leaderless warning', () => {
+it('shows the step that reset the leaderless timer in the report of a missed warning', () => {
   const report = reportOf('leaderless-flap-silences', 4, [
     ...['cluster: { nodes: 2, config: { raft: { warnWhenLeaderlessFor: 10s } } }', 'duration: 25s'],
     'faults: [{ at: 0s, isolate: ctrl1, afterSend: { message: append } }]',
@@ -60,13 +60,13 @@ it('shows the step that reset the clock of a missed leaderless warning', () => {
   );
 });
 
-it('ends in the step that did not request a sync, although the property notices that later', () => {
+it('ends the report of a missing sync request at the step that omitted it, although the property notices that later', () => {
   const report = reportOf('no-active-sync', 1, ['cluster: { nodes: 2 }', 'duration: 10s']);
   expect(report).toContain('✗ status convergence');
   expect(report).toMatch(/· leader: none → ctrl\d State at the violation .*sync requested for: none/);
 });
 
-it("shows a join's stage, and describes its messages", () => {
+it("shows the current step of a join in a violation report, and describes the join's messages", () => {
   const report = reportOf('join-state-before-network', 1, [
     ...['cluster: { nodes: 1, spares: 1 }', 'duration: 10s', 'faults: [{ at: 3s, start: ctrl2 }]'],
   ]);

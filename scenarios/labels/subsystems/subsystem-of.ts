@@ -42,7 +42,10 @@ const RAFT_KINDS: readonly Kind[] = [
   ...(['configuration', 'truncated', 'compacted', 'snapshot-installed'] as const),
 ];
 
-/** The further kinds of message that individual properties read, beyond the subsystem of their headline. */
+/**
+ * By property id: additional kinds of message that its violation report shows, beyond those of the part of
+ * the cluster (such as elections or joins) that the property belongs to.
+ */
 const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
   'endpoint-exact': ['http', 'http-response'],
   'reads-by-lease': ['read', 'answer'],
@@ -59,8 +62,9 @@ const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
 };
 
 /**
- * Returns the subsystem that a violated property reads. Returns undefined if it reads all of them, or is not
- * a built-in property of the cluster.
+ * Returns the part of the cluster that a violated property concerns, such as elections or joins. The
+ * violation report shows only that part's messages, timers and state. Returns undefined if the property
+ * concerns all parts, or is not built in.
  */
 export function subsystemOf(violation: Violation, names: NodeNames): Subsystem | undefined {
   const id = violation.protects ?? violation.property;
@@ -77,7 +81,8 @@ export function subsystemOf(violation: Violation, names: NodeNames): Subsystem |
 }
 
 /**
- * Returns the subsystems, keyed by the title of their headline or by their key in {@link WITHOUT_HEADLINE}.
+ * Returns the parts of the cluster on which a violation report can focus. Each is keyed by the title of a
+ * group of properties in {@link HEADLINES}, such as `single leader`, or by a key of {@link WITHOUT_HEADLINE}.
  */
 function definitions({ node, others }: Violation, names: NodeNames): Readonly<Record<string, Definition>> {
   const isInvolved = (name: string): boolean => others.length === 0 || name === node || others.includes(name);

@@ -17,8 +17,8 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 declare const __LOCKSTEP_CHECKED__: readonly string[] | undefined;
 
 /**
- * A reproduction of a real bug, as its differences from a run of five controllers with the articles' settings
- * under the documented conditions. The strings are YAML.
+ * A test's reproduction of a real bug. It states only the differences from a run of five controllers with the
+ * default settings and network delays. The strings are YAML.
  */
 export interface Reproduction {
   readonly nodes?: number;
@@ -140,7 +140,8 @@ class ReproductionRun {
   }
 
   /**
-   * Returns the listed status and the agreed record of one controller, as each running controller has them.
+   * Returns, for each running controller, the online status that it lists for the given controller and the
+   * replicated record that it holds of it.
    */
   listed(about: string): { readonly online: readonly boolean[]; readonly records: readonly boolean[] } {
     const node = this.nodeOf(about);
