@@ -24,9 +24,9 @@ export function balancerOf(view: View): BalancerState | undefined {
 }
 
 /**
- * Returns whether the load balancer's settings keep a client from reaching the leader. That is so if the
- * client is connected to a server that is down, or, with TCP checks that every member passes, to a server
- * that is not the leader.
+ * Returns whether the load balancer's settings keep a client from reaching the leader. That happens if the
+ * client stays connected to a server that is down, or if TCP-only health checks, which every member passes,
+ * leave it connected to a follower.
  */
 export function isKeptFromLeader(view: View, client: number): boolean {
   const balancer = balancerOf(view);

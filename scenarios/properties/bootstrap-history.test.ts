@@ -42,7 +42,7 @@ class Disks {
 }
 
 describe('the history of a bootstrap', () => {
-  it('allows any initial configuration if no promise reported one, and none without a quorum of promises', () => {
+  it('allows any initial configuration to be proposed if no promise reported an accepted one, and none without a quorum of promises', () => {
     const b = new Disks(2);
     b.promise(1, 1);
     expect(b.record.isProposable(b.accept(1, 7, 1))).toBe(false);
@@ -90,7 +90,7 @@ describe('the history of a bootstrap', () => {
     expect(b.record.isChosen(charter(9))).toBe(true);
   });
 
-  it('excuses a second cluster only if a quorum or an operator bootstrapped the first', () => {
+  it('allows a second cluster only if a quorum or an operator bootstrapped the first', () => {
     const b = new Disks(2);
     b.promise(1, 1, 2);
     b.accept(1, 7, 1);

@@ -39,8 +39,9 @@ export function leaderMissedWithin(options: RaftOptions): Micros {
 }
 
 /**
- * Returns the bound of leader-returns: the time to notice the old leader's absence, plus the vote guard (one
- * heartbeat timeout), eight elections of up to two election timeouts each, and ten round trips.
+ * Returns the time within which a connected majority must have a leader (the property leader-returns). It is
+ * the time to notice the old leader's absence, plus one heartbeat timeout in which voters refuse votes, eight
+ * elections of up to two election timeouts each, and ten round trips.
  */
 export function leaderReturnsWithin(context: ClusterContext): Micros {
   const { heartbeatTimeout, electionTimeout } = context.options;
@@ -134,8 +135,9 @@ export function leadersAreSteady(context: ClusterContext): boolean {
 }
 
 /**
- * Returns the part of a lease that is left for queueing at both ends, after a 10 % margin, two heartbeat
- * intervals, one round trip and one save. It is at least three saves if {@link leadersAreSteady}.
+ * Returns how long a heartbeat and its response may wait in queues without the leader losing its lease. That
+ * is 90 % of the lease, minus two heartbeat intervals, one round trip and one save. It is at least three
+ * saves if {@link leadersAreSteady}.
  */
 export function leaseSlack(context: ClusterContext): Micros {
   const { heartbeatInterval, heartbeatTimeout, leaderLeaseTimeout } = context.options;

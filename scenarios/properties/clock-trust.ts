@@ -4,9 +4,9 @@ import type { ClusterContext, ClusterMonitor, View } from './cluster.ts';
 const instances = new WeakMap<View, ClockTrust>();
 
 /**
- * Tracks whether every lease and vote guard in force was measured by clocks that meet a lease's assumptions.
- * Properties about leases are checked only then. Responses to clients are always checked, because a stale
- * read is wrong whatever its cause.
+ * Tracks whether all clocks have recently stayed within the drift bound and kept running, as leader leases
+ * assume. Properties about leases are checked only then. Responses to clients are always checked, because a
+ * stale read is wrong whatever its cause.
  */
 export class ClockTrust implements ClusterMonitor {
   private readonly view: View;
@@ -32,7 +32,9 @@ export class ClockTrust implements ClusterMonitor {
     return known;
   }
 
-  /** Whether the rates of all clocks have been within the bound for long enough. */
+  /**
+   * Whether all clocks have been within the drift bound for so long that every lease from before has expired.
+   */
   private get areRatesTrusted(): boolean {
     return this.view.now >= this.trustedFrom;
   }
@@ -71,7 +73,7 @@ export class ClockTrust implements ClusterMonitor {
     this.stopped.set(fault.node, ended ? now : Math.max(until ?? 0, now + fault.for));
   }
 
-  /** Checks the drift of all clocks after a change of the conditions. */
+  /** Checks whether any clock is beyond the drift bound, after a link, a clock or a node has changed. */
   onConditions(): void {
     const { view } = this;
     for (let node = 0; node < view.nodeCount; node += 1) {

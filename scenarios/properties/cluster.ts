@@ -46,7 +46,9 @@ export type View = WorldView<ClusterTypes>;
 /** A monitor that observes the events of a simulated Raft cluster. */
 export type ClusterMonitor = Monitor<ClusterTypes>;
 
-/** A group of related cluster properties, with the monitor that checks them. */
+/**
+ * A family of properties of the cluster: a group of related properties, with the monitor that checks them.
+ */
 export type ClusterFamily = PropertyFamily<ClusterTypes>;
 
 /** Any message, request or response on the cluster's network. */

@@ -2,20 +2,27 @@ import type { Fault } from '../../sim/index.ts';
 import type { ClusterContext, ClusterMonitor, View } from './cluster.ts';
 import { SLOW_SAVE, WORKING_LOSS } from './bounds.ts';
 
-/** A level of connection quality between two nodes. */
+/**
+ * A level of connection quality between two nodes that a property can require: working, or entirely
+ * undisturbed.
+ */
 type Standard =
-  /** Both nodes run, and messages arrive in both directions. Liveness properties require this. */
+  /**
+   * The connection works: both nodes run, and messages arrive in both directions. Liveness properties require
+   * this level.
+   */
   | 'works'
   /**
-   * In addition, no message is lost and no disk is slow. Properties that forbid any disruption require this.
+   * The connection is undisturbed: it works, no message is lost, and no disk is slow. Properties that forbid
+   * any disruption require this level.
    */
   | 'steady';
 
 const instances = new WeakMap<View, Connectivity>();
 
 /**
- * Tracks which nodes run and which links work, and since when. It is recomputed only when the conditions
- * change, which is rare.
+ * Tracks which nodes run and which links work, and since when. It is recomputed only when a link, a clock or
+ * a node changes, which is rare.
  */
 export class Connectivity implements ClusterMonitor {
   private readonly view: View;
@@ -29,8 +36,9 @@ export class Connectivity implements ClusterMonitor {
    */
   private readonly stuckSince: number[] = [];
   /**
-   * One record per ordered pair: the true time since which the pair has met each standard, or -1 while it does not. The
-   * time is in the future while earlier, delayed messages still hold up a link that preserves order.
+   * For each ordered pair of nodes and each level of connection quality: the true time since which the pair
+   * has had that level, or -1 while it does not. The time is in the future while earlier, delayed messages
+   * still hold up a link that preserves order.
    */
   private readonly since: Record<Standard, number>[] = [];
 
@@ -120,8 +128,8 @@ export class Connectivity implements ClusterMonitor {
   }
 
   /**
-   * Returns whether two nodes (or a node with itself) have met the standard without interruption since the
-   * true time `from`.
+   * Returns whether two nodes have had the given level of connection quality without interruption since the
+   * true time `from`. If both are the same node, only that node's own condition counts.
    */
   heldSince(standard: Standard, a: number, b: number, from: number): boolean {
     const since = this.since[a * this.count + b]?.[standard] ?? -1;

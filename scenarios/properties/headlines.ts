@@ -1,8 +1,10 @@
 import type { Headline } from '../../sim/index.ts';
 
 /**
- * The four documented properties. A related property checks one part of the mechanism behind its headline, and usually
- * notices a bug before the main property does. Every other property is listed in {@link WITHOUT_HEADLINE}.
+ * The four main guarantees that a run's summary shows (headlines): single leader, status convergence,
+ * leaderless warning and join validation. Each has a main property, and related properties that check parts
+ * of its mechanism and usually notice a bug first. Every other property is listed in
+ * {@link WITHOUT_HEADLINE}.
  */
 export const HEADLINES: readonly Headline[] = [
   {
@@ -108,11 +110,11 @@ export const HEADLINES: readonly Headline[] = [
 ];
 
 /**
- * The properties that belong to no headline, by subject. Some step rules cover several subsystems: they choose a headline
- * for each violation, with `protects`. Coverage properties (`sometimes`) cannot be violated, and are not listed.
+ * The ids of the properties that support none of the four main guarantees in {@link HEADLINES}, grouped by
+ * subject. Coverage properties (`sometimes`) cannot be violated, and are not listed.
  */
 export const WITHOUT_HEADLINE = {
-  /** The replicated log, and what clients see of it. */
+  /** The properties about the replicated log, and about what clients see of it. */
   replication: [
     ...['log-matching', 'terms-monotone-along-log', 'leader-append-only', 'truncation-discipline'],
     ...['match-index-sound', 'match-monotonic', 'index-order', 'bounded-windows', 'bounded-resends'],
@@ -124,28 +126,31 @@ export const WITHOUT_HEADLINE = {
     ...['read-index-sound', 'reads-return-the-state', 'reads-wait-for-a-new-round'],
     ...['answered', 'read-your-writes', 'linearizable'],
   ],
-  /** How controllers find each other and bootstrap a cluster. */
+  /** The properties about how controllers find each other and bootstrap a cluster. */
   discovery: [
     ...['forms', 'founding-agrees', 'founders-are-blank', 'proposer-reports-to-itself'],
     ...['searches-in-order', 'seeds-are-remembered', 'gossip-spreads', 'gossip-buries', 'newer-rumours-win'],
     ...['suspects-get-time', 'suspects-only-the-silent', 'the-dead-are-probed', 'probes-are-passed-on'],
   ],
-  /** Removals, evictions, and the other requests of operators. */
+  /** The properties about removals, evictions, and the other requests of operators. */
   membership: [
     ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
     ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
     ...['wish-is-committed', 'wish-is-visible', 'wish-answered', 'refused-wish-changes-nothing'],
     ...['suffrage-is-asked-for', 'hands-over-to-preferred', 'preferred-leads'],
   ],
-  /** The events and member lists that operators read. */
+  /** The properties about the events and member lists that operators read. */
   reporting: [
     ...['membership-events', 'events-are-changes', 'membership-remembered', 'listed-members'],
     ...['mode-events', 'listed-fields'],
   ],
-  /** Rules that name the headline at stake when they are violated. */
+  /**
+   * The rules that apply to several mechanisms. Each violation names, in `protects`, the property that it
+   * puts at risk.
+   */
   shared: ['gossip-decides-nothing', 'questions-are-answered', 'controller-timers-keep-running', 'no-storm'],
-  /** The cluster as a whole: a bug in any subsystem can violate these. */
+  /** The properties about the cluster as a whole, which a bug in any mechanism can violate. */
   cluster: ['no-crash', 'recovers', 'serves'],
-  /** The simulator and its load balancer, which are not under test. */
+  /** The properties about the simulator and its load balancer, which are not under test. */
   simulator: ['world-fidelity', 'balancer-follows', 'balancer-counts'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;

@@ -63,8 +63,8 @@ function controllerFamilies(
 }
 
 /**
- * Returns the families of properties of a Raft cluster. The step rules form one family, which includes the
- * controllers' rules if the run has controllers.
+ * Returns the families of properties of a Raft cluster. The rules about single steps of a member form one
+ * family, which includes the controllers' rules if the run has controllers.
  */
 export function raftFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
   return [

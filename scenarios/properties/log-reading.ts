@@ -225,9 +225,9 @@ export function settledConfiguration({
 }
 
 /**
- * Returns the index up to which a majority has the log of a leader that cannot commit yet, because the
- * majority still lacks entries of earlier terms. Replicating hundreds of those takes long with one entry per
- * message. Returns null for any other member.
+ * Returns the index up to which a majority has a new leader's log, while that leader cannot commit because
+ * the majority still lacks entries of earlier terms. Returns null for any other member. Monitors use it as a
+ * measure of progress, because replicating hundreds of such entries takes long with one entry per message.
  */
 export function inheritedBacklog({ role, configuration, durable, fixed }: MemberState): LogIndex | null {
   // A leader without an entry of its own term never commits, so there is nothing to wait for.

@@ -28,20 +28,20 @@ function answered() {
   return { requests, explainsNextStepOf };
 }
 
-it('lets a request explain a change in the step that responds to it, but no later change in that term', () => {
+it("accepts an operator's request as the reason for a membership change in the step that responds to it, but not for a later one in that term", () => {
   const { requests, explainsNextStepOf } = answered();
   expect(requests.requestsFor(2, 'demoted', 3)).toHaveLength(1);
   expect(explainsNextStepOf(0)).toBe(false);
   expect(requests.requestsFor(2, 'demoted', 2)).toHaveLength(1);
 });
 
-it('lets a request explain the responding step even if that saves again, but no step of another node', () => {
+it("accepts an operator's request as the reason for a change in the responding step even if that step saves again, but not on another node", () => {
   const { requests, explainsNextStepOf } = answered();
   requests.onSaving(0);
   expect([1, 0, 0].map(explainsNextStepOf)).toEqual([false, true, false]);
 });
 
-it('lets a request explain nothing once the controller has stopped during that save', () => {
+it("no longer accepts an operator's request as the reason for a change if the controller stops while the responding step saves", () => {
   const { requests, explainsNextStepOf } = answered();
   requests.onSaving(0);
   requests.onStop(0);

@@ -7,10 +7,16 @@ import type { View, ClusterMonitor } from './cluster.ts';
 /** The time for which a request with an unknown outcome may still be carried out. */
 const REQUEST_AGE: Micros = 120_000_000;
 
-/** A value of `releasedIn` that matches no event. */
+/**
+ * The value of {@link OperatorRequest.releasedIn} if no step that responded to the request is taking effect.
+ * It equals no simulator event number.
+ */
 const NEVER = -1;
 
-/** A value of `releasedIn` which means that the responding step still waits for a save. */
+/**
+ * The value of {@link OperatorRequest.releasedIn} while the step that responded to the request is waiting for
+ * a save.
+ */
 const WHEN_SAVED = -2;
 
 /** The effect that an operator's request has on a member. */
@@ -31,8 +37,9 @@ export interface OperatorRequest {
    */
   belowTerm: number;
   /**
-   * The event that releases the responding step. The monitor can see the response before the step's other
-   * effects.
+   * The number of the simulator event in which the step that responded to the request takes effect. The
+   * monitor can see the response before that step's membership change, so the request stays valid during this
+   * event.
    */
   releasedIn: number;
 }

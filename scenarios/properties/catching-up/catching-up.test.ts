@@ -37,7 +37,7 @@ describe('catches-up', () => {
     expect(b.violated).toEqual([]);
   });
 
-  it('starts the bound when the two become connected, and ignores a leader that has lost its role', () => {
+  it('starts its time limit when member and leader become connected, and ignores a leader that has stepped down', () => {
     for (const happens of ['cut', 'fallen', 'full', 'stopped'] as const) {
       const b = lagging();
       b.pass(within);
@@ -65,7 +65,7 @@ describe('catches-up', () => {
     expect(lagging(slow).pass(50 * within).violated).toEqual([]);
   });
 
-  it('counts no check if no member lags', () => {
+  it('does not count as exercised if no member lags', () => {
     const b = new MonitorFixture(catchingUp(context)).startAll();
     write(b, 0, noop(2));
     b.pass(5 * within).end();

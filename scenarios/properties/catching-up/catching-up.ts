@@ -44,8 +44,9 @@ interface Laggard {
 }
 
 /**
- * Samples all pairs of leader and member once per bound. A member that lagged in the previous sample must
- * have made progress, provided that the two stayed connected and the leader stayed in its term.
+ * Checks that lagging members make progress. It samples the commit index of every leader and member at
+ * intervals of {@link progressWithin}. A member that lagged in the previous sample must have advanced,
+ * provided that the two stayed connected and the leader stayed in its term.
  */
 class CatchUpMonitor implements ClusterMonitor {
   private readonly view: View;

@@ -48,7 +48,7 @@ describe('answered', () => {
     expect(b.violated).toEqual([]);
   });
 
-  it('restarts the bound whenever the conditions change', () => {
+  it('restarts its time limit whenever a link, a clock or a node changes', () => {
     const b = fixture();
     b.request(0, read(1), CLIENT);
     for (let i = 0; i < 100; i += 1) b.conditions().pass(1_000_000);
@@ -74,7 +74,7 @@ describe('answered', () => {
     expect(saving.violated).toEqual(['answered']);
   });
 
-  describe('with a queue before the request', () => {
+  describe('with unapplied log entries ahead of the request', () => {
     const QUEUED = 200;
     const applied = (b: MonitorFixture, index: number): void => {
       const state = stateOf(b, 0);
@@ -97,17 +97,17 @@ describe('answered', () => {
       return b;
     };
 
-    it('fails if the queue does not move', () => {
+    it('fails if none of those entries is applied', () => {
       expect(queued().pass(LONG).violated).toEqual(['answered']);
     });
 
-    it('waits while the entries before the request are applied, but not for later ones', () => {
+    it('waits while those entries are being applied, but not for later ones', () => {
       const busy = applying(queued(), 40, 5);
       expect(busy.violated).toEqual([]);
       expect(applying(busy, 40, 3).violated).toEqual(['answered']);
     });
 
-    it('fails if the queue moves too slowly', () => {
+    it('fails if those entries are applied too slowly', () => {
       expect(applying(queued(), 1, 4).violated).toEqual(['answered']);
     });
   });

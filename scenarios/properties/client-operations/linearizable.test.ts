@@ -77,7 +77,7 @@ describe('linearizable', () => {
     expect(c.fixture.violations[0]?.detail.message).toContain('get: found nothing');
   });
 
-  it('does not count a request that a balancer forwards as a second operation, which could explain old values', () => {
+  it('does not count a request that a balancer forwards as a second operation, which could hide a stale read', () => {
     const { fixture } = new Clients(['ann', 'bob', 'balancer']);
     const puts = (value: number, tag: number): void => {
       const command = { kind: 'put', key: 0, value } as const;
@@ -104,7 +104,7 @@ describe('linearizable', () => {
     }
   });
 
-  it('fails if two writes both claim to be the first', () => {
+  it('fails if two writes both report that the key had no value before', () => {
     const c = new Clients();
     c.puts(ANN, 7);
     c.puts(BOB, 8);
@@ -147,7 +147,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual([]);
   });
 
-  it('treats a retry with the same tag as the same operation, which began at its first sending', () => {
+  it('treats a retry of a request as the same operation, which began when it was first sent', () => {
     const c = new Clients();
     const tag = c.gets(BOB);
     c.puts(ANN, 7);
@@ -157,7 +157,7 @@ describe('linearizable', () => {
     expect(c.violated).toEqual([]);
   });
 
-  it('does not treat an overload refusal as the end of the operation in progress', () => {
+  it('does not end the operation in progress when an overloaded client refuses another one', () => {
     const c = new Clients();
     c.puts(ANN, 7);
     c.hears(ANN, { kind: 'outcome', status: 'failed', reason: 'OVERLOADED' }).wrote(ANN, null);

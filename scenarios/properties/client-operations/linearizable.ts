@@ -7,8 +7,9 @@ import { describeOperation, storeModel } from './store-model.ts';
 import type { StoreInput, StoreOutput } from './store-model.ts';
 
 /**
- * The search budget per response. Responses include the value that was found, so there is rarely more than
- * one order to try. If unknown outcomes leave too many, the response is neither checked nor counted.
+ * The maximum number of search steps that the linearizability checker may take for one response. Responses
+ * include the value that was found, so there is rarely more than one order to try. If operations with unknown
+ * outcomes leave too many, the response is neither checked nor counted.
  */
 const STEPS_PER_RESPONSE = 20_000;
 
@@ -30,7 +31,7 @@ export class LinearizabilityCheck {
   private readonly trust: ClockTrust;
   private readonly byLease: boolean;
   private readonly watch = new LinearizabilityWatch(storeModel, { stepsPerAnswer: STEPS_PER_RESPONSE });
-  /** By client: the tag of its current request. */
+  /** By client: the number (tag) that identifies its current request, and that retries repeat. */
   private readonly tags: number[] = [];
   /** By client: its operation in progress, if that accesses the store. */
   private readonly open: (PendingOperation | undefined)[] = [];
@@ -47,7 +48,8 @@ export class LinearizabilityCheck {
   }
 
   /**
-   * Records the start of an operation that a client sends. A retry with the same tag is the same operation.
+   * Records the start of an operation when a client sends its request. A retry, which has the same request
+   * number (tag), is the same operation.
    */
   onSend(client: number, payload: Payload): void {
     const input = inputOf(payload);

@@ -13,7 +13,7 @@ export class OwnWrites {
   private readonly byLease: boolean;
   /** By client: the highest index of a write that was acknowledged to it. */
   private readonly known: number[] = [];
-  /** By client: the tag of its current read. */
+  /** By client: the number (tag) that identifies its current read request, and that retries repeat. */
   private readonly tags: number[] = [];
   /** By client: the index of its last acknowledged write when it first sent its current read. */
   private readonly floors: number[] = [];
@@ -30,7 +30,9 @@ export class OwnWrites {
     }
   }
 
-  /** Records the start of a client's read. A retry with the same tag is the same read. */
+  /**
+   * Records the start of a client's read. A retry, which has the same request number (tag), is the same read.
+   */
   onSend(client: number, payload: Payload): void {
     if (payload.kind !== 'read' || this.tags[client] === payload.tag) return;
     this.tags[client] = payload.tag;

@@ -7,14 +7,14 @@ import { inheritedBacklog, lastIndexOf } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 
 /**
- * The margin for a slow clock. A fault slows a clock by at most a tenth, so that a timeout takes a ninth
- * longer.
+ * The fraction by which a response deadline is extended in case the member's clock is slow. A fault slows a
+ * clock by at most a tenth, so that a timeout takes a ninth longer.
  */
 const MAX_DRIFT = 0.2;
 
 /**
- * The factor by which a queue may be slower than {@link entryWithin}, to allow for an election and for resent
- * entries.
+ * The factor by which a member may apply the entries ahead of a request more slowly than {@link entryWithin}
+ * predicts. It allows for an election and for resent entries.
  */
 const SLACK = 10;
 
@@ -26,11 +26,14 @@ interface PendingRequest {
   /** The member's last log index when the request arrived. All entries up to it are applied first. */
   readonly ahead: LogIndex;
   /**
-   * The true time at which the request's bound started: its arrival, the last change of the conditions, or
-   * the last progress of the queue before it.
+   * The true time from which the request's deadline counts: its arrival, the last change of a link, clock or
+   * node, or the last progress in applying the entries ahead of it.
    */
   since: number;
-  /** The member's state at that time. Its progress is computed only if the request becomes overdue. */
+  /**
+   * The member's state when the request's deadline last started. It is compared with the current state only
+   * if the request becomes overdue, to see whether the member has made progress.
+   */
   state: MemberState | undefined;
 }
 
@@ -48,11 +51,17 @@ export class ResponseDeadlines {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly bound: number;
-  /** The number of queued entries that must be applied within one bound to count as progress. */
+  /**
+   * The number of log entries ahead of a request that a member must apply before the request's deadline for
+   * that deadline to be extended.
+   */
   private readonly minProgress: number;
   private readonly isChecked: boolean;
   private readonly connectivity: Connectivity;
-  /** The requests in order of `since`. Completed ones stay until they reach the front. */
+  /**
+   * The pending requests, in the order in which their deadlines started. Completed ones stay until they reach
+   * the front.
+   */
   private queue: PendingRequest[] = [];
   private readonly pending = new Map<number, PendingRequest>();
   private isWakeScheduled = false;
@@ -97,7 +106,7 @@ export class ResponseDeadlines {
     for (const [id, request] of this.pending) if (request.node === node) this.pending.delete(id);
   }
 
-  /** Restarts the bound of every pending request after a change of the conditions. */
+  /** Restarts the deadline of every pending request after a link, a clock or a node has changed. */
   onConditions(): void {
     if (this.pending.size === 0) return;
     this.queue = [...this.pending.values()];

@@ -101,7 +101,7 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
     return moved(b).end();
   }
 
-  it('accepts the members that were reported before the restart', () => {
+  it('passes if a restarted controller reports the same members as before the restart', () => {
     const b = back(2, 2, 0, 1);
     expect(b.violated).toEqual([]);
     expect(b.exercised.get('membership-remembered')).toBe(1);
@@ -113,13 +113,13 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
     expect(b.violations[0]?.detail.message).toContain('reports older members');
   });
 
-  it('fails if the lists are older than the last report', () => {
+  it("fails if a controller's member lists are older than its last members.changed event", () => {
     const b = back(0, 2, 0, 1);
     expect(b.violated).toContain('membership-remembered');
     expect(b.violations.at(-1)?.detail.message).toContain('lists different members than it has reported');
   });
 
-  it('fails if the list has different members than the report', () => {
+  it("fails if a controller's member list differs from its last members.changed event", () => {
     const b = reconfigured(fixture(), 0, 1).ignoring('membership-events');
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1, 2) });
     expect(moved(b).end().violated).toEqual(['membership-remembered']);
@@ -160,7 +160,7 @@ describe('leadership-events (S0.6, OpenZiti #2684)', () => {
 });
 
 describe('events-are-changes (S0.6)', () => {
-  it('passes if opposite events alternate', () => {
+  it('passes if opposite events, such as connected and disconnected, alternate', () => {
     const b = fixture();
     for (const type of ['peer.connected', 'peer.disconnected', 'peer.connected'] as const) {
       says(b, 0, type, { peers: peers(1) });

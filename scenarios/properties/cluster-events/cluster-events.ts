@@ -64,7 +64,10 @@ export function clusterEventsFamily(): ClusterFamily {
 interface EventRecord {
   /** The events that must follow the node's last step and have not been reported yet. */
   pending: ExpectedEvent[];
-  /** The simulator event that released that step. Its cluster events must be reported in the same one. */
+  /**
+   * The number of the simulator event in which the node's last step took effect. The cluster events that the
+   * step requires must be reported in that same event.
+   */
   pendingSince: number;
   readonly connected: Set<number>;
   /** Whether the node's last report was that it has a leader. Null before the first report. */

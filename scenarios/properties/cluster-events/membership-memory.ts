@@ -4,7 +4,7 @@ import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
 import { idsOf } from './expected-events.ts';
 
-/** The last `members.changed` event that a controller has reported from one disk. */
+/** The last `members.changed` event that a controller has reported since it got its current disk. */
 interface MembersReport {
   readonly incarnation: number;
   /** The number of times that the node had started at the time of the report. */

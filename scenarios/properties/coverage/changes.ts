@@ -26,7 +26,10 @@ export function changeCoverage(): ClusterFamily {
 
 /** Counts membership changes that overlap with an uncommitted one. */
 class ChangeCoverage implements ClusterMonitor {
-  /** A node may forward a request to the leader. */
+  /**
+   * The kinds of message whose deliveries this monitor observes: the requests for membership changes that a
+   * controller forwards to the leader.
+   */
   readonly deliversOf = ['operate-ask', 'join-ask'];
   private readonly view: View;
   private readonly report: Reporter;

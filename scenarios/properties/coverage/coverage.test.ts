@@ -85,7 +85,7 @@ describe('the coverage properties', () => {
     expect([...b.exercised.keys()]).toEqual(['leader-fell']);
   });
 
-  it('do not count an ongoing cut as healed, or a candidate as its own rival', () => {
+  it('do not count a link that is still cut as healed, or a single candidate as a contested election', () => {
     const b = new MonitorFixture(coverage()).startAll();
     b.fault({ kind: 'isolate', node: 'ctrl1' }).fault({ kind: 'crash', node: 'ctrl2' }, true);
     b.note(0, { kind: 'candidate', term: 2, transfer: false });

@@ -69,7 +69,7 @@ class CoverageMonitor implements ClusterMonitor {
   private readonly committedIndex: number[] = [];
   private readonly voters: (ReadonlySet<number> | undefined)[] = [];
   private readonly hasStarted: boolean[] = [];
-  /** By request id: the event in which a pending read arrived. */
+  /** By request id: the number of the simulator event in which a pending read arrived. */
   private readonly reads = new Map<number, number>();
   /** By session: the highest sequence number that has reached a leader. */
   private readonly sequences = new Map<number, number>();

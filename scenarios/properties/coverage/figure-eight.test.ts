@@ -49,7 +49,7 @@ describe('figure-eight', () => {
     expect(seen(b.note(0, { kind: 'leadership-gained', term: 4 }))).toBe(1);
   });
 
-  it('is reached even if the rival is down, because its disk counts', () => {
+  it('is reached even if the member with the conflicting entry is down, because its disk counts', () => {
     expect(seen(spread(paper().stop(4)))).toBe(1);
   });
 
@@ -66,7 +66,7 @@ describe('figure-eight', () => {
     expect(seen(b.note(0, { kind: 'leadership-gained', term: 4 }))).toBe(0);
   });
 
-  it("is not reached if an electable rival's entry at that index has an earlier term", () => {
+  it('is not reached if the conflicting entry of a member that could be elected has an earlier term', () => {
     const b = new MonitorFixture(figureEight(), 5);
     const own = image(0, RIVAL, noop(5));
     const rival = image(4, OLD, noop(4));

@@ -20,8 +20,10 @@ export function figureEight(): ClusterFamily {
 }
 
 /**
- * Compares logs only during the short time in which a leader has committed nothing of its own term, and only
- * where they differ. Entries that the leader has already committed can have no rival, by the election rules.
+ * Detects the situation in figure 8 (c) of the Raft paper: a majority stores an entry of an earlier term,
+ * which another member could still overwrite if it were elected. It compares logs only while a leader has
+ * committed nothing of its own term, and only beyond the leader's commit index, because committed entries
+ * cannot be overwritten.
  */
 class FigureEightCoverage implements ClusterMonitor {
   private readonly view: View;

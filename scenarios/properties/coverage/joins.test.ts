@@ -59,13 +59,13 @@ class Join extends MonitorFixture {
 describe.each(STEPS)('join-interrupted-at-%s', (step) => {
   const interrupted = [`join-interrupted-at-${step}`];
 
-  it('is the only one reached if the leader or the node crashes in that step', () => {
+  it('is the only such property reached if the leader or the joining node crashes in that step of the join', () => {
     expect(new Join().upTo(step).seen).toEqual([]);
     expect(new Join().upTo(step).stop(LEADER).seen).toEqual(interrupted);
     expect(new Join().upTo(step).stop(TARGET).seen).toEqual(interrupted);
   });
 
-  it('is reached once if they lose contact in that step, in at least one direction', () => {
+  it('is reached once if the leader and the joining node lose contact in that step, in at least one direction', () => {
     expect(new Join().upTo(step).cut(LEADER, TARGET).cut(TARGET, LEADER).stop(TARGET).seen).toEqual(
       interrupted,
     );
@@ -76,7 +76,7 @@ describe.each(STEPS)('join-interrupted-at-%s', (step) => {
     expect(new Join().upTo(step).stop(1).cut(LEADER, 2).cut(2, TARGET).seen).toEqual([]);
   });
 
-  it('is not reached if they had no contact when the step began', () => {
+  it('is not reached if the leader and the joining node had no contact when the step began', () => {
     const b = new Join().upTo(step).cut(LEADER, TARGET);
     const next = STEPS[STEPS.indexOf(step) + 1];
     b.audit(step).stop(TARGET);

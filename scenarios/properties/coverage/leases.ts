@@ -37,7 +37,10 @@ class LeaseEdgeCoverage implements ClusterMonitor {
   /** The id of the last read that arrived. `event` is the number of the event in which it did. */
   private read = -1;
   private event = -1;
-  /** The leader for which `isolated` was last computed. The next two fields complete the cache key. */
+  /**
+   * The leader for which `isolated` was last computed, or -1. It is part of the key under which that result
+   * is cached.
+   */
   private cachedLeader = -1;
   private configuration: MemberState['configuration'] | null = null;
   private version = -1;

@@ -28,7 +28,7 @@ describe('transfer-interrupted', () => {
     expect(seen(begun().stop(0))).toBe(1);
   });
 
-  it('is reached once if they lose contact in at least one direction', () => {
+  it('is reached once if the leader and the target lose contact in at least one direction', () => {
     for (const [from, to] of [
       [0, 1],
       [1, 0],

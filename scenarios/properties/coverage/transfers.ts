@@ -76,8 +76,8 @@ class TransferCoverage implements ClusterMonitor {
   }
 
   /**
-   * Returns whether a transfer is still in progress. A leader that has just crashed has no state, so the
-   * transfer's timeout decides.
+   * Returns whether a leadership transfer is still in progress. If its leader has just crashed, it counts as
+   * in progress until its timeout.
    */
   private isInProgress({ leader, target, term, until }: ActiveTransfer): boolean {
     const state = asMember(this.view.state(leader));

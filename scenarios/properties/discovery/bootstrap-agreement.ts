@@ -47,7 +47,10 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
   private readonly history: BootstrapHistory;
   private readonly byOperators = new OperatorBootstraps();
   readonly parts = [this.byOperators];
-  /** The ids of the clusters that existed on prepared disks before the run. */
+  /**
+   * The ids of the clusters that already existed on the nodes' disks at the start of the run, and so needed
+   * no bootstrap.
+   */
   private readonly prepared = new Set<number>();
   /** The first initial configuration that a quorum accepted in one ballot. */
   private chosen: {

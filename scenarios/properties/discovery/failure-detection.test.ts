@@ -40,7 +40,7 @@ describe('gossip-buries', () => {
     }
   });
 
-  it('restarts the bound after a newer update from before the stop, and after a pause of the observer', () => {
+  it('restarts its time limit when a newer update from before the stop arrives, and after a pause of the observer', () => {
     const newer = new FailureDetectionFixture().stop(2);
     newer.pass(BOUND - 1).end();
     newer.holds('alive', 1).pass(1);

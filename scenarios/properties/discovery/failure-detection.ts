@@ -33,8 +33,9 @@ export function failureDetection(
 /** The interval, in probes, at which a probe goes to a dead node. */
 const DEAD_PROBE_INTERVAL = 5;
 /**
- * The probes beyond one round: the pending one, the unanswered one, the next one, and the one that finds the
- * suspicion expired.
+ * The number of probe intervals that detecting a stopped node may take beyond one probe of every node. They
+ * are for the probe already pending, the unanswered one, the next one, and the one that finds the suspicion
+ * expired.
  */
 const EXTRA_PROBES = 4;
 /** The longest save of a node that still counts as running. Each probe's timer may have to wait for one. */
@@ -63,7 +64,10 @@ interface Belief {
   readonly since: Micros;
 }
 
-/** Checks that every running controller stops listing a stopped node as alive or suspect within the bound. */
+/**
+ * Checks that every running controller stops listing a stopped node as alive or suspect within
+ * {@link failureDetectedWithin}.
+ */
 class FailureDetectionMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
@@ -112,7 +116,10 @@ class FailureDetectionMonitor implements ClusterMonitor {
     if (isOpen) this.scheduleCheck();
   }
 
-  /** Checks one observer's listing of a stopped node if its bound has expired. */
+  /**
+   * Checks that one controller no longer lists a stopped node as alive or suspect, if the time allowed for
+   * that has passed.
+   */
   private check(node: number, observer: number, beliefs: (Belief | undefined)[]): void {
     const { view } = this;
     const belief = beliefs[observer];

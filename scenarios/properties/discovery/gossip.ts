@@ -19,8 +19,9 @@ const GOSSIP_SPREADS: readonly PropertyInfo[] = [
 ];
 
 /**
- * The probe intervals allowed per node. Only every fifth probe goes to a dead node; each node may have to be
- * found twice, and its refutation must spread.
+ * The number of probe intervals per node that gossip may take to make all nodes known to each other. Only
+ * every fifth probe goes to a dead node, each node may have to be found twice, and its refutation must
+ * spread.
  */
 const PROBES_PER_NODE = 10;
 /** The additional probe intervals allowed for a suspicion that is in progress when the faults end. */
@@ -38,8 +39,8 @@ export function gossip(context: ClusterContext, controller: ControllerLayerSetti
 }
 
 /**
- * Checks, once per period of constant conditions, that all running members know each other's addresses when
- * the bound expires.
+ * Checks that all running members know each other's addresses once no link, clock or node has changed for
+ * long enough. It checks once in each such period.
  */
 class GossipMonitor implements ClusterMonitor {
   readonly stepsOf = ['cluster'];
@@ -71,7 +72,10 @@ class GossipMonitor implements ClusterMonitor {
     this.restartBound();
   }
 
-  /** Restarts the bound when a node joins or leaves a cluster, because that news must spread too. */
+  /**
+   * Restarts the time allowed for gossip when a node joins or leaves a cluster, because that news must spread
+   * too.
+   */
   onStep(): void {
     this.restartBound();
   }

@@ -29,8 +29,9 @@ export function quorums(): ClusterFamily {
 }
 
 /**
- * Recounts the support behind each election, commit and bootstrap decision. A check counts mainly when gossip
- * knows a different number of nodes, because only then could a wrong quorum show.
+ * Recounts the votes, acknowledgements or promises behind each election, commit and bootstrap decision. A
+ * wrong quorum could show only while gossip knows a different number of nodes than the configuration has, so
+ * mainly those checks count as exercising the property.
  */
 class QuorumMonitor implements ClusterMonitor {
   readonly stepsOf = ['decisions'];

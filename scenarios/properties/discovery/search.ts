@@ -35,7 +35,10 @@ export function search(context: ClusterContext): ClusterFamily {
 
 /** The nodes to which a controller has sent a hello, and the discovery services that it has queried. */
 interface SearchRound {
-  /** The event in which the messages were sent, if the round covers a single event, or -1. */
+  /**
+   * The number of the simulator event in which all these messages were sent, or -1 if the record can span
+   * several events.
+   */
   readonly event: number;
   readonly greeted: Set<number>;
   readonly queried: Set<number>;
@@ -65,15 +68,18 @@ class SearchMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
-  /** By node: the messages sent since its last search round began. */
+  /** By node: the recipients of its hellos and lookups since its last round of discovery began. */
   private readonly since: SearchRound[] = [];
-  /** By node: the messages sent in the current event. */
+  /** By node: the recipients of its hellos and lookups in the current simulator event. */
   private readonly present: SearchRound[] = [];
-  /** By node: the messages sent by a step that is still waiting for a save. */
+  /**
+   * By node: the recipients of the hellos and lookups that its current step sent before it began to wait for
+   * a save.
+   */
   private readonly early: SearchRound[] = [];
   /**
-   * By node: the number of its latest search round, or 0 if that round was part of another step and is not
-   * checked.
+   * By node: the number of its latest round of discovery, or 0 if that round is not checked because neither
+   * its timer nor its start caused it.
    */
   private readonly sweep: number[] = [];
   /**

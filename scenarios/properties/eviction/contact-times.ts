@@ -4,7 +4,7 @@ import type { Member, View } from '../cluster.ts';
 
 /** The last message that a node has received from one disk of another node. */
 interface Contact {
-  /** The number of the sender's disk. */
+  /** The number of the sender's disk, which counts how often that node had started with a blank disk. */
   readonly disk: number;
   /** The time of the delivery, by the receiver's clock. */
   local: Micros;

@@ -12,7 +12,7 @@ export interface Departure {
   readonly local: Micros;
 }
 
-/** Tracks since when each node has been a member, and which members have been voters. */
+/** Tracks since when each node has been a member of the cluster, and which members have ever been voters. */
 export class MembershipTimes {
   /** By node: the incarnation that is a member. `since` holds the true time since which it has been one. */
   private readonly incarnation: number[] = [];

@@ -8,8 +8,8 @@ import type { ContactTimes } from './contact-times.ts';
 import type { LeaseTimes } from './lease-times.ts';
 
 /**
- * The time that a leader has to evict a member once that is due. It checks about once a second, and may wait
- * for its previous change.
+ * The time, in microseconds, within which a leader must evict a member once the member has been silent for
+ * the eviction time. The leader checks about once a second, and may have to wait for its previous change.
  */
 const BOUND: Micros = 5_000_000;
 

@@ -131,13 +131,13 @@ describe('eviction-keeps-quorum (S0.4)', () => {
 });
 
 describe('evicts (S0.4)', () => {
-  it('fails if the leader does not evict, but not before the bound', () => {
+  it('fails if the leader does not evict a silent member, but not before the deadline', () => {
     const b = new Cluster().conditions();
     expect(b.hearing(14 * SECOND, 4).violated).toEqual([]);
     expect(b.hearing(4 * SECOND, 4).violated).toEqual(['evicts']);
   });
 
-  it('expects no eviction if the minimum or the quota forbids it, or the leader hears from all members', () => {
+  it('expects no eviction if the minimum number of voters or the limit on evictions forbids it, or the leader hears from all members', () => {
     expect(new Cluster(3).conditions().hearing(60 * SECOND, 2).violated).toEqual([]);
     expect(new Cluster(2, 1).conditions().hearing(60 * SECOND, 1).violated).toEqual([]);
     expect(new Cluster().conditions().hearing(60 * SECOND).violated).toEqual([]);
@@ -200,7 +200,7 @@ describe('replacement-without-downtime (S0.8)', () => {
     return b;
   }
 
-  it('allows a short time without a leader, and reports the share', () => {
+  it('allows a short time without a leader, and reports the share of the time with one', () => {
     const b = replaced(4 * SECOND).end();
     expect(b.violated).toEqual([]);
     expect(b.exercised.get('replacement-without-downtime')).toBe(1);

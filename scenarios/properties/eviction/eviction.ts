@@ -83,7 +83,10 @@ interface EvictionPolicy {
 class EvictionMonitor implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   readonly stepsOf = ['raft', 'contact', 'progress'];
-  /** Deliveries and timers are observed only if eviction is enabled. */
+  /**
+   * Records the delivery of a message as a contact. The hook is set only if eviction is enabled, as is the
+   * one for timers.
+   */
   readonly onDeliver?: NonNullable<ClusterMonitor['onDeliver']>;
   readonly onTimer?: NonNullable<ClusterMonitor['onTimer']>;
   private readonly view: View;
@@ -245,8 +248,8 @@ class EvictionMonitor implements ClusterMonitor {
   }
 
   /**
-   * Returns whether a member's join is incomplete: it has never been a voter, and the leader has no record of
-   * its binding.
+   * Returns whether a member's join is incomplete: it has never been a voter, and the leader has no record
+   * that its node has started Raft.
    */
   private isJoining(member: Member, { durable, replica }: MemberState): boolean {
     const bound = replica.machine.bound[member.id]?.incarnation === member.incarnation;
@@ -254,8 +257,8 @@ class EvictionMonitor implements ClusterMonitor {
   }
 
   /**
-   * Checks an eviction against the quota, the minimum number of voters, the leader's lease, and the member's
-   * silence.
+   * Checks an eviction against the limit on evictions per period, the minimum number of voters, the leader's
+   * lease, and the time for which the member was silent.
    */
   private checkEviction(departure: Departure, state: MemberState, policy: EvictionPolicy): void {
     const { leader, member, voters, at, local } = departure;

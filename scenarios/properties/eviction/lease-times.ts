@@ -56,8 +56,8 @@ export class LeaseTimes {
   }
 
   /**
-   * Returns and resets the accumulated milliseconds: `n` since the first lease, and `right` with a valid
-   * lease.
+   * Returns the milliseconds accumulated since the last call, and resets them. `n` is all time since the
+   * run's first lease, and `right` is the part in which some leader held a lease.
    */
   takeTotals(): { readonly right: number; readonly n: number } {
     this.accumulate();

@@ -61,7 +61,7 @@ describe('an outage of the API (S2.1)', () => {
     expect(requests.map(({ body }) => body)).toEqual([{ kind: 'apiDown', node: 'ctrl2', for: 20 * SECOND }]);
   });
 
-  it('also fails the check of a leader that is asked to join itself', () => {
+  it('also makes the network check fail for a leader that is asked to join itself', () => {
     const join = (at: string): string => `{ at: ${at}, join: { node: ctrl1, via: ctrl1 } }`;
     const ended = joins('{ at: 10s, apiDown: ctrl1, for: 5s }', join('11s'), join('16s'));
     // The request may have added a node that is a member already, so its outcome is unknown.

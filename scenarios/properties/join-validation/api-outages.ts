@@ -8,7 +8,9 @@ type Finding = Extract<MembershipMessage, { kind: 'join-finding' }>;
 /** A node's responses to the network check of one join. */
 interface Responses {
   readonly join: number;
-  /** Whether the node's API was up for at least one of them. */
+  /**
+   * Whether the joining node's API was up when it sent at least one of its responses to the network check.
+   */
   readonly apiUp: boolean;
 }
 
@@ -49,7 +51,10 @@ export class ApiOutages {
     this.responses.set(key, { join, apiUp });
   }
 
-  /** Checks a leader's audit record of a step of a join. */
+  /**
+   * Checks the log record in which a leader reports the result of a join step: the network check must not
+   * pass for a node whose API was down.
+   */
   onAudit(leader: number, { join, node, layer, outcome }: JoinAudit): void {
     if (layer !== 'network' || !this.wasDown(leader, node, join)) return;
     this.report.exercise('join-rejects-unreachable');

@@ -10,15 +10,19 @@ export function memberKey(cluster: number, node: number, incarnation: number): s
 
 /** Tracks the committed members of each cluster: the current ones, and all that were ever committed. */
 export class CommittedMembers {
-  /** By cluster: the latest configuration that the visible state of any member shows as committed. */
+  /**
+   * By cluster: the latest configuration that any member's in-memory state shows as committed, as of its last
+   * completed step.
+   */
   private readonly latest = new Map<number, Configuration>();
   /** By cluster: the latest configuration that any disk shows as committed. */
   private readonly latestOnDisk = new Map<number, Configuration>();
   private readonly ever = new Set<string>();
 
   /**
-   * Records the committed configuration on a disk. A step can commit a configuration, save it, send it, and
-   * save again before the step is released, so receivers can act on it before the sender's state shows it.
+   * Records the committed configuration on a disk. The disk can be ahead of the state that the monitor sees:
+   * a step can commit a configuration, save it, send it, and save again before it completes, and receivers
+   * can act on it meanwhile.
    */
   recordDisk(disk: ControllerDurable): void {
     const { joining, founding } = disk.membership;
@@ -57,7 +61,7 @@ export class CommittedMembers {
     return { added, removed };
   }
 
-  /** Returns the latest committed members of a cluster, according to the visible states. */
+  /** Returns the latest committed members of a cluster, according to the members' in-memory states. */
   members(cluster: number): readonly Member[] {
     return this.latest.get(cluster)?.members ?? [];
   }

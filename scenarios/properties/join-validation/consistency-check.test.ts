@@ -11,7 +11,7 @@ function passing(b: JoinFixture): string[] {
 }
 
 describe('join-rejects-misfits (S2.3, S2.8)', () => {
-  it('passes if a consistent node is accepted, or if the check fails', () => {
+  it('passes if a node without conflicts passes the consistency check, or if the leader refuses the node', () => {
     const b = fixture().enterConsistencyStep().exchangeConsistency();
     expect(passing(b)).toEqual([]);
     expect(b.end().exercised.get('join-rejects-misfits')).toBe(1);

@@ -92,7 +92,7 @@ export class ConsistencyCheck {
     return seesOtherCluster ? `it sees cluster ${clusterInView}` : null;
   }
 
-  /** Checks a leader's audit record of a consistency check against the expected result. */
+  /** Compares the result that a leader has logged for a join's consistency check with the expected result. */
   onAudit(leader: number, { join, node, layer, outcome }: JoinAudit): void {
     if (layer !== 'consistency' || node === leader) return;
     this.report.exercise('join-rejects-misfits');

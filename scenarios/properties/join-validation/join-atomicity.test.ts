@@ -28,7 +28,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
     expect(later.reserve(TICKET + 2 ** 40, 77).violated).toEqual([]);
   });
 
-  it('fails if a node issues the same ticket to two clusters', () => {
+  it('fails if a node issues the same ticket (its future member incarnation) to two clusters', () => {
     const b = fixture()
       .reserve()
       .pass(TIMES.reservationTime + 1);
@@ -39,7 +39,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
     expect(fixture().confirmReservation().violated).toEqual(['join-atomic']);
   });
 
-  it('fails if a node is bound without a committed entry, without a reservation, or twice', () => {
+  it("fails if a node takes on a cluster's id without a committed entry, without a reservation, or twice", () => {
     expect(fixture().reserve().bind().violated).toEqual(['join-atomic']);
     const b = fixture().validate().addMember();
     b.saveJoinState(blankJoinDurable(INCARNATION));
@@ -66,7 +66,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
     expect(bound(false)).toEqual(['join-atomic']);
   });
 
-  it('fails if the entry has a different ticket than the reservation', () => {
+  it("fails if the configuration entry has a different member incarnation than the node's reservation", () => {
     expect(fixture().validate().addMember('staging', 4711).violated).toEqual(['join-atomic']);
   });
 
@@ -109,7 +109,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
     expect(superseded(JOIN - 1)).toEqual(['join-atomic']);
   });
 
-  it('fails if a node is bound by a reservation that had expired when the bind request arrived', () => {
+  it('fails if a node joins under a reservation that had expired when the bind request arrived', () => {
     const bound = (passed: number): string[] => {
       const b = fixture()
         .validate()
@@ -130,16 +130,16 @@ describe('join-atomic (S2.5, S2.8)', () => {
     expect(bound(TIMES.reservationTime)).toEqual(['join-atomic']);
   });
 
-  it('fails if a leader reports success for a node that is not bound', () => {
+  it('fails if a leader reports success for a node that has not persisted the cluster id', () => {
     const b = fixture().validate().addMember().logAudit('entry').logAudit('binding').logEnd('joined');
     expect(b.violated).toEqual(['join-atomic']);
   });
 
-  it('fails if a voter is not bound, or also votes in another cluster', () => {
+  it('fails if a voter has not persisted the cluster id, or also votes in another cluster', () => {
     expect(fixture().validate().addMember('staging').addMember('voter').violated).toEqual(['join-atomic']);
   });
 
-  it('fails if a node unbinds without having been removed, or after it has voted', () => {
+  it('fails if a node discards its cluster id without having been removed, or after it has voted', () => {
     expect(fixture().completeJoin().saveJoinState(blankJoinDurable(INCARNATION)).violated).toEqual([
       'join-atomic',
     ]);
@@ -194,13 +194,13 @@ describe('join-atomic (S2.5, S2.8)', () => {
 });
 
 describe('join-settles (S2.5, S2.7)', () => {
-  it('fails if a member stays unbound, whether or not its node responds', () => {
+  it('fails if a new member neither completes its join nor is removed, whether or not its node responds', () => {
     expect(fixture().validate().addMember().pass(LONG).violated).toContain('join-settles');
     const down = fixture().validate().addMember().stop(NEWCOMER);
     expect(down.pass(LONG).violated).toContain('join-settles');
   });
 
-  it('fails if a bound member is never recorded, unless it is cut off from the leader', () => {
+  it("fails if a member's completed join is never recorded in the log, unless it is cut off from the leader", () => {
     const unrecorded = fixture().validate().addMember().logAudit('entry').bind();
     expect(unrecorded.pass(LONG).violated).toEqual(['join-settles']);
     const cut = fixture().validate().addMember().logAudit('entry').bind();
@@ -208,7 +208,7 @@ describe('join-settles (S2.5, S2.7)', () => {
     expect(cut.conditions().pass(LONG).violated).toEqual([]);
   });
 
-  it('fails if a removed learner stays bound', () => {
+  it('fails if a removed learner keeps its cluster id', () => {
     const b = fixture().completeJoin();
     b.note(LEADER, {
       kind: 'join-given-up',

@@ -9,16 +9,25 @@ import type { CommittedMembers } from './committed-members.ts';
 
 type Durable = ClusterTypes['Durable'];
 
-/** The modulus that extracts, from a ticket, the incarnation of the disk that issued it. */
+/**
+ * The modulus that yields a disk's incarnation from a ticket, the member incarnation that the disk issued for
+ * a join. It must equal the core's value.
+ */
 const TICKET_STRIDE = 2 ** 40;
 
-/** Checks join-atomic by reading reservations and bindings from the nodes' disks. */
+/**
+ * Checks join-atomic: a join either completes or leaves no trace. It reads from the nodes' disks which
+ * cluster each is reserved for, and which cluster it is bound to (has persisted the id of).
+ */
 export class JoinAtomicity {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly committedMembers: CommittedMembers;
   private readonly bound = new Set<string>();
-  /** By `node/ticket`: the cluster to which the ticket was issued. */
+  /**
+   * By `node/ticket`: the cluster to which the node issued that ticket, the incarnation that it would have as
+   * a member.
+   */
   private readonly issuedTickets = new Map<string, number>();
   /** The keys of the members that must never be committed, because their joins were refused. */
   private readonly refused = new Set<string>();
@@ -31,14 +40,14 @@ export class JoinAtomicity {
     this.committedMembers = committedMembers;
   }
 
-  /** Counts a check of join-atomic that another class has made. */
+  /** Counts join-atomic as exercised on behalf of another checker. */
   exercise(): void {
     this.report.exercise('join-atomic');
   }
 
   /**
-   * Records a definite refusal of a join after its ticket was issued, and checks that the member was never
-   * committed.
+   * Records that a leader has definitely refused a join after the node was reserved, and checks that the
+   * member was never committed.
    */
   onRefusal(leader: number, cluster: number, node: number, ticket: number): void {
     this.report.exercise('join-atomic');
@@ -59,12 +68,12 @@ export class JoinAtomicity {
     });
   }
 
-  /** Returns whether this incarnation of the node has ever been bound to the cluster. */
+  /** Returns whether the node has ever persisted this cluster's id with this member incarnation. */
   isBound(cluster: number, node: number, incarnation: number): boolean {
     return this.bound.has(memberKey(cluster, node, incarnation));
   }
 
-  /** Checks the changes of reservation and binding between two images of a node's disk. */
+  /** Checks a save that changes which cluster a node is reserved for, or which cluster it belongs to. */
   onDurable(node: number, before: Durable | undefined, after: Durable): void {
     const was = joinStateOf(before);
     const now = joinStateOf(after);
@@ -104,8 +113,8 @@ export class JoinAtomicity {
   }
 
   /**
-   * Checks that a newly bound node was blank, held the matching reservation, and is in a committed
-   * configuration.
+   * Checks that a node that has just persisted a cluster's id was blank, held the matching reservation, and
+   * is in a committed configuration.
    */
   private checkBinding(node: number, before: Durable | undefined, after: Durable): void {
     this.report.exercise('join-atomic');
@@ -157,7 +166,10 @@ export class JoinAtomicity {
     }
   }
 
-  /** Checks that the reservation or binding that a node confirms is on its disk. */
+  /**
+   * Checks that a node's confirmation to the leader, of its reservation or of having joined, matches its
+   * disk.
+   */
   onConfirmation(
     node: number,
     message: Extract<MembershipMessage, { kind: 'join-reserved' | 'join-bound' }>,
@@ -208,7 +220,7 @@ export class JoinAtomicity {
     });
   }
 
-  /** Checks that the node of a join that a leader reports as successful is bound. */
+  /** Checks that a node whose join a leader reports as successful has persisted the cluster's id. */
   onJoinSuccess(leader: number, cluster: number, target: number, ticket: number): void {
     this.report.exercise('join-atomic');
     if (this.isBound(cluster, target, ticket)) return;

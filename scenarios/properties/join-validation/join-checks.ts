@@ -30,7 +30,10 @@ export class JoinChecks {
     this.atomicity = atomicity;
   }
 
-  /** Returns the reservation ticket of the leader's current join of `target`, or -1 if there is none. */
+  /**
+   * Returns the member incarnation (ticket) that `target` has issued for the leader's current join, or -1 if
+   * there is none.
+   */
   ticketOf(leader: number, target: number): number {
     const progress = this.joins[leader];
     return progress?.target === target ? progress.ticket : -1;
@@ -82,8 +85,8 @@ export class JoinChecks {
   }
 
   /**
-   * Checks a leader's audit record of a step: its order, the evidence for a pass, and the explanation of a
-   * failure.
+   * Checks the log record in which a leader reports the result of a join step. Steps must come in order, a
+   * passed step needs evidence, and a failed one needs an explanation.
    */
   onAudit(leader: number, audit: JoinAudit): void {
     const { join, node, layer, outcome, found, remedy } = audit;

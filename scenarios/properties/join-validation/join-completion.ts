@@ -50,9 +50,15 @@ export class JoinCompletion {
   private readonly atomicity: JoinAtomicity;
   private readonly isChecked: boolean;
   private readonly reservationTime: Micros;
-  /** The time within which a leader must bind a new member or remove it again. */
+  /**
+   * The time, in microseconds, within which a leader must get a new member to start Raft, or else remove it
+   * again.
+   */
   private readonly bindBound: Micros;
-  /** The time within which a removed learner must learn of its removal and unbind. */
+  /**
+   * The time, in microseconds, within which a removed learner must learn of its removal and become
+   * uninitialized again.
+   */
   private readonly leaveBound: Micros;
   /** The time within which a released reservation must be gone if no message is lost. */
   private readonly releaseBound: Micros;
@@ -195,8 +201,8 @@ export class JoinCompletion {
   }
 
   /**
-   * Reports each added member that is neither bound and recorded nor removed, although a leader has had a
-   * quorum for the whole bound.
+   * Reports each added member whose join is neither recorded as complete nor undone, although a leader has
+   * had a quorum for all of `bindBound`.
    */
   private checkAdditions(): void {
     const { view } = this;
@@ -233,8 +239,8 @@ export class JoinCompletion {
   }
 
   /**
-   * Reports each removed learner that is still bound, although it has been connected to all members for the
-   * whole bound.
+   * Reports each removed learner that still has its cluster's id, although it has been connected to all
+   * members for all of `leaveBound`.
    */
   private checkRemovals(): void {
     const { view } = this;

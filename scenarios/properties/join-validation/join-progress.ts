@@ -1,6 +1,6 @@
 import type { MembershipNote } from '../../../core/controller/index.ts';
 
-/** A leader's audit record of one step of a join. */
+/** The log record in which a leader reports the result of one step of a join. */
 export type JoinAudit = Extract<MembershipNote, { kind: 'join-audit' }>;
 
 /** The steps of a join, in order. */
@@ -34,7 +34,10 @@ export class JoinProgress {
    * The incarnation on the node's disk when it last responded to the state check while initialized, or -1.
    */
   initialisedIncarnation = -1;
-  /** The ticket in the first reservation response that arrived, or -1. */
+  /**
+   * The member incarnation (ticket) that the joining node issued in its first reservation response to arrive,
+   * or -1.
+   */
   ticket = -1;
 
   constructor(join: number, target: number) {

@@ -67,7 +67,7 @@ describe('join-order (S2.4)', () => {
     expect(b.addMember().violated).toEqual(['join-order']);
   });
 
-  it('fails if a repetition or a success is reported after the wrong steps', () => {
+  it('fails if a join is reported as successful or as a repetition after the wrong steps', () => {
     expect(fixture().exchangeCheck('network').logAudit('network').logEnd('repeated').violated).toEqual([
       'join-order',
     ]);
@@ -102,7 +102,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
     expect(b.violated).not.toContain('join-rejects-initialised');
   });
 
-  it('fails if a repetition succeeds although the member has a different suffrage than requested', () => {
+  it('fails if a repeated join succeeds although the member has a different suffrage than requested', () => {
     const repeated = (suffrage: 'voter' | 'staging' | 'learner'): string[] => {
       const b = fixture()
         .ignoring('join-order')
@@ -127,7 +127,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
     expect(asked(77, TICKET)).toContain('join-rejects-initialised');
   });
 
-  it('allows a node that was blank when it responded and has since been bound', () => {
+  it('allows a node that was blank when it responded and has since joined', () => {
     const b = fixture().exchangeCheck('network').logAudit('network').exchangeCheck('state');
     b.saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
     expect(b.logAudit('state').violated).not.toContain('join-rejects-initialised');
@@ -186,7 +186,7 @@ describe('joins-as-asked (S0.3)', () => {
 });
 
 describe('join-refusals-explained (S2.6)', () => {
-  it('fails if a refusal has no finding, no hint, or no audit record', () => {
+  it('fails if a refusal has no cause, no hint, or no log record of the failed step', () => {
     const refused = { outcome: 'refused', remedy: 'Wait.' } as const;
     const silent = fixture()
       .exchangeCheck('network')

@@ -172,8 +172,8 @@ class JoinValidationMonitor implements ClusterMonitor {
   private readonly outages: ApiOutages;
   private readonly requests: OperatorRequests;
   /**
-   * The members, as `node/incarnation`, whose removal a leader has logged because they are evicted or cannot
-   * be bound.
+   * The members, as `node/incarnation`, for whose removal a leader has logged a reason: an eviction, or a
+   * join that the node did not complete.
    */
   private readonly explainedRemovals = new Set<string>();
   private readonly completion: JoinCompletion;

@@ -112,7 +112,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(played.sendsTo(0).violated).toEqual(['balancer-follows']);
   });
 
-  it('fails if the balancer does not mark a leader up within one failed check and `rise` passed checks', () => {
+  it('fails if the balancer takes longer to mark a leader up than one failed check plus `rise` passed checks', () => {
     const away = (): Played => new Played().checks(0, 429, 0);
     const late = away().holdsLease(0, 1_499 * MS);
     expect(late.violated).toEqual([]);
@@ -138,7 +138,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(open.sendsTo(0).violated).toEqual(['balancer-follows']);
   });
 
-  it('allows less time for a node that returns 429 than for one that may be silent', () => {
+  it('requires a node that returns 429 to be marked down sooner than one that may be silent', () => {
     const lost = (): Played =>
       new Played({ ...BALANCER_PROFILES.standard, rise: 1, mode: 'tcp' }).pass(3_000 * MS).holdsLease(0, MS);
     const sentAfter = (played: Played, ms: number): readonly string[] =>
@@ -150,7 +150,7 @@ describe('balancer-follows (S3.3)', () => {
     expect(sentAfter(lost(), 8_100)).toEqual(['balancer-follows']);
   });
 
-  it('starts the bound when a 200 that was valid at its sending arrives', () => {
+  it('starts its time limit when the last 200 response arrives that was correct when it was sent', () => {
     const late = (): Played => {
       const answer = { kind: 'http-response', tag: 1, status: 200, allow: null, body: null } as const;
       return new Played()

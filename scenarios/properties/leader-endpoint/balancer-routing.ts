@@ -8,7 +8,10 @@ import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { NodeAlarms } from '../alarms.ts';
 
-/** The maximum latency of the balancer's links at which a response counts as certain. */
+/**
+ * The highest one-way latency of the balancer's links, in microseconds, at which the monitor can be sure that
+ * a running node's response arrives in time.
+ */
 const MAX_DELAY: Micros = 50_000;
 
 /** The time within which a running node responds to a check: two round trips and a few saves. */
@@ -29,7 +32,10 @@ export class BalancerRouting {
   private readonly certain: LeaderAvailability[] = [];
   /** By node: the true time since which it certainly responds to checks, with any status, or Infinity. */
   private readonly responsiveSince: Micros[] = [];
-  /** By node: an alarm at the end of the bound within which the balancer must mark it up. */
+  /**
+   * By node: an alarm at the time by which the balancer must have marked it up, if it stays reachable and
+   * keeps its lease.
+   */
   private readonly alarms: NodeAlarms;
   private readonly drift: number;
 
@@ -112,7 +118,10 @@ export class BalancerRouting {
     );
   }
 
-  /** Checks each node that may have been available for the whole bound. */
+  /**
+   * Checks that the balancer has marked up each node that has been reachable with a lease for long enough to
+   * pass its health checks.
+   */
   wake(): void {
     const { now } = this.view;
     this.alarms.ring((node) => {
@@ -121,7 +130,10 @@ export class BalancerRouting {
     });
   }
 
-  /** Checks that a server that the balancer has marked down was not available for the whole bound. */
+  /**
+   * Reports a violation if the balancer marks a server down that has been reachable with a lease for long
+   * enough to pass its health checks.
+   */
   onMarkedDown(node: number): void {
     if ((this.certain[node]?.availableFor(this.view.now) ?? 0) >= this.reachBound) this.checkMarkedUp(node);
   }
@@ -210,8 +222,8 @@ class LeaderAvailability {
   }
 
   /**
-   * Extends the last availability to now if a response that was sent during it arrives, because the balancer
-   * cannot know better.
+   * Records that a 200 response has arrived at the balancer. If it was sent while the node was available as
+   * leader, that period is extended to now, because the balancer cannot know that it has ended.
    */
   onSuccessResponse(sentAt: Micros, now: Micros): void {
     this.settle(now);

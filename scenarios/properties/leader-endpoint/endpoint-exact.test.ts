@@ -38,7 +38,7 @@ describe('endpoint-exact (S3.1)', () => {
   it.each([
     [0, 429],
     [1, 200],
-  ] as const)('fails if node %i returns %i', (node, status) => {
+  ] as const)('fails if node %i (0 is the leader) returns the wrong status %i', (node, status) => {
     expect(answers(led(), node, { status })).toEqual(['endpoint-exact']);
   });
 
@@ -56,7 +56,7 @@ describe('endpoint-exact (S3.1)', () => {
     expect(answers(fixture, 0, { status: 200 })).toEqual(['endpoint-exact']);
   });
 
-  it('passes for other paths, methods and formats', () => {
+  it('passes for correct responses to other paths, methods and formats', () => {
     for (const [method, target] of [
       ['POST', '/nowhere'],
       ['POST', TARGET],
@@ -100,7 +100,7 @@ describe('endpoint-exact (S3.1)', () => {
       'GET',
       `${TARGET}?type=short`,
     ],
-  ])('fails on %s', (_, change, method, target) => {
+  ])('fails on a wrong response with %s', (_, change, method, target) => {
     expect(answers(led(), 0, change, method, target)).toEqual(['endpoint-exact']);
   });
 });

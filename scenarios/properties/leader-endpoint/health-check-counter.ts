@@ -7,7 +7,7 @@ import { isServerUp } from './balancer-routing.ts';
 
 /** The monitor's record of the health checks of one server. */
 interface ServerRecord {
-  /** The tag of the pending check, or 0 if there is none. */
+  /** The number (tag) that identifies the pending health check, or 0 if there is none. */
   open: number;
   /** The balancer's local time at which the pending check was sent. */
   sentAt: number;

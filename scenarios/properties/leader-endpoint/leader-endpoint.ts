@@ -249,7 +249,10 @@ class ClientWait {
     this.report = report;
   }
 
-  /** Records the start of a client's read or write. Operators' requests have their own bounds. */
+  /**
+   * Records the start of a client's read or write. Operators' requests are not measured, because other
+   * properties limit their duration.
+   */
   onRequest(id: number, body: ClusterTypes['Request'], at: Micros): void {
     if (body.kind !== 'operation') return;
     if (body.op === 'put' || body.op === 'cas' || body.op === 'get') this.open.set(id, at);

@@ -1,7 +1,10 @@
 import type { LeaderlessEpisode, LeaderlessLevel } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** The levels of an episode, indexed by the number of levels that have been reported. */
+/**
+ * The severity levels of a period without a leader, indexed by the number of warnings that have been reported
+ * in it.
+ */
 export const LEVELS: readonly LeaderlessLevel[] = ['none', 'warning', 'critical'];
 
 /**
@@ -16,7 +19,10 @@ export class EpisodeModel {
   since = -1;
   /** The local time within the episode since which a leader has been known, or -1 while none is known. */
   leaderKnownSince = -1;
-  /** The number of levels that have been reported in the current episode. */
+  /**
+   * The number of warning levels (warning, then critical) that the controller has reported in its current
+   * period without a leader.
+   */
   reportedLevels = 0;
   /** Whether a leader has appeared and disappeared again within the current episode. */
   hasFlapped = false;

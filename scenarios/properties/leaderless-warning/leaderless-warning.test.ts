@@ -183,7 +183,7 @@ describe('time-since-leader (S4.2)', () => {
   });
 });
 
-describe('an episode', () => {
+describe('a leaderless episode', () => {
   it('starts when the step that lost the leader began, not when its save completed', () => {
     const lost = (): WarningDriver => {
       const knowing = started().gainLeader().pass(6).reportEpisode({ since: 0, length: 0, level: 'none' });
@@ -194,7 +194,7 @@ describe('an episode', () => {
     expect(violated(lost().warn('warning', 10.5 * SECOND))).toEqual(['time-since-leader']);
   });
 
-  it('is not overdue before its timer fires, which starts only after the save of its first step', () => {
+  it('does not make a warning overdue before its timer fires, which starts only after the save of the step that lost the leader', () => {
     const knowing = started().gainLeader().pass(6).reportEpisode({ since: 0, length: 0, level: 'none' });
     knowing.fixture.saving(0, knowing.fixture.controller(0).raft.durable);
     knowing.pass(2).loseLeader();
@@ -234,7 +234,7 @@ describe('episode-history (S4.5)', () => {
   });
 
   it.each(['is under way', 'has ended'])(
-    'fails if a removed controller forgets its episodes while one %s',
+    'fails if a removed controller forgets its past episodes while the latest one %s',
     (how) => {
       const removed = (history: readonly LeaderlessEpisode[]): readonly string[] => {
         const episode = { since: 0, length: 3 * SECOND, level: 'none' as const };

@@ -147,8 +147,8 @@ interface ControllerRecord {
  */
 class LeaderlessWarningMonitor implements ClusterMonitor {
   /**
-   * Steps that save are needed even if Raft's state is unchanged, because their reports are dated to the
-   * start of the step.
+   * The parts of a controller's state whose changes this monitor observes. It needs every step that saves,
+   * even if Raft's state is unchanged, because a warning is dated to the start of its step.
    */
   readonly stepsOf = ['raft', 'saved'];
   readonly sendsOf = [];

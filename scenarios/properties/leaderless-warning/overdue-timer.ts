@@ -4,13 +4,16 @@ import type { Connectivity } from '../connectivity.ts';
 import { SLOW_SAVE } from '../bounds.ts';
 import type { EpisodeModel } from './episode.ts';
 
-/** The running time without a leader that may pass between a threshold and the report of its level. */
+/**
+ * The time by which a leaderless warning may be late, in microseconds. Only time in which the controller runs
+ * and knows no leader counts.
+ */
 const GRACE: Micros = 1_000_000;
 
 /**
- * Accumulates, for each level, how long one controller has run past the threshold in the current episode
- * without reporting it. Time in which the controller is paused, has a drifting clock, waits for a slow save,
- * or knows a leader does not count.
+ * Measures how late one controller's leaderless warnings are. For each level (warning and critical), it
+ * accumulates how long the controller has run past the threshold without reporting it. Time in which the
+ * controller is paused, has a drifting clock, waits for a slow save, or knows a leader does not count.
  */
 export class OverdueTimer {
   private readonly view: View;
@@ -72,7 +75,7 @@ export class OverdueTimer {
     }
   }
 
-  /** Returns the age of the episode at which a level is due. */
+  /** Returns how long after the start of a leaderless period the given warning level is due. */
   private dueAgeOf(level: number): Micros {
     return (this.thresholds[level] ?? 0) + (level === this.delayedLevel ? this.saveDelay : 0);
   }
@@ -82,12 +85,15 @@ export class OverdueTimer {
     this.isRunning = this.connectivity.runs(this.node);
   }
 
-  /** Returns the running time past the threshold of a level, as of the last accumulation. */
+  /**
+   * Returns how long the controller has run without a leader since the threshold of a warning level, as of
+   * the last call of `accumulate`.
+   */
   timePast(level: number): Micros {
     return this.accumulated[level] ?? 0;
   }
 
-  /** Whether the next level should have been reported by now. */
+  /** Whether the controller should have reported the next level of its leaderless warning by now. */
   get isOverdue(): boolean {
     const { episodes } = this;
     return (
@@ -98,8 +104,8 @@ export class OverdueTimer {
   }
 
   /**
-   * The true time at which the next level will be overdue if nothing changes, or -1 if it cannot become
-   * overdue.
+   * The true time at which the next level of the leaderless warning will be overdue if nothing changes, or -1
+   * if it cannot become overdue.
    */
   get dueAt(): Micros {
     const { episodes, view, node } = this;

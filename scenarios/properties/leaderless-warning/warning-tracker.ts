@@ -106,7 +106,10 @@ export class WarningTracker {
     if (!isSaving && (note.kind === 'leaderless-ended' || this.episodes.isLeaderless)) this.checkReports();
   }
 
-  /** Checks the queued reports. Their steps must have been released. */
+  /**
+   * Checks the controller's queued warnings and episode reports. Call it only after the steps that emitted
+   * them have completed their saves.
+   */
   checkReports(): void {
     if (this.pending.length === 0) return;
     this.overdue.accumulate();
@@ -172,8 +175,8 @@ export class WarningTracker {
   }
 
   /**
-   * Checks a reported level against rules 2 and 3 in leaderless-warning.ts, and measures its delay. `at` is
-   * the local time of its step.
+   * Checks that a leaderless warning is not early, not repeated, and states the correct time, and that the
+   * controller knew no leader. Also measures its delay. `at` is the local time of the step that reported it.
    */
   private checkWarning(level: 'warning' | 'critical', timeSinceLeader: Micros, at: Micros): void {
     const { episodes } = this;

@@ -58,7 +58,7 @@ describe('promoted-when-caught-up', () => {
     expect(promotes(5, 2 * electionTimeout).violated).toEqual([]);
   });
 
-  it("measures from the leader's last contact with a peer, because the leader may have waited for its disk since", () => {
+  it("measures the election timeout from the leader's last contact with a peer, because the leader may have waited for its disk since", () => {
     expect(promotes(4, electionTimeout / 2, 'voter', false).violated).toEqual([]);
   });
 

@@ -82,8 +82,8 @@ export class Promotions {
   }
 
   /**
-   * Returns an upper bound, in true time, on the time since the moment one election timeout before the
-   * leader's last contact with a peer.
+   * Returns how long ago, at most, a promoted member's last catch-up round can have begun, in true time. That
+   * moment is one election timeout before the leader's last contact with a peer.
    */
   private ageOfCutoff(node: number, role: LeaderRole): number {
     let heard = role.electedAt;

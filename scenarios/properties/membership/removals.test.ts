@@ -208,7 +208,7 @@ describe('removal-is-final', () => {
     expect(returns(77)).toEqual([]);
   });
 
-  it('detects a removal that was compacted before any disk showed its entry', () => {
+  it('detects a removal whose entry was compacted before any saved log contained it', () => {
     const b = new MonitorFixture(membership(context)).startAll();
     const before = stateOf(b, 0);
     b.step(0, { ...withImage(before, compacted(before.durable, 2, among(2))), commit: 2 });

@@ -130,8 +130,8 @@ export class Removals {
   }
 
   /**
-   * Checks that a member has acted on a notice of its removal, once its next event occurs. A member that
-   * ignores the notice changes nothing, so the monitor sees no step for it.
+   * Checks, at a member's next event, that it has acted on a notice of its removal. The check cannot be made
+   * in its step, because a member that ignores the notice changes nothing, so the monitor sees no step.
    */
   checkReaction(node: number, now: MemberState): void {
     if (this.received.size === 0) return;
@@ -177,8 +177,8 @@ export class Removals {
   }
 
   /**
-   * Reads the configurations that a save compacts. They are committed, and a step that commits and compacts
-   * at once no longer has them when it is released.
+   * Records the configurations that a save removes from the log by compaction. They are committed, and if one
+   * step both commits and compacts them, no later state of the member shows them.
    */
   onCompaction(node: number, before: Image, after: Image): void {
     const { baseIndex, baseTerm } = after.log;
@@ -193,8 +193,8 @@ export class Removals {
   }
 
   /**
-   * Reads the configurations up to a commit index that a leader sends. The leader may crash before that step
-   * is released, so that no state ever shows it.
+   * Records the configurations up to the commit index in a leader's outgoing message. The leader may crash
+   * before that step completes, so that none of its states ever shows this commit.
    */
   onCommitSent(node: number, commit: number): void {
     if (commit <= this.readTo) return;

@@ -87,8 +87,8 @@ export class BootstrapCandidates {
 }
 
 /**
- * Returns the true time since which no discovery service has lied, estimated from their clocks, or the
- * current time while one lies.
+ * Returns the true time since which every discovery service has responded correctly, estimated from their
+ * clocks. Returns the current time while one responds wrongly.
  */
 export function truthfulSince(view: View): number {
   let since = 0;

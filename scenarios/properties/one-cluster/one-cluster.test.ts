@@ -66,7 +66,7 @@ describe('one-cluster-id, with a second cluster', () => {
     return b;
   }
 
-  it('allows it if disjoint quorums have bootstrapped the two clusters', () => {
+  it('allows the second cluster if disjoint quorums have bootstrapped the two', () => {
     expect(belongs(second(3), 2, 2).violated).toEqual([]);
   });
 
@@ -74,21 +74,24 @@ describe('one-cluster-id, with a second cluster', () => {
     expect(belongs(second(2), 2, 2).violated).toEqual(['one-cluster-id']);
   });
 
-  it.each([1, 2])('allows it if an operator has bootstrapped cluster %i of the two', (founded) => {
-    const b = founded === 1 ? second(0) : fixture();
-    const { raft, membership, settled } = b.controller(0);
-    const decided = { cluster: founded, founders: [{ node: 0, incarnation: founded, address: 'tls:a:1' }] };
-    const disk = {
-      raft: raft.durable,
-      membership: {
-        founding: { ...membership.bootstrap.durable, decided },
-        joining: membership.joining.target.durable,
-      },
-      settled,
-    };
-    b.request(0, { kind: 'init' });
-    expect(belongs(b.saveDisk(0, disk), 2, 2).violated).toEqual([]);
-  });
+  it.each([1, 2])(
+    'allows the second cluster if an operator has bootstrapped one of the two (number %i)',
+    (founded) => {
+      const b = founded === 1 ? second(0) : fixture();
+      const { raft, membership, settled } = b.controller(0);
+      const decided = { cluster: founded, founders: [{ node: 0, incarnation: founded, address: 'tls:a:1' }] };
+      const disk = {
+        raft: raft.durable,
+        membership: {
+          founding: { ...membership.bootstrap.durable, decided },
+          joining: membership.joining.target.durable,
+        },
+        settled,
+      };
+      b.request(0, { kind: 'init' });
+      expect(belongs(b.saveDisk(0, disk), 2, 2).violated).toEqual([]);
+    },
+  );
 });
 
 describe('forms (S0.2, S0.4, S0.5)', () => {

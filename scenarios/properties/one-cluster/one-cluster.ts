@@ -29,11 +29,12 @@ const ONE_CLUSTER: readonly PropertyInfo[] = [
 ];
 
 /**
- * The number of maximum retry intervals in the bound: one each for discovery, for another bootstrap attempt,
- * for the other nodes' join requests, and for lost or failed attempts.
+ * The time allowed for forming a cluster, besides the election, as a multiple of the longest retry interval.
+ * There is one interval each for discovery, for another bootstrap attempt, for the other nodes' join
+ * requests, and for lost or failed attempts.
  */
 const RETRY_INTERVALS = 4;
-/** The interval between checks while a discovery service still lies, in microseconds. */
+/** The interval between checks while a discovery service still responds wrongly, in microseconds. */
 const CHECK_INTERVAL = 10_000_000;
 
 /**
@@ -49,8 +50,8 @@ export function oneCluster(context: ClusterContext, controller: ControllerLayerS
 }
 
 /**
- * Checks that all nodes join the same cluster, and that a cluster forms within the bound after the conditions
- * last changed.
+ * Checks that all nodes join the same cluster, and that a cluster forms in time once links, clocks and nodes
+ * have stopped changing.
  */
 class OneClusterMonitor implements ClusterMonitor {
   readonly stepsOf = ['cluster'];
@@ -73,7 +74,10 @@ class OneClusterMonitor implements ClusterMonitor {
   private cluster = 0;
   private first = -1;
   private since = 0;
-  /** The start of the last period whose deadline has been checked. */
+  /**
+   * The start, in true time, of the last undisturbed period for which the monitor has checked that a cluster
+   * formed in time, or -1.
+   */
   private checkedPeriod = -1;
   /** The nodes that were removed and have become blank. Whether they return is up to the operator. */
   private readonly left = new Set<number>();
@@ -192,8 +196,8 @@ class OneClusterMonitor implements ClusterMonitor {
   }
 
   /**
-   * Returns whether a second cluster is allowed: an operator bootstrapped it, or a quorum that knew nothing
-   * of the first.
+   * Returns whether a second cluster is allowed, because an operator bootstrapped it, or because a quorum did
+   * that shares no disk with the first cluster's.
    */
   private isExcused(cluster: number): boolean {
     if (this.byOperators.has(cluster)) return true;

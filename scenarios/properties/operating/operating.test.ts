@@ -61,7 +61,7 @@ describe('wish-is-committed', () => {
   it.each([
     ['a removal', remove, undefined],
     ['a demotion', demote, 'learner'],
-  ] as const)('passes for %s that is committed', (_what, operation, suffrage) => {
+  ] as const)('passes if the confirmed change (%s) is committed', (_what, operation, suffrage) => {
     const b = new OperatingFixture();
     const id = b.asks(operation);
     b.appends(7, suffrage).commits().done(id, 7);

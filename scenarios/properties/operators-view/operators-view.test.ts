@@ -43,7 +43,7 @@ describe('peer-events', () => {
     return b.hears('alive').saysOf('peer.connected', 3);
   }
 
-  it('passes with events for connections, and one for a non-member after a minute', () => {
+  it('passes if connections are reported, and a connected non-member is reported after a minute', () => {
     const b = visited().setOnline(0, 1, true).saysOf('peer.connected', 1);
     b.pass(MINUTE).saysOf('peer.not_member', 3).hears('dead').saysOf('peer.disconnected', 3);
     b.setOnline(0, 1, false).saysOf('peer.disconnected', 1);
@@ -102,7 +102,7 @@ describe('peer-events', () => {
 });
 
 describe('leader-events', () => {
-  it('passes for the first leader, a direct successor, and the loss of the leader', () => {
+  it('passes if the first leader, a direct successor and the loss of the leader are each reported', () => {
     const b = new ViewFixture().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
     b.raft(0, { leader: 2 }).raft(0, { leader: -1 }).says('state.is_leaderless');
     expect(b.end().violated).toEqual([]);
@@ -125,7 +125,7 @@ describe('mode-events', () => {
     expect(new ViewFixture().says('state.rw').violated).toEqual(['mode-events']);
   });
 
-  it('fails on two versions without an event, and passes with one', () => {
+  it('fails if controllers run two versions and no read-only event is reported, and passes if one is', () => {
     const mixed = (): ViewFixture => {
       const b = new ViewFixture();
       const { fixed, ...rest } = b.controller(1);

@@ -53,8 +53,8 @@ export function operatorsView(): ClusterFamily {
 }
 
 /**
- * Compares each controller's reported events with its state. Events follow the release of their step, so they
- * are checked at the controller's next step.
+ * Compares the cluster events that each controller reports with its state. The monitor sees a step's new
+ * state before its events, so it checks them at the controller's next step.
  */
 class OperatorsViewMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'peers', 'rumours', 'view'];
@@ -249,11 +249,11 @@ class ReportedEvents {
   readonly nonMembers = new Map<number, number>();
   /** By node: whether it was connected in the previous step. */
   private readonly before: boolean[] = [];
-  /** The local time of the step before the last one. `latest` is that of the last step. */
+  /** The local time of the controller's step before the last one. `latest` is that of its last step. */
   private earlier = -1;
   private latest = -1;
 
-  /** Records the local time at which a step is released. */
+  /** Records the local time at which a step of the controller has completed. */
   onStep(now: number): void {
     this.earlier = this.latest;
     this.latest = now;
@@ -275,16 +275,17 @@ class ReportedEvents {
   }
 
   /**
-   * Returns whether a `peer.not_member` event is justified and the minute has passed. It also marks the node
-   * as reported.
+   * Returns whether a `peer.not_member` event is justified: the node has been connected to this leader for a
+   * minute without being a member. It also marks the node as reported.
    */
   isDue(id: number, { at }: ClusterEvent): boolean {
     return this.nonMembers.delete(id) && at - (this.connected[id] ?? at) >= GRACE;
   }
 
   /**
-   * Returns a non-member that should have been reported, or undefined. The minute must have passed before the
-   * previous step was released, so that the last step certainly began after it.
+   * Returns a connected non-member that should have been reported with `peer.not_member`, or undefined. Its
+   * minute of grace must have ended before the previous step completed, so that the last step certainly began
+   * after it.
    */
   findOverdue(): number | undefined {
     if (this.nonMembers.size === 0) return undefined;

@@ -11,7 +11,10 @@ const always = <Id extends string>(
   kind: 'always',
 });
 
-/** The safety properties of Raft, which `raft-safety.ts` checks on released states and disk images. */
+/**
+ * The safety properties of Raft, which `raft-safety.ts` checks against the members' disks and their states
+ * after each completed step.
+ */
 export const RAFT_SAFETY = [
   // Elections.
   always(

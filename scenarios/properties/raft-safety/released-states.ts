@@ -4,7 +4,10 @@ import type { MemberState } from '../cluster.ts';
 import { entryOf } from '../log-reading.ts';
 import type { Checkers } from './checkers.ts';
 
-/** Detects what a step has changed in a member's state, and notifies the checkers concerned. */
+/**
+ * Detects what a step has changed in a member's state, once the step's saves are durable (it is released),
+ * and notifies the checkers concerned.
+ */
 export class ReleasedStates {
   private readonly checkers: Checkers;
   private readonly commits: CommitTracker;
@@ -173,7 +176,7 @@ export class CommitTracker {
   }
 
   /**
-   * Records a commit that a leader sends to a peer before its step is released, because the step saves again.
+   * Records the commit index in a message that a leader sends in the middle of a step, before a further save.
    * The entry is of the leader's own term, because a leader commits no others directly.
    */
   onCommitSent(node: number, { commit, term }: { commit: number; term: number }): void {

@@ -9,8 +9,8 @@ import { RAFT_SAFETY } from './properties.ts';
 import type { SafetyId } from './properties.ts';
 
 /**
- * The state that all safety checkers of a run share: the members' released states and disk images, and the
- * means to report violations.
+ * The state that all safety checkers of a run share: each member's disk and its state after its last
+ * completed step, and the means to report violations.
  */
 export class SafetyContext {
   readonly view: View;
@@ -19,8 +19,8 @@ export class SafetyContext {
   readonly nodes: readonly number[];
   readonly isMember: readonly boolean[];
   /**
-   * By node: its disk image, or undefined while the disk is blank or corrupt. It can be ahead of a paused
-   * node's released state.
+   * By node: the Raft state on its disk, or undefined while the disk is blank or corrupt. On a paused node,
+   * it can be ahead of the state of the last completed step.
    */
   readonly images: (Image | undefined)[] = [];
 
@@ -37,7 +37,7 @@ export class SafetyContext {
     for (let node = 0; node < view.nodeCount; node += 1) this.images.push(undefined);
   }
 
-  /** Returns a member's released state, or undefined while it is down. */
+  /** Returns a member's state after its last step whose saves are durable, or undefined while it is down. */
   stateOf(node: number): MemberState | undefined {
     return asMember(this.view.state(node));
   }

@@ -77,7 +77,10 @@ export class SavedImages {
     if (isRewritten) this.forget();
   }
 
-  /** Forgets the history that every member's log has compacted. */
+  /**
+   * Discards the monitor's record of the log entries that every member has compacted, so that its memory
+   * stays bounded.
+   */
   private forget(): void {
     const { checkers } = this;
     const { images, nodes } = checkers.safety;

@@ -2,8 +2,9 @@ import type { Micros } from '../../../core/process/process.ts';
 import type { View } from '../cluster.ts';
 
 /**
- * Provides the local time at which the step that is being released was taken. A step that saves is released
- * later than it read the clock, even if the saves did not include Raft's own state.
+ * Provides the local time at which a node began the step that is now completing. A step reads the clock at
+ * its start, but monitors see it only after its saves are durable, even if they did not include Raft's own
+ * state.
  */
 export class StepClock {
   private readonly view: View;
@@ -17,8 +18,8 @@ export class StepClock {
   }
 
   /**
-   * Records the start of a save. It belongs to the same step if the previous save has just completed without
-   * a release.
+   * Records the start of a save. If the node's previous save has just become durable without completing the
+   * step, both belong to the same step.
    */
   onSaving(node: number): void {
     if (this.beganAt[node] !== undefined && this.durableAt[node] === this.view.now) return;
@@ -30,12 +31,12 @@ export class StepClock {
     this.durableAt[node] = this.view.now;
   }
 
-  /** Forgets the start time of a step that has been released. */
+  /** Forgets the start time of a node's step once that step has completed. */
   onRelease(node: number): void {
     this.beganAt[node] = undefined;
   }
 
-  /** Returns the local time at which the step that is being released was taken. */
+  /** Returns the local time at which the node began the step that is now completing. */
   of(node: number): Micros {
     const beganAt = this.durableAt[node] === this.view.now ? this.beganAt[node] : undefined;
     return beganAt ?? this.view.localClock(node);

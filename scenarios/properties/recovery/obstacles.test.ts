@@ -3,7 +3,7 @@ import { SECOND } from '../../../sim/index.ts';
 import { context } from '../testing/builders.ts';
 import { describeObstacles } from './serving.ts';
 
-it('names the obstacles to serving clients that the settings reveal', () => {
+it('names the settings that keep a cluster without faults from serving clients', () => {
   const { profile } = context;
   const disk = { ...profile.disk, latency: [400_000, 600_000] as const };
   const network = { ...profile.network, bandwidth: 300 };

@@ -85,7 +85,7 @@ function fixture(changes: Partial<ClusterContext> = {}): MonitorFixture {
 }
 
 describe('recovers', () => {
-  it('passes for a settled cluster', () => {
+  it('passes if the cluster has one leader with a lease, and all members have the same state', () => {
     const b = fixture();
     settle(b);
     later(b);
@@ -165,7 +165,7 @@ describe('recovers', () => {
     expect(says((b) => write(b, 2, noop(1)))).toContain('ctrl3 has another entry at 2');
   });
 
-  it('reports what is still in flight', () => {
+  it('reports which changes or requests are still in flight', () => {
     expect(
       says((b) => {
         const state = stateOf(b, 0);
@@ -219,7 +219,7 @@ describe('recovers', () => {
     expect(violation?.detail.seen).toMatch(/^ctrl3 has a log up to \d+ instead of \d+$/);
   });
 
-  it('passes if the cluster is settled once after the last operation, however briefly', () => {
+  it('passes if the cluster is in a stable state at least once after the last client operation, however briefly', () => {
     const b = fixture();
     settle(b);
     const lead = (looks: number): void => {
@@ -316,7 +316,7 @@ describe('recoveryMs', () => {
   /** The interval between checks while the cluster is not settled, in milliseconds. */
   const apart = Math.max(100, within / 1_000 / 100);
 
-  it('is the time at which the cluster was first settled, not the bound', () => {
+  it('is the time at which the cluster first became stable, and not the time limit', () => {
     let settled = 0;
     for (const after of [0, SECOND]) {
       const told = measured((b) => {
@@ -351,7 +351,7 @@ describe('the recovery time', () => {
     return time.from;
   };
 
-  it('is that of the first check that finds the cluster settled', () => {
+  it('is the time of the first check that finds the cluster stable', () => {
     expect(looks([1, false, 1, false])).toBe(-1);
     expect(looks([1, false, 1, false], [2, true, 1, false], [3, true, 1, false])).toBe(2);
   });

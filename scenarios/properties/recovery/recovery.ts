@@ -43,18 +43,22 @@ export function recovery(context: ClusterContext): ClusterFamily {
 /** The shortest interval between checks, which limits the precision of `recoveryMs`. */
 const MIN_CHECK_INTERVAL = 100 * MILLISECOND;
 
-/** The number of checks within the bound, if the bound is long. */
+/**
+ * The number of times that the monitor checks the cluster during the time allowed for recovery. There are
+ * fewer checks if they would be closer than {@link MIN_CHECK_INTERVAL}.
+ */
 const CHECKS_PER_BOUND = 100;
 
 /**
- * The factor by which checks become rarer once the cluster is settled, until a client starts an operation.
+ * The factor by which checks become rarer once the cluster has one leader and equal members, until a client
+ * starts an operation.
  */
 const SETTLED_SLOWDOWN = 10;
 
 /**
  * Checks the cluster periodically from the end of the faults, which also measures the recovery time. The
- * cluster has recovered if, after the bound, it was settled at least once after the last client operation
- * started, and the clients were served.
+ * cluster has recovered if the clients were served, and if it was settled (see {@link whyUnsettled}) at least
+ * once after both the time limit and the start of the last client operation.
  */
 class RecoveryMonitor implements ClusterMonitor {
   readonly sendsOf = ['timeout-now'];
@@ -73,7 +77,9 @@ class RecoveryMonitor implements ClusterMonitor {
   /** The true time from which everything works again. `due` is the time by which a leader must be back. */
   private from: number;
   private due: number;
-  /** The highest term at the time when a leader was due, or -1 before that. */
+  /**
+   * The highest term at the time by which a leader had to be back after the faults, or -1 before that time.
+   */
   private term = -1;
   private handedOver = false;
   private settledAt = -1;
@@ -195,8 +201,9 @@ class RecoveryMonitor implements ClusterMonitor {
   }
 
   /**
-   * Returns whether the cluster is settled now. After the bound, one settled check since the last operation
-   * is enough.
+   * Returns whether the cluster is settled now: it has one leader with a lease, no change in flight, and
+   * equal members. After the time limit, one such check since the last client operation is enough for the
+   * property.
    */
   private checkSettled(isPastBound: boolean): boolean {
     const { now } = this.view;
@@ -237,9 +244,15 @@ function describeIdleBalancer(view: View): string | null {
  * the time, which is not a relapse; a new term or a lasting disturbance is one.
  */
 export class RecoveryTime {
-  /** The longest unsettled time that still counts as ordinary work. */
+  /**
+   * The longest time, in microseconds, for which members may differ because of ordinary client operations
+   * before the recovery counts as starting again.
+   */
   private readonly tolerance: Micros;
-  /** The time of the first settled check since the last relapse, or -1. */
+  /**
+   * The true time since which the cluster counts as recovered: that of the first check that found it settled
+   * after the last new term or lasting disturbance. It is -1 if there is none.
+   */
   from: Micros = -1;
   /** The time of the last settled check. `term` is the highest term at that time. */
   private seen: Micros = -1;
@@ -261,7 +274,10 @@ export class RecoveryTime {
     this.term = term;
   }
 
-  /** Returns whether the cluster has been unsettled for longer than ordinary work takes. */
+  /**
+   * Returns whether the members have differed, or lacked a leader, for longer than ordinary client operations
+   * can explain.
+   */
   private hasRelapsed(now: Micros): boolean {
     return now - this.seen > this.tolerance;
   }

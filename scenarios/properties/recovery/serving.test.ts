@@ -63,8 +63,8 @@ const FAILS = [1, 1];
 const HOLDS = [0, 1];
 const SILENT = [0, 0];
 
-describe('a cluster that serves no operation', () => {
-  it("fails, and the report lists the clients' errors", () => {
+describe('a cluster that serves no client operation', () => {
+  it("fails the run, and the report lists the clients' errors", () => {
     const b = ask(cluster(), timedOut);
     b.request(CLIENT, { kind: 'operation', op: 'get', key: 0 });
     expect(verdict(b)).toEqual(FAILS);
@@ -78,7 +78,7 @@ describe('a cluster that serves no operation', () => {
     expect(verdict(ask(cluster(lossy), timedOut, 2 * LONG))).toEqual(FAILS);
   });
 
-  it('fails even with settings for which no other bound is checked', () => {
+  it('fails the run even with settings under which no other liveness property is checked', () => {
     const { network, disk, clocks } = context.profile;
     const settings: readonly ClusterContext['profile'][] = [
       { network: { ...network, bandwidth: 1_000 }, disk, clocks },
@@ -97,7 +97,7 @@ describe('a cluster that serves no operation', () => {
     }
   });
 
-  it('fails even with more voters than the other bounds allow for', () => {
+  it('fails the run even with more voters than the other liveness properties support', () => {
     const b = new MonitorFixture(serving(context), 11, 1).startAll(11).startWith(11, idle);
     for (let i = 0; i < 4; i += 1) b.request(11, { kind: 'operation', op: 'get', key: 0 });
     expect(verdict(b.pass(LONG))).toEqual(FAILS);
@@ -124,7 +124,7 @@ function mixed(
 }
 
 describe('a cluster that serves less than a quarter of the operations', () => {
-  it.each(['get', 'put'] as const)('fails, even if it serves a %s now and then', (op) => {
+  it.each(['get', 'put'] as const)('fails the run, even if it serves a %s request now and then', (op) => {
     const b = mixed(cluster(), 8, timedOut, op);
     expect(verdict(b)).toEqual(FAILS);
     expect(b.violations[0]?.detail.seen).toMatch(/^not served: 64 × TIMEOUT/);
@@ -139,7 +139,7 @@ describe('a cluster that serves less than a quarter of the operations', () => {
     expect(verdict(mixed(mixed(cluster(), 40, timedOut, 'get'), 8, timedOut))).toEqual(FAILS);
   });
 
-  it('is not blamed for operations that clients refuse themselves, or after too short a time', () => {
+  it('does not fail the run for operations that overloaded clients refuse themselves, or after too short a time', () => {
     const b = cluster();
     for (let i = 0; i < 100; i += 1) {
       const id = b.request(CLIENT, { kind: 'operation', op: 'get', key: 0 });
@@ -161,7 +161,7 @@ describe('a cluster that serves less than a quarter of the operations', () => {
   });
 });
 
-describe('a cluster fails', () => {
+describe('a cluster fails the property serves', () => {
   it('if two of its three members hang until the end in saves that a fault has slowed', () => {
     const slow: Fault = { kind: 'diskSlow', node: 'ctrl1', latency: [LONG, LONG], for: 1 };
     const b = cluster().fault(slow);
@@ -170,14 +170,14 @@ describe('a cluster fails', () => {
   });
 });
 
-describe('a cluster passes', () => {
+describe('a cluster passes the property serves', () => {
   it('if it serves an operation now and then', () => {
     expect(verdict(ask(ask(cluster(), timedOut), read, 1))).toEqual(HOLDS);
     expect(verdict(ask(ask(cluster(), timedOut), expired, 1))).toEqual(HOLDS);
   });
 });
 
-describe('a cluster is exempt', () => {
+describe('a cluster is exempt from the property serves', () => {
   it('if its clients start few operations, or only for a short time', () => {
     expect(verdict(ask(cluster(), timedOut, 3 * 10 * SECOND))).toEqual(SILENT);
     const b = cluster().pass(LONG);

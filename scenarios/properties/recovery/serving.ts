@@ -32,9 +32,9 @@ const SERVING: readonly PropertyInfo[] = [
 ];
 
 /**
- * Returns the family with the property that clients are served at all. Unlike the other bounds, it applies to
- * any settings that a scenario states. Only timeouts that a swarm generates are exempt if they are too short,
- * because it generates hopeless ones on purpose to test safety.
+ * Returns the family with the property that clients are served at all. Unlike the other liveness properties,
+ * it applies to any settings that a scenario states. Only randomly drawn timeouts are exempt if they are too
+ * short, because swarm scenarios draw unworkable ones on purpose to test safety.
  */
 export function serving(context: ClusterContext): ClusterFamily {
   return {
@@ -45,8 +45,8 @@ export function serving(context: ClusterContext): ClusterFamily {
 }
 
 /**
- * The number of failed operations below which the failures may be bad luck. One client starts this many after
- * the faults.
+ * The minimum number of failed client operations for a violation, because fewer may be bad luck. A single
+ * client starts this many operations after the faults.
  */
 const MIN_FAILURES = 4;
 
@@ -284,7 +284,10 @@ function reasonOf(outcome: ClientOutcome): string | null {
   return isSessionError ? null : outcome.reason;
 }
 
-/** The number of leaders in a run that its first election and a few transfers can explain. */
+/**
+ * The highest number of leaders in a run that its first election and a few transfers can explain. More are
+ * reported as a possible reason why clients are not served.
+ */
 const MANY_LEADERS = 5;
 
 /**

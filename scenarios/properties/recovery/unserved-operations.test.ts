@@ -73,19 +73,19 @@ class Books {
 describe('a client whose queue is full', () => {
   const refusal = 'a fresh put of client1 ended failed (OVERLOADED)';
 
-  it('is not a failure while it is busy with operations from the time of the faults', () => {
+  it('does not fail the recovery while it is busy with operations from the time of the faults', () => {
     const books = new Books();
     books.ask(DUE - ATTEMPT, 'put');
     expect(books.refuse(DUE + LONG - 1, 'put').owed).toEqual([]);
   });
 
-  it('is a failure once nothing has been served for as long as two operations may take', () => {
+  it('fails the recovery once nothing has been served for as long as two operations may take', () => {
     const books = new Books();
     books.ask(DUE - ATTEMPT, 'put');
     expect(books.refuse(DUE + LONG, 'put').owed).toEqual([refusal]);
   });
 
-  it('restarts that time after any served operation, even an old one, but not after a failed one', () => {
+  it('gets more time after any served operation, even an old one, but not after a failed one', () => {
     const after = (outcome: ClientOutcome): readonly string[] => {
       const books = new Books();
       const stale = books.ask(DUE - ATTEMPT, 'get');
@@ -96,7 +96,7 @@ describe('a client whose queue is full', () => {
     expect(after(timedOut)).toEqual([refusal]);
   });
 
-  it('restarts that time when it has an operation again after being idle', () => {
+  it('gets more time when it has an operation again after being idle', () => {
     for (const free of [
       (books: Books, id: number) => books.answer(DUE, id, timedOut),
       (books: Books) => books.stop(DUE),
@@ -123,13 +123,13 @@ describe('a client whose queue is full', () => {
 describe('a client whose session was evicted by others', () => {
   const expired: ClientOutcome = { kind: 'outcome', status: 'unknown', reason: 'SESSION_EXPIRED' };
 
-  it('counts as not served, unless a swarm has generated the session limit', () => {
+  it('counts as not served, unless the session limit was drawn at random', () => {
     const books = new Books();
     books.answer(DUE + ATTEMPT, books.ask(DUE, 'put'), expired);
     expect(books.owed).toEqual([expect.stringContaining('more clients write than `maxSessions` allows')]);
   });
 
-  it('counts as served in a swarm, because its write was committed and got a response, even if another one was lost', () => {
+  it('counts as served with a random session limit, because its write was committed and got a response, even if another one was lost', () => {
     const books = new Books({ drawnTimeouts: true });
     books.answer(DUE + ATTEMPT, books.ask(DUE, 'put'), timedOut);
     expect(books.owed).toEqual(['a fresh put of client1 ended unknown (TIMEOUT)']);

@@ -20,8 +20,8 @@ interface FailedOperation {
 }
 
 /**
- * The number of rounds, each trying every member plus one, after which a client must have been served. It
- * covers two operations.
+ * The number of times that a client may have to try every member, plus one more attempt, before it must have
+ * been served. It allows for two operations.
  */
 const ROUNDS = 2;
 

@@ -37,7 +37,7 @@ export class CheckQuorum {
     this.alarms.setAfter(node, this.leaseTimeout + this.interval);
   }
 
-  /** Counts a check for a leader that has stepped down without seeing a higher term. */
+  /** Counts leader-steps-down as exercised when a leader has stepped down without seeing a higher term. */
   onStepDown(): void {
     this.report.exercise('leader-steps-down');
   }

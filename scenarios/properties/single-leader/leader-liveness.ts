@@ -23,16 +23,25 @@ export class LeaderLiveness {
   private readonly isChecked: boolean;
   /** The true time at which the current period of constant conditions began. */
   private since = 0;
-  /** Whether a leader has met the requirements in the current period. */
+  /**
+   * Whether a leader has held a lease, committed in its term and been known to all reachable members since
+   * the last change of a link, clock or node.
+   */
   private hasLeader = false;
-  /** Whether the current period had no leader at some check, so that the wait is worth measuring. */
+  /**
+   * Whether some check since the last change of a link, clock or node found no leader, so that the wait for
+   * one is worth measuring.
+   */
   private hasWaited = false;
   private isDeadlinePending = false;
-  /** The true time at which the bound expires. */
+  /** The true time by which the cluster must have a leader. */
   private deadline = 0;
   /** The last time for which a wake-up was scheduled. */
   private scheduledFor = -1;
-  /** The index up to which a majority had the leader's log when the bound last expired. */
+  /**
+   * The index up to which a majority had the leader's log when the deadline for a leader last expired. The
+   * deadline is extended only if this index has grown.
+   */
   private replicated = 0;
 
   constructor(context: ClusterContext, view: View, report: Reporter, connectivity: Connectivity) {
@@ -44,7 +53,10 @@ export class LeaderLiveness {
     this.isChecked = isLivenessChecked(context);
   }
 
-  /** Restarts the bound after a change of the conditions or of a configuration. */
+  /**
+   * Restarts the time allowed for electing a leader, after a link, a clock, a node or a configuration has
+   * changed.
+   */
   restart(): void {
     if (!this.isChecked) return;
     // Delayed messages on ordered links are part of the change, so the period starts after them.
@@ -58,12 +70,18 @@ export class LeaderLiveness {
     this.isDeadlinePending = true;
   }
 
-  /** Whether the property applies and the current period has had no leader yet. */
+  /**
+   * Whether leader-returns applies now, and there has been no working leader since the last change of a link,
+   * clock or node.
+   */
   get isWaiting(): boolean {
     return this.isChecked && !this.hasLeader;
   }
 
-  /** Checks whether a leader now meets the requirements, and measures how long that took. */
+  /**
+   * Checks whether a leader now holds a lease, has committed in its term and is known to all reachable
+   * members, and measures how long that took.
+   */
   check(): void {
     if (this.view.now < this.since) return;
     const seen = this.hasWorkingLeader();
@@ -76,7 +94,9 @@ export class LeaderLiveness {
       this.report.measure('leaderReturnsMs', Math.round((this.view.now - this.since) / 1000));
   }
 
-  /** Checks for a leader, and reports a violation if the bound has expired without one. */
+  /**
+   * Checks for a leader, and reports a violation of leader-returns if the deadline has passed without one.
+   */
   wake(): void {
     if (!this.isDeadlinePending) return;
     if (!this.hasLeader) this.check();

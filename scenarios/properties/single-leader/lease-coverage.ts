@@ -109,7 +109,8 @@ export class LeaseCoverage {
   }
 
   /**
-   * Returns whether fewer than a majority of the configuration's voters can vote before the true time `end`.
+   * Returns whether a lease that lasts until the true time `end` is safe under this configuration: fewer than
+   * a majority of its voters can grant a vote before then.
    */
   private covers(leader: number, configuration: Configuration, end: number): boolean {
     const { members } = configuration;

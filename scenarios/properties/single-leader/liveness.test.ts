@@ -282,7 +282,7 @@ describe('leader-stays', () => {
     const waits = (b: MonitorFixture, from: number, to: number, by = patience + 1): MonitorFixture =>
       b.deliver(from, to, heartbeat, transit + by);
 
-    it('allows a leader to step down while requests or responses wait longer than the lease allows', () => {
+    it('allows a leader to step down while its messages wait behind saves for longer than the lease allows', () => {
       for (const answers of [false, true]) {
         const late = (by: number, since: number): string[] => {
           const b = settled();
@@ -305,7 +305,7 @@ describe('leader-stays', () => {
       expect(b.violated).toEqual(['leader-stays']);
     });
 
-    it('fails if a leader makes itself depend on a new voter that has a backlog', () => {
+    it('fails if a leader steps down because it promoted a member whose messages wait behind saves', () => {
       const promoted = (before: number): string[] => {
         const b = fixture().ignoring('lease-covered').start(3, preparedDisk(3));
         elect(b, 0, [1]);

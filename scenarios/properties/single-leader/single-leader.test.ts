@@ -82,7 +82,7 @@ describe('one-answer-200', () => {
     }
   });
 
-  it('allows an old leader whose lease has expired or is forfeited, and counts the check', () => {
+  it('allows an old leader whose lease has expired or was given up for a transfer, and counts as exercised', () => {
     const expired = twoLeaders();
     expired.pass(options.heartbeatTimeout);
     other(expired);
@@ -146,7 +146,7 @@ describe('lease-covered', () => {
     expect(b.violated).toEqual(['lease-covered']);
   });
 
-  it("compares guards in true time, because a voter's clock can have any offset", () => {
+  it("compares a lease with the voters' no-vote periods in true time, because a voter's clock can have any offset", () => {
     const b = fixture();
     b.stop(1);
     b.world.node(1).offset = 5_000_000;
@@ -165,7 +165,7 @@ describe('lease-covered', () => {
     expect(down.violated).toEqual([]);
   });
 
-  it('fails if a voter restarts without its guard', () => {
+  it('fails if a restarted voter may vote again before the lease ends', () => {
     const b = led();
     renew(b, 0);
     b.stop(1);
@@ -237,7 +237,7 @@ describe('vote-guard', () => {
     expect(b.violated).toEqual(['vote-guard']);
   });
 
-  it('allows votes once the guard has expired', () => {
+  it('allows votes once a heartbeat timeout has passed without contact with a leader', () => {
     const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);
@@ -248,7 +248,7 @@ describe('vote-guard', () => {
     expect(b.exercised.get('vote-guard')).toBe(4);
   });
 
-  it('waives the guard only for the term that a leader has announced with TimeoutNow', () => {
+  it('allows early votes only for the term that a leader has announced with TimeoutNow', () => {
     for (const announced of [true, false]) {
       const b = fixture();
       elect(b, 0, [1]);
@@ -345,7 +345,7 @@ describe('transfer-ends', () => {
     expect(paused.violated).toEqual(['transfer-ends']);
   });
 
-  it('fails if a leader replaces an announced transfer with another one', () => {
+  it('fails if a leader replaces a transfer with another one after it has sent TimeoutNow', () => {
     for (const change of [{ target: 2 }, { request: 10 }, { announced: false }]) {
       const b = transferring();
       const announced = { target: 1, request: 9, tag: 1, announced: true };
@@ -398,7 +398,7 @@ describe('transfer-ends', () => {
 });
 
 describe('the lease in these tests', () => {
-  it('is shorter than the guard by the drift of two clocks', () => {
+  it("is shorter than the voters' no-vote period by the drift of two clocks", () => {
     expect(leaseDuration(options)).toBeLessThan(options.heartbeatTimeout);
   });
 });

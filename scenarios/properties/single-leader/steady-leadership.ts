@@ -8,7 +8,10 @@ import { configurationsIn, describeMembers, majorityOf, isActiveAs, isVoterIn } 
 import type { Connectivity } from '../connectivity.ts';
 import type { SaveBacklog } from './save-backlog.ts';
 
-/** Whether a candidacy was entitled to depose a leader. The second value is used in the violation message. */
+/**
+ * Whether a candidate was entitled to depose a leader, by a won pre-vote or by TimeoutNow. The value for one
+ * that was not entitled appears in the violation message.
+ */
 type Candidacy = 'legal' | 'without a majority of pre-votes';
 
 /**
@@ -59,7 +62,10 @@ export class SteadyLeadership {
     this.hasHeldLease[node] = true;
   }
 
-  /** Counts a check, at the end of the run, for each leader that has held a lease and still leads. */
+  /**
+   * Counts leader-stays as exercised, at the end of the run, for each leader that has held a lease and still
+   * leads.
+   */
   end(leaders: readonly number[]): void {
     for (const node of leaders) if (this.hasHeldLease[node] === true) this.report.exercise('leader-stays');
   }

@@ -25,7 +25,7 @@ export class VoteGuard {
     this.guard = guard;
   }
 
-  /** Records the start of a node, which begins a guard. */
+  /** Records the start of a node, after which it must grant no vote for one heartbeat timeout. */
   onStart(node: number): void {
     this.startedAt[node] = this.view.localClock(node);
   }

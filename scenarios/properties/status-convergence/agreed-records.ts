@@ -7,11 +7,14 @@ import type { Micros } from '../../../sim/index.ts';
 import { majorityOf } from '../log-reading.ts';
 
 /**
- * The smallest batch size at which a status record does not queue behind clients' entries, so that the bound
- * applies.
+ * The smallest limit on entries per batch at which the deadline for replicated status records is checked.
+ * With smaller batches, a record can queue behind clients' entries.
  */
 const MIN_BATCH_SIZE = 16;
-/** The longest delay between applied batches at which the bound applies, in microseconds. */
+/**
+ * The longest delay between applied batches, in microseconds, at which the deadline for replicated status
+ * records is checked.
+ */
 const MAX_APPLY_DELAY = 5_000;
 
 /**
@@ -25,15 +28,24 @@ export class AgreedRecords {
   private readonly truth: StatusTruth;
   private readonly options: ClusterContext['options'];
   /**
-   * Whether the bound applies to this run. It requires large batches and a short apply delay, so that no
-   * record waits for clients' entries.
+   * Whether the deadline for replicated status records is checked in this run. It requires large batches and
+   * a short apply delay, so that no record waits for clients' entries.
    */
   private readonly isBoundChecked: boolean;
-  /** The longest duration of one commit round, in microseconds. */
+  /**
+   * The longest time, in microseconds, to replicate and commit one entry and inform the members: two round
+   * trips, a heartbeat interval and four saves.
+   */
   private readonly round: number;
-  /** The bound for records: the bound for lists plus one commit round. */
+  /**
+   * The time within which a replicated status record must be correct, in microseconds: the time allowed for a
+   * controller's list, plus the time to commit one entry.
+   */
   private readonly bound: number;
-  /** By pair: the start of the last period whose deadline has been checked. */
+  /**
+   * By observer and subject: the start of the last period of constant true status whose deadline has been
+   * checked, or -1.
+   */
   private readonly checkedPeriods: number[] = [];
   /**
    * By node: the true time since which it has been able to write, or Infinity during a leadership transfer.
@@ -49,7 +61,10 @@ export class AgreedRecords {
    * committed before then.
    */
   private majorityResentBy = 0;
-  /** By node: true time at which a leader last listed it as offline after a raised timeout. */
+  /**
+   * By node: the true time at which a leader last listed it as offline after a timeout that slow messages had
+   * lengthened.
+   */
   private readonly timedOutAt: number[] = [];
   /** Whether the property has been violated. Only the first violation is reported. */
   private hasFailed = false;
@@ -78,8 +93,8 @@ export class AgreedRecords {
   }
 
   /**
-   * Schedules checks for the deadlines that restart after a change of true statuses. `latest` is the latest
-   * of their start times.
+   * Schedules checks of the replicated records after some true online statuses have changed. `latest` is the
+   * latest time from which one of the new deadlines counts.
    */
   onTruthChange(latest: number): void {
     const { view } = this;
@@ -110,9 +125,10 @@ export class AgreedRecords {
   }
 
   /**
-   * Restarts the bound when the leader A lists B as offline after a timeout that slow messages have raised.
-   * That timeout can use up the bound, and the leader cannot propose the record earlier. One commit round
-   * would be too short, because an entry that overtakes its predecessor is rejected and resent.
+   * Restarts the deadline for B's replicated status record when the leader A lists B as offline after a
+   * timeout that slow messages have lengthened. That timeout can use up the whole deadline, and the leader
+   * cannot propose the record earlier. Allowing only one more commit would be too little, because an entry
+   * that overtakes its predecessor is rejected and resent.
    */
   onLateTimeout(a: number, b: number): void {
     if (a !== this.truth.leader.node) return;
@@ -120,7 +136,9 @@ export class AgreedRecords {
     this.report.wakeAt(this.view.now + this.bound);
   }
 
-  /** Checks each pair whose deadline has just passed. */
+  /**
+   * Checks the replicated status record of each pair of observer and subject whose deadline has just passed.
+   */
   wake(): void {
     if (!this.isBoundChecked) return;
     const { nodeCount, now } = this.view;

@@ -3,7 +3,7 @@ import type { LeaderView } from '../../../core/controller/index.ts';
 import { MS, SECOND, connectedControllers, withNetwork } from './testing/status-fixture.ts';
 
 describe('converges-in-3s', () => {
-  it('passes if every list is correct, and counts each pair once its deadline has passed', () => {
+  it('passes if every list is correct, and counts as exercised for each pair of controllers once 3 s have passed', () => {
     const fixture = connectedControllers();
     fixture.pass(3 * SECOND - 1);
     fixture.end();
@@ -37,7 +37,7 @@ describe('converges-in-3s', () => {
     expect(fixture.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
   });
 
-  it('separately measures the convergence time after the loss of the reference leader', () => {
+  it('separately measures the convergence time after the observer has lost the leader whose view it used', () => {
     const fixture = connectedControllers().makeLeader(2).pass(SECOND);
     fixture.stop(2).pass(2 * SECOND);
     expect(fixture.measured.get('lostLeaderMs')).toBeUndefined();
@@ -56,7 +56,7 @@ describe('converges-in-3s', () => {
     expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
-  it('restarts the deadline whenever an input of the true status changes', () => {
+  it('restarts the deadline whenever a link, node or leader that determines the true status changes', () => {
     const fixture = connectedControllers();
     for (let turn = 0; turn < 5; turn += 1) {
       fixture.world.setLink(0, 1, { cut: turn % 2 === 0, latency: [50_000, 200_000] });
@@ -67,7 +67,7 @@ describe('converges-in-3s', () => {
     expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
-  it('uses a reachable leader as the reference, and the observer itself once the lease has expired', () => {
+  it("takes the true status from a reachable leader's links, and from the observer's own once the lease has expired", () => {
     const view: LeaderView = { term: 2, online: [true, true, true] };
     const fixture = connectedControllers().makeLeader(2).ignoring('record-converges');
     fixture.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
@@ -83,7 +83,7 @@ describe('converges-in-3s', () => {
     expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
-  it('treats a node as the listed member from the moment it is bound', () => {
+  it('treats a joining node as the listed member from the moment it has persisted the cluster id', () => {
     const fixture = connectedControllers();
     const member = fixture.controller(2);
     const as = (incarnation: number): typeof member => {
@@ -98,7 +98,7 @@ describe('converges-in-3s', () => {
     expect(fixture.pass(4 * SECOND).violated).toEqual([]);
   });
 
-  it('is checked only under the documented conditions', () => {
+  it('is checked only with the default settings, no message loss and at most 200 ms of latency', () => {
     for (const of of [
       withNetwork({ latency: [0, 200_001] }),
       withNetwork({ loss: 0.01 }),
@@ -140,7 +140,7 @@ describe('lists-are-right', () => {
     expect([fixture.violated, fixture.exercised.get('lists-are-right')]).toEqual([[], undefined]);
   });
 
-  it('excludes only the wrong observations made while a relevant average delay was inflated', () => {
+  it('excludes only the wrong observations made while slow messages had lengthened a relevant timeout', () => {
     const fixture = connectedControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
     fixture
       .peer(0, 1, { delay: 3 * SECOND })

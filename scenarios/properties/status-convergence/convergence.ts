@@ -20,15 +20,24 @@ interface PairRecord {
   readonly subject: number;
   /** The true status on which the other fields are based. Undefined if a node of the pair is not a member. */
   truth: TrueStatus | undefined;
-  /** The true status before the latest change, or the current one once the list has shown it. Undefined if exempt. */
+  /**
+   * The subject's true status before its latest change, or the current one once the observer's list has shown
+   * that. Undefined while the pair is exempt from the check.
+   */
   previousStatus: boolean | undefined;
   /** Whether the observer's list shows the true status. */
   isCorrect: boolean;
-  /** Whether the list is wrong after the deadline, but exempt because an average delay is inflated. */
+  /**
+   * Whether the observer's list is wrong after the deadline, but exempt because earlier slow messages have
+   * raised an average delay, and with it the offline timeout.
+   */
   isExcused: boolean;
   /** Whether the deadline for the current true status has passed and has been counted. */
   isDeadlineCounted: boolean;
-  /** Whether the observer has lost the leader that was its reference, and its list has not been correct since. */
+  /**
+   * Whether the observer has lost the leader whose view of the statuses it used, and its list has not been
+   * correct since.
+   */
   hasLostLeader: boolean;
   /** The true time up to which the pair's observations are included in `statusAccuracy`. */
   countedUntil: Micros;
@@ -59,9 +68,12 @@ export class Convergence {
   private readonly records: AgreedRecords;
   /** One record per ordered pair, at the index `observer * nodeCount + subject`. */
   private readonly pairs: PairRecord[] = [];
-  /** The number of deadlines that have passed since the measures were last reported. */
+  /** The number of 3 s convergence deadlines that have passed since the measures were last reported. */
   private deadlines = 0;
-  /** The number of passed deadlines that were excused by an inflated average delay. */
+  /**
+   * The number of passed convergence deadlines that were not enforced, because earlier slow messages had
+   * lengthened an offline timeout.
+   */
   private excusedDeadlines = 0;
   /** Whether converges-in-3s has been violated. Only the first violation is reported. */
   private hasFailed = false;
@@ -168,7 +180,7 @@ export class Convergence {
     if (!isCorrect && this.view.now - truth.since >= BOUND) this.onWrongAfterDeadline(pair, truth, state);
   }
 
-  /** Checks each pair whose deadline has just passed. */
+  /** Checks the listed status of each pair of observer and subject whose 3 s deadline has just passed. */
   wake(): void {
     for (const pair of this.pairs) {
       const truth = this.truth.of(pair.observer, pair.subject);

@@ -24,14 +24,14 @@ describe('newest-word', () => {
     return fixture.status(0, { leaderReport: by === null ? null : { from: 1, view: by } }, input);
   };
 
-  it('passes if the update sent last is used regardless of arrival order, and counts the overtaken ones', () => {
+  it("passes if a controller uses the leader's status update that was sent last, in any order of arrival, and counts those that arrived late", () => {
     const [older, newer] = [word(1), word(2)];
     const fixture = told(told(bare(), 20, newer, newer), 10, older, newer).end();
     expect(fixture.violated).toEqual([]);
     expect(fixture.exercised.get('newest-word')).toBe(1);
   });
 
-  it('fails if an overtaken update is used, whether it came in a sync response or a heartbeat', () => {
+  it('fails if a controller uses a status update that was sent before one that it already has, whether in a sync response or a heartbeat', () => {
     const [older, newer] = [word(1), word(2)];
     expect(told(told(bare(), 20, newer, newer), 10, older, older).violated).toEqual(['newest-word']);
     const fixture = told(bare(), 20, newer, newer);

@@ -32,7 +32,7 @@ describe('heard-leader-counts', () => {
     return { violated, counted };
   };
 
-  it('passes if a node that is reported as offline uses its own evidence, and counts the check', () => {
+  it('passes if a node that the leader reports as offline lists its own observations instead, and counts as exercised', () => {
     expect(judged(says(false, true, false))).toEqual({ violated: [], counted: 1 });
     expect(judged(says(undefined, false, true))).toEqual({ violated: [], counted: 1 });
   });

@@ -51,7 +51,7 @@ const repairs: Input<ClusterTypes> = { kind: 'timer', timer: REPAIR };
 const hears: Input<ClusterTypes> = { kind: 'receive', from: 1, message: heartbeat(1, 2, {}) };
 
 describe('audit-reasons: the commands that a leader proposes', () => {
-  it('passes if the cause and the evidence age are correct, and counts the checks', () => {
+  it('passes if a status change has the correct cause and the correct age of the last proof of life', () => {
     const fixture = led();
     appends(fixture, 1, 'observed', PROPOSED - PROOF, hears);
     appends(fixture, 1, 'sync', PROPOSED - PROOF, asks(false));
@@ -85,7 +85,7 @@ describe('audit-reasons: the commands that a leader proposes', () => {
     [1, PROPOSED - PROOF + 1],
     [0, 0],
     [2, 1],
-  ])('fails if the evidence age for node %i is wrongly given as %i', (node, age) => {
+  ])('fails if the age of the last proof of life of node %i is wrongly given as %i', (node, age) => {
     expect(appends(led(), node, 'observed', age, hears).violated).toEqual(['audit-reasons']);
   });
 });

@@ -110,13 +110,16 @@ describe('record-converges', () => {
     it.each([
       ['just before', bound - MS],
       ['after', bound + SECOND],
-    ])('restarts the bound if a raised timeout expires %s its end', (_, after) => {
-      const fixture = noticed(after, 2 * SECOND).passAsLeader(2, bound - 1);
-      expect(fixture.violated).toEqual([]);
-      expect(fixture.pass(1).violated).toEqual(['record-converges']);
-    });
+    ])(
+      'restarts the deadline if a timeout that slow messages have lengthened expires %s that deadline',
+      (_, after) => {
+        const fixture = noticed(after, 2 * SECOND).passAsLeader(2, bound - 1);
+        expect(fixture.violated).toEqual([]);
+        expect(fixture.pass(1).violated).toEqual(['record-converges']);
+      },
+    );
 
-    it('keeps the bound if the average delay is within the profile', () => {
+    it("keeps the deadline if the average delay is within the network's normal latency", () => {
       const fixture = noticed(2400 * MS, 200 * MS).passAsLeader(2, bound - 2400 * MS - 1);
       expect(fixture.violated).toEqual([]);
       expect(fixture.pass(1).violated).toEqual(['record-converges']);
@@ -143,21 +146,21 @@ describe('record-converges', () => {
       return fixture.conditions();
     };
 
-    it('waits until a lost snapshot is resent, plus one commit round', () => {
+    it('extends the deadline until a lost snapshot is resent and one more entry is committed', () => {
       const due = timeout + interval + round;
       const fixture = healed(SECOND, { mode: 'snapshot' }).passAsLeader(2, due - SECOND - 1);
       expect(fixture.violated).toEqual([]);
       expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
-    it('waits until lost entries are resent', () => {
+    it('extends the deadline until lost entries are resent', () => {
       const due = 3 * interval + round;
       const fixture = healed(SECOND, { mode: 'replicate', inflight: [7] }).passAsLeader(2, due - SECOND - 1);
       expect(fixture.violated).toEqual([]);
       expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
-    it('waits until the entries that a majority lacks are committed, and then for the correcting record', () => {
+    it('extends the deadline until the entries that a majority lacks are committed, and then the correcting record', () => {
       const fixture = led(connectedControllers({ ...documented, options }));
       for (const node of [0, 1]) fixture.world.setLink(2, node, { cut: true });
       fixture.conditions().passAsLeader(2, SECOND);

@@ -29,7 +29,7 @@ describe('nobody-offline-when-slow', () => {
     return fixture;
   };
 
-  it('passes if all controllers are online, and counts checks from 10 s after the averages have warmed up', () => {
+  it('passes if all controllers are online, and is exercised from 10 s after every average delay has enough samples', () => {
     const fixture = warm().pass(10 * SECOND - 1);
     fixture.setOnline(0, 1, true).end();
     expect(fixture.exercised.get('nobody-offline-when-slow')).toBeUndefined();
@@ -59,7 +59,7 @@ describe('nobody-offline-when-slow', () => {
     expect(recordsOffline(warm().raft(0, { leader: 2 }))).not.toContain('nobody-offline-when-slow');
   });
 
-  it('is not checked while a node is down, a link is broken, or an average has not warmed up', () => {
+  it('is not checked while a node is down, a link is broken, or an average delay has too few samples', () => {
     const down = warm()
       .pass(10 * SECOND)
       .stop(2)

@@ -17,8 +17,8 @@ const MAX_DOCUMENTED_LATENCY = 200_000;
 /** The maximum latency at which nobody-offline-when-slow applies, in microseconds. */
 const MAX_SLOW_LATENCY = 1_500_000;
 /**
- * The time that controllers have to correct statuses after faults have ended and averages have warmed up, in
- * microseconds.
+ * The time, in microseconds, that controllers have to correct their statuses after faults have ended and
+ * every average delay has enough samples.
  */
 const SETTLING_TIME = 10_000_000;
 /**
@@ -79,8 +79,8 @@ export class SlowNetwork {
   private readonly connectivity: Connectivity;
   private readonly members: readonly number[];
   /**
-   * By pair: the last true time at which the subject did not know that the observer is a member, and so sent
-   * it no heartbeats.
+   * By observer and subject: the last true time at which the subject did not know that the observer is a
+   * member, and so sent it no heartbeats.
    */
   private readonly nonMemberAt: Micros[] = [];
   /** By node: the true time of its last check. */
@@ -94,7 +94,10 @@ export class SlowNetwork {
    * The true time since which all nodes have run and all links have delivered messages in time, or Infinity.
    */
   private healthySince: Micros = Infinity;
-  /** The true time since which every average delay has been warm, or Infinity. */
+  /**
+   * The true time since which every controller's average delay for every peer has had enough samples to be
+   * reliable (is warm), or Infinity.
+   */
   private warmSince: Micros = Infinity;
 
   constructor(
@@ -113,14 +116,20 @@ export class SlowNetwork {
     this.members = memberNodes(view);
   }
 
-  /** Updates the start of the healthy period after a change of the conditions. */
+  /**
+   * Updates the time since which all nodes have run and all links have worked, after a link, a clock or a
+   * node has changed.
+   */
   refresh(): void {
     if (!this.isSlowNetwork && !this.isCalmNetwork) return;
     if (!this.isHealthy()) this.healthySince = Infinity;
     else if (this.healthySince === Infinity) this.healthySince = this.inTimeFrom();
   }
 
-  /** Updates the start of the warm period from the number of ordered pairs whose average is warm. */
+  /**
+   * Updates the time since which all average delays have had enough samples, given the number of ordered
+   * pairs of controllers for which that is true.
+   */
   updateWarmPairs(pairs: number): void {
     if (pairs < this.members.length * (this.members.length - 1)) this.warmSince = Infinity;
     else if (this.warmSince === Infinity) this.warmSince = this.view.now;

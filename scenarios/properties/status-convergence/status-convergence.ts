@@ -164,8 +164,8 @@ export function statusConvergence(
 }
 
 /**
- * Returns whether convergence is measured in this run: the conditions are the documented ones, except for up
- * to 5 % loss.
+ * Returns whether status convergence is measured in this run. That requires the network and disk delays for
+ * which requirement S1.6 is stated, and at most 5 % message loss.
  */
 function isMeasured({ profile }: ClusterContext): boolean {
   const { network, disk } = profile;

@@ -10,7 +10,7 @@ describe('active-sync', () => {
   };
   const request = { kind: 'sync-request', nodes: [1], periodic: false, ages: [0] } as const;
 
-  it('passes if the sync request is sent in the same event, and counts the check', () => {
+  it('passes if a controller sends the sync request as soon as its view differs from the record, and counts as exercised', () => {
     const fixture = differs().send(0, 2, request);
     fixture.setOnline(1, 2, false).end();
     expect(fixture.violated).toEqual([]);

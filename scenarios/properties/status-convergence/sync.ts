@@ -20,7 +20,10 @@ export class ActiveSync {
   private readonly view: View;
   private readonly report: Reporter;
   private expectedRequests: ExpectedRequest[] = [];
-  /** By pair: the leader that has been sent a request since the difference arose, or -1. */
+  /**
+   * By observer and peer: the leader to which the observer has sent a sync request since its view of the peer
+   * began to differ from the replicated record, or -1.
+   */
   private readonly requestedFrom: number[] = [];
 
   constructor(view: View, report: Reporter) {

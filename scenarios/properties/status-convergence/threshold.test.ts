@@ -52,7 +52,7 @@ describe('dynamic-threshold', () => {
     expect(fixture.violated).toEqual(['dynamic-threshold']);
   });
 
-  it('expects no delay sample from a heartbeat that waited at either end or is addressed to another incarnation', () => {
+  it('expects no delay sample from a heartbeat that was queued at the sender or the receiver, or is addressed to another incarnation', () => {
     const held = bare().pass(200 * MS);
     hears(beats(held), heartbeat(1, 0, { echo: 0, latest: 0 }), 125 * MS);
     const paused = bare().pass(5 * SECOND);
@@ -73,7 +73,7 @@ describe('dynamic-threshold', () => {
     expect(fixture.violated).toEqual([]);
   });
 
-  it('allows a late timeout whose step was taken before a pause and released at its end', () => {
+  it('allows a late timeout whose step began before a pause and completed at its end', () => {
     const released = (pause: boolean): readonly string[] => {
       const fixture = proven().pass(9 * SECOND);
       if (pause) fixture.endFault({ kind: 'pause', node: 'ctrl1', for: 9 * SECOND });

@@ -20,7 +20,10 @@ interface PeerEstimate {
   samples: number;
 }
 
-/** The number of samples after which an average is warm: its initial value then has a weight below 2 %. */
+/**
+ * The number of delay samples after which a moving average counts as reliable (warm). Its initial value then
+ * has a weight below 2 %.
+ */
 const WARM_SAMPLES = 32;
 
 /**
@@ -38,7 +41,9 @@ export class DynamicThreshold {
   private readonly catchingUp: boolean[] = [];
   /** By node: the heartbeat that has just been delivered to it, if it did not know the sender. */
   private readonly fromUnknownPeers: (StatusHeartbeat | undefined)[] = [];
-  /** The number of ordered pairs whose average is warm. */
+  /**
+   * The number of ordered pairs of controllers whose average delay has at least {@link WARM_SAMPLES} samples.
+   */
   private warm = 0;
 
   constructor(settings: HeartbeatSettings, view: View, report: Reporter) {
@@ -54,7 +59,9 @@ export class DynamicThreshold {
     for (let peer = 0; peer < this.view.nodeCount; peer += 1) this.close(this.indexOf(node, peer));
   }
 
-  /** The number of ordered pairs whose average is warm. */
+  /**
+   * The number of ordered pairs of controllers whose average delay has at least {@link WARM_SAMPLES} samples.
+   */
   get warmPairs(): number {
     return this.warm;
   }

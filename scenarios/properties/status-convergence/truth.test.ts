@@ -69,7 +69,7 @@ class Stand {
   }
 }
 
-describe('the reference node of an observer', () => {
+describe("the reference node, whose links decide the true statuses in an observer's list,", () => {
   it('is the observer itself if there is no leader', () => {
     const stand = new Stand().cut(0, 1);
     expect([stand.reference(0, 1), stand.online(0, 1), stand.online(1, 0)]).toEqual([0, false, false]);
@@ -236,15 +236,15 @@ describe('the members whose status is checked', () => {
   });
 });
 
-describe('the period of a true status', () => {
-  it('lasts while all of its inputs are constant', () => {
+describe('the period for which a true status counts as unchanged', () => {
+  it('lasts while the links, nodes and leader that determine the status are constant', () => {
     const stand = new Stand();
     stand.world.now = 50;
     expect(stand.truth.refresh()).toBe(false);
     expect(stand.truth.of(0, 1)?.since).toBe(0);
   });
 
-  it('restarts when any input changes, even if the status stays the same', () => {
+  it('restarts when any of those changes, even if the status stays the same', () => {
     const stand = new Stand();
     // The link between two followers is not an input under a leader, and a paused node is offline anyway.
     const changes: (readonly [since: number, change: () => void])[] = [
@@ -271,8 +271,8 @@ describe('the period of a true status', () => {
   });
 });
 
-describe('a step between a link change and its announcement', () => {
-  it('does not hide the link change', () => {
+describe('a step that runs after a link has changed but before the monitors are notified', () => {
+  it('does not keep the monitor from noticing the link change', () => {
     const stand = new Stand().cut(0, 1);
     stand.world.setOneWay(0, 1, {});
     stand.truth.refresh();

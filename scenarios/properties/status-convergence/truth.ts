@@ -46,9 +46,15 @@ interface Observer {
   readonly own: Member | undefined;
   readonly toLeader: Condition;
   readonly reference: number;
-  /** The leader's state, if the reference is a leader other than the observer. */
+  /**
+   * The Raft state of the leader whose links decide the observer's true statuses, if that is a node other
+   * than the observer.
+   */
   readonly leading: MemberState | undefined;
-  /** The encoded conditions of the observer and the reference; see {@link LinkStates.conditions}. */
+  /**
+   * The conditions of the observer, of the node whose links decide its true statuses, and of the links
+   * between them, as one number; see {@link LinkStates.conditions}.
+   */
   readonly conditions: number;
 }
 
@@ -105,8 +111,8 @@ export class StatusTruth {
   }
 
   /**
-   * Records that a node has completed a save or stopped. Returns whether it had been exempt because of that
-   * save.
+   * Records that a node has completed a save or stopped. Returns whether its statuses had been exempt from
+   * checks because that save began on a slow disk.
    */
   onSaveEnd(node: number): boolean {
     return this.links.onSaveEnd(node);
@@ -270,8 +276,8 @@ export class StatusTruth {
   }
 
   /**
-   * Returns the identities of the observer and B, or undefined if the membership of either is not settled
-   * (exemption 4 in status-convergence.ts).
+   * Returns the incarnations of the observer and of the subject B, or undefined if the pair is exempt because
+   * the membership of either is changing (exemption 4 in status-convergence.ts).
    */
   private membershipOf(observer: Observer, b: number): Membership | undefined {
     const { node: a, state, configuration, own, leading } = observer;

@@ -29,9 +29,9 @@ const ENTRY = {
 
 const LAST_SEED = 100;
 
-describe('the step rule', () => {
+describe('each rule about a single step of a member', () => {
   it.each([...STEP_RULES.raft, ...STEP_RULES.controller].map(({ info }) => info.id))(
-    '%s is violated by a known bug that names it',
+    'is violated by a known bug that names it: %s',
     async (id) => {
       const mutant = MUTANTS.find(({ property, family }) => property === id || family?.includes(id));
       if (mutant === undefined) throw new Error(`no known bug names ${id}`);

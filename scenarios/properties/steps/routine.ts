@@ -11,14 +11,16 @@ const SNAPSHOTS = 3;
 const REQUESTS = 4;
 const PRE_VOTES = 5;
 
-/** The number of routines that {@link routineOf} distinguishes. */
+/**
+ * The number of kinds of routine step, such as heartbeats and writes, that {@link routineOf} distinguishes.
+ */
 export const ROUTINES = 6;
 
 /**
- * Returns the routine to which a step belongs, given that it changed neither role nor leader. Nine in ten
- * steps belong to a few routines, such as heartbeats, and differ only in clocks and indices. Returns -1 for
- * any unusual step, such as a refusal, a different term, a duplicated or reordered message, or a membership
- * change.
+ * Classifies a step that changed neither role nor leader as one kind of routine step, such as a heartbeat or
+ * a write, and returns that kind's index. Nine in ten steps are routine, and differ only in clocks and
+ * indices. Returns -1 for any unusual step, such as a refusal, a different term, a duplicated or reordered
+ * message, or a membership change.
  */
 export function routineOf(was: MemberState, is: MemberState, input: Input<ClusterTypes>): number {
   const { role, durable } = was;

@@ -60,7 +60,7 @@ describe('the step monitor', () => {
     expect(steps).toMatchObject([{ terms: [] }]);
   });
 
-  it('checks the first steps of a routine, and again after a change of the conditions', () => {
+  it('checks only the first few routine steps of each kind, such as heartbeats, and starts again after a link or node changes', () => {
     const { fixture, steps } = watched();
     const repeat = (): number => {
       for (let i = 0; i < 10; i += 1)

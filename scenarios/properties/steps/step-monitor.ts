@@ -16,9 +16,9 @@ type State = ClusterTypes['State'];
 const TIMER_CAUSES: readonly Cause[] = TIMERS.map((name) => `${name} timer` as const);
 
 /**
- * The number of steps of each routine that are checked at a member after each change of its leader, its role
- * or the conditions. At a leader, it is multiplied by the number of members. Checking all steps would make a
- * run 20 % slower.
+ * The number of routine steps of each kind, such as heartbeats, that are checked at a member after each
+ * change of its leader, its role, or a link, clock or node. At a leader, it is multiplied by the number of
+ * members. Checking all steps would make a run 20 % slower.
  */
 const REPEATS_CHECKED = 3;
 
@@ -37,13 +37,13 @@ class CurrentStep implements ControllerStep {
   armed = 0;
   set = 0;
   /**
-   * The local time, read at the step's first save or at its release, whichever comes first. It is -1 until
-   * then.
+   * The member's local time for this step, read at its first save or at its completion, whichever comes
+   * first. It is -1 until then.
    */
   now: Micros = -1;
   /**
-   * By routine: the number of steps since the last change of the member's leader or role, or of the
-   * conditions.
+   * By kind of routine step, such as heartbeats: the number of such steps since the last change of the
+   * member's leader or role, or of a link, clock or node.
    */
   readonly repeats = new Int32Array(ROUTINES);
   readonly bounds: Micros[] = TIMERS.flatMap(() => [0, 0]);
@@ -66,7 +66,10 @@ class CurrentStep implements ControllerStep {
     return this.view.name(node);
   }
 
-  /** Counts the step, and returns whether enough steps of its routine have been checked to skip it. */
+  /**
+   * Counts a routine step, such as a heartbeat, and returns whether enough steps of its kind have been
+   * checked to skip this one.
+   */
   isRepetition(
     was: MemberState | undefined,
     is: MemberState | undefined,
@@ -130,7 +133,10 @@ interface CountedRule {
   readonly exercised: Counter;
 }
 
-/** The rules that apply to the steps with one cause and one set of traits. */
+/**
+ * The step rules that apply to steps with one particular cause (such as a kind of message) and one
+ * combination of {@link TRAITS}.
+ */
 type ApplicableRules = Readonly<Record<keyof Rules, readonly CountedRule[]>>;
 
 /**
@@ -145,10 +151,13 @@ export class StepMonitor implements ClusterMonitor {
   private readonly byCause = new Map<Cause, ApplicableRules[]>();
   /** By node: its current step, or undefined if the node is not a member. */
   private readonly steps: (CurrentStep | undefined)[] = [];
-  /** The last released step, until it has been checked. `releasedIn` is the number of its event. */
+  /**
+   * The last step whose saves have become durable, until it has been checked. `releasedIn` is the number of
+   * the simulator event in which that happened.
+   */
   private released: CurrentStep | null = null;
   private releasedIn = -1;
-  /** The last released step, if it is skipped as a repetition. */
+  /** The last completed step, if it is not checked because enough routine steps of its kind have been. */
   private skipped: CurrentStep | null = null;
   private isController = false;
   private wakesAt: Micros = -1;

@@ -285,7 +285,7 @@ describe('follows-later-terms', () => {
     expect(takes(led(), 0, 1, refusal(5, 77))).toBe(false);
   });
 
-  it('fails if a node does not adopt the term of a vote request, unless its guard ignores the request', () => {
+  it('fails if a node does not adopt the term of a vote request, unless it ignores the request because it has recently heard from a leader', () => {
     const free = led();
     free.pass(2 * options.heartbeatTimeout);
     expect(takes(free, 1, 2, request(5))).toBe(true);

@@ -130,8 +130,8 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
 ];
 
 /**
- * Returns whether all items that were already pending have kept their deadlines, and all new ones have
- * `deadline`.
+ * Returns whether a step has kept the deadlines of all requests or joins that were already pending, and has
+ * given each new one the expected `deadline`.
  */
 function haveCorrectDeadlines<K extends string>(
   before: readonly Record<K | 'deadline', number>[],

@@ -35,7 +35,7 @@ const silent = {
   halt: nothing,
 };
 
-/** A timer input that has no meaning for any property. */
+/** A timer input that tests use as the cause of a step when the cause does not matter. */
 const SOME_TIMER: Input<ClusterTypes> = { kind: 'timer', timer: 0 };
 
 /** A monitor fixture whose members are controllers. They start with real states, which a test then alters. */
@@ -83,7 +83,7 @@ export class ControllerFixture extends MonitorFixture {
     return state;
   }
 
-  /** Releases a step that makes these changes to a controller's status state. */
+  /** Simulates a completed step that makes these changes to a controller's status state. */
   status(
     node: number,
     change: Partial<ControllerState['status']>,
@@ -93,13 +93,13 @@ export class ControllerFixture extends MonitorFixture {
     return this.release(node, { ...state, status: { ...state.status, ...change } }, input);
   }
 
-  /** Releases a step that makes these changes to a controller's Raft state. */
+  /** Simulates a completed step that makes these changes to a controller's Raft state. */
   raft(node: number, change: Partial<ControllerState['raft']>): this {
     const state = this.controller(node);
     return this.release(node, { ...state, raft: { ...state.raft, ...change } }, SOME_TIMER);
   }
 
-  /** Releases a step that makes these changes to a controller's record of one peer. */
+  /** Simulates a completed step that makes these changes to a controller's record of one peer. */
   peer(node: number, about: number, change: Partial<Peer>, input: Input<ClusterTypes> = SOME_TIMER): this {
     const { peers } = this.controller(node).status;
     const peer = peers[about];

@@ -139,19 +139,19 @@ export class MonitorFixture {
     return this;
   }
 
-  /** Releases a step, after saving its disk image if that is new. */
+  /** Simulates a completed step of a node, after saving its disk image if that is new. */
   step(node: number, after: MemberState, input: StepInput = { kind: 'timer', timer: 0 }): this {
     if (this.world.node(node).durable !== after.durable) this.save(node, after.durable);
     return this.release(node, after, input);
   }
 
-  /** Starts a save in the middle of a step that is released later. */
+  /** Notifies the monitor that a node starts a save in the middle of a step, which completes later. */
   saving(node: number, image: Image): this {
     this.monitor.onSaving?.(node, image);
     return this;
   }
 
-  /** Releases a step without saving anything. */
+  /** Simulates a completed step of a node that saves nothing. */
   release(node: number, after: ClusterTypes['State'], input: StepInput = { kind: 'timer', timer: 0 }): this {
     const at = this.world.node(node);
     const before = at.state;
@@ -202,15 +202,15 @@ export class MonitorFixture {
   }
 
   /**
-   * Ends a fault without announcing the change of conditions, so that the steps that it delayed can come
-   * first.
+   * Ends a fault without calling `onConditions` yet, so that a test can first run the steps that the fault
+   * delayed.
    */
   endFault(fault: Fault): this {
     for (const each of this.monitors) each.onFault?.(fault, true);
     return this;
   }
 
-  /** Notifies the monitors that the conditions have changed. */
+  /** Notifies the monitors that the condition of a link, a clock or a node has changed. */
   conditions(): this {
     this.world.conditionVersion += 1;
     for (const each of this.monitors) each.onConditions?.();

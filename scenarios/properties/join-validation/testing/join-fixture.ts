@@ -80,7 +80,7 @@ export class JoinFixture extends ControllerFixture {
     });
   }
 
-  /** Writes a binding to a cluster to the joining node's disk. */
+  /** Writes to the joining node's disk that it belongs to a cluster. */
   bind(
     ticket = TICKET,
     cluster = CLUSTER,
@@ -212,7 +212,10 @@ export class JoinFixture extends ControllerFixture {
     return this.raft(LEADER, { configuration, commit: committed ? index : raft.commit });
   }
 
-  /** Records in the leader's state machine that the joining node is bound. */
+  /**
+   * Records in the leader's state machine that the joining node has persisted the cluster id and started
+   * Raft.
+   */
   recordBinding(incarnation = TICKET): this {
     const { replica } = this.controller(LEADER).raft;
     const bound = replica.machine.bound.slice();

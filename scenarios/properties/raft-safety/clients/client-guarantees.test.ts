@@ -70,7 +70,7 @@ describe('acknowledged-is-durable', () => {
     expect(b.violated).toEqual(['acknowledged-is-durable']);
   });
 
-  it('defers the check of a response until its step is released if a majority has the entry', () => {
+  it('checks a response that is sent in the middle of a step only when the step completes, if a majority has the entry', () => {
     const b = new MonitorFixture(raftSafety(context)).startAll();
     for (const node of [0, 1]) write(b, node, openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, command(1, 7)), result(3, null));
@@ -118,10 +118,6 @@ describe('refused-has-no-effect', () => {
     leader: null,
   });
 
-  /**
-   * Node 0 receives a put, appends it at index 3, and refuses it. With `early`, it refuses before its step is
-   * released.
-   */
   function refused(reason: Reason, early = false): MonitorFixture {
     const b = committed(openSession(1));
     const body = command(1, 7);
@@ -177,7 +173,7 @@ describe('refused-has-no-effect', () => {
     expect(b.exercised.get('refused-has-no-effect')).toBe(1);
   });
 
-  it('allows a session error for a committed command that takes no effect', () => {
+  it('allows a session error as the response to a committed command that takes no effect', () => {
     const late = refused('SESSION_EXPIRED');
     write(late, 1, openSession(1), put(1, 1, 7));
     commit(late, 1, 3);
@@ -285,7 +281,7 @@ describe('reads-by-lease', () => {
     return b.violated;
   };
 
-  it('fails if a read is served at once after the lease has expired, but not if it waits for a round', () => {
+  it('fails if a read is served at once after the lease has expired, but not if it waits for a heartbeat round', () => {
     const fresh = led(0);
     commit(fresh, 0, 2);
     expect(serves(fresh)).toEqual([]);
@@ -304,7 +300,7 @@ describe('reads-by-lease', () => {
     expect(asked.violated).toEqual([]);
   });
 
-  it('uses the time at which the step began, however long it then saved', () => {
+  it('checks the lease at the time when the step began, however long the step then saved', () => {
     const served = (passes: number): readonly string[] => {
       const b = led(0);
       commit(b, 0, 2);
@@ -316,7 +312,7 @@ describe('reads-by-lease', () => {
     expect(served(heartbeatTimeout)).toEqual(['reads-by-lease']);
   });
 
-  it('fails if the first commit of a term releases reads without a round after the lease has expired', () => {
+  it('fails if the first commit of a term serves waiting reads without a heartbeat round after the lease has expired', () => {
     for (const [ago, expected] of [
       [0, []],
       [heartbeatTimeout, ['reads-by-lease']],

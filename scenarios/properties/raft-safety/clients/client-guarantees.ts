@@ -27,7 +27,10 @@ interface PendingRequest {
   readonly body: RaftRequest<Replicated>;
   /** The highest commit index of any member at the time of the request's arrival. */
   readonly floor: number;
-  /** The entry that the member has appended for the request. It is set when that step is released. */
+  /**
+   * The index and term of the entry that the member has appended for the request. It is set once that step's
+   * saves are durable.
+   */
   attempt: Attempt | undefined;
 }
 
@@ -45,15 +48,15 @@ export class ClientGuarantees {
   private readonly byLease: boolean;
   private readonly pending: Map<number, PendingRequest>[] = [];
   /**
-   * By node: the responses that were sent in the middle of a step. They are checked when the step is
-   * released.
+   * By node: the responses that it has sent in the middle of a step, before a further save. They are checked
+   * once the step completes and its new state is visible.
    */
   private readonly deferred: { readonly request: PendingRequest; readonly response: Response }[][] = [];
   private readonly refusals: Refusals;
   private readonly writes: AcknowledgedWrites;
   /**
-   * By node: the last request that it refused without a known entry. The step that appended one may not have
-   * been released yet.
+   * By node: the last request that it refused while the monitor knew of no log entry for it. Such an entry
+   * may still appear, because the step that appended it may not have completed yet.
    */
   private readonly lastRefused: (
     | { readonly id: number; readonly pending: PendingRequest; readonly reason: Refusal }
@@ -96,7 +99,9 @@ export class ClientGuarantees {
     this.lastRefused[node] = undefined;
   }
 
-  /** Records the entry that a member has appended for a request, when that step is released. */
+  /**
+   * Records the entry that a member has appended for a client's request, once that step's saves are durable.
+   */
   onAppend(node: number, id: number, before: MemberState, after: MemberState): void {
     const index = lastIndexOf(before.durable.log) + 1;
     const request = this.pending[node]?.get(id);
@@ -109,14 +114,17 @@ export class ClientGuarantees {
   }
 
   /**
-   * Checks the refusals of the entry at `index`, which has been committed and applied to the reference state
-   * machine.
+   * Checks that no request for the entry at `index` was definitely refused, now that the entry is committed
+   * and applied to the monitor's own state machine.
    */
   onCommit(index: number): void {
     this.refusals.onCommit(index);
   }
 
-  /** Checks the deferred responses of a node whose step has been released. */
+  /**
+   * Checks the responses that a node sent in the middle of its step, now that the step has completed and its
+   * new state is visible.
+   */
   onRelease(node: number): void {
     const deferred = this.deferred[node];
     if (deferred === undefined || deferred.length === 0) return;
@@ -153,8 +161,9 @@ export class ClientGuarantees {
   }
 
   /**
-   * Checks that an entry that is acknowledged before its step is released is already on a majority of the
-   * disks. Either the configuration before the step or one that the step has saved may provide the majority.
+   * Checks that an entry that a member acknowledges to a client in the middle of a step is already on a
+   * majority of the disks. Either the configuration before the step or one that the step has saved may
+   * provide the majority.
    */
   private checkOnMajority(node: number, request: PendingRequest, index: number): void {
     const { members } = this.safety.stateOf(node)?.configuration ?? { members: [] };

@@ -101,7 +101,7 @@ describe('durable-quorum', () => {
     expect(b.violated).toContain('durable-quorum');
   });
 
-  it('counts a lost disk only if it had the entry when it was lost', () => {
+  it('counts a lost disk towards the majority only if it had the entry when it was lost', () => {
     for (const [held, expected] of [
       [true, []],
       [false, ['durable-quorum']],

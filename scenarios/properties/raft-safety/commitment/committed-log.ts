@@ -28,8 +28,8 @@ export class CommittedLog {
   /** The highest term in which an entry was committed. */
   commitTerm = 0;
   /**
-   * The committed configurations, oldest first. The last one is in force. Those superseded before the start
-   * of the window are dropped.
+   * The committed configurations, oldest first. The last one is in force. Those that were superseded before
+   * the oldest remembered index are dropped.
    */
   readonly configurations: WholeConfiguration[] = [];
 

@@ -19,7 +19,7 @@ export class Configurations {
   readonly latest: Configuration[] = [];
   /**
    * By node: a configuration that was saved while its predecessor was not known to be committed. It is
-   * checked when the step is released.
+   * checked when the step completes, because the same step may have committed the predecessor.
    */
   private readonly pendingChecks: (
     | { readonly previous: Configuration; readonly index: number }
@@ -93,7 +93,7 @@ export class Configurations {
   }
 
   /**
-   * Checks that a node has at most one uncommitted configuration, once its step is released. A step can
+   * Checks that a node has at most one uncommitted configuration, once its step has completed. A step can
    * commit one configuration and append the next, and the monitor sees the save before the commit.
    */
   onRelease(node: number): void {
@@ -110,7 +110,10 @@ export class Configurations {
     );
   }
 
-  /** Drops the pending check of a node that has stopped, because its step will never be released. */
+  /**
+   * Drops the pending check of a configuration that a node has saved, because the node stopped before that
+   * step completed.
+   */
   onStop(node: number): void {
     this.pendingChecks[node] = undefined;
   }

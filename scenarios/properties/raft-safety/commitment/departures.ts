@@ -23,7 +23,7 @@ export class Departures {
   private readonly safety: SafetyContext;
   private readonly timeout: number;
   private readonly nodes: number;
-  /** By ordered pair: the removal about which the leader is still notifying the peer, if any. */
+  /** By leader and peer: the peer's removal about which the leader is still notifying it, if any. */
   private readonly notifications: (Notification | undefined)[];
 
   constructor(safety: SafetyContext, options: RaftOptions) {

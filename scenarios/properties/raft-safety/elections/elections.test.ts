@@ -258,7 +258,7 @@ describe('answers-its-leader', () => {
     conflictIndex: 0,
   });
 
-  it('fails if a response echoes a request to a node that does not lead the term', () => {
+  it("fails if a response echoes the heartbeat round of a node that does not lead the response's term", () => {
     const b = fixture();
     elect(b, 0, [1]);
     hear(b, 1, 0);

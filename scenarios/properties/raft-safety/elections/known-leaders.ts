@@ -39,8 +39,8 @@ export class KnownLeaders {
   }
 
   /**
-   * Checks that a response to an append or a snapshot echoes the request only to the leader of the response's
-   * term.
+   * Checks that a response to an append or a snapshot echoes the request's heartbeat round and send time only
+   * if it goes to the leader of the response's term.
    */
   checkResponse(node: number, to: number, { term, sentAt }: AppendResponse): void {
     if (sentAt < 0) return;

@@ -17,7 +17,10 @@ export class Voting {
    */
   private readonly grantedAt: number[] = [];
   private readonly nodes: number;
-  /** By ordered pair: the most up-to-date pre-vote request among those of the last requested term. */
+  /**
+   * By candidate and voter: the pre-vote request with the most up-to-date log among those for the last
+   * requested term.
+   */
   private readonly preVoteRequests: (VoteRequest | undefined)[] = [];
 
   /**

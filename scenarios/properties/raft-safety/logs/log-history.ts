@@ -20,8 +20,8 @@ export class LogHistory {
   private readonly safety: SafetyContext;
   private readonly first = new IndexWindow<ObservedEntry | undefined>(1);
   /**
-   * By index: the entries of terms other than the first one seen there. They are rare, and are dropped with
-   * the window.
+   * By log index: the entries whose term differs from that of the first entry seen at this index. They are
+   * rare, and are dropped when their index is forgotten.
    */
   private readonly others = new Map<number, ObservedEntry[]>();
 

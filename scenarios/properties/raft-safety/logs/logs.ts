@@ -12,7 +12,7 @@ import type { SafetyContext } from '../safety-context.ts';
 export class LogRules {
   private readonly safety: SafetyContext;
   private readonly committed: CommittedLog;
-  /** By node: whether its log on disk was truncated since its last released step. */
+  /** By node: whether its log on disk was truncated since its last completed step. */
   private readonly wasTruncated: boolean[] = [];
 
   constructor(safety: SafetyContext, committed: CommittedLog) {
@@ -21,8 +21,8 @@ export class LogRules {
   }
 
   /**
-   * Checks the removal of a disk's entries from `cutFrom` onwards. The released state is still the one before
-   * the step.
+   * Checks that a save may remove the log entries from index `cutFrom` onwards. The member's visible state is
+   * still the one before the step that saves.
    */
   onTruncation(node: number, cutFrom: number, image: Image): void {
     const state = this.safety.stateOf(node);
@@ -49,12 +49,12 @@ export class LogRules {
     }
   }
 
-  /** Forgets the truncation of a node that has stopped, because that step will never be released. */
+  /** Forgets that a node's log was truncated, because the node stopped before that step completed. */
   onStop(node: number): void {
     this.wasTruncated[node] = false;
   }
 
-  /** Counts a check of leader-append-only when a leader's log has grown without a truncation. */
+  /** Counts leader-append-only as exercised when a leader's log has grown without a truncation. */
   onAppend(node: number, image: Image): void {
     const state = this.safety.stateOf(node);
     if (state?.role.kind === 'leader' && image.term === state.durable.term)

@@ -60,7 +60,7 @@ describe('counts-only-members, for commits', () => {
     expect(b.violated).toEqual(['counts-only-members']);
   });
 
-  it('applies a configuration that a step appends only if the same step commits it', () => {
+  it('counts by a newly appended configuration only if the same step commits that configuration', () => {
     const commits = (upTo: number): readonly string[] => {
       const b = new MonitorFixture(raftSafety(context), 4).startAll();
       elect(b, 0, [1]);
@@ -84,7 +84,7 @@ describe('counts-only-members, for commits', () => {
 describe('counts-only-members, for quorum contact', () => {
   const heard = (node: number, at: number) => peer(node + 1, 0, { ackedSentAt: at });
 
-  it('passes if a majority of the voters has acknowledged the contact time', () => {
+  it("passes if a majority of the voters has acknowledged a message sent at the leader's quorum contact time or later", () => {
     const b = led();
     learns(b, { 1: heard(1, 50), 2: heard(2, 60) }, { quorumSentAt: 50 });
     expect(b.end().violated).toEqual([]);

@@ -14,7 +14,7 @@ export class Replication {
   private readonly safety: SafetyContext;
   /** The nodes whose role is currently leader, in any term. */
   private readonly leading: number[] = [];
-  /** By node: its newest proposal at the time of the last check. */
+  /** By leader: its newest pending client proposal when the monitor last checked it. */
   private readonly newest: (Proposal | undefined)[] = [];
 
   constructor(safety: SafetyContext) {

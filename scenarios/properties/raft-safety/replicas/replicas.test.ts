@@ -178,7 +178,7 @@ describe('snapshots', () => {
     expect(b.violated).toContain('state-machine-safety');
   });
 
-  it('may be saved in the same step that commits their entries', () => {
+  it('may be saved by the same step that commits their entries', () => {
     const b = fixture();
     write(b, 0, ...entries);
     write(b, 1, ...entries);
@@ -203,7 +203,7 @@ describe('snapshots', () => {
     return b;
   };
 
-  it('may replace entries in the step that commits them, because the disks have shown those entries before', () => {
+  it('may cover entries that the same step commits, if earlier saves contained those entries', () => {
     const b = committedAndCompacted(7);
     expect(b.end().violated).toEqual([]);
     // Three members have started, and one has applied entries.

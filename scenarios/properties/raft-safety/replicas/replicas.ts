@@ -20,7 +20,10 @@ export class Replicas {
     this.reference = reference;
   }
 
-  /** By node: the index of a snapshot that was saved before that index was known to be committed. */
+  /**
+   * By node: the index of a snapshot that it saved before the monitor knew that index to be committed. It is
+   * checked when the step completes.
+   */
   private readonly early: (number | undefined)[] = [];
 
   /**
@@ -131,8 +134,8 @@ export class Replicas {
   }
 
   /**
-   * Checks that a snapshot that a step saved early is covered by the commits of that step, now that it is
-   * released.
+   * Checks, once a member's step has completed, that the step really committed all entries in the snapshot
+   * that it saved.
    */
   onRelease(node: number): void {
     const index = this.early[node];
