@@ -103,7 +103,7 @@ describe('the history of a bootstrap', () => {
   });
 });
 
-describe('founding-agrees and one-cluster-id (S0.5, S2.8)', () => {
+describe('the pair of properties founding-agrees and one-cluster-id (S0.5, S2.8)', () => {
   it('allow two clusters if there are enough disks for two quorums, as with two separated nodes that each expect one', () => {
     const scenario = openScenario('lying-discovery');
     const discovery = { ...scenario.cluster?.config?.discovery, bootstrapExpect: [1, 1] as const };

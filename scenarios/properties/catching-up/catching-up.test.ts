@@ -19,7 +19,7 @@ function lagging(of: ClusterContext = context): MonitorFixture {
   return b;
 }
 
-describe('catches-up', () => {
+describe('the property catches-up', () => {
   it('fails if a member makes no progress although it is connected to its leader', () => {
     const b = lagging();
     b.pass(2 * within);

@@ -22,7 +22,7 @@ const LONG = 60_000_000;
 /** The bound for a request with these settings: the return of a leader, a lease and two election timeouts. */
 const BOUND = leaderReturnsWithin(context) + options.leaderLeaseTimeout + 2 * options.electionTimeout;
 
-describe('answered', () => {
+describe('the property answered', () => {
   it('fails if a request gets no response', () => {
     const b = fixture();
     b.request(0, read(1), CLIENT);
@@ -113,7 +113,7 @@ describe('answered', () => {
   });
 });
 
-describe('read-your-writes', () => {
+describe('the property read-your-writes', () => {
   it("fails if a read misses the client's own earlier write", () => {
     const b = fixture();
     b.deliver(0, CLIENT, result(7)).send(CLIENT, 1, read(2)).deliver(1, CLIENT, answer(2, 6));

@@ -66,7 +66,7 @@ class Clients {
   }
 }
 
-describe('linearizable', () => {
+describe('the property linearizable', () => {
   it('fails if a read returns the value from before an acknowledged write', () => {
     const c = new Clients();
     c.puts(ANN, 7);

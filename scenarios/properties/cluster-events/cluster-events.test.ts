@@ -45,7 +45,7 @@ function elected(b: ControllerFixture, term: number): void {
   b.raft(0, { ...asLeader({ ...b.controller(0).raft, durable: { ...durable, term } }, []), leader: 0 });
 }
 
-describe('membership-events (S0.6)', () => {
+describe('the property membership-events (S0.6)', () => {
   it('passes if each change has one event with its index and its members', () => {
     const b = reconfigured(fixture(), 0, 1);
     says(b, 0, 'members.changed', { index: 2, peers: peers(0, 1) });
@@ -80,7 +80,7 @@ describe('membership-events (S0.6)', () => {
   });
 });
 
-describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
+describe('the property membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
   /** Takes a step that changes the view, so that the lists are checked. */
   function moved(b: ControllerFixture): ControllerFixture {
     const state = b.controller(0);
@@ -133,7 +133,7 @@ describe('membership-remembered (S0.6, OpenZiti #2906, #3501)', () => {
   });
 });
 
-describe('leadership-events (S0.6, OpenZiti #2684)', () => {
+describe('the property leadership-events (S0.6, OpenZiti #2684)', () => {
   it('passes if gaining and losing leadership are each reported once per term', () => {
     const b = fixture();
     elected(b, 3);
@@ -159,7 +159,7 @@ describe('leadership-events (S0.6, OpenZiti #2684)', () => {
   });
 });
 
-describe('events-are-changes (S0.6)', () => {
+describe('the property events-are-changes (S0.6)', () => {
   it('passes if opposite events, such as connected and disconnected, alternate', () => {
     const b = fixture();
     for (const type of ['peer.connected', 'peer.disconnected', 'peer.connected'] as const) {

@@ -23,7 +23,7 @@ const operate: Request = { kind: 'operate', tag: 1, wish: { verb: 'remove', node
 const transfer: Request = { kind: 'operate', tag: 1, wish: { verb: 'transfer-leadership', to: null } };
 const read: Request = { kind: 'read', tag: 1, query: { kind: 'get', key: 0 } };
 
-describe('changes-raced', () => {
+describe('the coverage property changes-raced', () => {
   it.each([change, join, operate])(
     'is reached when a request arrives during an uncommitted change: $kind',
     (operation) => {
@@ -59,7 +59,7 @@ describe('changes-raced', () => {
   });
 });
 
-describe('configurations-raced', () => {
+describe('the coverage property configurations-raced', () => {
   const appends = (b: MonitorFixture, node: number, committed = false): MonitorFixture =>
     b.note(node, {
       kind: 'configuration',

@@ -7,7 +7,7 @@ type Note = ClusterTypes['Note'];
 
 const fixture = (): MonitorFixture => new MonitorFixture(discoveryCoverage()).startAll();
 
-describe('founding-contested', () => {
+describe('the coverage property founding-contested', () => {
   const ballot = { round: 1, node: 0, incarnation: 1 };
   const stands = (b: MonitorFixture, node: number, to: number): MonitorFixture =>
     b.send(node, to, { kind: 'founding-prepare', to: 1, deployment: 'd', expect: 3, ballot });
@@ -29,7 +29,7 @@ describe('founding-contested', () => {
   });
 });
 
-describe('suspicion-refuted', () => {
+describe('the coverage property suspicion-refuted', () => {
   type Standing = Extract<Note, { kind: 'gossip' }>['standing'];
   const holds = (b: MonitorFixture, observer: number, about: number, standing: Standing): MonitorFixture =>
     b.note(observer, { kind: 'gossip', node: about, standing });
@@ -59,7 +59,7 @@ describe('suspicion-refuted', () => {
   });
 });
 
-describe('leaderless-warning-over', () => {
+describe('the coverage property leaderless-warning-over', () => {
   const ends = (level: 'none' | 'warning' | 'critical'): number =>
     fixture()
       .note(0, { kind: 'leaderless-ended', episode: { since: 0, length: 9, level } })

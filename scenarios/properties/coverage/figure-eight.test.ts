@@ -28,7 +28,7 @@ function paper(rival: Image = image(4, RIVAL), commit = 1): MonitorFixture {
 const spread = (b: MonitorFixture): MonitorFixture => b.save(2, image(2, OLD));
 const seen = (b: MonitorFixture): number => b.exercised.get('figure-eight') ?? 0;
 
-describe('figure-eight', () => {
+describe('the coverage property figure-eight', () => {
   it('is reached as soon as a majority stores the entry of the earlier term', () => {
     const b = paper();
     expect(seen(b)).toBe(0);

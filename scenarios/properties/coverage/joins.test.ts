@@ -56,7 +56,7 @@ class Join extends MonitorFixture {
   }
 }
 
-describe.each(STEPS)('join-interrupted-at-%s', (step) => {
+describe.each(STEPS)('the coverage property join-interrupted-at-%s', (step) => {
   const interrupted = [`join-interrupted-at-${step}`];
 
   it('is the only such property reached if the leader or the joining node crashes in that step of the join', () => {

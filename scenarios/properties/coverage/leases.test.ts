@@ -19,7 +19,7 @@ function led(): MonitorFixture {
   );
 }
 
-describe('isolated-leader-asked', () => {
+describe('the coverage property isolated-leader-asked', () => {
   const asked = (b: MonitorFixture, node = 0, origin = CLIENT): number => {
     b.request(node, read, origin);
     return b.exercised.get('isolated-leader-asked') ?? 0;
@@ -56,7 +56,7 @@ describe('isolated-leader-asked', () => {
   });
 });
 
-describe('lease-nearly-over', () => {
+describe('the coverage property lease-nearly-over', () => {
   const readAfter = (micros: number, later = 0): number => {
     const b = led().pass(micros);
     const id = b.request(0, read, CLIENT);

@@ -27,7 +27,7 @@ function installed(
 
 const seen = (b: MonitorFixture): number => b.exercised.get('snapshot-in-conflict') ?? 0;
 
-describe('snapshot-in-conflict', () => {
+describe('the coverage property snapshot-in-conflict', () => {
   it("is reached if the log had an entry of a different term at the snapshot's last index", () => {
     expect(seen(installed([noop(2), put(2, 0, 1)], 3, 3))).toBe(1);
     expect(seen(installed([noop(2), put(2, 0, 1), put(2, 0, 2)], 3, 3))).toBe(1);

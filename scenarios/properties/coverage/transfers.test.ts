@@ -21,7 +21,7 @@ function begun(): MonitorFixture {
 
 const seen = (b: MonitorFixture): number => b.exercised.get('transfer-interrupted') ?? 0;
 
-describe('transfer-interrupted', () => {
+describe('the coverage property transfer-interrupted', () => {
   it('is reached when the target or the leader crashes', () => {
     expect(seen(begun())).toBe(0);
     expect(seen(begun().stop(1))).toBe(1);

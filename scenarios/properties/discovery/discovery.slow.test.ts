@@ -22,7 +22,7 @@ function decides(b: ControllerFixture, node: number): ControllerFixture {
 
 const untouched = (): object => ({});
 
-describe('searches-in-order (S0.1, S0.2)', () => {
+describe('the property searches-in-order (S0.1, S0.2)', () => {
   const check = ['searches-in-order'];
 
   it('passes for unmodified controllers with any discovery services', () => {
@@ -117,7 +117,7 @@ describe('searches-in-order (S0.1, S0.2)', () => {
   });
 });
 
-describe('gossip-spreads (S0.2)', () => {
+describe('the property gossip-spreads (S0.2)', () => {
   it('passes for unmodified controllers', () => {
     const { verdict, properties } = runSabotaged(['gossip-spreads'], untouched);
     expect(verdict).toBe('passed');
@@ -134,7 +134,7 @@ describe('gossip-spreads (S0.2)', () => {
   });
 });
 
-describe('gossip-spreads on saturated links', () => {
+describe('the property gossip-spreads on saturated links', () => {
   it('is not checked, because responses to probes are late whatever the controllers do', () => {
     const scenario = `
 name: thin-links
@@ -150,7 +150,7 @@ properties: [gossip-spreads]
   });
 });
 
-describe('founding-agrees (S0.5, S2.8)', () => {
+describe('the property founding-agrees (S0.5, S2.8)', () => {
   const check = ['founding-agrees'];
 
   it('passes for unmodified controllers', () => {
@@ -251,7 +251,7 @@ describe('founding-agrees (S0.5, S2.8)', () => {
   });
 });
 
-describe('gossip-decides-nothing (S0.7)', () => {
+describe('the property gossip-decides-nothing (S0.7)', () => {
   it('fails if a node leads without the votes of a majority, whatever gossip has reported', () => {
     const b = new ControllerFixture(quorums()).startControllers();
     const state = b.controller(0);

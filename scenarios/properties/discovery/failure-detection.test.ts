@@ -24,7 +24,7 @@ class FailureDetectionFixture extends ControllerFixture {
   }
 }
 
-describe('gossip-buries', () => {
+describe('the property gossip-buries', () => {
   it('passes if a stopped node is listed as dead', () => {
     const b = new FailureDetectionFixture().stop(2);
     b.holds('suspect', 0).pass(BOUND - 1);

@@ -57,7 +57,7 @@ class Cluster extends ControllerFixture {
   }
 }
 
-describe('eviction-keeps-quorum (S0.4)', () => {
+describe('the property eviction-keeps-quorum (S0.4)', () => {
   it('passes if the leader has heard nothing from the member for the eviction time', () => {
     const b = new Cluster()
       .hearing(15 * SECOND, 4)
@@ -130,7 +130,7 @@ describe('eviction-keeps-quorum (S0.4)', () => {
   });
 });
 
-describe('evicts (S0.4)', () => {
+describe('the property evicts (S0.4)', () => {
   it('fails if the leader does not evict a silent member, but not before the deadline', () => {
     const b = new Cluster().conditions();
     expect(b.hearing(14 * SECOND, 4).violated).toEqual([]);
@@ -160,7 +160,7 @@ describe('evicts (S0.4)', () => {
   });
 });
 
-describe('removed-for-a-reason (S0.3, S0.4)', () => {
+describe('the property removed-for-a-reason (S0.3, S0.4)', () => {
   it('passes for a removal that an operator requested, and for a change of suffrage', () => {
     const b = new Cluster(5, 3, null).wanted(4).evicts(4);
     b.sets(b.members().map((each) => (each.id === 3 ? { ...each, suffrage: 'learner' as const } : each)));
@@ -187,7 +187,7 @@ describe('removed-for-a-reason (S0.3, S0.4)', () => {
   });
 });
 
-describe('replacement-without-downtime (S0.8)', () => {
+describe('the property replacement-without-downtime (S0.8)', () => {
   /** Replaces all three members, with the given time without a lease. */
   function replaced(gap: number): Cluster {
     const b = new Cluster(3, 3, null)

@@ -10,7 +10,7 @@ function passing(b: JoinFixture): string[] {
   return b.logAudit('consistency').violated;
 }
 
-describe('join-rejects-misfits (S2.3, S2.8)', () => {
+describe('the property join-rejects-misfits (S2.3, S2.8)', () => {
   it('passes if a node without conflicts passes the consistency check, or if the leader refuses the node', () => {
     const b = fixture().enterConsistencyStep().exchangeConsistency();
     expect(passing(b)).toEqual([]);

@@ -18,7 +18,7 @@ const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
 const fixture = (): JoinFixture => new JoinFixture();
 const SECOND = 1_000_000;
 
-describe('join-atomic (S2.5, S2.8)', () => {
+describe('the property join-atomic (S2.5, S2.8)', () => {
   it('fails if a node is reserved for two clusters at once, but not one after the other', () => {
     const b = fixture().reserve();
     expect(b.reserve(TICKET + 2 ** 40, 77).violated).toEqual(['join-atomic']);
@@ -193,7 +193,7 @@ describe('join-atomic (S2.5, S2.8)', () => {
   });
 });
 
-describe('join-settles (S2.5, S2.7)', () => {
+describe('the property join-settles (S2.5, S2.7)', () => {
   it('fails if a new member neither completes its join nor is removed, whether or not its node responds', () => {
     expect(fixture().validate().addMember().pass(LONG).violated).toContain('join-settles');
     const down = fixture().validate().addMember().stop(NEWCOMER);
@@ -240,7 +240,7 @@ describe('join-settles (S2.5, S2.7)', () => {
   });
 });
 
-describe('join-bounded (S2.7)', () => {
+describe('the property join-bounded (S2.7)', () => {
   const ask = (b: JoinFixture): number =>
     b.request(1, {
       kind: 'join',

@@ -45,7 +45,7 @@ describe('a correct join', () => {
   });
 });
 
-describe('join-order (S2.4)', () => {
+describe('the property join-order (S2.4)', () => {
   it('fails if the state check is sent before the network check', () => {
     expect(fixture().exchangeCheck('state').violated).toEqual(['join-order']);
     expect(
@@ -75,7 +75,7 @@ describe('join-order (S2.4)', () => {
   });
 });
 
-describe('join-rejects-initialised (S2.2, S2.8)', () => {
+describe('the property join-rejects-initialised (S2.2, S2.8)', () => {
   const initialised = (): JoinFixture =>
     fixture().saveJoinState({ ...blankJoinDurable(INCARNATION), cluster: 77, ticket: 5 });
 
@@ -134,7 +134,7 @@ describe('join-rejects-initialised (S2.2, S2.8)', () => {
   });
 });
 
-describe('join-rejects-unreachable (S2.1, S2.8)', () => {
+describe('the property join-rejects-unreachable (S2.1, S2.8)', () => {
   it('fails if a check passes without a response', () => {
     expect(fixture().sendCheck('network').logAudit('network').violated).toEqual(['join-rejects-unreachable']);
   });
@@ -158,13 +158,13 @@ describe('join-rejects-unreachable (S2.1, S2.8)', () => {
   });
 });
 
-describe('join-enters-as-learner', () => {
+describe('the property join-enters-as-learner', () => {
   it('fails if a node is added directly as a voter', () => {
     expect(fixture().validate().addMember('voter').violated).toContain('join-enters-as-learner');
   });
 });
 
-describe('joins-as-asked (S0.3)', () => {
+describe('the property joins-as-asked (S0.3)', () => {
   const asked = (b: JoinFixture, suffrage: 'voter' | 'learner'): JoinFixture => {
     b.request(1, { kind: 'join', tag: 5, node: NEWCOMER, address: 'tls:ctrl4.lockstep:1280', suffrage });
     return b.validate();
@@ -185,7 +185,7 @@ describe('joins-as-asked (S0.3)', () => {
   });
 });
 
-describe('join-refusals-explained (S2.6)', () => {
+describe('the property join-refusals-explained (S2.6)', () => {
   it('fails if a refusal has no cause, no hint, or no log record of the failed step', () => {
     const refused = { outcome: 'refused', remedy: 'Wait.' } as const;
     const silent = fixture()

@@ -91,7 +91,7 @@ class Played extends MonitorFixture {
   }
 }
 
-describe('balancer-follows (S3.3)', () => {
+describe('the property balancer-follows (S3.3)', () => {
   it('fails on a request to a node that has been unable to return 200 for longer than `fall` checks take', () => {
     const lease = 199_799;
     const bound = 2 * (500 + 500) * MS;
@@ -179,7 +179,7 @@ describe('balancer-follows (S3.3)', () => {
   });
 });
 
-describe('balancer-counts (S3.3)', () => {
+describe('the property balancer-counts (S3.3)', () => {
   it('passes if a server is down after two consecutive failures and up after one pass', () => {
     const played = new Played();
     played.checks(0, 200, 2).checks(0, 429, 1).checks(0, 'silence', 0).checks(0, 200, 2);

@@ -27,7 +27,7 @@ function answers(
   return fixture.end().violated;
 }
 
-describe('endpoint-exact (S3.1)', () => {
+describe('the property endpoint-exact (S3.1)', () => {
   it('passes if the leader returns 200 and a follower 429', () => {
     const fixture = led();
     expect(answers(fixture, 0)).toEqual([]);

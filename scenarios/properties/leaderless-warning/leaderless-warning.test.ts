@@ -15,7 +15,7 @@ function started(): WarningDriver {
 
 const violated = (knowing: WarningDriver): readonly string[] => knowing.fixture.end().violated;
 
-describe('warns-when-leaderless (S4.2)', () => {
+describe('the property warns-when-leaderless (S4.2)', () => {
   it('fails if a controller runs for a second past the threshold without a warning', () => {
     const silent = started().pass(10.999);
     expect(silent.fixture.violated).toEqual([]);
@@ -65,7 +65,7 @@ describe('warns-when-leaderless (S4.2)', () => {
   });
 });
 
-describe('rearms (S4.3)', () => {
+describe('the property rearms (S4.3)', () => {
   it('fails if a controller does not warn in a second episode', () => {
     const knowing = started().pass(3).gainLeader().pass(6);
     knowing.reportEpisode({ since: 0, length: 3 * SECOND, level: 'none' }).loseLeader();
@@ -82,7 +82,7 @@ describe('rearms (S4.3)', () => {
   });
 });
 
-describe('flapping-does-not-silence (S4.5)', () => {
+describe('the property flapping-does-not-silence (S4.5)', () => {
   it('continues an episode that a short-lived leader interrupted', () => {
     const knowing = started().pass(8).gainLeader().pass(4.9).loseLeader();
     expect(knowing.pass(0.9).fixture.violated).toEqual([]);
@@ -104,7 +104,7 @@ describe('flapping-does-not-silence (S4.5)', () => {
   });
 });
 
-describe('never-warns-early (S4.3)', () => {
+describe('the property never-warns-early (S4.3)', () => {
   it('fails on a warning exactly at the threshold, which must be exceeded', () => {
     expect(
       violated(
@@ -120,7 +120,7 @@ describe('never-warns-early (S4.3)', () => {
   });
 });
 
-describe('never-warns-under-a-leader', () => {
+describe('the property never-warns-under-a-leader', () => {
   it('fails on a warning while a leader is known, however briefly', () => {
     const knowing = started()
       .pass(10.5)
@@ -139,7 +139,7 @@ describe('never-warns-under-a-leader', () => {
   });
 });
 
-describe('warns-once (S4.3)', () => {
+describe('the property warns-once (S4.3)', () => {
   it('fails on a second warning in one episode, even after a leader has flapped', () => {
     const knowing = started()
       .pass(10.5)
@@ -164,7 +164,7 @@ describe('warns-once (S4.3)', () => {
   });
 });
 
-describe('time-since-leader (S4.2)', () => {
+describe('the property time-since-leader (S4.2)', () => {
   it('fails if the reported time is wrong by more than a millisecond', () => {
     expect(
       violated(
@@ -203,7 +203,7 @@ describe('a leaderless episode', () => {
   });
 });
 
-describe('episode-history (S4.5)', () => {
+describe('the property episode-history (S4.5)', () => {
   const ended = (): WarningDriver => started().pass(3).gainLeader().pass(6);
 
   it.each([

@@ -18,7 +18,7 @@ const { electionTimeout } = options;
 const NEWCOMER = 3;
 const newcomer = (suffrage: Suffrage): Member => ({ id: NEWCOMER, incarnation: 44, suffrage });
 
-describe('promoted-when-caught-up', () => {
+describe('the property promoted-when-caught-up', () => {
   /**
    * Node 0 leads and has committed up to 5 in two steps, half an election timeout apart. A staging member's
    * match index is `match`.

@@ -17,7 +17,7 @@ import { membership } from './membership.ts';
 
 const NEWCOMER = 3;
 
-describe('removal-is-final', () => {
+describe('the property removal-is-final', () => {
   const removed = { ...preparedDisk(2), removed: true };
   const without = configure(1, voters(3).slice(0, 2), [{ id: 2, incarnation: 3 }]);
 

@@ -20,7 +20,7 @@ function belongs(b: ControllerFixture, node: number, cluster: number): Controlle
   return b;
 }
 
-describe('one-cluster-id (S0.5, S2.8)', () => {
+describe('the property one-cluster-id (S0.5, S2.8)', () => {
   it('passes if all nodes belong to one cluster or to none', () => {
     const b = fixture();
     belongs(b, 1, 0);
@@ -57,7 +57,7 @@ function accepts(b: ControllerFixture, disk: number, cluster: number, round: num
   }
 }
 
-describe('one-cluster-id, with a second cluster', () => {
+describe('the property one-cluster-id, with a second cluster', () => {
   /** The given number of disks accept the first cluster, and three others the second. */
   function second(disks: number): ControllerFixture {
     const b = fixture();
@@ -94,7 +94,7 @@ describe('one-cluster-id, with a second cluster', () => {
   );
 });
 
-describe('forms (S0.2, S0.4, S0.5)', () => {
+describe('the property forms (S0.2, S0.4, S0.5)', () => {
   const bound = 4 * MINUTE + leaderReturnsWithin(documented);
 
   it('fails if enough connected nodes do not bootstrap, even if the first node reaches too few', () => {
@@ -111,13 +111,13 @@ describe('forms (S0.2, S0.4, S0.5)', () => {
     expect(b.conditions().pass(bound).violated).toEqual(['forms']);
   });
 
-  it('passes if all nodes are members within the bound', () => {
+  it('passes if all nodes are members within the time limit for forming a cluster', () => {
     const b = fixture().pass(bound);
     expect(b.conditions().violated).toEqual([]);
     expect(b.exercised.get('forms')).toBe(2);
   });
 
-  it('fails if a node is left out, but not before the bound', () => {
+  it('fails if a node is left out, but not before its time limit', () => {
     const controller = { ...DEFAULTS.controller, bootstrapExpect: 3 };
     const b = new ControllerFixture(oneCluster({ ...documented, controller }, controller));
     b.startController(0).startController(2);

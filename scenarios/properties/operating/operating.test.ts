@@ -57,7 +57,7 @@ function rolled(suffrage: Suffrage | undefined): readonly Member[] {
   return suffrage === undefined ? all : [...all, { id: 2, incarnation: 3, suffrage }];
 }
 
-describe('wish-is-committed', () => {
+describe('the property wish-is-committed', () => {
   it.each([
     ['a removal', remove, undefined],
     ['a demotion', demote, 'learner'],
@@ -90,7 +90,7 @@ describe('wish-is-committed', () => {
   });
 });
 
-describe('wish-is-visible', () => {
+describe('the property wish-is-visible', () => {
   it('fails if a controller confirms a change that it does not show', () => {
     const b = new OperatingFixture();
     const id = b.asks(remove);
@@ -99,7 +99,7 @@ describe('wish-is-visible', () => {
   });
 });
 
-describe('transfer-moves-leadership', () => {
+describe('the property transfer-moves-leadership', () => {
   const transfer = (to: number | null): OperatorVerb => ({ verb: 'transfer-leadership', to });
 
   it('passes if any node reports that the target has led since the request', () => {
@@ -138,7 +138,7 @@ describe('transfer-moves-leadership', () => {
   });
 });
 
-describe('suffrage-is-asked-for', () => {
+describe('the property suffrage-is-asked-for', () => {
   it('accepts a requested change, and the promotion of a staging member', () => {
     const b = new OperatingFixture();
     b.asks(demote);
@@ -168,7 +168,7 @@ describe('suffrage-is-asked-for', () => {
   });
 });
 
-describe('refused-wish-changes-nothing', () => {
+describe('the property refused-wish-changes-nothing', () => {
   it('fails if a change is committed before or after its request is refused', () => {
     const before = new OperatingFixture();
     const id = before.asks(remove);
@@ -196,7 +196,7 @@ describe('refused-wish-changes-nothing', () => {
   });
 });
 
-describe('wish-answered', () => {
+describe('the property wish-answered', () => {
   it('passes if the response comes in time, or the controller stops', () => {
     const b = new OperatingFixture();
     b.refuses(b.asks(remove), 'TIMEOUT');

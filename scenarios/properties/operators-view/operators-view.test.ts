@@ -36,7 +36,7 @@ class ViewFixture extends ControllerFixture {
 
 const MINUTE = 60_000_000;
 
-describe('peer-events', () => {
+describe('the property peer-events', () => {
   /** The first controller leads, and the fourth node, which is not a member, connects to it. */
   function visited(): ViewFixture {
     const b = new ViewFixture().ignoring('leader-events').makeLeader(0);
@@ -101,7 +101,7 @@ describe('peer-events', () => {
   });
 });
 
-describe('leader-events', () => {
+describe('the property leader-events', () => {
   it('passes if the first leader, a direct successor and the loss of the leader are each reported', () => {
     const b = new ViewFixture().raft(0, { leader: 1 }).says('state.has_leader', { leader: 1 });
     b.raft(0, { leader: 2 }).raft(0, { leader: -1 }).says('state.is_leaderless');
@@ -119,7 +119,7 @@ describe('leader-events', () => {
   });
 });
 
-describe('mode-events', () => {
+describe('the property mode-events', () => {
   it('fails if a cluster with one version is reported as read-only', () => {
     expect(new ViewFixture().says('state.ro').end().violated).toEqual(['mode-events']);
     expect(new ViewFixture().says('state.rw').violated).toEqual(['mode-events']);
@@ -140,7 +140,7 @@ describe('mode-events', () => {
   });
 });
 
-describe('listed-fields', () => {
+describe('the property listed-fields', () => {
   /** Returns the wrong field in the first controller's list after the test has altered the real settings. */
   function wrong(b: ViewFixture, change: Partial<ControllerState['fixed']['settings']>): string | undefined {
     const fields = new MemberListCheck(b.world);

@@ -20,7 +20,7 @@ function fixture(preferred: readonly number[] = [2]): ControllerFixture {
 const handsOver = (b: ControllerFixture, to: number): ControllerFixture =>
   b.note(0, { kind: 'preferred-handover', to });
 
-describe('hands-over-to-preferred', () => {
+describe('the property hands-over-to-preferred', () => {
   it('passes if a leader transfers to a preferred controller after the delay', () => {
     const b = handsOver(fixture().passAsLeader(0, 10 * SECOND), 2);
     expect(b.violated).toEqual([]);
@@ -38,7 +38,7 @@ describe('hands-over-to-preferred', () => {
   });
 });
 
-describe('hands-over-to-preferred, on repeated attempts', () => {
+describe('the property hands-over-to-preferred, on repeated attempts', () => {
   it('fails if the delay before the next attempt does not grow', () => {
     const twice = (wait: number): ControllerFixture =>
       handsOver(handsOver(fixture().passAsLeader(0, 10 * SECOND), 2).passAsLeader(0, wait), 2);
@@ -57,12 +57,12 @@ describe('hands-over-to-preferred, on repeated attempts', () => {
   });
 });
 
-describe('preferred-leads', () => {
+describe('the property preferred-leads', () => {
   it('fails if a leader keeps leading although a preferred controller is available', () => {
     expect(fixture().passAsLeader(0, 40 * SECOND).violated).toEqual(['preferred-leads']);
   });
 
-  it("restarts the bound at each change of the leader's configuration", () => {
+  it("restarts its time limit at each change of the leader's configuration", () => {
     const b = fixture().passAsLeader(0, 20 * SECOND);
     const { configuration } = b.controller(0).raft;
     b.raft(0, { configuration: { ...configuration, members: [...configuration.members] } });
@@ -70,7 +70,7 @@ describe('preferred-leads', () => {
     expect(b.passAsLeader(0, 20 * SECOND).violated).toEqual(['preferred-leads']);
   });
 
-  it('starts the bound when the preferred controller has caught up', () => {
+  it('starts its time limit when the preferred controller has caught up', () => {
     const b = fixture();
     const { commit } = b.controller(0).raft;
     b.raft(0, { commit: commit + 1000 }).passAsLeader(0, 40 * SECOND);

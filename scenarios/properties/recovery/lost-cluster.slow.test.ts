@@ -21,7 +21,7 @@ const ANY = 'mix: { put: 1, cas: 1, get: 1 }';
 const FIRST_LEADS = '{ at: 15s, transfer: { to: ctrl1 } }';
 const THIRD_LOST = '{ at: 30s, diskWipe: { node: ctrl3, for: 20s } }';
 
-describe('serves (C4)', () => {
+describe('the property serves (C4)', () => {
   it('fails if one of two disks is lost after a member was removed', () => {
     const plan = [FIRST_LEADS, '{ at: 20s, remove: ctrl2 }', THIRD_LOST];
     expect(violatedBy('nodes: 3', READS, plan)).toBe('serves');

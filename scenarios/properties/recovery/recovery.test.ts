@@ -84,7 +84,7 @@ function fixture(changes: Partial<ClusterContext> = {}): MonitorFixture {
   return b;
 }
 
-describe('recovers', () => {
+describe('the property recovers', () => {
   it('passes if the cluster has one leader with a lease, and all members have the same state', () => {
     const b = fixture();
     settle(b);
@@ -116,7 +116,7 @@ describe('recovers', () => {
     ).toEqual(['recovers']);
   });
 
-  it('is not checked if the run ends before the bound', () => {
+  it('is not checked if the run ends before its time limit', () => {
     const b = fixture();
     b.pass(within / 2).end();
     expect(b.violated).toEqual([]);
@@ -297,7 +297,7 @@ describe('recovers', () => {
   });
 });
 
-describe('recoveryMs', () => {
+describe('the measure recoveryMs', () => {
   const SECOND = 1_000_000;
   /** Node 0 keeps leading with a lease. */
   const lead = (b: MonitorFixture, span: number): void => {

@@ -37,7 +37,7 @@ const fixture = (members = 3, of: ClusterContext = context): MonitorFixture =>
     .startAll(members);
 const FOLLOWER = { kind: 'follower', transfer: null } as const;
 
-describe('leader-returns', () => {
+describe('the property leader-returns', () => {
   const within = leaderReturnsWithin(context);
   const served = (b: MonitorFixture): void => {
     elect(b, 0, [1]);
@@ -49,7 +49,7 @@ describe('leader-returns', () => {
     renew(b, 0);
   };
 
-  it('fails if a connected majority still has no leader after the bound', () => {
+  it('fails if a connected majority still has no leader after its time limit', () => {
     const b = fixture();
     b.pass(within + 1);
     expect(b.violated).toEqual(['leader-returns']);
@@ -77,7 +77,7 @@ describe('leader-returns', () => {
     }
   });
 
-  it('extends the bound while a leader replicates entries of earlier terms, but only while it makes progress', () => {
+  it('extends its time limit while a leader replicates entries of earlier terms, but only while it makes progress', () => {
     const behind = (...matches: readonly number[]): readonly string[] => {
       const b = fixture();
       elect(b, 0, [1]);
@@ -102,7 +102,7 @@ describe('leader-returns', () => {
     expect(behind(300)).toEqual(['leader-returns']);
   });
 
-  it('restarts the bound at every change of the conditions', () => {
+  it('restarts its time limit at every change of a link, a clock or a node', () => {
     const b = fixture();
     b.pass(within - 1)
       .conditions()
@@ -112,7 +112,7 @@ describe('leader-returns', () => {
     expect(b.violated).toEqual(['leader-returns']);
   });
 
-  it('starts the bound only when delayed messages no longer hold up an ordered link', () => {
+  it('starts its time limit only when delayed messages no longer hold up an ordered link', () => {
     const longest = profile.network.latency[1];
     const b = fixture();
     b.world.setLink(0, 1, { latency: [1_000, 900_000] });
@@ -156,7 +156,7 @@ describe('leader-returns', () => {
     const smaller = configure(1, voters(3));
     const half = (): MonitorFixture => fixture(4).stop(2).stop(3);
 
-    it('starts the bound as soon as the smaller configuration is committed, even if not all members know that', () => {
+    it('starts its time limit as soon as the smaller configuration is committed, even if not all members know that', () => {
       expect(half().pass(within + 1).violated).toEqual([]);
       const b = half();
       write(b, 0, smaller);
@@ -185,7 +185,7 @@ describe('leader-returns', () => {
   });
 });
 
-describe('leader-stays', () => {
+describe('the property leader-stays', () => {
   const settled = (): MonitorFixture => {
     const b = fixture();
     elect(b, 0, [1]);
@@ -336,7 +336,7 @@ describe('leader-stays', () => {
   });
 });
 
-describe('leader-steps-down', () => {
+describe('the property leader-steps-down', () => {
   const { heartbeatInterval, leaderLeaseTimeout } = context.options;
   const patience = leaderLeaseTimeout + heartbeatInterval;
   const elected = (): MonitorFixture => {

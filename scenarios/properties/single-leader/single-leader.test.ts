@@ -34,7 +34,7 @@ const fixture = (members = 3): MonitorFixture =>
     .ignoring('leader-forgotten')
     .startAll(members);
 
-describe('one-leader-per-term', () => {
+describe('the property one-leader-per-term', () => {
   it('fails if a second node leads the same term, even much later or after restarts', () => {
     const b = fixture();
     elect(b, 0, [1]);
@@ -56,7 +56,7 @@ describe('one-leader-per-term', () => {
   });
 });
 
-describe('one-answer-200', () => {
+describe('the property one-answer-200', () => {
   const twoLeaders = (): MonitorFixture => {
     const b = fixture(5);
     elect(b, 0, [1, 2]);
@@ -123,7 +123,7 @@ describe('one-answer-200', () => {
   });
 });
 
-describe('lease-covered', () => {
+describe('the property lease-covered', () => {
   const led = (): MonitorFixture => {
     const b = fixture();
     elect(b, 0, [1]);
@@ -208,7 +208,7 @@ describe('lease-covered', () => {
   });
 });
 
-describe('vote-guard', () => {
+describe('the property vote-guard', () => {
   it('fails if a voter grants a vote or pre-vote soon after hearing from a leader', () => {
     const b = fixture();
     elect(b, 0, [1]);
@@ -275,7 +275,7 @@ describe('vote-guard', () => {
   });
 });
 
-describe('leader-forgotten', () => {
+describe('the property leader-forgotten', () => {
   const { heartbeatTimeout } = options;
   const watched = (): MonitorFixture =>
     new MonitorFixture(singleLeader(context))
@@ -313,7 +313,7 @@ describe('leader-forgotten', () => {
   });
 });
 
-describe('transfer-ends', () => {
+describe('the property transfer-ends', () => {
   const transferring = (): MonitorFixture => {
     const b = fixture();
     elect(b, 0, [1]);

@@ -4,13 +4,13 @@ import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-fixture.ts';
 
-describe('status-audit', () => {
+describe('the property status-audit', () => {
   const audit = (node: number, before: StatusAudit['before'], after: StatusAudit['after']): StatusAudit => {
     return { number: 1, node, before, after, cause: 'observed', evidenceAge: 0 };
   };
   const bare = (): ControllerFixture => startedControllers(documented, 'active-sync');
 
-  it('passes if the audit log has every change, including several in one step, and counts the checks', () => {
+  it('passes if the audit log has every change, including several in one step, and counts as exercised', () => {
     const fixture = bare().applyRecords(0, records(true), [audit(0, 'unknown', 'online')]);
     const second = [audit(0, 'online', 'offline'), audit(1, 'unknown', 'online')];
     fixture.applyRecords(0, records(false, true), second).end();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LeaderView } from '../../../core/controller/index.ts';
 import { MS, SECOND, connectedControllers, withNetwork } from './testing/status-fixture.ts';
 
-describe('converges-in-3s', () => {
+describe('the property converges-in-3s', () => {
   it('passes if every list is correct, and counts as exercised for each pair of controllers once 3 s have passed', () => {
     const fixture = connectedControllers();
     fixture.pass(3 * SECOND - 1);
@@ -111,7 +111,7 @@ describe('converges-in-3s', () => {
   });
 });
 
-describe('lists-are-right', () => {
+describe('the property lists-are-right', () => {
   /**
    * Two minutes with 5 % loss yield 9 × 10 × 117 observations. One pair is wrong for the given number of
    * them.

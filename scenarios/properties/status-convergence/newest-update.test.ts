@@ -6,7 +6,7 @@ import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, heartbeat } from './testing/status-fixture.ts';
 
-describe('newest-word', () => {
+describe('the property newest-word', () => {
   const word = (term: number): LeaderView => ({ term, online: [true, true, true] });
   const bare = (): ControllerFixture => startedControllers(documented, 'dynamic-threshold', 'active-sync');
   /** Controller 0 receives a status update from controller 1, and then uses the given view. */

@@ -4,7 +4,7 @@ import type { Reporter } from '../cluster.ts';
 import { connectedControllers } from './testing/status-fixture.ts';
 import { OneWayLeader } from './one-way-leader.ts';
 
-describe('heard-leader-counts', () => {
+describe('the property heard-leader-counts', () => {
   const says = (...online: LeaderView['online']): StatusState['leaderReport'] => ({
     from: 2,
     view: { term: 1, online },

@@ -50,7 +50,7 @@ const asks = (periodic: boolean): Input<ClusterTypes> => {
 const repairs: Input<ClusterTypes> = { kind: 'timer', timer: REPAIR };
 const hears: Input<ClusterTypes> = { kind: 'receive', from: 1, message: heartbeat(1, 2, {}) };
 
-describe('audit-reasons: the commands that a leader proposes', () => {
+describe('the property audit-reasons: the commands that a leader proposes', () => {
   it('passes if a status change has the correct cause and the correct age of the last proof of life', () => {
     const fixture = led();
     appends(fixture, 1, 'observed', PROPOSED - PROOF, hears);
@@ -90,7 +90,7 @@ describe('audit-reasons: the commands that a leader proposes', () => {
   });
 });
 
-describe('audit-reasons: the audit log', () => {
+describe('the property audit-reasons: the audit log', () => {
   const applies = (change: Partial<StatusAudit>): ControllerFixture => {
     const fixture = appends(led(), 1, 'observed', PROPOSED - PROOF, hears);
     const { raft } = fixture.controller(2);

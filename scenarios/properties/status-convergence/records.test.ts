@@ -7,7 +7,7 @@ import type { ControllerFixture } from '../testing/controllers.ts';
 import { peer } from '../testing/builders.ts';
 import { MS, SECOND, connectedControllers, records } from './testing/status-fixture.ts';
 
-describe('record-converges', () => {
+describe('the property record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
   const led = (fixture = connectedControllers()): ControllerFixture => {
     fixture.makeLeader(2);
@@ -36,7 +36,7 @@ describe('record-converges', () => {
     expect(fixture.exercised.get('record-converges')).toBeGreaterThanOrEqual(9);
   });
 
-  it('fails on a missing record after the bound, and not before', () => {
+  it('fails on a missing record after its time limit, and not before', () => {
     const fixture = led();
     fixture.passAsLeader(2, bound - 1);
     expect(fixture.violated).toEqual([]);
@@ -74,7 +74,7 @@ describe('record-converges', () => {
     expect([leaderless.violated, alone.violated]).toEqual([[], []]);
   });
 
-  it('restarts the bound after a leadership transfer', () => {
+  it('restarts its time limit after a leadership transfer', () => {
     const fixture = led();
     const { role } = fixture.controller(2).raft;
     if (role.kind !== 'leader') expect.unreachable();
@@ -176,7 +176,7 @@ describe('record-converges', () => {
       expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });
 
-    it('does not extend the bound if no message is in flight, or if it was sent long ago', () => {
+    it('does not extend its time limit if no message is in flight, or if it was sent long ago', () => {
       for (const [sent, on] of [
         [0, { mode: 'replicate' }],
         [9 * SECOND, { mode: 'replicate', inflight: [7] }],

@@ -12,7 +12,7 @@ import {
   withNetwork,
 } from './testing/status-fixture.ts';
 
-describe('nobody-offline-when-slow', () => {
+describe('the property nobody-offline-when-slow', () => {
   const slow = withNetwork({ latency: [500_000, 1_500_000] });
   const warm = (of: ClusterContext = slow): ControllerFixture => {
     const fixture = startedControllers(of, 'dynamic-threshold', 'active-sync', 'newest-word', 'status-audit');
@@ -90,7 +90,7 @@ describe('nobody-offline-when-slow', () => {
   });
 });
 
-describe('nobody-offline-when-calm', () => {
+describe('the property nobody-offline-when-calm', () => {
   const calm = (of?: ClusterContext): ControllerFixture => connectedControllers(of).pass(10 * SECOND - 1);
 
   it('passes if all controllers are online, and counts checks from 10 s after all nodes are running', () => {

@@ -3,7 +3,7 @@ import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-fixture.ts';
 
-describe('active-sync', () => {
+describe('the property active-sync', () => {
   const differs = (): ControllerFixture => {
     const fixture = startedControllers(documented, 'dynamic-threshold').makeLeader(2);
     return fixture.setOnline(0, 1, true);

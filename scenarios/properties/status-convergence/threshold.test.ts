@@ -10,7 +10,7 @@ import { MS, SECOND, startedControllers, heartbeat } from './testing/status-fixt
 /** The base timeout plus twice the initial average delay. */
 const TIMEOUT = 2 * SECOND + 2 * 125 * MS;
 
-describe('dynamic-threshold', () => {
+describe('the property dynamic-threshold', () => {
   const bare = (): ControllerFixture =>
     startedControllers(documented, 'converges-in-3s', 'active-sync', 'newest-word');
   /** Controller 0 receives a heartbeat from controller 1, and updates its state as given. */
@@ -28,7 +28,7 @@ describe('dynamic-threshold', () => {
     return hears(beats(fixture), heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS - 3125);
   };
 
-  it('passes if a peer goes offline at the deadline, and counts the check', () => {
+  it('passes if a peer goes offline at the deadline, and counts as exercised', () => {
     const fixture = proven();
     fixture
       .pass(TIMEOUT - 2 * 3125 - 200 * MS)

@@ -52,7 +52,7 @@ const adopting = (b: MonitorFixture, node: number, term: number, leader = -1): M
   leader,
 });
 
-describe('role-transitions', () => {
+describe('the property role-transitions', () => {
   const candidate = (b: MonitorFixture, term: number, vote = 0): void => {
     const state = stateOf(b, 0);
     const image = inTerm(state.durable, term, vote);
@@ -137,7 +137,7 @@ describe('role-transitions', () => {
   });
 });
 
-describe('campaigns-only-as-voter', () => {
+describe('the property campaigns-only-as-voter', () => {
   it('fails if a learner starts an election', () => {
     const b = fixture('campaigns-only-as-voter');
     const members = voters(3).map((member) =>
@@ -168,7 +168,7 @@ describe('campaigns-only-as-voter', () => {
   });
 });
 
-describe('tells-stale-leaders', () => {
+describe('the property tells-stale-leaders', () => {
   it('fails if a member does not respond to the leader of an earlier term', () => {
     for (const answers of [true, false]) {
       const b = fixture('tells-stale-leaders');
@@ -203,7 +203,7 @@ describe('tells-stale-leaders', () => {
   });
 });
 
-describe('heeds-only-members', () => {
+describe('the property heeds-only-members', () => {
   it("fails if a leader steps down because of a non-member's response", () => {
     for (const [incarnation, expected] of [
       [2, []],
@@ -234,7 +234,7 @@ describe('heeds-only-members', () => {
   });
 });
 
-describe('follows-later-terms', () => {
+describe('the property follows-later-terms', () => {
   const refusal = (term: number, incarnation = 2): AppendResponse => ({
     kind: 'append-response',
     term,

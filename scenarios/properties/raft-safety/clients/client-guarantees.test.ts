@@ -42,7 +42,7 @@ const answer = (index: number): ClusterTypes['Response'] => {
   return { kind: 'answer', tag: 1, index, answer: index < 3 ? null : 7 };
 };
 
-describe('acknowledged-is-durable', () => {
+describe('the property acknowledged-is-durable', () => {
   const written = (): MonitorFixture => committed(openSession(1), put(1, 1, 7));
 
   it('passes if a write is committed at the reported index with the reported result', () => {
@@ -109,7 +109,7 @@ describe('acknowledged-is-durable', () => {
   });
 });
 
-describe('refused-has-no-effect', () => {
+describe('the property refused-has-no-effect', () => {
   type Reason = (ClusterTypes['Response'] & { kind: 'refused' })['reason'];
   const refusal = (reason: Reason): ClusterTypes['Response'] => ({
     kind: 'refused',
@@ -199,7 +199,7 @@ describe('refused-has-no-effect', () => {
   });
 });
 
-describe('read-index-sound', () => {
+describe('the property read-index-sound', () => {
   it('passes if a read reflects everything that was committed when it arrived', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     b.respond(0, b.request(0, read), answer(3));
@@ -238,7 +238,7 @@ describe('read-index-sound', () => {
   });
 });
 
-describe('reads-return-the-state', () => {
+describe('the property reads-return-the-state', () => {
   const answered = (index: number, value: number | null): readonly string[] => {
     const b = committed(openSession(1), put(1, 1, 7), put(1, 1, 9, 2, 2));
     const id = b.request(0, read);
@@ -260,7 +260,7 @@ describe('reads-return-the-state', () => {
   });
 });
 
-describe('reads-by-lease', () => {
+describe('the property reads-by-lease', () => {
   const waiting = { request: 9, tag: 1, query: { kind: 'get' as const, key: 1 }, index: -1, round: -1 };
   const { electionTimeout, heartbeatTimeout } = options;
 

@@ -27,7 +27,7 @@ function committed(): MonitorFixture {
   return b;
 }
 
-describe('state-machine-safety', () => {
+describe('the property state-machine-safety', () => {
   it('passes if a follower commits the same entry', () => {
     const b = committed();
     commit(b, 1, 2);
@@ -50,7 +50,7 @@ describe('state-machine-safety', () => {
   });
 });
 
-describe('leader-completeness', () => {
+describe('the property leader-completeness', () => {
   it('fails if a leader lacks an entry that was committed in a lower term', () => {
     const b = committed();
     elect(b, 2, [1]);
@@ -76,7 +76,7 @@ describe('leader-completeness', () => {
   });
 });
 
-describe('durable-quorum', () => {
+describe('the property durable-quorum', () => {
   it('fails if a committed entry is on only a minority of the disks', () => {
     const b = fixture();
     elect(b, 0, [1]);
@@ -126,7 +126,7 @@ describe('durable-quorum', () => {
   });
 });
 
-describe('commit-own-term', () => {
+describe('the property commit-own-term', () => {
   it('fails if a leader commits an entry of an earlier term by counting replicas (figure 8)', () => {
     const b = fixture();
     write(b, 0, noop(2));
@@ -147,7 +147,7 @@ describe('commit-own-term', () => {
   });
 });
 
-describe('commit-applied-monotonic', () => {
+describe('the property commit-applied-monotonic', () => {
   it('fails if the commit or applied index decreases, except at a restart', () => {
     const b = committed();
     b.step(0, { ...stateOf(b, 0), replica: { applied: 2, machine: machineWith(), sessions: [] } });
@@ -169,7 +169,7 @@ describe('commit-applied-monotonic', () => {
   });
 });
 
-describe('configuration-discipline', () => {
+describe('the property configuration-discipline', () => {
   const added = (id: number) => [...voters(3), { id, incarnation: id + 1, suffrage: 'voter' as const }];
   const appendTo = (b: MonitorFixture, node: number, members: ReturnType<typeof added>): void => {
     const state = stateOf(b, node);
@@ -275,7 +275,7 @@ describe('configuration-discipline', () => {
   });
 });
 
-describe('vote-kept-until-committed', () => {
+describe('the property vote-kept-until-committed', () => {
   const without = configure(2, voters(2));
 
   it("fails if a member's log has an uncommitted configuration that takes its vote away", () => {
@@ -295,7 +295,7 @@ describe('vote-kept-until-committed', () => {
   });
 });
 
-describe('lease-sound', () => {
+describe('the property lease-sound', () => {
   it('fails if a valid lease coexists with a commit in a higher term, whichever came first', () => {
     for (const leaseFirst of [true, false]) {
       const b = fixture();
@@ -321,7 +321,7 @@ describe('lease-sound', () => {
   });
 });
 
-describe('message-term and durable-before-send', () => {
+describe('the pair of properties message-term and durable-before-send', () => {
   const append2 = (term: number) => ({
     kind: 'append' as const,
     term,

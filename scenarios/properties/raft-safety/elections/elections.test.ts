@@ -24,7 +24,7 @@ describe('an election', () => {
   });
 });
 
-describe('vote-sound', () => {
+describe('the property vote-sound', () => {
   it('fails if a disk records a second vote in the same term', () => {
     const b = fixture();
     vote(b, 2, 0, 2);
@@ -92,7 +92,7 @@ describe('vote-sound', () => {
   });
 });
 
-describe('term-vote-monotonic', () => {
+describe('the property term-vote-monotonic', () => {
   it('fails if the term decreases', () => {
     const b = fixture();
     adopt(b, 0, 5);
@@ -116,7 +116,7 @@ describe('term-vote-monotonic', () => {
   });
 });
 
-describe('votes-for-up-to-date', () => {
+describe('the property votes-for-up-to-date', () => {
   const request = (lastIndex: number, lastTerm: number, preVote = false) => ({
     kind: 'vote' as const,
     term: preVote ? 2 : 1,
@@ -165,7 +165,7 @@ describe('votes-for-up-to-date', () => {
   });
 });
 
-describe('waits-after-vote', () => {
+describe('the property waits-after-vote', () => {
   const { heartbeatTimeout } = context.options;
 
   it('fails if a voter starts an election within a heartbeat timeout after its vote, by its own clock', () => {
@@ -209,7 +209,7 @@ describe('waits-after-vote', () => {
   });
 });
 
-describe('counts-only-members', () => {
+describe('the property counts-only-members', () => {
   it('fails if a pre-vote or vote of a non-voter is counted', () => {
     const b = fixture();
     b.step(0, { ...stateOf(b, 0), role: { kind: 'pre-candidate', granted: [0, 7] } });
@@ -217,7 +217,7 @@ describe('counts-only-members', () => {
   });
 });
 
-describe('leader-belief', () => {
+describe('the property leader-belief', () => {
   it('fails if a leader has stepped down but still names itself as leader', () => {
     const b = fixture();
     elect(b, 0, [1]);
@@ -245,7 +245,7 @@ describe('leader-belief', () => {
   });
 });
 
-describe('answers-its-leader', () => {
+describe('the property answers-its-leader', () => {
   const echo = (term: number, sentAt: number) => ({
     kind: 'append-response' as const,
     term,
@@ -269,7 +269,7 @@ describe('answers-its-leader', () => {
   });
 });
 
-describe('votes-for-up-to-date, for pre-votes', () => {
+describe('the property votes-for-up-to-date, for pre-votes', () => {
   it('fails on a pre-vote for a candidate whose log was less up to date at the time of its request', () => {
     for (const [lastIndex, expected] of [
       [2, []],

@@ -19,7 +19,7 @@ import { raftSafety } from '../raft-safety.ts';
 
 const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
-describe('log-matching', () => {
+describe('the property log-matching', () => {
   it('fails on two different entries with the same index and term', () => {
     const b = fixture();
     write(b, 0, noop(2));
@@ -62,7 +62,7 @@ describe('log-matching', () => {
   });
 });
 
-describe('terms-monotone-along-log', () => {
+describe('the property terms-monotone-along-log', () => {
   it('fails if the term decreases along the log', () => {
     const b = fixture();
     write(b, 0, noop(3), noop(2));
@@ -76,7 +76,7 @@ describe('terms-monotone-along-log', () => {
   });
 });
 
-describe('leader-append-only', () => {
+describe('the property leader-append-only', () => {
   it('fails if a leader removes or replaces an entry of its log', () => {
     const removed = fixture();
     elect(removed, 0, [1]);
@@ -99,7 +99,7 @@ describe('leader-append-only', () => {
   });
 });
 
-describe('truncation-discipline', () => {
+describe('the property truncation-discipline', () => {
   it('fails if a node removes entries that it knows to be committed', () => {
     const b = fixture();
     write(b, 0, noop(2));
@@ -136,7 +136,7 @@ describe('truncation-discipline', () => {
   });
 });
 
-describe('match-index-sound', () => {
+describe('the property match-index-sound', () => {
   /** Node 0 leads term 2 with its no-op entry at index 2, which node 1 has too. */
   const led = (): MonitorFixture => {
     const b = fixture();
@@ -199,7 +199,7 @@ describe('match-index-sound', () => {
   });
 });
 
-describe('index-order', () => {
+describe('the property index-order', () => {
   it('fails if commit exceeds the last index, applied exceeds commit, or the snapshot exceeds applied', () => {
     for (const change of [
       { commit: 2 },
@@ -220,7 +220,7 @@ describe('index-order', () => {
   });
 });
 
-describe('bounded-windows', () => {
+describe('the property bounded-windows', () => {
   it('fails on more pending proposals, reads or appends than the settings allow', () => {
     const proposal = { index: 2, request: 1, tag: 1, client: -1, kind: 'command' as const };
     const read = { request: 1, tag: 1, query: { kind: 'get' as const, key: 0 }, index: -1, round: -1 };
@@ -237,7 +237,7 @@ describe('bounded-windows', () => {
   });
 });
 
-describe('bounded-windows, for appends in flight', () => {
+describe('the property bounded-windows, for appends in flight', () => {
   it('fails if an acknowledged append still counts as in flight', () => {
     for (const [inflight, expected] of [
       [[2], []],
@@ -252,7 +252,7 @@ describe('bounded-windows, for appends in flight', () => {
   });
 });
 
-describe('departed-are-left', () => {
+describe('the property departed-are-left', () => {
   it('fails if a leader still sends heartbeats to a peer long after its removal was committed', () => {
     const b = fixture();
     elect(b, 0, [1]);

@@ -33,7 +33,7 @@ function learns(
   b.step(0, { ...withLeaderRole(state, { progress, ...change }), commit: commit ?? state.commit });
 }
 
-describe('counts-only-members, for commits', () => {
+describe('the property counts-only-members, for commits', () => {
   it('passes if a majority of the voters, including the leader, has acknowledged the commit index', () => {
     const b = led();
     const before = b.exercised.get('counts-only-members');
@@ -81,7 +81,7 @@ describe('counts-only-members, for commits', () => {
   });
 });
 
-describe('counts-only-members, for quorum contact', () => {
+describe('the property counts-only-members, for quorum contact', () => {
   const heard = (node: number, at: number) => peer(node + 1, 0, { ackedSentAt: at });
 
   it("passes if a majority of the voters has acknowledged a message sent at the leader's quorum contact time or later", () => {
@@ -110,7 +110,7 @@ describe('counts-only-members, for quorum contact', () => {
   });
 });
 
-describe('counts-only-members, for reads', () => {
+describe('the property counts-only-members, for reads', () => {
   const answered = (node: number, ackedRound: number) => peer(node + 1, 0, { ackedRound });
   const read = { request: 1, tag: 1, query: { kind: 'get' as const, key: 1 }, index: 1, round: 7 };
 

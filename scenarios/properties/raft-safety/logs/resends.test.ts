@@ -6,7 +6,7 @@ import { raftSafety } from '../raft-safety.ts';
 
 const fixture = (): MonitorFixture => new MonitorFixture(raftSafety(context)).startAll();
 
-describe('bounded-resends', () => {
+describe('the property bounded-resends', () => {
   const entries = (prevIndex: number) => ({
     kind: 'append' as const,
     term: 1,

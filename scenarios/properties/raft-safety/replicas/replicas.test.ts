@@ -50,7 +50,7 @@ function apply(
   });
 }
 
-describe('state-digest', () => {
+describe('the property state-digest', () => {
   it('passes if the state is the result of applying the log', () => {
     const b = committed(openSession(1), put(1, 1, 7));
     apply(b, 1, 3, [null, 7], [session(2, 1, 3)]);
@@ -76,7 +76,7 @@ describe('state-digest', () => {
   });
 });
 
-describe('exactly-once', () => {
+describe('the property exactly-once', () => {
   const retried = (): MonitorFixture =>
     committed(openSession(1), put(1, 1, 7), put(1, 1, 9, 2, 2), put(1, 1, 7));
 
