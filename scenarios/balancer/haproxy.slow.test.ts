@@ -189,7 +189,7 @@ describe.concurrent('the real HAProxy with TCP-only health checks', () => {
 
 describe.concurrent('the real HAProxy with the published configuration for OpenZiti', () => {
   it.each(CASES)(
-    'marks servers up and down as the simulated balancer does, with %s (S3.3)',
+    'marks servers up and down as the simulated balancer does, with these further settings: %s (S3.3)',
     async (_name, lines, more) => {
       const settings = { ...articles, ...more };
       const servers = failing(settings.fall);

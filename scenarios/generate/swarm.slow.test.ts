@@ -68,14 +68,11 @@ describe('the runs that a swarm scenario generates', () => {
       0.15,
       0.7,
     ],
-  ])(
-    'have %s for a share of the seeds that is neither too small nor too large',
-    (_what, holds, least, most) => {
-      const found = share(holds);
-      expect(found).toBeGreaterThan(least);
-      expect(found).toBeLessThan(most);
-    },
-  );
+  ])('include the case "%s" for neither too few nor too many seeds', (_what, holds, least, most) => {
+    const found = share(holds);
+    expect(found).toBeGreaterThan(least);
+    expect(found).toBeLessThan(most);
+  });
 
   it('keep clock drift within its bound, even with faults', () => {
     for (const generated of MANY) {
@@ -192,7 +189,7 @@ describe('the runs that a swarm scenario generates', () => {
         network.latency[1] > 100_000 &&
         plan.requests.length > (8 * span.chaos) / 1e6,
     ],
-  ])('have %s for at least a minimum share of the seeds', (_what, least, holds) => {
+  ])('include, for enough seeds, the case that %s', (_what, least, holds) => {
     expect(share(holds)).toBeGreaterThan(least);
   });
 

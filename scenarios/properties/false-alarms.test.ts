@@ -64,7 +64,7 @@ properties: [leader-forgotten]`,
   ],
 ];
 
-it.each(RIGHT)('a correct run passes in which %s', (_why, seed, text) => {
+it.each(RIGHT)('no property fails for a correct run in which %s', (_why, seed, text) => {
   const parsed = parseScenario('right.yaml', text, { properties: JUDGED });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed));
   const result = run(prepare(generateRun(parsed.scenario, seed)));

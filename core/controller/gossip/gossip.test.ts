@@ -13,7 +13,7 @@ function acquainted(count: number, seed = 1): GossipNetwork {
 }
 
 describe('gossip (S0.2)', () => {
-  it('spread from a single seed to all nodes, and no node is suspected with the documented message delays', () => {
+  it('spreads all addresses from a single seed to all nodes, and suspects no node with the documented message delays', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 12 }), fc.integer(), (count, seed) => {
         const network = acquainted(count, seed).advance(2 * MINUTE);
@@ -24,7 +24,7 @@ describe('gossip (S0.2)', () => {
     );
   });
 
-  it('become known to all nodes soon after the faults have ended', () => {
+  it('makes all nodes agree on their states soon after the faults have ended', () => {
     fc.assert(
       fc.property(fc.integer({ min: 2, max: 7 }), fc.integer(), fc.nat(12), (count, seed, faults) => {
         const network = acquainted(count, seed);

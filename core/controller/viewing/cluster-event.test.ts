@@ -73,7 +73,7 @@ describe("cluster events in OpenZiti's format", () => {
     expect(types(clusterEvents(following, { ...following, index: 8 }, 1))).toEqual(['members.changed']);
   });
 
-  it('report nothing about a missing leader when one leader directly follows another', () => {
+  it('are not emitted on a follower when one leader directly follows another', () => {
     expect(types(clusterEvents(following, { ...following, term: 4, leader: 0 }, 1))).toEqual([]);
   });
 
