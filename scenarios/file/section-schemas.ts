@@ -58,7 +58,7 @@ const anyTime = durationRange(0, Infinity);
 const someTime = durationRange(1, Infinity);
 
 /**
- * The schema of a client's delay between attempts, from 1 ms to 1 h. With shorter delays, refused clients
+ * The schema of a client's attempt timeout or backoff, from 1 ms to 1 h. With less, refused clients
  * would retry in a busy loop.
  */
 const pause = durationRange(MILLISECOND, HOUR);

@@ -23,7 +23,7 @@ const REQUESTS_NAMED = 3;
 
 /**
  * Builds the cluster-specific part of a run's report from its findings: the summary lines, the sections, the
- * JSON fields and the campaign counts.
+ * servers' absences and the JSON fields.
  */
 export function accountOf(found: ClusterFindings, facts: RunFacts): RunAccount {
   const { refused, nonMembers, unserved } = found;

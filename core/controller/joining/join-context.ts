@@ -54,7 +54,7 @@ export type ReservationRefusal = 'initialised' | 'founding' | 'reserved' | 'exha
 
 /**
  * The reason why a joining node will never become the member that the leader has added for it: it has
- * committed itself `elsewhere`, or its reservation has `expired`.
+ * already become another member (`elsewhere`), or its reservation has `expired`.
  */
 export type BindingRefusal = 'elsewhere' | 'expired';
 

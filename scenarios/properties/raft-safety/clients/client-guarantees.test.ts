@@ -118,6 +118,10 @@ describe('the property refused-has-no-effect', () => {
     leader: null,
   });
 
+  /**
+   * Node 0 receives a put, appends it at index 3, and refuses it. With `early`, it sends the refusal before
+   * its step has completed.
+   */
   function refused(reason: Reason, early = false): MonitorFixture {
     const b = committed(openSession(1));
     const body = command(1, 7);
