@@ -50,6 +50,7 @@ const LONG_TESTS = {
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.'],
+  go: ['programs/go/', 'examples/hashicorp-raft/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
   ),
@@ -223,6 +224,21 @@ export const LONG = [
         after: [before.name],
       });
       return [install, withServer(tests, install), ...runs.map((run) => withServer(run, tests))];
+    },
+  },
+  {
+    name: 'go',
+    covers: 'Go programs as nodes, and the example on hashicorp/raft; needs Go 1.26, or else micromamba',
+    tasks() {
+      const prefix = 'build/ci/go';
+      const install = task(
+        'install Go',
+        `go version | grep -F ' go1.26' || micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge go-nocgo=1.26`,
+        900,
+      );
+      const tests = longTestTask('long tests go', longTestFiles('go'));
+      const command = `PATH="$PWD/${prefix}/bin:$PATH" ${tests.command}`;
+      return [install, { ...tests, command, after: [install.name] }];
     },
   },
   {

@@ -17,7 +17,8 @@ const SEEDS_WITH_SERVER = '1..3';
 const examples = readdirSync('examples', { withFileTypes: true })
   .filter((item) => item.isDirectory())
   .map(({ name }) => `examples/${name}/system.ts`)
-  .filter((system) => existsSync(system));
+  // The long job `go` runs the examples that need Go.
+  .filter((system) => existsSync(system) && !readFileSync(system, 'utf8').includes('goProgram('));
 
 for (const example of shardOf(examples, shard)) {
   const seeds = /\b(?:postgres|redis)\(/.test(readFileSync(example, 'utf8')) ? SEEDS_WITH_SERVER : SEEDS;

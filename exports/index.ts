@@ -74,6 +74,8 @@ export type {
 
 // Programs.
 export { httpClient, program } from '../programs/runtime/program.ts';
+export { goProgram } from '../programs/go/go-program.ts';
+export type { GoProgramOptions } from '../programs/go/go-program.ts';
 export { migration } from '../programs/deployment/migration.ts';
 export type { MigrationOptions } from '../programs/deployment/migration.ts';
 export type { DeploymentSteps } from '../sim/index.ts';

@@ -12,11 +12,12 @@ const PAGES = new Map([['README.md', readme], ...manual]);
 
 /**
  * Commands that have their own tests, because they start processes, need a failed run, run until they are
- * stopped, or need a database.
+ * stopped, or need a database or Go.
  */
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
+  ...['system.ts', 'scenarios/two-leaders.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
   'check',
   'service',
 ]);

@@ -28,5 +28,10 @@ export function nodeOf({ self, nodes, host: own, out }: Kernel, host: string): N
 
 /** Returns a node's IP address as seen from this machine: the loopback address if the node runs on it. */
 export function addressOf({ host }: Kernel, node: NodeIndex): string {
-  return host.has(node) ? '127.0.0.1' : `10.0.0.${node + 1}`;
+  return host.has(node) ? '127.0.0.1' : publicAddressOf(node);
+}
+
+/** Returns the IP address at which other machines reach a node. */
+export function publicAddressOf(node: NodeIndex): string {
+  return `10.0.0.${node + 1}`;
 }

@@ -1,0 +1,137 @@
+// Command store is a key-value store on hashicorp/raft and raft-boltdb. It knows nothing of the simulation.
+//
+// Usage: store [-fast-path=false] SELF MEMBER...
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"log"
+	"net"
+	"net/http"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+)
+
+const raftPort = ":7000"
+
+func main() {
+	fastPath := flag.Bool("fast-path", true, "handle heartbeats outside the main loop, as the library does by default")
+	flag.Parse()
+	if flag.NArg() < 2 {
+		log.Fatal("usage: store [-fast-path=false] SELF MEMBER...")
+	}
+	node, err := startRaft(flag.Arg(0), flag.Args()[1:], *fastPath)
+	if err != nil {
+		log.Fatal(err)
+	}
+	log.Fatal(http.ListenAndServe(":8080", handler(node)))
+}
+
+// report prints fields as one line of JSON. The properties of the test read them.
+func report(fields map[string]any) {
+	if err := json.NewEncoder(os.Stdout).Encode(fields); err != nil {
+		log.Fatal(err)
+	}
+}
+
+func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error) {
+	config := raft.DefaultConfig()
+	config.LocalID = raft.ServerID(self)
+	config.LogLevel = "INFO"
+	// These are the timeouts of an OpenZiti controller.
+	config.HeartbeatTimeout = 3 * time.Second
+	config.ElectionTimeout = 5 * time.Second
+	config.LeaderLeaseTimeout = 3 * time.Second
+	// Snapshots come early, so that a short run has some.
+	config.SnapshotInterval = 5 * time.Second
+	config.SnapshotThreshold = 8
+	config.TrailingLogs = 8
+
+	// The snapshot store creates the folder.
+	snapshots, err := raft.NewFileSnapshotStore("data", 2, os.Stderr)
+	if err != nil {
+		return nil, err
+	}
+	db, err := raftboltdb.NewBoltStore("data/raft.db")
+	if err != nil {
+		return nil, err
+	}
+	address, err := net.ResolveTCPAddr("tcp", self+raftPort)
+	if err != nil {
+		return nil, err
+	}
+	transport, err := raft.NewTCPTransport(raftPort, address, 3, 10*time.Second, os.Stderr)
+	if err != nil {
+		return nil, err
+	}
+
+	var initial raft.Configuration
+	for _, name := range members {
+		initial.Servers = append(initial.Servers, raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name + raftPort)})
+	}
+	err = raft.BootstrapCluster(config, db, db, snapshots, transport, initial)
+	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
+		return nil, err
+	}
+
+	node, err := raft.NewRaft(config, newStore(), db, &termReporter{StableStore: db}, snapshots, transport)
+	if err != nil {
+		return nil, err
+	}
+	if !fastPath {
+		transport.SetHeartbeatHandler(nil)
+	}
+	// The filter of an observer runs at the moment of the change, while a channel would be read later.
+	node.RegisterObserver(raft.NewObserver(nil, false, func(observation *raft.Observation) bool {
+		if role, ok := observation.Data.(raft.RaftState); ok && role == raft.Leader {
+			report(map[string]any{"lastLedTerm": node.CurrentTerm()})
+		}
+		return false
+	}))
+	return node, nil
+}
+
+// termReporter reports each term once it is durable, in the order of the writes.
+type termReporter struct {
+	raft.StableStore
+	writing sync.Mutex
+}
+
+func (r *termReporter) SetUint64(key []byte, value uint64) error {
+	r.writing.Lock()
+	defer r.writing.Unlock()
+	err := r.StableStore.SetUint64(key, value)
+	if err == nil && string(key) == "CurrentTerm" {
+		report(map[string]any{"durableTerm": value})
+	}
+	return err
+}
+
+// handler serves GET /KEY and PUT /KEY?value=VALUE. Reads go through the log too.
+func handler(node *raft.Raft) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		data, err := json.Marshal(command{r.Method, r.URL.Path, r.URL.Query().Get("value")})
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusBadRequest)
+			return
+		}
+		if node.State() != raft.Leader {
+			http.Error(w, raft.ErrNotLeader.Error(), http.StatusMisdirectedRequest)
+			return
+		}
+		future := node.Apply(data, 5*time.Second)
+		if err := future.Error(); err != nil {
+			// The command may still be committed.
+			http.Error(w, err.Error(), http.StatusServiceUnavailable)
+			return
+		}
+		fmt.Fprint(w, future.Response())
+	}
+}

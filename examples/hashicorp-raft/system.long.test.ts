@@ -1,0 +1,46 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+
+const LAUNCHER = join(import.meta.dirname, '../../cli/launch.mjs');
+const SYSTEM = join(import.meta.dirname, 'system.ts');
+const SCENARIO = join(import.meta.dirname, 'scenarios/two-leaders.yaml');
+
+const out = mkdtempSync(join(tmpdir(), 'lockstep-raft-'));
+afterAll(() => rmSync(out, { recursive: true }));
+
+/** Runs the command in a process of its own. */
+function lockstep(...args: readonly string[]): { readonly status: number | null; readonly output: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [LAUNCHER, 'sim', ...args], {
+    encoding: 'utf8',
+  });
+  return { status, output: stdout || stderr };
+}
+
+it('the stored scenario elects two leaders in one term, and its trace replays', () => {
+  const { status, output } = lockstep('--scenario', SCENARIO, '--no-shrink', '--out', out);
+
+  expect(output).toContain('raft3 and raft1 have both become leader in term 3.');
+  expect(status).toBe(1);
+  expect(lockstep('replay', join(out, 'two-leaders-1/trace.jsonl')).output).toMatch(/^Reproduced/);
+});
+
+it('the same faults do no harm without the fast path for heartbeats', () => {
+  const file = join(out, 'without-fast-path.yaml');
+  const system = join(import.meta.dirname, 'without-fast-path.ts');
+  writeFileSync(file, readFileSync(SCENARIO, 'utf8').replace('../system.ts', system));
+
+  expect(lockstep('--scenario', file, '--out', out)).toMatchObject({ status: 0 });
+});
+
+it('a campaign has the same hash in two processes, with one thread and with two', () => {
+  const hashes = ['1', '2'].map((jobs) => {
+    const options = ['--seeds', '1..6', '--jobs', jobs, '--no-shrink', '--json', '--out', out];
+    return (JSON.parse(lockstep('--system', SYSTEM, ...options).output) as { hash: string }).hash;
+  });
+
+  expect(hashes[0]).toMatch(/^[0-9a-f]{16}$/);
+  expect(hashes[1]).toBe(hashes[0]);
+});

@@ -1,0 +1,56 @@
+import { chmodSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { temporaryProject } from '../testing/temporary-project.ts';
+import { buildGoPackage } from './build.ts';
+import { goProgram } from './go-program.ts';
+
+/** Builds with a mock of `go` that prints these values of `go env`, and whose GOROOT is empty. */
+function buildWith({ version = 'go1.26.3', root = 'root', moduleFile = 'go.mod' }): void {
+  const script = `#!/bin/sh\nprintf '%s\\n' '${version}' "$PWD/${root}" "$PWD/${moduleFile}" "$PWD/modules"\n`;
+  const folder = temporaryProject({ 'bin/go': script });
+  chmodSync(join(folder, 'bin/go'), 0o755);
+  buildGoPackage(folder, { PATH: join(folder, 'bin') });
+}
+
+describe('the build of a Go program refuses', () => {
+  it('a missing toolchain', () => {
+    const folder = temporaryProject({});
+
+    expect(() => buildGoPackage(folder, { PATH: folder })).toThrow(/no `go` on the PATH\. Install Go 1\.26/);
+  });
+
+  it.each(['go1.25.4', 'go1.27rc1', 'go1.260.0'])('the version %s', (version) => {
+    expect(() => buildWith({ version })).toThrow(new RegExp(`needs Go 1\\.26, .* this is ${version}\\.`));
+  });
+
+  it('a toolchain in the module cache', () => {
+    expect(() => buildWith({ root: 'modules/golang.org/toolchain' })).toThrow(/into its module cache/);
+  });
+
+  it('a folder outside any module', () => {
+    expect(() => buildWith({ moduleFile: 'null' })).toThrow(/in no Go module/);
+  });
+
+  it('a standard library that its patches do not fit', () => {
+    expect(() => buildWith({})).toThrow(/patches "func interfaceTable\(", .* finds it 0 times/);
+  });
+
+  it('a file in place of a folder', () => {
+    const file = join(temporaryProject({ 'main.go': '' }), 'main.go');
+
+    expect(() => buildGoPackage(file, {})).toThrow(/takes the folder of a package main/);
+  });
+});
+
+describe('goProgram refuses', () => {
+  it.each([
+    ['', {}, /name the folder/],
+    ['.', { arg: [] }, /'arg'/],
+    ['.', { args: [8080] }, /args must be a list of strings/],
+    ['.', { state: true }, /state must be a function/],
+    ['.', { restart: 'soon' }, /restart/],
+  ])('%j with %j', (folder, options, message) => {
+    expect(() => goProgram(folder, options as never)).toThrow(message);
+  });
+});

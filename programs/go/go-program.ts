@@ -1,0 +1,78 @@
+import { basename } from 'node:path';
+import { programsRestart } from '../properties/programs-restart.ts';
+import { program } from '../runtime/current.ts';
+import { expectKnown } from '../runtime/expect-known.ts';
+import type { FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
+import type { Code } from '../runtime/modules/code.ts';
+import { pathOf } from '../runtime/program-options.ts';
+import type { ProgramOptions } from '../runtime/program-options.ts';
+import { createProgramProcess } from '../runtime/program-process.ts';
+import { folderInStack } from '../runtime/program.ts';
+import { restartDelay } from '../runtime/restart.ts';
+import { buildGoPackage } from './build.ts';
+import { starterOf } from './start.ts';
+
+/** Options of {@link goProgram}. */
+export interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 'files' | 'restart'> {
+  /**
+   * Maps what the program has reported to the JSON that properties read with `world.state(name)`. Each line of
+   * standard output that is a JSON object is merged into `reported`, which is empty at each start. Default: the
+   * state is `{}`.
+   */
+  readonly state?: (reported: never) => unknown;
+}
+
+/**
+ * A node that runs an unchanged Go program on a simulated machine. `folder` holds its package `main`, and is relative
+ * to the calling module. Lockstep builds it for WebAssembly, which needs Go 1.26. This function is experimental.
+ *
+ * ```ts
+ * nodes: { server: goProgram('./cmd/server', { args: ['-port', '8080'] }), ann: httpClient() },
+ * ```
+ */
+export function goProgram(folder: string, options: GoProgramOptions = {}): ProgramProcess {
+  if (typeof folder !== 'string' || folder === '')
+    throw new TypeError("goProgram: name the folder of a package main: goProgram('./cmd/server')");
+  expectKnown('goProgram', options, ['args', 'env', 'files', 'state', 'restart']);
+  const { args = [], env = {}, files = {}, state, restart } = options;
+  if (!Array.isArray(args) || args.some((each) => typeof each !== 'string'))
+    throw new TypeError("goProgram: args must be a list of strings, such as ['-port', '8080']");
+  if (state !== undefined && typeof state !== 'function')
+    throw new TypeError('goProgram: state must be a function, such as (reported) => reported');
+  restartDelay(restart);
+
+  const calledHere = new Error('called here');
+  const load = (folderOf: FolderOf = folderInStack): Promise<Code> => {
+    const code = codeOf(pathOf(folder, folderOf(calledHere)));
+    const start = (): unknown => {
+      // The first state is exposed even if it is empty, so that it replaces the exit code of the last process.
+      if (state !== undefined) program().exposedStateJson = '';
+      return code.start();
+    };
+    return Promise.resolve({ ...code, start });
+  };
+  const process = createProgramProcess(
+    load,
+    { file: `/${basename(folder)}`, args, env, files, restart },
+    state === undefined ? null : ({ exports }) => state(exports as never),
+  );
+  return { ...process, properties: () => [...(process.properties?.() ?? []), programsRestart] };
+}
+
+/** The packages that this thread has built, by folder. All nodes and runs of a package share its compiled code. */
+const built = new Map<string, Code>();
+
+function codeOf(folder: string): Code {
+  let code = built.get(folder);
+  if (code === undefined) {
+    const build = buildGoPackage(folder);
+    code = {
+      digest: build.digest,
+      file: `/${basename(folder)}`,
+      hasAssertions: false,
+      start: starterOf(build),
+    };
+    built.set(folder, code);
+  }
+  return code;
+}
