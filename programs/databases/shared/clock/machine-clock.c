@@ -1,5 +1,13 @@
-/* Gives a real server the clock and the random numbers of its simulated machine. It is preloaded, and LOCKSTEP_MACHINE names the
-   file that it shares with the simulator. Nothing is linked to it, so it works beside any C library. */
+/*
+ * Gives a real server the clock and the random numbers of its simulated machine. The library is loaded
+ * with LD_PRELOAD. LOCKSTEP_MACHINE names the machine file, which the server shares with the simulator.
+ *
+ * Invariants:
+ * - Only the simulator advances the time. All clocks show this time, except the CPU-time clocks.
+ * - A process's random numbers depend only on its pid and on the seeds in the machine file.
+ * - Without a machine file, time and random numbers come from the kernel.
+ * - The library is not linked against a C library, so it works with the one that the server uses.
+ */
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <stdint.h>
@@ -10,19 +18,24 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The digest of this file: a test compares it. */
+/* The digest of the source, which compile.ts defines. A test uses it to detect an outdated binary. */
 __attribute__((used)) static const char source[] = SOURCE;
 
 #define PROCESSES 4096
 
-/* machine-file.ts writes the same. */
+/* The memory-mapped machine file, or NULL if there is none. The layout must match machine-file.ts. */
 static volatile struct {
-  int64_t now; /* microseconds since 1970 */
+  /* The virtual time, in microseconds since the Unix epoch. */
+  int64_t now;
+  /* The machine's random seed. */
   uint64_t random;
-  int64_t others[2 + 8 * PROCESSES]; /* see server-processes.c */
-  uint64_t seeds[PROCESSES]; /* by process number; 0: none */
+  /* Fields that this library does not use. They are described in server-processes.c. */
+  int64_t others[2 + 8 * PROCESSES];
+  /* The random seed of each process, indexed by pid, or 0 if the process has no seed of its own. */
+  uint64_t seeds[PROCESSES];
 } *machine;
 
+/* Maps the machine file when the library is loaded. */
 __attribute__((constructor)) static void begin(void) {
   const char *path = getenv("LOCKSTEP_MACHINE");
   int file = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
@@ -56,7 +69,11 @@ time_t time(time_t *out) {
   return now.tv_sec;
 }
 
-/* SplitMix64. Processes work at the same time, so each has its own sequence: from its seed, or else from the machine's and its number. */
+/*
+ * Returns the process's next random number, using SplitMix64. Processes run concurrently, so each has its
+ * own sequence. It starts from the process's seed or, if there is none, from the machine's seed combined
+ * with the pid. The sequence restarts when the seed changes, and after a fork.
+ */
 static uint64_t next(void) {
   static uint64_t begun, last;
   static pid_t self;
@@ -85,12 +102,19 @@ ssize_t getrandom(void *out, size_t size, unsigned flags) {
 
 int getentropy(void *out, size_t size) { return getrandom(out, size, 0) == (ssize_t)size ? 0 : -1; }
 
-/* Those of OpenSSL, which PostgreSQL asks. Its own would first set up all its ciphers, in each process. */
+/*
+ * Replacements for OpenSSL's random functions, which PostgreSQL calls. The originals would first
+ * initialise all of OpenSSL's ciphers, in every process.
+ */
 int RAND_bytes(unsigned char *out, int size) { return getrandom(out, (size_t)size, 0) == size; }
 int RAND_status(void) { return 1; }
 int RAND_poll(void) { return 1; }
 
-/* libuuid, which the extension uuid-ossp calls, mixes in the parent's process id, the MAC address and a file of the real machine. */
+/*
+ * The functions below replace libuuid, which PostgreSQL's extension uuid-ossp calls. The original mixes in
+ * the parent's pid, the MAC address and a file of the real machine.
+ */
+/* Sets the version and variant bits of a UUID. */
 static void set_version(unsigned char *uuid, int version) {
   uuid[6] = (unsigned char)((uuid[6] & 0x0f) | version << 4);
   uuid[8] = (uuid[8] & 0x3f) | 0x80;
@@ -101,7 +125,10 @@ void uuid_generate_random(unsigned char *uuid) {
   set_version(uuid, 4);
 }
 
-/* RFC 9562, version 1: 100 ns intervals since 1582, with a random clock sequence and node. */
+/*
+ * Generates a version 1 UUID (RFC 9562). Its timestamp counts intervals of 100 ns since 1582, and its
+ * clock sequence and node are random.
+ */
 void uuid_generate_time(unsigned char *uuid) {
   static const int shifts[] = {24, 16, 8, 0, 40, 32, 56, 48};
   struct timespec now;

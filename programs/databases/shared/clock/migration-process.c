@@ -1,6 +1,15 @@
-/* Preloaded into a migration command and all processes that it starts. Their connections go to Lockstep's temporary database,
-   whatever address they name, and their time of day and random numbers are the same each time. LOCKSTEP_MIGRATION names the file that
-   is shared with Lockstep. A test command is confined too, but keeps the real clock and random numbers, and reaches its own servers. */
+/*
+ * Confines a migration command or a test command. The library is preloaded into the command and all
+ * processes that it starts. LOCKSTEP_MIGRATION names the file that they share with Lockstep.
+ *
+ * Invariants:
+ * - A migration's database connections go to the gateway of Lockstep's temporary database, whatever
+ *   address they name.
+ * - A migration sees the same time of day and the same random numbers each time it runs.
+ * - A test command is confined too, but keeps the real clock and random numbers, and can reach the servers
+ *   that it starts itself.
+ * - Every TCP connection that the library allows goes to the loopback interface.
+ */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -24,32 +33,55 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The digest of this file: a test compares it. */
+/* The digest of the source, which compile.ts defines. A test uses it to detect an outdated binary. */
 __attribute__((used)) static const char source[] = SOURCE;
 
 #define PATH_BYTES sizeof(((struct sockaddr_un *)0)->sun_path)
 #define PORTS 65536
 
-/* migration/sandbox.ts writes the same. */
+/* The memory-mapped shared file, or NULL if there is none. The layout must match migration/sandbox.ts. */
 static struct {
-  volatile int64_t now; /* microseconds since 1970 */
-  int32_t port; /* of the gateway, on 127.0.0.1 */
+  /* The time of day that a migration sees, in microseconds since the Unix epoch. */
+  volatile int64_t now;
+  /* The gateway's TCP port on 127.0.0.1. */
+  int32_t port;
   int32_t use_landlock;
-  int32_t confinement; /* set here: 1 Landlock, 2 seccomp, 3 neither is available */
-  int32_t refused_port; /* set here: the last one */
-  char socket[PATH_BYTES]; /* of the gateway */
-  char temporary[PATH_BYTES]; /* TMPDIR, with a final slash */
-  int32_t runs_tests; /* what follows is only for a test command */
-  volatile uint8_t ports[PORTS]; /* set here: the flags below */
-  uint16_t routes[PORTS]; /* for each port, that of a gateway on 127.0.0.1, or 0 */
+  /*
+   * The confinement in effect, set by this library. 0: not yet set. 1: Landlock. 2: seccomp. 3: neither is
+   * available.
+   */
+  int32_t confinement;
+  /* The port of the most recently refused connection, set by this library. */
+  int32_t refused_port;
+  /* The path of the gateway's Unix socket. */
+  char socket[PATH_BYTES];
+  /* The command's TMPDIR, with a trailing slash. */
+  char temporary[PATH_BYTES];
+  /* Whether the command is a test command. The two tables below matter only in that case. */
+  int32_t runs_tests;
+  /* For each port, the flags LISTENS_V4, LISTENS_V6 and WAS_REFUSED, set by this library. */
+  volatile uint8_t ports[PORTS];
+  /*
+   * For each port, the port on 127.0.0.1 of the gateway to which its connections go, or 0 if there is
+   * none.
+   */
+  uint16_t routes[PORTS];
 } *shared;
 
 enum { LISTENS_V4 = 1, LISTENS_V6 = 2, WAS_REFUSED = 4 };
 
 static int runs_tests(void) { return shared && shared->runs_tests; }
+/*
+ * Returns whether the time of day and the random numbers are deterministic, which is the case for a
+ * migration.
+ */
 static int is_repeatable(void) { return shared && !shared->runs_tests; }
 
-/* Statically linked programs ignore this library, so the kernel confines them. Landlock (Linux 6.7) leaves them the gateway's port. */
+/*
+ * Restricts TCP connections to the gateway's port with Landlock (Linux 6.7 or later), and returns whether
+ * that succeeded. The kernel has to enforce this, because statically linked programs ignore preloaded
+ * libraries.
+ */
 static int confine_by_landlock(void) {
   enum { CREATE_RULESET = 444, ADD_RULE, RESTRICT_SELF, RULE_NET_PORT = 2, CONNECT_TCP = 2 };
   uint64_t handled[2] = {0, CONNECT_TCP}, rule[2] = {CONNECT_TCP, (uint64_t)shared->port};
@@ -60,10 +92,17 @@ static int confine_by_landlock(void) {
   return done;
 }
 
-/* An unused fourth argument that marks the connect calls of this library. */
+/*
+ * A marker that this library passes as the unused fourth argument of connect, for the seccomp filter to
+ * recognise.
+ */
 #define CHECKED 0x10c857e9
 
-/* Without Landlock, they cannot connect at all. */
+/*
+ * Installs a seccomp filter that rejects every connect call without the marker, and returns whether that
+ * succeeded. This is the fallback for Landlock. Under it, statically linked programs cannot connect at
+ * all.
+ */
 static int confine_by_seccomp(void) {
   struct sock_filter steps[] = {
       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
@@ -77,7 +116,10 @@ static int confine_by_seccomp(void) {
   return syscall(SYS_prctl, PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter, 0, 0) == 0;
 }
 
-/* SplitMix64. The sequence restarts when the clock advances, so that two commands in a row do not draw the same UUIDs. */
+/*
+ * Returns the next random number, using SplitMix64. The sequence is reseeded from the clock whenever that
+ * advances, so that consecutive commands do not generate the same UUIDs.
+ */
 static uint64_t next_random(void) {
   static int64_t seed;
   static uint64_t state;
@@ -100,7 +142,10 @@ ssize_t getrandom(void *out, size_t size, unsigned flags) {
 
 int getentropy(void *out, size_t size) { return getrandom(out, size, 0) == (ssize_t)size ? 0 : -1; }
 
-/* Node exports OpenSSL, whose generator is behind node:crypto and seeds Math.random. This is its RAND_METHOD. */
+/*
+ * An OpenSSL RAND_METHOD that uses getrandom above. Node exports the symbols of its OpenSSL, whose
+ * generator serves node:crypto and seeds Math.random.
+ */
 static int random_bytes(unsigned char *out, int size) { return getrandom(out, (size_t)size, 0) == size; }
 static int is_seeded(void) { return 1; }
 static const struct {
@@ -112,7 +157,10 @@ static const struct {
 int RAND_set_rand_method(const void *method);
 #pragma weak RAND_set_rand_method
 
-/* Scripts often replace NODE_OPTIONS, which would drop the recorder. */
+/*
+ * Adds LOCKSTEP_NODE_OPTIONS to NODE_OPTIONS if it is missing there. Scripts often overwrite NODE_OPTIONS,
+ * which would remove the option that loads the recorder.
+ */
 static void keep_node_options(void) {
   const char *needed = getenv("LOCKSTEP_NODE_OPTIONS"), *given = getenv("NODE_OPTIONS");
   char *both;
@@ -120,6 +168,7 @@ static void keep_node_options(void) {
   if (asprintf(&both, "%s %s", needed, given ? given : "") > 0) setenv("NODE_OPTIONS", both, 1);
 }
 
+/* Maps the shared file and confines the process, when the library is loaded. */
 __attribute__((constructor)) static void begin(void) {
   const char *path = getenv("LOCKSTEP_MIGRATION");
   int file = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
@@ -130,16 +179,19 @@ __attribute__((constructor)) static void begin(void) {
   shared = at;
   if (runs_tests()) keep_node_options();
   else if (RAND_set_rand_method) RAND_set_rand_method(&generator);
-  /* Only in the first process: the others inherit it. */
+  /* Only the first process installs the confinement. Its descendants inherit it. */
   if (shared->confinement) return;
   syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
   shared->confinement = shared->use_landlock && confine_by_landlock() ? 1 : confine_by_seccomp() ? 2 : 3;
 }
 
-/* Reads after which a process counts as busy-waiting, and gains a second. */
+/*
+ * A process's clock advances by one second after this many reads, so that a busy wait for a later time
+ * ends.
+ */
 #define READS_PER_SECOND 1000000
 
-/* Only the time of day: timers and timeouts follow the real monotonic clock. */
+/* Replaces only the time of day. Timers and timeouts follow the real monotonic clock. */
 int clock_gettime(clockid_t clock, struct timespec *out) {
   static int64_t reads;
   if (!is_repeatable() || (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE))
@@ -166,7 +218,7 @@ time_t time(time_t *out) {
   return now.tv_sec;
 }
 
-/* Every host name resolves, without a DNS query. */
+/* Resolves every host name to the loopback address, without a DNS query. */
 int getaddrinfo(const char *restrict host, const char *restrict service, const struct addrinfo *restrict hints,
                 struct addrinfo **restrict found) {
   __typeof__(getaddrinfo) *next = (__typeof__(getaddrinfo) *)dlsym(RTLD_NEXT, "getaddrinfo");
@@ -176,7 +228,10 @@ int getaddrinfo(const char *restrict host, const char *restrict service, const s
   return next(numeric.ai_family == AF_INET6 ? "::1" : "127.0.0.1", service, &numeric, found);
 }
 
-/* Well-known ports of servers that are no SQL database: their clients expect a refusal, not another protocol. */
+/*
+ * Returns whether a port is the well-known port of a service other than an SQL database. Connections to it
+ * are refused, because its clients can handle a refusal, but not a reply in another protocol.
+ */
 static int is_other_service(int port) {
   static const uint16_t ports[] = {22, 25, 53, 80, 443, 465, 587, 1025, 4222, 4317, 4318, 5672, 6379, 9092, 9200, 11211, 27017};
   for (size_t at = 0; at < sizeof ports / sizeof *ports; at += 1)
@@ -184,6 +239,7 @@ static int is_other_service(int port) {
   return 0;
 }
 
+/* Connects with the marker that the seccomp filter requires. */
 static int checked_connect(int socket, const void *address, socklen_t length) {
   return (int)syscall(SYS_connect, socket, address, length, CHECKED);
 }
@@ -193,7 +249,11 @@ static int refuse(void) {
   return -1;
 }
 
-/* Tools such as tsx talk to their own child processes through sockets in TMPDIR. */
+/*
+ * Connects to a Unix socket. Sockets in TMPDIR are allowed, because tools such as tsx communicate with
+ * their child processes through them. Sockets of PostgreSQL, MySQL and MariaDB are redirected to the
+ * gateway. All others are refused.
+ */
 static int connect_local(int socket, const struct sockaddr_un *address, socklen_t length) {
   struct sockaddr_un named = {0};
   memcpy(&named, address, length < sizeof named ? length : sizeof named - 1);
@@ -204,7 +264,10 @@ static int connect_local(int socket, const struct sockaddr_un *address, socklen_
   return checked_connect(socket, &named, sizeof named);
 }
 
-/* Notes the servers that the tests start on loopback or on all addresses. No other process has the same address meanwhile. */
+/*
+ * Records the ports on which a test command listens, on loopback or on all addresses, so that it may
+ * connect to them. No other process can have the same address while the socket is listening.
+ */
 int listen(int socket, int backlog) {
   int result = (int)syscall(SYS_listen, socket, backlog), v6_only = 0;
   union {
@@ -224,7 +287,10 @@ int listen(int socket, int backlog) {
   return result;
 }
 
-/* Datagrams need no connection. They are dropped, as a network may do. */
+/*
+ * Returns whether a message is addressed to an IP destination. Datagrams bypass connect, so the send
+ * functions below drop them silently, as a network may.
+ */
 static int is_datagram_to_network(const struct sockaddr *to) {
   return shared && to && (to->sa_family == AF_INET || to->sa_family == AF_INET6);
 }
@@ -248,7 +314,10 @@ int sendmmsg(int socket, struct mmsghdr *messages, unsigned count, int flags) {
   return sent > 0 || count == 0 ? (int)sent : -1;
 }
 
-/* Test runners start a worker for each processor, and the state before a request is only known if one runs at a time. */
+/*
+ * Reports a single CPU to a test command. Test runners start one worker per CPU, and the state before a
+ * request is known only if one worker runs at a time.
+ */
 int sched_getaffinity(pid_t process, size_t size, cpu_set_t *set) {
   memset(set, 0, size);
   if (syscall(SYS_sched_getaffinity, process, size, set) < 0) return -1;
@@ -257,13 +326,19 @@ int sched_getaffinity(pid_t process, size_t size, cpu_set_t *set) {
   return 0;
 }
 
-/* The port on loopback that a connection to this port leads to; 0: it is refused. */
+/*
+ * Returns the loopback port to which a connection to `port` is redirected, or 0 if the connection is
+ * refused.
+ */
 static int destination_of(int port) {
   if (!runs_tests()) return is_other_service(port) ? 0 : shared->port;
   return shared->ports[port] & (LISTENS_V4 | LISTENS_V6) ? port : shared->routes[port];
 }
 
-/* For a server that listens only on ::1, since every name resolves to 127.0.0.1. Returns whether the socket is one of IPv6 now. */
+/*
+ * Replaces a socket with an IPv6 socket under the same descriptor, and returns whether that succeeded.
+ * This is needed to reach a server that listens only on ::1, because host names resolve to 127.0.0.1.
+ */
 static int make_v6(int socket) {
   int other = (int)syscall(SYS_socket, AF_INET6, SOCK_STREAM | (fcntl(socket, F_GETFL) & O_NONBLOCK), 0);
   if (other < 0) return 0;
@@ -272,9 +347,10 @@ static int make_v6(int socket) {
   return done;
 }
 
+/* Redirects a connection to a gateway or to one of the tests' own servers, or refuses it. */
 int connect(int socket, __CONST_SOCKADDR_ARG given, socklen_t length) {
   const struct sockaddr *address = given.__sockaddr__;
-  /* A process that has lost the shared file is left to the kernel's rules. */
+  /* A process that could not map the shared file is restricted only by Landlock or seccomp. */
   if (!shared) return (int)syscall(SYS_connect, socket, address, length, 0);
   if (address->sa_family == AF_UNIX) return connect_local(socket, given.__sockaddr_un__, length);
   int type = 0;

@@ -1,4 +1,16 @@
-/* Lets the simulator lead the processes of a PostgreSQL server. It is preloaded beside machine-clock.c, and shares the same file. */
+/*
+ * Lets the simulator control the processes of a PostgreSQL server: their pids, timers, signals and data
+ * files. The library is preloaded together with machine-clock.c, and maps the same machine file.
+ *
+ * Invariants:
+ * - The server sees virtual pids, which are the same in every run. Each indexes a slot of the machine
+ *   file.
+ * - A process is idle only if `wakes` is not 0 and `signals` equals `heard`.
+ * - The simulator delivers alarms and epoll timeouts in virtual time, except for one sleep during
+ *   recovery.
+ * - Data files start as links to a template, and are copied before they change, so the template stays
+ *   intact.
+ */
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <dlfcn.h>
@@ -27,32 +39,53 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The digest of this file: a test compares it. */
+/* The digest of the source, which compile.ts defines. A test uses it to detect an outdated binary. */
 __attribute__((used)) static const char source[] = SOURCE;
 
 #define PROCESSES 4096
 
-/* machine-file.ts reads and writes the same. Times are microseconds since 1970; 0: none. */
+/*
+ * The memory-mapped machine file, or NULL if there is none. The layout must match machine-file.ts. Times
+ * are in microseconds since the Unix epoch, and 0 means that a time is not set.
+ */
 static volatile struct {
   int64_t now;
   uint64_t random;
-  int64_t full; /* 1: the disk is */
-  int64_t last; /* the number of the process that began last */
+  /* 1 if the disk is full, otherwise 0. */
+  int64_t full;
+  /* The most recently assigned virtual pid. */
+  int64_t last;
   struct {
-    int64_t real; /* its number on the real machine; 0: it has ended */
-    int64_t alarm; /* when it is to get SIGALRM */
-    int64_t wakes; /* when it is to go on after a wait; -1: when it is called */
-    int64_t called; /* 1: another process has sent it a signal; 2: one that ends what it does; 3: and waits for its reaction */
-    int64_t signals; /* how many it was sent */
-    int64_t heard; /* and how many when it began to wait */
-    int64_t event; /* what it waits for, as the server numbers it; 0: unknown */
-    int64_t logged; /* 1: it has written to the log, as each commit does that is confirmed when it is durable */
+    /* The process's pid on the real machine, or 0 if the slot is free because the process has exited. */
+    int64_t real;
+    /* The time at which the process is due to receive SIGALRM. */
+    int64_t alarm;
+    /* The time at which the process's current wait times out. -1: it has no timeout. 0: it is not waiting. */
+    int64_t wakes;
+    /*
+     * Whether another process has sent a signal to this one. 0: no. 1: yes. 2: the signal was SIGINT or
+     * SIGTERM, which abort the current work. 3: the signal cancels a query, and its sender waits for the
+     * reaction.
+     */
+    int64_t called;
+    /* The number of signals that have been sent to the process. */
+    int64_t signals;
+    /* The value of `signals` when the process began its latest wait. */
+    int64_t heard;
+    /* PostgreSQL's wait event for the process's latest wait, or 0 if it is unknown. */
+    int64_t event;
+    /* 1 if the process has written to the write-ahead log, as every synchronous commit does. */
+    int64_t logged;
   } processes[PROCESSES];
 } *machine;
 
-/* Processes are numbered in the order in which they begin, so that their numbers are the same in each run. */
+/*
+ * This process's virtual pid. Pids are assigned in the order in which processes start, so that they are
+ * the same in every run.
+ */
 static int self;
 
+/* Allocates the next free virtual pid, and resets its slot. Pids wrap around, and 0 is never used. */
 static int number(void) {
   int free = (int)machine->last;
   do free = free % (PROCESSES - 1) + 1;
@@ -64,13 +97,17 @@ static int number(void) {
   return free;
 }
 
-/* Only glibc has it. */
+/* The reference is weak because only glibc has mallopt. */
 #pragma weak mallopt
 
-/* The server's own note of what its process waits for: since version 14, it has this name. */
+/*
+ * The variable in which PostgreSQL publishes the process's wait event. It has this name since version 14.
+ * The reference is weak, so its address is NULL in older versions.
+ */
 extern volatile uint32_t *my_wait_event_info;
 #pragma weak my_wait_event_info
 
+/* Maps the machine file and assigns this process its virtual pid, when the library is loaded. */
 __attribute__((constructor)) static void begin(void) {
   const char *path = getenv("LOCKSTEP_MACHINE");
   int file = path ? (int)syscall(SYS_openat, AT_FDCWD, path, O_RDWR | O_CLOEXEC, 0) : -1;
@@ -81,7 +118,10 @@ __attribute__((constructor)) static void begin(void) {
   machine = at;
   self = number();
   machine->processes[self].real = syscall(SYS_getpid);
-  /* Memory that a statement has used stays for the next one. To give it back and to get it again costs more than the statement. */
+  /*
+   * Keep freed memory for the next statement. Returning it to the kernel and requesting it again costs
+   * more than the statement itself.
+   */
   if (mallopt) {
     mallopt(M_TRIM_THRESHOLD, 1 << 28);
     mallopt(M_MMAP_THRESHOLD, 1 << 28);
@@ -101,10 +141,12 @@ pid_t fork(void) {
   return real == 0 ? 0 : child;
 }
 
+/* Returns the real pid for a virtual pid, or 0 if there is no such process. */
 static pid_t realOf(pid_t process) {
   return machine && process > 0 && process < PROCESSES ? (pid_t)machine->processes[process].real : 0;
 }
 
+/* Waits for a child and returns its virtual pid. Frees the child's slot if it has terminated. */
 pid_t waitpid(pid_t process, int *status, int options) {
   int how = 0;
   pid_t real = (pid_t)syscall(SYS_wait4, realOf(process) ? realOf(process) : process, &how, options, NULL);
@@ -118,13 +160,20 @@ pid_t waitpid(pid_t process, int *status, int options) {
   return real;
 }
 
-/* Whether this process, or the one that has started it, has had a connection. */
+/* Whether this process, or its parent before the fork, has accepted a client connection. */
 static int has_clients;
 
-/* The idle process that this one has last sent SIGUSR1, if this one has no clients; 0: none. */
+/*
+ * The virtual pid of the process to which this one last sent SIGUSR1, if that process was waiting;
+ * otherwise 0. It is set only in processes without clients, such as a standby's startup process.
+ */
 static int cancelled;
 
-/* Who gives a lock to another process wakes it by a signal. Below 0 is a group, which has the number of its first process. */
+/*
+ * Sends a signal to a virtual pid, and records it in the receiver's slot. The simulator needs this record
+ * because a process that passes a lock to another wakes it with a signal. A negative pid names a process
+ * group, whose id is the pid of its first process.
+ */
 int kill(pid_t process, int signal) {
   int at = process < 0 ? -process : process;
   if (!machine || at == 0) return (int)syscall(SYS_kill, process, signal);
@@ -136,13 +185,20 @@ int kill(pid_t process, int signal) {
   if (signal == SIGUSR1 && !has_clients && &my_wait_event_info) cancelled = machine->processes[at].wakes ? at : 0;
   int isEnd = signal == SIGINT || signal == SIGTERM;
   if (signal != 0) machine->processes[at].signals += 1;
-  /* A signal handler wakes its own process with another signal, at a time that depends on the real scheduler. */
+  /*
+   * A signal to the process itself does not set `called`: signal handlers send one to wake their own
+   * process, at a time that depends on the real scheduler.
+   */
   if (signal != 0 && at != self && machine->processes[at].called < 2) machine->processes[at].called = isEnd ? 2 : 1;
   return (int)syscall(SYS_kill, process < 0 ? -real : real, signal);
 }
 
-/* A standby's startup process cancels a query that conflicts with the log, sleeps for 5 ms, and repeats the signal. One that arrives
-   while the session aborts would end its connection too. So that sleep lasts until the session has reacted. */
+/*
+ * Waits until the session whose query this process has cancelled is idle again, or has exited. A standby's
+ * startup process cancels a query that conflicts with recovery, sleeps for 5 ms, and repeats the signal. A
+ * signal that arrived while the session was aborting would also close its connection. The sleep is
+ * therefore extended until the session has reacted.
+ */
 static void await_cancelled(void) {
   int at = cancelled;
   cancelled = 0;
@@ -152,7 +208,7 @@ static void await_cancelled(void) {
     syscall(SYS_nanosleep, &(struct timespec){.tv_nsec = 500000}, NULL);
 }
 
-/* The server sleeps with this up to version 15, and then with nanosleep. */
+/* PostgreSQL sleeps with select up to version 15, and with nanosleep in later versions. */
 int select(int count, fd_set *restrict reading, fd_set *restrict writing, fd_set *restrict failing, struct timeval *restrict timeout) {
   if (count == 0) await_cancelled();
   return ((__typeof__(select) *)dlsym(RTLD_NEXT, "select"))(count, reading, writing, failing, timeout);
@@ -163,7 +219,10 @@ int nanosleep(const struct timespec *span, struct timespec *left) {
   return (int)syscall(SYS_nanosleep, span, left);
 }
 
-/* Alarms and the ends of waits would come after real time: the simulator sends them as its clock goes on. */
+/*
+ * Records the alarm in the machine file, because a kernel timer would fire in real time. The simulator
+ * sends SIGALRM when the virtual clock reaches that time.
+ */
 int setitimer(__itimer_which_t which, const struct itimerval *restrict value, struct itimerval *restrict before) {
   if (!machine) return (int)syscall(SYS_setitimer, which, value, before);
   int64_t delay = value->it_value.tv_sec * 1000000 + value->it_value.tv_usec;
@@ -171,16 +230,26 @@ int setitimer(__itimer_which_t which, const struct itimerval *restrict value, st
   return 0;
 }
 
-/* The first byte of the wait events for sleeping, and the sleep after which recovery retries a request to the checkpointer. */
+/*
+ * WAIT_TIMEOUT is the class (the high byte) of PostgreSQL's wait events for sleeping. RETRY_MS is the
+ * sleep after which recovery retries a request to the checkpointer.
+ */
 #define WAIT_TIMEOUT 9
 #define RETRY_MS 10
 
+/*
+ * Publishes the wait event and the deadline in the machine file, and then blocks without a real timeout.
+ * The simulator wakes the process when the virtual clock reaches the deadline.
+ */
 int epoll_wait(int set, struct epoll_event *events, int most, int timeout) {
   /* Virtual time stands still during recovery, so this sleep takes real time. */
   if (!has_clients && timeout == RETRY_MS && &my_wait_event_info && *my_wait_event_info >> 24 == WAIT_TIMEOUT)
     return (int)syscall(SYS_epoll_pwait, set, events, most, timeout, NULL, 8);
   if (!machine || timeout == 0) return (int)syscall(SYS_epoll_pwait, set, events, most, timeout, NULL, 8);
-  /* A process whose event is already there must not appear idle, not even until the system call returns. */
+  /*
+   * Poll first: a process with a pending event must not appear idle, even for the duration of the system
+   * call.
+   */
   int64_t signals = machine->processes[self].signals;
   int found = (int)syscall(SYS_epoll_pwait, set, events, most, 0, NULL, 8);
   if (found != 0) return found;
@@ -197,8 +266,11 @@ int accept(int socket, struct sockaddr *restrict address, socklen_t *restrict le
   return (int)syscall(SYS_accept, socket, address, length);
 }
 
-/* Databases that few runs use begin as links to their folders in the template. One becomes the run's own before it changes: then its
-   files are links. No two sessions work at the same time. */
+/*
+ * Makes the database folder that contains `path` private to the run, before a file in it changes. The
+ * folders of rarely used databases start as symbolic links into the template. Such a link is replaced by a
+ * real folder of hard links. No lock is needed, because no two sessions run at the same time.
+ */
 static void ownFolder(const char *path) {
   char folder[32], copy[36];
   const char *end = strrchr(path, '/');
@@ -219,8 +291,11 @@ static void ownFolder(const char *path) {
   rename(copy, folder);
 }
 
-/* The server removes what it remembers of its catalogues when it starts, since they may have changed. The data of a run are a copy
-   of a server that was shut down, so that they have not. */
+/*
+ * Removes a file, but keeps the catalogue cache pg_internal.init during startup. PostgreSQL deletes the
+ * cache then, because the catalogues may have changed. Here they cannot have changed, since a run's data
+ * is a copy of a server that was shut down.
+ */
 int unlink(const char *path) {
   const char *name = strrchr(path, '/');
   if (machine && !has_clients && name && strcmp(name, "/pg_internal.init") == 0) return 0;
@@ -228,27 +303,36 @@ int unlink(const char *path) {
   return (int)syscall(SYS_unlinkat, AT_FDCWD, path, 0);
 }
 
-/* The processes of the server end with the first one, also those that are stopped. */
+/*
+ * Makes SIGKILL the parent-death signal, so that all processes exit with the postmaster, even stopped
+ * ones.
+ */
 int prctl(int option, unsigned long one, unsigned long two, unsigned long three, unsigned long four) {
   if (machine && option == PR_SET_PDEATHSIG) one = SIGKILL;
   return (int)syscall(SYS_prctl, option, one, two, three, four);
 }
 
-/* Nor is a segment of shared memory left when they have all ended. */
+/*
+ * Attaches a shared memory segment and marks it for removal, so that it does not outlive the server's
+ * processes.
+ */
 void *shmat(int segment, const void *wanted, int flags) {
   void *at = (void *)syscall(SYS_shmat, segment, wanted, flags);
   if (machine && at != (void *)-1) syscall(SYS_shmctl, segment, IPC_RMID, NULL);
   return at;
 }
 
-/* The data of a run begin as hard links to those of the template. A file becomes the run's own when it is opened for a change. */
+/*
+ * Replaces a hard-linked file with a private copy (copy-on-write). A run's data files start as hard links
+ * to the template's files, so this must precede any change to a file.
+ */
 static void own(const char *path) {
   struct stat here, there;
   ownFolder(path);
   if (!machine || stat(path, &here) || !S_ISREG(here.st_mode) || here.st_nlink < 2) return;
   int from = (int)syscall(SYS_openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC, 0);
   if (from < 0) return;
-  /* Another process may be doing the same. */
+  /* Another process may be copying the same file. If it has finished first, the inodes differ. */
   flock(from, LOCK_EX);
   if (fstat(from, &here) == 0 && stat(path, &there) == 0 && here.st_ino == there.st_ino) {
     char copy[PATH_MAX];
@@ -266,7 +350,7 @@ static void own(const char *path) {
   close(from);
 }
 
-/* The last file of the write-ahead log that this process has opened. */
+/* The descriptor of the write-ahead log file that this process opened last, or -1. */
 static int log_file = -1;
 
 int open(const char *path, int flags, ...) {
@@ -281,7 +365,10 @@ int open(const char *path, int flags, ...) {
   return file;
 }
 
-/* On a full disk, the files of tables do not grow. The log has room: without it, the server would end. */
+/*
+ * Returns whether a file may extend to the offset `end`. While the disk is full, the files of tables
+ * (below base/) cannot grow. The write-ahead log still can, because the server would otherwise exit.
+ */
 static int has_room(int file, off_t end) {
   struct stat now;
   char link[32], path[PATH_MAX];
@@ -317,7 +404,10 @@ int truncate(const char *path, off_t length) {
   return (int)syscall(SYS_truncate, path, length);
 }
 
-/* A session ends without the clean-up of libraries, which costs more than the session did: its memory goes with its process. */
+/*
+ * Exits without running the libraries' exit handlers, which cost more than the session itself. The kernel
+ * frees the process's memory anyway.
+ */
 void exit(int status) {
   fflush(NULL);
   for (;;) syscall(SYS_exit_group, status);

@@ -1,4 +1,10 @@
-/* What the server could learn about the real machine, and would tell its clients or its peers. */
+/*
+ * Hides the real machine from the server: its CPUs, MAC address, memory layout, disk, system files and
+ * sources of randomness. The server could otherwise pass these details on to its clients or peers.
+ *
+ * Invariant: each value that is replaced here is either constant or determined by the run, so it is the
+ * same on every real machine.
+ */
 #include "runtime.h"
 #include <sched.h>
 #include <sys/ioctl.h>
@@ -8,7 +14,7 @@
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
-/* One processor. */
+/* The server sees a single CPU. */
 
 int get_nprocs(void) { return 1; }
 int sched_getcpu(void) { return 0; }
@@ -20,7 +26,7 @@ int sched_getaffinity(pid_t process, size_t size, cpu_set_t *processors) {
   return (void)process, 0;
 }
 
-/* No MAC address, which MariaDB's UUID() would contain. */
+/* Hides the MAC address, which MariaDB's UUID() would otherwise contain. */
 int ioctl(int file, unsigned long request, ...) {
   va_list list;
   va_start(list, request);
@@ -29,7 +35,10 @@ int ioctl(int file, unsigned long request, ...) {
   return request == SIOCGIFHWADDR ? (errno = ENODEV, -1) : (int)CALL(SYS_ioctl, file, request, argument);
 }
 
-/* Memory. An allocator's statistics depend on the alignment of what it gets. */
+/*
+ * Anonymous mappings are requested at reproducible, aligned addresses, because a memory allocator's
+ * statistics depend on the alignment of its mappings.
+ */
 
 #define MAPPING_ALIGNMENT (2UL << 20)
 
@@ -43,7 +52,10 @@ void *mmap(void *address, size_t size, int protection, int flags, int file, off_
 }
 __attribute__((alias("mmap"))) void *mmap64(void *, size_t, int, int, int, off64_t);
 
-/* The disk: 64 GiB, half of them free. Whatever is written survives, since only the process is killed. */
+/*
+ * The disk has 64 GiB, of which half are free. Syncing does nothing: a simulated crash kills only the
+ * process, so all written data survives.
+ */
 
 int statvfs(const char *path, struct statvfs *out) {
   *out = (struct statvfs){.f_bsize = 4096, .f_frsize = 4096, .f_blocks = 16 << 20, .f_bfree = 8 << 20, .f_bavail = 8 << 20};
@@ -54,7 +66,10 @@ int statvfs64(const char *path, struct statvfs64 *out) { return statvfs(path, (s
 int fsync(int file) { return (void)file, 0; }
 int fdatasync(int file) { return (void)file, 0; }
 
-/* The kernel dates files by the real clock, and MariaDB reports these times for its tables. All are the start of the run. */
+/*
+ * All file timestamps are the start of the run, in seconds since the Unix epoch. The kernel takes them
+ * from the real clock, and MariaDB reports them for its tables.
+ */
 
 #define START_OF_RUN 1767268800
 
@@ -65,11 +80,14 @@ static int withFixedTimes(long result, struct stat64 *out) {
 
 int stat64(const char *path, struct stat64 *out) { return withFixedTimes(CALL(SYS_newfstatat, AT_FDCWD, path, out, 0), out); }
 int fstat64(int file, struct stat64 *out) { return withFixedTimes(CALL(SYS_fstat, file, out), out); }
-/* Their names in a server that was built for glibc before 2.33. */
+/* The names of stat64 and fstat64 in a server that was built for a glibc older than 2.33. */
 int __xstat64(int version, const char *path, struct stat64 *out) { return (void)version, stat64(path, out); }
 int __fxstat64(int version, int file, struct stat64 *out) { return (void)version, fstat64(file, out); }
 
-/* A server with a host name runs in its data folder, whose real path differs in each run. */
+/*
+ * Returns a constant alias of the working directory if LOCKSTEP_HOST is set. Such a server runs in its
+ * data folder, whose real path differs in every run.
+ */
 char *getcwd(char *path, size_t size) {
   static const char alias[] = "/proc/self/cwd";
   if (!getenv("LOCKSTEP_HOST")) return REAL(getcwd)(path, size);
@@ -78,8 +96,11 @@ char *getcwd(char *path, size_t size) {
 }
 char *__getcwd_chk(char *path, size_t size, size_t room) { return (void)room, getcwd(path, size); }
 
-/* Files that describe the real machine, by the start of their paths, and what the server finds in them. The first match counts, and
-   NULL is the real file. A server's timers can move with what it reads: MongoDB's do with the table of mounts. */
+/*
+ * The simulated contents of files that describe the real machine, as pairs of a path prefix and a content.
+ * The first matching prefix applies, and NULL selects the real file. The contents can affect a server's
+ * timers: MongoDB's depend on the mount table.
+ */
 static const char *const FILES[][2] = {
   {"/proc/self/cwd", NULL},
   {"/proc/self/exe", NULL},
@@ -90,16 +111,22 @@ static const char *const FILES[][2] = {
   {"/proc/", ""},
   {"/etc/resolv.conf", ""},
   {"/etc/hosts", "127.0.0.1 localhost\n"},
-  /* Without it, Abseil measures the processor's frequency. */
+  /* Without this file, Abseil measures the CPU's frequency. */
   {"/sys/devices/system/cpu/cpu0/tsc_freq_khz", "1000000\n"},
 };
 
-/* Random devices that are open. Reading one gives the machine's random numbers. */
+/*
+ * For each descriptor, whether it is an open random device. Reading one returns the simulated machine's
+ * random numbers.
+ */
 static char isRandom[4096];
 
 static int isRandomDevice(const char *path) { return strcmp(path, "/dev/urandom") == 0 || strcmp(path, "/dev/random") == 0; }
 
-/* An open file with the simulated content; -1 if the path has none. */
+/*
+ * Returns a descriptor of an in-memory file with the simulated content of `path`, or -1 if the path is not
+ * simulated.
+ */
 static int openSimulated(const char *path) {
   for (size_t at = 0; at < sizeof FILES / sizeof *FILES; at += 1) {
     if (strncmp(path, FILES[at][0], strlen(FILES[at][0])) != 0) continue;
@@ -157,5 +184,5 @@ uint32_t arc4random(void) {
 
 uint32_t arc4random_uniform(uint32_t limit) { return limit < 2 ? 0 : arc4random() % limit; }
 
-/* std::random_device::_M_getval(), which would use an instruction of the processor. */
+/* Replaces std::random_device::_M_getval(), which would use the CPU's random number instruction. */
 unsigned _ZNSt13random_device9_M_getvalEv(void *device) { return (void)device, arc4random(); }

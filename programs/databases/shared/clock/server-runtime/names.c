@@ -1,4 +1,11 @@
-/* Host names. LOCKSTEP_HOST is the server's own, and the file `hosts` in its working directory has a line for each node. */
+/*
+ * Simulates host names and network interfaces. LOCKSTEP_HOST is the server's own name. The file `hosts` in
+ * its working directory has a line `ADDRESS NAME` for each node.
+ *
+ * Invariants:
+ * - Names resolve only through that file, apart from `localhost`. No DNS query is made.
+ * - The server sees a single network interface, which has its simulated address.
+ */
 #include "runtime.h"
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -8,7 +15,7 @@
 
 static const char *ownName(void) { return getenv("LOCKSTEP_HOST") ? getenv("LOCKSTEP_HOST") : "localhost"; }
 
-/* The address of a name, in dotted form; NULL if it has none. */
+/* Returns the address of a host name in dotted-decimal form, or NULL if the name is unknown. */
 static const char *lookUp(const char *name) {
   static char hosts[16384];
   static long size;
@@ -17,6 +24,7 @@ static const char *lookUp(const char *name) {
     int file = (int)CALL(SYS_openat, AT_FDCWD, "hosts", O_RDONLY | O_CLOEXEC);
     size = CALL(SYS_read, file, hosts, sizeof hosts - 1);
     CALL(SYS_close, file);
+    /* Split the file into NUL-terminated strings, in which addresses and names alternate. */
     for (long at = 0; at < size; at += 1)
       if (hosts[at] == ' ' || hosts[at] == '\n') hosts[at] = 0;
   }
@@ -27,6 +35,7 @@ static const char *lookUp(const char *name) {
   return NULL;
 }
 
+/* Returns the server's simulated IPv4 address, or the loopback address if its name is not in `hosts`. */
 uint32_t ownAddress(void) {
   const char *address = lookUp(ownName());
   return address ? ntohl(inet_addr(address)) : INADDR_LOOPBACK;
@@ -34,7 +43,10 @@ uint32_t ownAddress(void) {
 
 int gethostname(char *name, size_t size) { return snprintf(name, size, "%s", ownName()), 0; }
 
-/* The C library only converts digits, and never asks a resolver. */
+/*
+ * Resolves a name through `hosts`. The C library only parses the numeric address, and never queries a
+ * resolver.
+ */
 int getaddrinfo(const char *name, const char *port, const struct addrinfo *hints, struct addrinfo **found) {
   struct addrinfo numeric = {0};
   if (hints) numeric = *hints;

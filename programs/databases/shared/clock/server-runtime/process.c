@@ -1,15 +1,25 @@
-/* Process ids, signals and child processes. */
+/*
+ * Simulates the server's pids, signals and child processes.
+ *
+ * Invariants:
+ * - The server and its children have the same pids in every run.
+ * - kill and pthread_kill never send a real signal.
+ * - A child never runs concurrently with its parent.
+ */
 #include "runtime.h"
 #include <signal.h>
 #include <sys/wait.h>
 
-/* No real process has these ids. */
+/* These pids are above Linux's maximum, so no real process has them. */
 #define OWN_PID 4194305
 #define CHILD_PID 4194306
 
 pid_t getpid(void) { return OWN_PID; }
 
-/* One thread waits for signals, and gets only those that the server sends itself when it shuts down. */
+/*
+ * The pending signal, or 0. One thread of the server waits for signals, and receives only those that the
+ * server sends to itself when it shuts down.
+ */
 static int pending;
 
 int sigwaitinfo(const sigset_t *signals, siginfo_t *details) {
@@ -23,7 +33,7 @@ int sigwaitinfo(const sigset_t *signals, siginfo_t *details) {
 int sigwait(const sigset_t *signals, int *signal) { return *signal = sigwaitinfo(signals, NULL), 0; }
 
 static int signalSelf(int signal) {
-  /* A server that has failed is to end. */
+  /* Any signal other than SIGTERM or the probe 0 is taken to mean that the server has failed, so it exits. */
   if (signal != SIGTERM && signal != 0) die(NULL);
   pending = signal;
   return wake(&pending, 1), 0;
@@ -32,7 +42,10 @@ static int signalSelf(int signal) {
 int pthread_kill(pthread_t thread, int signal) { return (void)thread, signalSelf(signal); }
 int kill(pid_t process, int signal) { return process == CHILD_PID ? 0 : signalSelf(signal); }
 
-/* The child runs to its end before the parent continues. That suffices for one that writes a snapshot to a file. */
+/*
+ * Forks, and runs the child to completion before the parent continues. This is sufficient for a child that
+ * writes a snapshot to a file.
+ */
 pid_t fork(void) {
   siginfo_t details;
   pid_t child = REAL(fork)();

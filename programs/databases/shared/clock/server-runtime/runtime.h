@@ -1,5 +1,14 @@
-/* The runtime of a real server that is a node: its threads run one at a time on a virtual clock, and its TCP sockets lead into the
-   simulated network. It is preloaded before machine-clock.c. This header has what its files share. */
+/*
+ * The shared declarations of the server runtime, a library that makes a real multithreaded server a node
+ * of the simulation. The server's threads run one at a time on a virtual clock, and its TCP sockets lead
+ * into the simulated network. The library is preloaded before machine-clock.c.
+ *
+ * Invariants:
+ * - Only one of the server's threads runs at a time, so the runtime's state needs no locks.
+ * - The server runs in rounds. Each frame from the simulator starts a round, and the server's IDLE frame
+ *   ends it.
+ * - The functions and variables that are declared here are hidden from the server.
+ */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -14,7 +23,10 @@
 #include <time.h>
 #include <unistd.h>
 
-/* The function of the C library that has this name. */
+/*
+ * Evaluates to the function that the runtime overrides: the next one with this name in the library search
+ * order.
+ */
 #define REAL(name) \
   ({ \
     static __typeof__(name) *real; \
@@ -22,7 +34,10 @@
     real; \
   })
 
-/* A system call that needs no library: an allocator calls mmap before dlsym can be used. */
+/*
+ * Makes a system call without the C library. On failure, it sets errno and returns -1. REAL cannot serve
+ * here, because a memory allocator calls mmap before dlsym is usable.
+ */
 #define CALL(...) CALL_(__VA_ARGS__, 0, 0, 0, 0, 0, 0)
 #define CALL_(n, a, b, c, d, e, f, ...) systemCall(n, (long)(a), (long)(b), (long)(c), (long)(d), (long)(e), (long)(f))
 
@@ -40,9 +55,20 @@ static inline long systemCall(long number, long a, long b, long c, long d, long 
   return result < 0 && result > -4096 ? (errno = (int)-result, -1) : result;
 }
 
+/* The deadline of a wait that has no timeout. */
 #define NEVER INT64_MAX
 
-/* A message between the server and the simulator; see server-rounds.ts. */
+/*
+ * The header of a message between the server and the simulator. The layout must match server-rounds.ts.
+ * The meaning of `value` depends on the kind:
+ * - CONNECT: an IPv4 address, shifted left by 16 bits, and a port.
+ * - DATA: the number of bytes that follow the header, at most MAX_DATA.
+ * - IDLE, from the server: the time of its next timer, or -1 if it has none.
+ * - LISTEN: the port.
+ * - CONNECTED: the errno of the connection attempt, or 0 for success.
+ *
+ * END means that the sender has finished writing, and CLOSE that it has closed the connection.
+ */
 struct frame {
   enum { CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED } kind;
   int connection;
@@ -52,36 +78,37 @@ struct frame {
 
 #pragma GCC visibility push(hidden)
 
-/* clock.c. Times are microseconds since 1970. */
+/* Defined in clock.c. Times are in microseconds since the Unix epoch. */
 int64_t micros(const struct timespec *time);
 int64_t after(int64_t span);
 void startClock(void);
 int advanceTo(int64_t time);
 void catchUp(void);
+/* Whether the server has become idle at least once, which marks the end of its startup. */
 extern int hasBeenIdle;
 
-/* threads.c */
+/* Defined in threads.c. */
 int isScheduled(void);
 int await(const void *awaited, int64_t due);
 int awaitFiles(struct pollfd *files, nfds_t count, int64_t due);
 int wake(const void *awaited, int max);
 void preempt(void);
-/* Whether the server busy-waits in places, as LOCKSTEP_SPINS says. */
+/* Whether LOCKSTEP_SPINS is set, which declares that the server busy-waits in some places. */
 extern int spins;
 
-/* simulator.c */
+/* Defined in simulator.c. */
 _Noreturn void die(const char *why);
 void sendFrame(struct frame frame, const void *data);
 struct frame receiveFrame(void *data);
 
-/* sockets.c */
+/* Defined in sockets.c. */
 int forwardOutput(void);
 void receiveInput(void);
 int isSocket(int file);
 void closeSocket(int file);
 void forgetSockets(void);
 
-/* names.c. Addresses are in host byte order. */
+/* Defined in names.c. Addresses are in host byte order. */
 uint32_t ownAddress(void);
 
 #pragma GCC visibility pop

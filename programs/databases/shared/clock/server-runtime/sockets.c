@@ -1,24 +1,46 @@
-/* TCP. Each socket of the server is one end of a pair of Unix sockets, and the other end is here, so that poll and epoll work on it
-   and nothing is in transit when the server is idle. No real Internet socket is ever made. */
+/*
+ * Connects the server's TCP sockets to the simulated network. Each socket is one end of a Unix socket
+ * pair, whose other end the runtime holds. poll and epoll therefore work on it unchanged.
+ *
+ * Invariants:
+ * - No real Internet socket is ever created.
+ * - No data is in transit when the server is idle: the output of its open connections has been forwarded.
+ * - Input reaches the server in order, and the end of input follows all data.
+ */
 #include "runtime.h"
 #include <netinet/in.h>
 #include <sys/socket.h>
 
 #define SOCKETS 2048
-/* The same on every machine, so that writes are split at the same places. */
+/*
+ * The size of a socket's send buffer. It is fixed so that writes are split at the same offsets on every
+ * machine.
+ */
 #define BUFFER_BYTES 100000
 
 static struct socket {
+  /* QUEUED: waiting to be accepted. BROKEN: disconnected, but not yet closed by the server. */
   enum { UNUSED, NEW, LISTENING, CONNECTING, QUEUED, OPEN, BROKEN } state;
-  int id; /* even: the simulator has opened it; odd: the server */
-  int own, other; /* the two ends; -1: closed */
+  /*
+   * The connection's id in frames. It is even if the simulator opened the connection, and odd if the
+   * server did.
+   */
+  int id;
+  /* The descriptors of the server's end (-1 once the server has closed it) and of the runtime's end. */
+  int own, other;
+  /* The errno of a failed connection attempt, or 0. */
   int error;
+  /* hasInputEnded is 1 when the peer has finished writing, and 2 when the server's end has been notified. */
   int hasOutputEnded, hasInputEnded;
-  /* Input that does not fit into the buffer waits in a file. */
+  /*
+   * An in-memory file for input that does not fit into the socket's buffer, or -1. The undelivered bytes
+   * lie between the two offsets.
+   */
   int backlog;
   off_t backlogStart, backlogEnd;
   struct sockaddr_in local, peer;
 } sockets[SOCKETS];
+/* The number of slots at the start of `sockets` that have been used. Some may be UNUSED again. */
 static int used;
 static char bytes[MAX_DATA];
 
@@ -30,13 +52,21 @@ static struct socket *socketOf(int file) {
 }
 
 int isSocket(int file) { return socketOf(file) != NULL; }
+/*
+ * Drops all simulated sockets. A forked child calls this, so that it sends no frames for its parent's
+ * connections.
+ */
 void forgetSockets(void) { used = 0; }
 
-/* A frame has the address in the bits above the port. */
+/*
+ * Decodes the address in a frame's value. The low 16 bits are the port, and the IPv4 address is above
+ * them.
+ */
 static struct sockaddr_in endpoint(int64_t value) {
   return (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(value & 0xffff), .sin_addr = {htonl((uint32_t)(value >> 16))}};
 }
 
+/* Returns the client port of a connection, in network byte order. It depends only on the connection's id. */
 static uint16_t ephemeralPort(int id) { return htons((uint16_t)(32768 + id / 2 % 28000)); }
 
 static void setBuffer(int file, int size) { CALL(SYS_setsockopt, file, SOL_SOCKET, SO_SNDBUF, &size, sizeof size); }
@@ -53,17 +83,21 @@ static struct socket *allocate(int flags) {
   return made;
 }
 
+/* Closes the runtime's end of a socket. The slot becomes free once the server has closed its end too. */
 static void disconnect(struct socket *socket) {
   CALL(SYS_close, socket->other);
   if (socket->backlog >= 0) CALL(SYS_close, socket->backlog);
   socket->state = socket->own < 0 ? UNUSED : BROKEN;
 }
 
-/* The server's calls. */
+/* The socket API that the server calls. */
 
 int socket(int family, int type, int protocol) {
   int flags = type & (SOCK_NONBLOCK | SOCK_CLOEXEC);
-  /* A server with a host name has a configuration of the user's, which must not reach the real machine's sockets. */
+  /*
+   * A server with LOCKSTEP_HOST runs a user's configuration, which must not reach the real machine's Unix
+   * sockets.
+   */
   if (family == AF_UNIX && !getenv("LOCKSTEP_HOST")) return (int)CALL(SYS_socket, family, type, protocol);
   if (family != AF_INET || type - flags != SOCK_STREAM) return errno = EAFNOSUPPORT, -1;
   return allocate(flags)->own;
@@ -73,7 +107,7 @@ void closeSocket(int file) {
   struct socket *socket = socketOf(file);
   if (!socket) return;
   socket->own = -1;
-  /* What it has written is still to be forwarded. */
+  /* The server's remaining output must be forwarded first. drain closes the connection afterwards. */
   if (socket->state == OPEN && !socket->hasOutputEnded) return;
   if (socket->state == OPEN || socket->state == CONNECTING) sendFrame((struct frame){CLOSE, socket->id, 0}, NULL);
   if (socket->state == BROKEN) socket->state = UNUSED;
@@ -102,7 +136,10 @@ static int copyAddress(const struct sockaddr_in *from, struct sockaddr *to, sock
   return 0;
 }
 
-/* A listening socket receives the index of each connection in its queue. */
+/*
+ * Accepts a connection. The accept queue is the listening socket's own buffer, into which `offer` writes
+ * the index in `sockets` of each new connection.
+ */
 int accept4(int file, struct sockaddr *peer, socklen_t *size, int flags) {
   int index;
   if (!isSocket(file)) return (int)CALL(SYS_accept4, file, peer, size, flags);
@@ -116,7 +153,10 @@ int accept4(int file, struct sockaddr *peer, socklen_t *size, int flags) {
 
 int accept(int file, struct sockaddr *peer, socklen_t *size) { return accept4(file, peer, size, 0); }
 
-/* A socket must not be writable while it connects, so its buffer is shrunk and filled until then. */
+/*
+ * Requests a connection from the simulator. A socket must not be writable while it is connecting, so its
+ * send buffer is shrunk and filled until the simulator responds.
+ */
 int connect(int file, const struct sockaddr *address, socklen_t size) {
   static int opened;
   struct socket *socket = socketOf(file);
@@ -158,9 +198,12 @@ int getsockopt(int file, int level, int name, void *value, socklen_t *size) {
   return 0;
 }
 
-/* The simulator's side. */
+/* The transfer of data and events between the sockets and the simulator. */
 
-/* Moves waiting input into the buffer. Returns whether the server can notice anything. */
+/*
+ * Moves input from the backlog into the socket's buffer, followed by the end of input if the peer has
+ * finished writing. Returns whether the server can observe a change.
+ */
 static int deliver(struct socket *socket) {
   int hasMoved = 0;
   while (socket->backlogStart < socket->backlogEnd) {
@@ -176,6 +219,7 @@ static int deliver(struct socket *socket) {
   return 1;
 }
 
+/* Passes the first `size` bytes of `bytes` to the server. Any that do not fit are appended to the backlog. */
 static void enqueue(struct socket *socket, long size) {
   long sent = socket->backlogStart < socket->backlogEnd ? 0 : CALL(SYS_sendto, socket->other, bytes, size, MSG_NOSIGNAL);
   if (sent == size || (sent < 0 && errno != EAGAIN)) return;
@@ -184,6 +228,7 @@ static void enqueue(struct socket *socket, long size) {
   socket->backlogEnd += CALL(SYS_pwrite64, socket->backlog, bytes + sent, size - sent, socket->backlogEnd);
 }
 
+/* Sends a socket's output to the simulator, followed by END or CLOSE if the server has finished writing. */
 static void drain(struct socket *socket) {
   long count;
   while ((count = CALL(SYS_read, socket->other, bytes, sizeof bytes)) > 0) sendFrame((struct frame){DATA, socket->id, count}, bytes);
@@ -193,7 +238,10 @@ static void drain(struct socket *socket) {
   if (socket->own < 0) disconnect(socket);
 }
 
-/* Sends what the server has written. Returns whether any socket has changed. */
+/*
+ * Delivers backlogged input to the server, and sends its output to the simulator. Returns whether any
+ * socket has changed.
+ */
 int forwardOutput(void) {
   static struct pollfd files[SOCKETS];
   int hasChanged = 0;
@@ -206,7 +254,10 @@ int forwardOutput(void) {
   return 1;
 }
 
-/* `value`: the client's address, and the server's port. */
+/*
+ * Queues an incoming connection at the socket that listens on its port, or closes it if there is none.
+ * `value` encodes the client's address and the server's port.
+ */
 static void offer(int id, int64_t value) {
   struct sockaddr_in address = endpoint(value);
   EACH(listener) {
@@ -224,6 +275,10 @@ static void offer(int id, int64_t value) {
   sendFrame((struct frame){CLOSE, id, 0}, NULL);
 }
 
+/*
+ * Completes an outgoing connection attempt, and discards the filler bytes that connect wrote. `error` is
+ * an errno, or 0 for success.
+ */
 static void connected(struct socket *socket, int error) {
   while (CALL(SYS_read, socket->other, bytes, sizeof bytes) > 0) continue;
   setBuffer(socket->own, BUFFER_BYTES);

@@ -1,18 +1,35 @@
-/* The scheduler. A thread runs until it would block; then the one runs that has been ready the longest. When none is ready, the
-   server is idle, and the simulator decides what happens next. */
+/*
+ * The cooperative scheduler of the server's threads. A thread runs until it would block, and then the
+ * thread that has been ready the longest runs. When no thread is ready, the server is idle, and the
+ * simulator decides what happens next.
+ *
+ * Invariants:
+ * - Only one thread runs at a time. All others wait on the futex `hasTurn` of their slot.
+ * - The order of threads depends only on the server's calls and the simulator's frames, never on the
+ *   kernel's scheduler.
+ */
 #include "runtime.h"
 #include <pthread.h>
 #include <linux/futex.h>
 
 #define THREADS 1024
-/* A thread that takes so many locks without blocking may be polling for the work of another. */
+/*
+ * The number of locks that a thread may take without blocking before it is preempted. Such a thread may be
+ * polling for the result of another.
+ */
 #define MAX_LOCKS 2000
 
 static struct thread {
   enum { FREE, READY, WAITING } state;
   int hasTurn;
-  int64_t since; /* its place among those that are ready, or that wait for the same */
+  /*
+   * The sequence number of the thread's last change of state. It orders ready threads and waiters, first
+   * in, first out.
+   */
+  int64_t since;
+  /* The address of the object that the thread waits for, such as a mutex, or NULL. */
   const void *awaited;
+  /* The deadline of the thread's wait, or NEVER. */
   int64_t due;
   int hasTimedOut;
   struct pollfd *files;
@@ -21,8 +38,10 @@ static struct thread {
   void *(*work)(void *);
   void *argument;
   int destructorCalls;
-  int locks; /* taken since it last blocked */
-  int yields; /* since it last blocked */
+  /* The number of locks taken since the thread last blocked. */
+  int locks;
+  /* The number of yields since the thread last blocked. */
+  int yields;
 } threads[THREADS];
 static int used;
 static int64_t serial;
@@ -31,6 +50,7 @@ int spins;
 
 #define EACH(name) for (struct thread *name = threads; name < threads + used; name += 1)
 
+/* Returns whether the calling thread is managed by the scheduler. */
 int isScheduled(void) { return self != NULL; }
 
 static void ready(struct thread *thread, int hasTimedOut) {
@@ -39,7 +59,10 @@ static void ready(struct thread *thread, int hasTimedOut) {
   thread->hasTimedOut = hasTimedOut;
 }
 
-/* The first of those that are ready, or that wait for this. */
+/*
+ * Returns the thread that has waited longest for `awaited` or, if that is NULL, has been ready the
+ * longest. Returns NULL if there is none.
+ */
 static struct thread *first(const void *awaited) {
   struct thread *found = NULL;
   EACH(each) {
@@ -49,13 +72,18 @@ static struct thread *first(const void *awaited) {
   return found;
 }
 
+/* Makes up to `max` of the threads that wait for `awaited` ready, oldest first, and returns their number. */
 int wake(const void *awaited, int max) {
   int count = 0;
   for (struct thread *next; self && count < max && (next = first(awaited)); count += 1) ready(next, 0);
   return count;
 }
 
-/* The thread that runs next. Timers come before input, in the order of their times. */
+/*
+ * Returns the thread to run next. If none is ready, due timers fire in the order of their deadlines,
+ * before any input is handled. If there is still no work, this reports to the simulator that the server is
+ * idle, and waits for a frame.
+ */
 static struct thread *next(void) {
   for (;;) {
     struct thread *found = first(NULL), *earliest = NULL;
@@ -75,6 +103,7 @@ static struct thread *next(void) {
   }
 }
 
+/* Passes the turn to the next thread, which may be the calling thread itself. */
 static void handOver(void) {
   struct thread *thread = next();
   __atomic_store_n(&thread->hasTurn, 1, __ATOMIC_RELEASE);
@@ -86,9 +115,15 @@ static void awaitTurn(void) {
   self->hasTurn = 0;
 }
 
-/* Lets others run until this thread is woken or times out. Returns whether it has timed out. */
+/*
+ * Runs other threads until the calling thread is woken through `awaited`, or the time `due` is reached.
+ * Returns whether the wait timed out.
+ */
 int await(const void *awaited, int64_t due) {
-  /* A library's constructor sleeps. */
+  /*
+   * Another library's constructor may sleep before the scheduler has started. Its wait times out
+   * immediately.
+   */
   if (!used && due != NEVER) return 1;
   if (!self) die("a thread that was not started by pthread_create has to wait\n");
   int error = errno;
@@ -103,6 +138,10 @@ int await(const void *awaited, int64_t due) {
   return self->hasTimedOut;
 }
 
+/*
+ * Waits until one of the descriptors is ready, or the time `due` is reached. Returns whether the wait
+ * timed out.
+ */
 int awaitFiles(struct pollfd *files, nfds_t count, int64_t due) {
   if (!self) return await(NULL, due);
   self->files = files;
@@ -112,11 +151,19 @@ int awaitFiles(struct pollfd *files, nfds_t count, int64_t due) {
   return hasTimedOut;
 }
 
-/* WiredTiger yields all through its ordinary work, and a thousand times before it sleeps. So few yields let another thread run, and
-   only a thread that keeps yielding lets time pass: it may wait for one that sleeps. */
+/*
+ * The limits for a server that busy-waits. WiredTiger yields throughout its ordinary work, and a thousand
+ * times before it sleeps. Therefore only one in YIELDS_PER_SWITCH yields lets another thread run. Virtual
+ * time passes only after FREE_YIELDS yields without blocking, because the thread may then be waiting for
+ * one that sleeps.
+ */
 #define YIELDS_PER_SWITCH 64
 #define FREE_YIELDS 8192
 
+/*
+ * Counts `count` yields, and switches threads when a switch is due. Beyond FREE_YIELDS, it sleeps with
+ * exponential backoff.
+ */
 static void yield(int count) {
   int yields = self->yields += count, excess = (yields - FREE_YIELDS) / YIELDS_PER_SWITCH;
   if (yields % YIELDS_PER_SWITCH >= count || (excess <= 0 && !first(NULL))) return;
@@ -133,6 +180,7 @@ int sched_yield(void) {
   return 0;
 }
 
+/* Counts a lock acquisition in a server that busy-waits, and yields after MAX_LOCKS of them. */
 void preempt(void) {
   if (!spins || !self || ++self->locks < MAX_LOCKS) return;
   self->locks = 0;
@@ -143,7 +191,10 @@ void preempt(void) {
 
 static pthread_key_t exitKey;
 
-/* The last thing that a thread does: it asks to be called again until all other destructors have run. */
+/*
+ * The destructor of exitKey, which removes an exiting thread from the scheduler. It must be the thread's
+ * last action, so it registers itself again until the fourth and final round of destructors.
+ */
 static void leave(void *thread) {
   if (++self->destructorCalls < 4) {
     pthread_setspecific(exitKey, thread);
@@ -155,6 +206,7 @@ static void leave(void *thread) {
   handOver();
 }
 
+/* Starts the clock and registers the main thread, when the library is loaded. */
 __attribute__((constructor)) static void begin(void) {
   spins = getenv("LOCKSTEP_SPINS") != NULL;
   startClock();
@@ -164,6 +216,7 @@ __attribute__((constructor)) static void begin(void) {
   ready(self, 0);
 }
 
+/* The start routine of every new thread. It waits for its first turn before it runs the server's function. */
 static void *live(void *thread) {
   self = thread;
   awaitTurn();

@@ -1,4 +1,12 @@
-/* The calls in which a thread would block. Each lets the scheduler run another one instead. */
+/*
+ * Replaces the calls in which a thread would block: locks, condition variables, sleeps and socket I/O.
+ * Each waits in the scheduler (threads.c) instead, which runs another thread.
+ *
+ * Invariants:
+ * - These calls must not block in the kernel, because no other thread could run to unblock them. The
+ *   exception is select with descriptors or without a timeout, which is not simulated.
+ * - Their timeouts are measured in virtual time.
+ */
 #include "runtime.h"
 #include <limits.h>
 #include <linux/futex.h>
@@ -8,7 +16,7 @@
 #include <sys/random.h>
 #include <sys/socket.h>
 
-/* Locks and conditions. */
+/* Locks, condition variables and semaphores. */
 
 #define LOCK(name, attempt, type) \
   int name(type *lock) { \
@@ -28,7 +36,10 @@ LOCK(pthread_rwlock_wrlock, pthread_rwlock_trywrlock, pthread_rwlock_t)
 UNLOCK(pthread_mutex_unlock, pthread_mutex_t)
 UNLOCK(pthread_rwlock_unlock, pthread_rwlock_t)
 
-/* A server that spins may repeat a wait whose time has come, until its clock is past that time. */
+/*
+ * The duration in microseconds of a wait whose deadline has already passed. A server that busy-waits may
+ * repeat such a wait until its clock is past the deadline, so the wait must let time advance.
+ */
 #define MIN_WAIT 250
 
 static int awaitCondition(pthread_cond_t *condition, pthread_mutex_t *lock, int64_t due) {
@@ -61,7 +72,10 @@ int sem_wait(sem_t *semaphore) { return awaitSemaphore(semaphore, NEVER); }
 int sem_timedwait(sem_t *semaphore, const struct timespec *due) { return awaitSemaphore(semaphore, micros(due)); }
 int sem_post(sem_t *semaphore) { return wake(semaphore, INT_MAX), REAL(sem_post)(semaphore); }
 
-/* In glibc, the state is odd while a thread runs the function. */
+/*
+ * Yields while another thread runs the initialiser, since the real call would block. In glibc, the state
+ * is odd during that time.
+ */
 int pthread_once(pthread_once_t *state, void (*work)(void)) {
   while (*state % 2 == 1) sched_yield();
   return REAL(pthread_once)(state, work);
@@ -75,7 +89,7 @@ static long futex(int *word, int operation, int value, const struct timespec *ti
   return await(word, due) ? (errno = ETIMEDOUT, -1) : 0;
 }
 
-/* InnoDB and Abseil build their own locks from futexes. */
+/* Intercepts raw futex and getrandom system calls. InnoDB and Abseil build their own locks from futexes. */
 long syscall(long call, ...) {
   long given[6];
   va_list list;
@@ -120,7 +134,10 @@ int __poll_chk(struct pollfd *files, nfds_t count, int milliseconds, size_t size
   return (void)size, poll(files, count, milliseconds);
 }
 
-/* An event loop polls without a timeout while its next timer is less than a millisecond away. */
+/*
+ * The number of consecutive empty polls with a zero timeout at which a thread waits for up to MIN_WAIT. An
+ * event loop polls in this way while its next timer is less than a millisecond away, so time must advance.
+ */
 #define MAX_EMPTY_POLLS 3
 
 int epoll_wait(int set, struct epoll_event *events, int max, int milliseconds) {
@@ -132,12 +149,19 @@ int epoll_wait(int set, struct epoll_event *events, int max, int milliseconds) {
   return REAL(epoll_wait)(set, events, max, 0);
 }
 
-/* After a call that has failed: whether it is to be repeated because its blocking socket is ready now. */
+/*
+ * Returns whether a failed socket call should be retried. If the call would have blocked on a blocking
+ * socket, this first waits until the socket is ready for `event`.
+ */
 static int becomesReady(int file, int flags, short event) {
   if (errno != EAGAIN || flags & MSG_DONTWAIT || fcntl(file, F_GETFL) & O_NONBLOCK) return 0;
   return poll(&(struct pollfd){file, event, 0}, 1, -1) > 0;
 }
 
+/*
+ * The body of a blocking socket call. It makes the call without blocking, and waits in the scheduler
+ * between attempts.
+ */
 #define BLOCKING(name, event, ...) \
   ssize_t count; \
   while ((count = REAL(name)(file, __VA_ARGS__, flags | MSG_DONTWAIT)) < 0 && becomesReady(file, flags, event)) continue; \
