@@ -110,13 +110,13 @@ const DETERMINISTIC = [
 const SYNTAX = [
   {
     selector: 'TSAsExpression > TSAsExpression > TSUnknownKeyword',
-    message: "A cast through 'unknown' proves nothing: narrow the value, or change the type.",
+    message: "A cast through 'unknown' bypasses type checking: narrow the value, or change the type.",
   },
   {
     selector:
       'CallExpression[callee.object.name="fc"][callee.property.name=/^(assert|check|sample|statistics)$/]' +
       ':not(:has(> ObjectExpression:has(> Property[key.name="seed"])))',
-    message: 'Without a seed, fast-check draws other values in every run: give it one, as in { seed: 1 }.',
+    message: 'Without a seed, fast-check generates different values in every run: pass one, such as { seed: 1 }.',
   },
 ];
 
@@ -128,7 +128,7 @@ const NO_SYSTEM = [
   { selector: 'Literal[value=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
   { selector: 'TemplateElement[value.raw=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
   { selector: 'Identifier[name=/[Vv]oter|[Ll]eader|^controller|(?<!Abort)Controller/]' },
-].map((word) => ({ ...word, message: 'This is a word of one system: let the system say it.' }));
+].map((word) => ({ ...word, message: 'Generic code must not use the vocabulary of the built-in system: let the system supply the term as data.' }));
 
 /** The files that are exempt from {@link NO_SYSTEM}. */
 const NAMES_SYSTEM = [
@@ -159,7 +159,7 @@ function moduleRules(allowed) {
  */
 function layerRule(layer, above) {
   const group = above.map((folder) => `../**/${folder}/**`);
-  const message = `That folder lies above programs/${layer}: move what both need down.`;
+  const message = `programs/${layer} may not import from a higher layer: move the shared code to a lower layer.`;
   return {
     files: [`programs/${layer}/**/*.ts`],
     excludeFiles: TESTS,

@@ -40,7 +40,7 @@ const VIOLATIONS: readonly (readonly [
     'sim/planted.ts',
     '/** Planted. */\nexport const planted = Date.now();\n',
     'lint',
-    'Real time is unknown here',
+    'Deterministic code must not read the real clock',
   ],
   ['odd layout', 'cli/planted.ts', '/** Planted. */\nexport   const planted = 1;\n', 'format', 'planted.ts'],
 ];

@@ -17,12 +17,12 @@ const NESTED_MODULES = ['sim/format', 'check/experiment', 'dev/bench'];
 export const allowedImports = {
   meta: {
     type: 'problem',
-    docs: { description: "imports run one way between the repository's modules" },
+    docs: { description: "each module imports only its allowed dependencies" },
     messages: {
       module: "'{{module}}' may not import from '{{target}}': it may import {{allowed}}.",
       package: "'{{module}}' may not import the package '{{target}}': it may import {{allowed}}.",
-      node: "'{{module}}' may not import '{{target}}': nothing of Node is known here.",
-      computed: 'An import must name its module as a literal.',
+      node: "'{{module}}' may not import '{{target}}': this module must not depend on Node's built-in modules.",
+      computed: 'An import specifier must be a string literal, so that it can be checked.',
     },
     schema: [
       {

@@ -3,13 +3,13 @@
  * randomness, asynchrony, the host machine, the locale, garbage collection and generated code.
  */
 const WHY = {
-  clock: 'Real time is unknown here: take the virtual clock.',
-  chance: 'Chance comes from named streams of the seed only.',
-  later: 'The run is synchronous: nothing happens later of its own accord; arm a virtual timer instead.',
-  machine: 'The machine is unknown here: what is needed of it is handed in.',
-  locale: "Results must not depend on the machine's language or on the version of its tables.",
-  memory: 'When memory is reclaimed is not defined.',
-  evaluated: 'Code that is built at run time cannot be checked.',
+  clock: 'Deterministic code must not read the real clock: use the virtual clock.',
+  chance: 'Deterministic code must take its random numbers from a named stream of the seed.',
+  later: 'Deterministic code must be synchronous: schedule later work with a virtual timer.',
+  machine: 'Deterministic code must not access the host environment: pass the value in as a parameter.',
+  locale: "Results must not depend on the host's locale or on the version of its locale data.",
+  memory: 'Results must not depend on garbage collection, whose timing is nondeterministic.',
+  evaluated: 'Code that is generated at run time cannot be checked for determinism.',
 };
 
 /** @type {Record<string, readonly string[]>} */
@@ -77,7 +77,7 @@ const SYNTAX = [
   { selector: 'MetaProperty[meta.name="import"]', message: WHY.machine },
   {
     selector: ':matches(Program, ExportNamedDeclaration) > VariableDeclaration[kind!="const"]',
-    message: 'A variable of the module would carry something from one run into the next.',
+    message: 'A mutable module-level variable would carry state from one run into the next.',
   },
 ];
 

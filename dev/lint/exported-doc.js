@@ -10,7 +10,7 @@ export const exportedDoc = {
   meta: {
     type: 'suggestion',
     docs: { description: 'exported declarations have a doc comment' },
-    messages: { missing: "'{{name}}' is exported and has no doc comment (/** … */) saying what it is." },
+    messages: { missing: "'{{name}}' is exported, so it needs a doc comment (/** … */)." },
     schema: [],
   },
   create(context) {

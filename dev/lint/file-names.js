@@ -13,9 +13,9 @@ const EMPTY_NAMES = new Set(['util', 'utils', 'helper', 'helpers', 'common', 'mi
 export const fileNames = {
   meta: {
     type: 'suggestion',
-    docs: { description: 'files and folders are named for the one concept they hold' },
+    docs: { description: 'files and folders have descriptive kebab-case names' },
     messages: {
-      empty: "'{{name}}' says nothing about what is inside: name the file or folder for its concept.",
+      empty: "'{{name}}' is too generic: name the file or folder after its contents.",
       shape: "'{{name}}' is not in kebab-case.",
     },
     schema: [],

@@ -12,9 +12,9 @@ import { pathInRepository } from './path-in-repository.js';
 export const layers = {
   meta: {
     type: 'problem',
-    docs: { description: 'imports run one way between the subfolders of a module' },
+    docs: { description: 'the subfolders of a module do not import from higher layers' },
     messages: {
-      above: "'{{target}}' lies above '{{layer}}': move what both need down.",
+      above: "'{{layer}}' may not import from the higher layer '{{target}}': move the shared code to a lower layer.",
       unlisted: 'The folder of this file is missing from the layers in oxlint.config.js.',
     },
     schema: [{ type: 'array', items: { type: 'string' } }],
