@@ -116,7 +116,8 @@ const SYNTAX = [
     selector:
       'CallExpression[callee.object.name="fc"][callee.property.name=/^(assert|check|sample|statistics)$/]' +
       ':not(:has(> ObjectExpression:has(> Property[key.name="seed"])))',
-    message: 'Without a seed, fast-check generates different values in every run: pass one, such as { seed: 1 }.',
+    message:
+      'Without a seed, fast-check generates different values in every run: pass one, such as { seed: 1 }.',
   },
 ];
 
@@ -128,7 +129,11 @@ const NO_SYSTEM = [
   { selector: 'Literal[value=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
   { selector: 'TemplateElement[value.raw=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
   { selector: 'Identifier[name=/[Vv]oter|[Ll]eader|^controller|(?<!Abort)Controller/]' },
-].map((word) => ({ ...word, message: 'Generic code must not use the vocabulary of the built-in system: let the system supply the term as data.' }));
+].map((word) => ({
+  ...word,
+  message:
+    'Generic code must not use the vocabulary of the built-in system: let the system supply the term as data.',
+}));
 
 /** The files that are exempt from {@link NO_SYSTEM}. */
 const NAMES_SYSTEM = [

@@ -17,7 +17,7 @@ const NESTED_MODULES = ['sim/format', 'check/experiment', 'dev/bench'];
 export const allowedImports = {
   meta: {
     type: 'problem',
-    docs: { description: "each module imports only its allowed dependencies" },
+    docs: { description: 'each module imports only its allowed dependencies' },
     messages: {
       module: "'{{module}}' may not import from '{{target}}': it may import {{allowed}}.",
       package: "'{{module}}' may not import the package '{{target}}': it may import {{allowed}}.",

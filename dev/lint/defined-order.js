@@ -36,8 +36,10 @@ export const definedOrder = {
     type: 'problem',
     docs: { description: 'no iteration in an order that the code does not define' },
     messages: {
-      forIn: "'for…in' depends on the order in which the object was built: iterate over its sorted keys, or use a Map or an array.",
-      listing: "{{name}} depends on the order in which the object was built: sort the result immediately, or use a Map or an array.",
+      forIn:
+        "'for…in' depends on the order in which the object was built: iterate over its sorted keys, or use a Map or an array.",
+      listing:
+        '{{name}} depends on the order in which the object was built: sort the result immediately, or use a Map or an array.',
     },
     schema: [],
   },

@@ -34,9 +34,11 @@ export const exactMath = {
     docs: { description: 'only arithmetic whose result is the same in every engine' },
     messages: {
       inexact:
-        "Math.{{name}} may differ between engines, runs or versions: use exact arithmetic, or draw from a named random stream.",
-      escaped: 'Math may only be used as Math.name(…), so that the linter can check which function is called.',
-      power: "'**' may be inexact: use it only on integer constants of this file, with a result of at most 2 ** 53.",
+        'Math.{{name}} may differ between engines, runs or versions: use exact arithmetic, or draw from a named random stream.',
+      escaped:
+        'Math may only be used as Math.name(…), so that the linter can check which function is called.',
+      power:
+        "'**' may be inexact: use it only on integer constants of this file, with a result of at most 2 ** 53.",
     },
     schema: [],
   },

@@ -14,7 +14,8 @@ export const layers = {
     type: 'problem',
     docs: { description: 'the subfolders of a module do not import from higher layers' },
     messages: {
-      above: "'{{layer}}' may not import from the higher layer '{{target}}': move the shared code to a lower layer.",
+      above:
+        "'{{layer}}' may not import from the higher layer '{{target}}': move the shared code to a lower layer.",
       unlisted: 'The folder of this file is missing from the layers in oxlint.config.js.',
     },
     schema: [{ type: 'array', items: { type: 'string' } }],
