@@ -17,10 +17,10 @@ it.each(commands)(
   "the manual's counterexample $file still loses a committed entry with its known bug in the code",
   async ({ file, mutant, seed }) => {
     const [, text = ''] = page.split(`<!-- file: ${file} -->`)[1]?.split(/```(?:yaml)?\n/) ?? [];
-    const { play: playWithBug } = (await withBug(mutant, {
-      contents: `export { play } from './testing/run-scenario-text.ts';`,
+    const { runScenarioText: runWithBug } = (await withBug(mutant, {
+      contents: `export { runScenarioText } from './testing/run-scenario-text.ts';`,
       resolveDir: fileURLToPath(new URL('.', import.meta.url)),
-    })) as { readonly play: typeof runScenarioText };
-    expect(playWithBug(file, text, seed).violation?.property).toBe('leader-completeness');
+    })) as { readonly runScenarioText: typeof runScenarioText };
+    expect(runWithBug(file, text, seed).violation?.property).toBe('leader-completeness');
   },
 );

@@ -38,11 +38,11 @@ describe('the regression scenarios', () => {
 
   it.each(regressions)('$name violates $property with $mutant in the code', async (row) => {
     const { name, seed, property, mutant } = row;
-    const { play: playWithBug } = (await withBug(mutant, {
-      contents: `export { play } from './testing/run-scenario-text.ts';`,
+    const { runScenarioText: runWithBug } = (await withBug(mutant, {
+      contents: `export { runScenarioText } from './testing/run-scenario-text.ts';`,
       resolveDir: fileURLToPath(FOLDER),
-    })) as { readonly play: typeof runScenarioText };
-    expect(playWithBug(`${name}.yaml`, textOf(name), seed).violation?.property).toBe(property);
+    })) as { readonly runScenarioText: typeof runScenarioText };
+    expect(runWithBug(`${name}.yaml`, textOf(name), seed).violation?.property).toBe(property);
   });
 });
 

@@ -319,6 +319,7 @@ function needsControllers(scenario: Scenario): boolean {
     const { operator: operatorAction } = each;
     return (
       operatorAction.kind === 'init' ||
+      operatorAction.kind === 'apiDown' ||
       (operatorAction.kind === 'join' &&
         (operatorAction.via !== undefined || operatorAction.address !== undefined))
     );
