@@ -63,6 +63,10 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 	if err != nil {
 		return nil, err
 	}
+	// Bolt syncs its file but not the folders above it, so a loss of power could take a new file with all its votes.
+	if err := errors.Join(syncFolder("data"), syncFolder(".")); err != nil {
+		return nil, err
+	}
 	address, err := net.ResolveTCPAddr("tcp", self+raftPort)
 	if err != nil {
 		return nil, err
@@ -96,6 +100,15 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 		return false
 	}))
 	return node, nil
+}
+
+func syncFolder(path string) error {
+	folder, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer folder.Close()
+	return folder.Sync()
 }
 
 // termReporter reports each term once it is durable, in the order of the writes.
