@@ -148,10 +148,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     return this._handle === null || this.connecting;
   }
 
-  /**
-   * Returns one of the socket's methods without binding it, so that the same function can be added as an
-   * event listener and removed later.
-   */
+  /** Returns one of the socket's methods unbound, so that it can be added as a listener and removed later. */
   private unboundMethod(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
     return Reflect.get(this, name) as () => void;
   }
