@@ -35,6 +35,7 @@ const TOOLING = [
     'cli/lockstep.mjs',
     'cli/source-stacks.mjs',
     'dev/bundle/mutate.mjs',
+    'dev/released/open-unions.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
   ],
 ];
