@@ -378,7 +378,7 @@ function respondToDueRequests(
 }
 
 /**
- * A node's join state in its three roles: as the forwarder of join requests, as the leader that carries out
+ * A node's join state in its three roles: as the forwarder of join requests, as the leader that performs
  * joins, and as the target, the node that is being joined.
  */
 export interface JoiningState {

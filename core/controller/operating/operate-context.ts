@@ -107,7 +107,7 @@ export function operatorRefusal(code: OperatorRefusalCode, detail: string): Oper
 
 /** Timeouts of operator requests, in microseconds of local time. */
 export interface OperateSettings extends ForwardingSettings {
-  /** How long a leader keeps trying to carry out a request. It must be shorter than `timeout`. */
+  /** How long a leader keeps trying to execute a request. It must be shorter than `timeout`. */
   readonly leaderTimeout: Micros;
 }
 
