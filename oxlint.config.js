@@ -14,6 +14,7 @@ const ALLOWED_IMPORTS = {
     packages: [
       'acorn',
       'bson',
+      'dotenv',
       'esbuild',
       'http-parser-js',
       'oxc-resolver',

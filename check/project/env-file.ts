@@ -1,15 +1,14 @@
-import { parseEnv } from 'node:util';
+import { readFileSync } from 'node:fs';
+import { parseEnvFile } from '../../programs/runtime/env-file.ts';
 import { readProjectFile } from './text-file.ts';
 
 /** Environment variables by name. */
 export type Variables = Readonly<Record<string, string>>;
 
-/** The variables of a file, as `node --env-file` reads them; none if it is missing. */
+/** The variables of a `.env` file; none if it is missing. @throws {CommandError} if it cannot be read */
 export function readEnvFile(path: string): Variables {
-  // Node 20 takes a line of spaces, or one without `=`, for a part of the next name.
-  const text = (readProjectFile(path) ?? '').replace(/^[ \t]+(?=$|#)/gm, '');
-  const variables = Object.entries(parseEnv(text) as Variables);
-  return Object.fromEntries(variables.filter(([name]) => /^[A-Za-z_][\w.-]*$/.test(name)));
+  // The parser takes the bytes, because it also knows encodings other than Unicode's.
+  return readProjectFile(path) === null ? {} : parseEnvFile(readFileSync(path));
 }
 
 /** A text with `${NAME}` and `${NAME:-default}` replaced, as Docker Compose and dotenv-expand do. */

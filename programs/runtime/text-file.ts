@@ -1,12 +1,12 @@
-/** Decodes a user's text file: UTF-8, UTF-16 with a byte order mark, or else Windows-1252. Lines end in `\n`. */
+import { isUtf8 } from 'node:buffer';
+import { utf8Of } from './text-encoding.ts';
+
+/** Decodes a user's text file: UTF-8, UTF-16, or else Windows-1252. Lines end in `\n`. */
 export function decodeText(bytes: Buffer): string {
-  const mark = bytes.subarray(0, 2).toString('hex');
-  const encoding = mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
-  let text: string;
-  try {
-    text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    text = new TextDecoder('windows-1252').decode(bytes);
-  }
+  const converted = utf8Of(bytes);
+  // Without `stream`, some versions of Node decode Windows-1252 as ISO 8859-1, which has no euro sign.
+  const text = isUtf8(converted)
+    ? converted.toString()
+    : new TextDecoder('windows-1252').decode(converted, { stream: true });
   return text.replace(/\r\n?/g, '\n');
 }

@@ -1,26 +1,27 @@
 import { Readable } from 'node:stream';
-import { format, parseEnv } from 'node:util';
+import { format } from 'node:util';
+import { systemError } from '../../os/disk/system-error.ts';
 import { notify } from '../../os/processes/notify.ts';
-import { ExitError, program } from '../../runtime/current.ts';
 import { loadAddon } from '../../runtime/addons/load-addon.ts';
+import { ExitError, program } from '../../runtime/current.ts';
+import { parseEnvFile } from '../../runtime/env-file.ts';
+import { log } from '../../runtime/log.ts';
 import {
   NON_TERMINATING_SIGNALS,
   SIGNAL_NUMBERS,
   STOP_SIGNALS,
   toSignalName,
 } from '../../runtime/signals.ts';
-import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
-import { systemError } from '../../os/disk/system-error.ts';
-import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
-import { logWarning } from './console.ts';
-import { log } from '../../runtime/log.ts';
-import { deprecate } from '../internal/deprecation.ts';
-import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts';
-import { withDetailsOf } from '../internal/function-details.ts';
-import { binding } from './process-bindings.ts';
-import { processUsers } from './process-users.ts';
 import { parseFileMode, pathOf } from '../fs/arguments.ts';
 import { sync } from '../fs/sync.ts';
+import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
+import { deprecate } from '../internal/deprecation.ts';
+import { withDetailsOf } from '../internal/function-details.ts';
+import { unsupported, unsupportedFunction } from '../unsupported/unsupported.ts';
+import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts';
+import { logWarning } from './console.ts';
+import { binding } from './process-bindings.ts';
+import { processUsers } from './process-users.ts';
 
 const UNSUPPORTED_HINTS: Readonly<Record<string, string>> = {
   abort: 'Use process.exit.',
@@ -75,7 +76,7 @@ function kill(this: unknown, pid: unknown, given?: unknown): true {
  */
 export function loadEnvFile(path: unknown = '.env'): void {
   const { env } = program().process;
-  for (const [name, value] of Object.entries(parseEnv(String(sync.readFileSync(pathOf(path))))))
+  for (const [name, value] of Object.entries(parseEnvFile(Buffer.from(sync.readFileSync(pathOf(path))))))
     if (!(name in env)) Object.assign(env, { [name]: value });
 }
 

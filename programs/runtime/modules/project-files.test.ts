@@ -59,7 +59,7 @@ it("keeps a program's file changes across a power loss, and leaves the real proj
 
 it('reads variables from an env file as --env-file does, without overriding those already set', async () => {
   mkdirSync(join(folder, 'app'), { recursive: true });
-  writeFileSync(join(folder, 'app/.env'), 'COLOUR=blue\nSHAPE=round');
+  writeFileSync(join(folder, 'app/.env'), 'SHAPE=round\n  \nCOLOUR=blue');
   const text = 'export const seen = [process.env.COLOUR, process.env.SHAPE];';
   expect(await observationsOf(text, [], { envFile: '.env', env: { SHAPE: 'square' } })).toEqual([
     'blue',

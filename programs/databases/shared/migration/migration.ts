@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { parseEnv } from 'node:util';
+import { parseEnvFile } from '../../../runtime/env-file.ts';
 import type { EarlierRelease } from '../../../runtime/loadable-process.ts';
 import { packageRootOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
-import { expectKnown } from '../../../runtime/program.ts';
 import { pathOf } from '../../../runtime/program-options.ts';
+import { expectKnown } from '../../../runtime/program.ts';
 import { isCommand } from '../../../runtime/start/program-code.ts';
 import { bundleScript } from './script.ts';
 
@@ -80,7 +80,7 @@ export async function resolveMigration(
   // Read these from the working tree, because an earlier release has no untracked files.
   const fromFiles = [options.envFile ?? []]
     .flat()
-    .map((file) => parseEnv(readFileSync(expectFile(resolve(current, file)), 'utf8')));
+    .map((file) => parseEnvFile(readFileSync(expectFile(resolve(current, file)))));
   const env = Object.assign({}, ...fromFiles, options.env) as Record<string, string>;
   return { kind: 'command', command: options.command, cwd, env };
 }

@@ -93,7 +93,7 @@ it.each<[files: string, message: string, culprit: string, contents?: Record<stri
   ['0_a.sql', 'there is no such file', '1_b.sql', journal('0_a', '1_b')],
   ['0_a.sql meta/_journal.json', 'not a Drizzle journal', 'meta/_journal.json'],
   ['', 'an archive of pg_dump', 'a.sql', { 'a.sql': 'PGDMP\0' }],
-  ['', 'UTF-16 without a byte order mark', 'a.sql', { 'a.sql': Buffer.from('select 1', 'utf16le') }],
+  ['', 'binary, or UTF-32', 'a.sql', { 'a.sql': Buffer.from('s\0\0\0;\0\0\0') }],
 ])(
   'refuses a migration folder with the files "%s", with the message "%s"',
   (files, message, culprit, contents) => {

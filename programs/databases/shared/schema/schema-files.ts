@@ -51,7 +51,7 @@ function read(file: string, isTransactional: boolean): SchemaFile {
   const encoding = /^utf_?8$/i.test(declared?.[1] ?? 'utf8') ? undefined : declared?.[1];
   const text = encoding === undefined ? decodeText(bytes) : bytes.toString('latin1').replace(/\r\n?/g, '\n');
   if (text.includes('\0'))
-    throw new ProgramError('this file is binary, or UTF-16 without a byte order mark. Save it as UTF-8', {
+    throw new ProgramError('this file is binary, or UTF-32. Save it as UTF-8', {
       file,
     });
   const up = withoutRollback(text).replaceAll(BREAKPOINT, ';');
