@@ -13,7 +13,7 @@ import type { LoadedSystem } from '../runner/backend/loaded-system.ts';
 import { isSettling } from '../sim/index.ts';
 import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
 import type { Accepted } from './accept-file.ts';
-import { isService, serverNodes } from './experiment/lab/lab-system.ts';
+import { isService, serverNodes } from './experiment/lab/simulated/lab-system.ts';
 import { proveFindings, reported } from './search/prove-findings.ts';
 import { recordTests } from './record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from './record/recording-file.ts';

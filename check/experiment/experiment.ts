@@ -1,8 +1,8 @@
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem, PropertyInfo } from '../../sim/index.ts';
 import { LabError } from './lab/lab-error.ts';
-import { labSystem } from './lab/lab-system.ts';
-import type { Lab } from './lab/lab.ts';
+import { labSystem } from './lab/simulated/lab-system.ts';
+import type { Lab } from './lab/simulated/simulated-lab.ts';
 import { proofs } from './proof.ts';
 import type { ExperimentData } from './proof.ts';
 import { runProbe } from './probes/run-probe.ts';

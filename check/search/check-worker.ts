@@ -1,7 +1,7 @@
 import { FlowRecorder, flowOfRequests } from '../experiment/flow/run-flow.ts';
 import { LabError } from '../experiment/lab/lab-error.ts';
-import type { Lab } from '../experiment/lab/lab.ts';
-import { WarmWorld } from '../experiment/lab/warm-world.ts';
+import type { Lab } from '../experiment/lab/simulated/simulated-lab.ts';
+import { WarmWorld } from '../experiment/lab/simulated/warm-world.ts';
 import { runProbe } from '../experiment/probes/run-probe.ts';
 import { backgroundTables, survey } from '../experiment/probes/survey.ts';
 import type { CheckFinding } from '../experiment/verdict/finding.ts';

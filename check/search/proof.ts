@@ -1,5 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
-import { LAB_SEED } from '../experiment/lab/warm-world.ts';
+import { LAB_SEED } from '../experiment/lab/simulated/warm-world.ts';
 import { proofs } from '../experiment/proof.ts';
 import type { ExperimentData } from '../experiment/proof.ts';
 import type { Host } from '../../runner/host/host.ts';

@@ -1,7 +1,7 @@
 import type { Bytes, FailureCode, Transport, ConnectionUser } from '../../../programs/os/tcp/connection.ts';
 import type { Operation, Protocol, Unit } from '../protocols/protocol.ts';
 import type { Actor, Call } from './actor.ts';
-import type { Cause, Causes } from './causes.ts';
+import type { Cause, Causes } from './simulated/causes.ts';
 
 /** What a gate reports to. */
 export interface GateOwner {

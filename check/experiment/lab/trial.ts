@@ -5,9 +5,9 @@ import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { TableChange } from '../state/stores.ts';
 import { Actor } from './actor.ts';
 import type { ActorName, Call } from './actor.ts';
-import { sendRequest } from './http-client.ts';
-import type { WholeResponse } from './http-client.ts';
-import type { Lab } from './lab.ts';
+import { sendRequest } from './simulated/http-client.ts';
+import type { WholeResponse } from './simulated/http-client.ts';
+import type { Lab } from './simulated/simulated-lab.ts';
 
 /** A request without a response for this long hangs. */
 const HANG_TIMEOUT = 30 * SECOND;

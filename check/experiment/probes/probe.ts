@@ -2,7 +2,7 @@ import { SECOND } from '../../../sim/index.ts';
 import { TOO_MANY_REQUESTS, formatStatus, isSuccess } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { Lab } from '../lab/simulated/simulated-lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Outcome, Timing } from '../lab/trial.ts';
 import { differencesOf } from '../verdict/differences.ts';

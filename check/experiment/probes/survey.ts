@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { Lab } from '../lab/simulated/simulated-lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Timing } from '../lab/trial.ts';
 import { isIgnored } from '../verdict/effects.ts';

@@ -3,7 +3,7 @@ import type { Admin } from '../../../programs/runtime/admin.ts';
 import { program as currentProgram } from '../../../programs/runtime/current.ts';
 import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
 import type { Snapshot, Tables } from '../flow/step.ts';
-import type { Scheduler } from '../lab/scheduler.ts';
+import type { Scheduler } from '../lab/simulated/scheduler.ts';
 import { MariadbStore } from './mariadb-store.ts';
 import { MockStore } from './mock-store.ts';
 import { MongodbStore } from './mongodb-store.ts';

@@ -1,9 +1,9 @@
 import { promiseHooks } from 'node:v8';
-import type { Segment } from '../../../programs/os/tcp/segment.ts';
-import { currentProgramOrNull } from '../../../programs/runtime/current.ts';
-import type { SourceLocations } from '../../../programs/runtime/modules/source-locations.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
-import type { Actor } from './actor.ts';
+import type { Segment } from '../../../../programs/os/tcp/segment.ts';
+import { currentProgramOrNull } from '../../../../programs/runtime/current.ts';
+import type { SourceLocations } from '../../../../programs/runtime/modules/source-locations.ts';
+import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
+import type { Actor } from '../actor.ts';
 
 /** Why a program does what it does in a step. */
 export interface Cause {

@@ -1,15 +1,15 @@
-import { MILLISECOND, SECOND } from '../../../sim/index.ts';
-import type { NodeIndex } from '../../../sim/index.ts';
-import type { LogNote } from '../../../programs/runtime/labels/log-lines.ts';
-import { nodeOf } from '../../../programs/os/tcp/addresses.ts';
-import { readableLine } from '../../../programs/runtime/labels/log-lines.ts';
-import { shorten } from '../../../programs/runtime/labels/short-text.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
-import type { EndNote } from '../../../programs/runtime/termination.ts';
+import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
+import type { NodeIndex } from '../../../../sim/index.ts';
+import type { LogNote } from '../../../../programs/runtime/labels/log-lines.ts';
+import { nodeOf } from '../../../../programs/os/tcp/addresses.ts';
+import { readableLine } from '../../../../programs/runtime/labels/log-lines.ts';
+import { shorten } from '../../../../programs/runtime/labels/short-text.ts';
+import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
+import type { EndNote } from '../../../../programs/runtime/termination.ts';
 import type { Endpoint } from './http-client.ts';
-import { LabError } from './lab-error.ts';
+import { LabError } from '../lab-error.ts';
 import type { Scheduler } from './scheduler.ts';
-import { kill } from './traffic.ts';
+import { kill } from './simulated-traffic.ts';
 
 const START_TIMEOUT = 120 * SECOND;
 const POLL = 50 * MILLISECOND;

@@ -1,5 +1,5 @@
-import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
-import { ImpureProcessError, MINUTE, isSettling } from '../../../sim/index.ts';
+import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
+import { ImpureProcessError, MINUTE, isSettling } from '../../../../sim/index.ts';
 import type {
   DefinedSystem,
   HostOutbox,
@@ -12,12 +12,12 @@ import type {
   SettlingProcess,
   SystemInput,
   WorldProfile,
-} from '../../../sim/index.ts';
-import { program as currentProgram, currentProgramOrNull } from '../../../programs/runtime/current.ts';
-import { createProgramProcess } from '../../../programs/runtime/program-process.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
-import { taps } from '../../../programs/runtime/tap.ts';
-import { Lab } from './lab.ts';
+} from '../../../../sim/index.ts';
+import { program as currentProgram, currentProgramOrNull } from '../../../../programs/runtime/current.ts';
+import { createProgramProcess } from '../../../../programs/runtime/program-process.ts';
+import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
+import { taps } from '../../../../programs/runtime/tap.ts';
+import { Lab } from './simulated-lab.ts';
 import { SECOND_INSTANCE } from './services.ts';
 
 /** The node that sends the requests. */

@@ -1,6 +1,6 @@
-import { SECOND } from '../../../sim/index.ts';
-import { cookiesOf, cookiesSetBy } from '../flow/logins.ts';
-import type { StepRequest } from '../flow/step.ts';
+import { SECOND } from '../../../../sim/index.ts';
+import { cookiesOf, cookiesSetBy } from '../../flow/logins.ts';
+import type { StepRequest } from '../../flow/step.ts';
 import { sendRequest, setCookieHeaders } from './http-client.ts';
 import type { WholeResponse } from './http-client.ts';
 import type { Scheduler } from './scheduler.ts';

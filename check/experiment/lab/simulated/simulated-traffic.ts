@@ -1,24 +1,24 @@
-import type { Micros } from '../../../sim/index.ts';
-import type { Connection as SqliteConnection } from '../../../programs/databases/sqlite/connection.ts';
-import type { Transport } from '../../../programs/os/tcp/connection.ts';
-import type { Segment } from '../../../programs/os/tcp/segment.ts';
-import type { Admin } from '../../../programs/runtime/admin.ts';
-import { ExitError, program, currentProgramOrNull } from '../../../programs/runtime/current.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
-import { MariadbProtocol } from '../protocols/mariadb.ts';
-import { HttpProtocol, SmtpProtocol } from '../protocols/mocks.ts';
-import { MongodbProtocol } from '../protocols/mongodb.ts';
-import { PostgresProtocol } from '../protocols/postgres.ts';
-import type { Operation, Protocol } from '../protocols/protocol.ts';
-import { RedisProtocol } from '../protocols/redis.ts';
-import { sqlOperation } from '../protocols/sql.ts';
-import { isNamed } from './actor.ts';
-import type { Actor, Call, ServerKind } from './actor.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import type { Connection as SqliteConnection } from '../../../../programs/databases/sqlite/connection.ts';
+import type { Transport } from '../../../../programs/os/tcp/connection.ts';
+import type { Segment } from '../../../../programs/os/tcp/segment.ts';
+import type { Admin } from '../../../../programs/runtime/admin.ts';
+import { ExitError, program, currentProgramOrNull } from '../../../../programs/runtime/current.ts';
+import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
+import { MariadbProtocol } from '../../protocols/mariadb.ts';
+import { HttpProtocol, SmtpProtocol } from '../../protocols/mocks.ts';
+import { MongodbProtocol } from '../../protocols/mongodb.ts';
+import { PostgresProtocol } from '../../protocols/postgres.ts';
+import type { Operation, Protocol } from '../../protocols/protocol.ts';
+import { RedisProtocol } from '../../protocols/redis.ts';
+import { sqlOperation } from '../../protocols/sql.ts';
+import { isNamed } from '../actor.ts';
+import type { Actor, Call, ServerKind } from '../actor.ts';
 import { Causes } from './causes.ts';
 import type { Cause } from './causes.ts';
-import { Gate } from './gate.ts';
+import { Gate } from '../gate.ts';
 import { inStepOf } from './scheduler.ts';
-import type { SqliteTap } from '../../../programs/databases/sqlite/sqlite-tap.ts';
+import type { SqliteTap } from '../../../../programs/databases/sqlite/sqlite-tap.ts';
 
 const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>> = {
   postgres: PostgresProtocol,

@@ -1,6 +1,6 @@
-import type { Micros } from '../../../sim/index.ts';
-import { currentProgramOrNull } from '../../../programs/runtime/current.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import { currentProgramOrNull } from '../../../../programs/runtime/current.ts';
+import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 
 /** Runs an action in a step of another program, at the same virtual time. It also runs if that program has exited. */
 export function inStepOf(program: RunningProgram, action: () => void): void {

@@ -1,12 +1,12 @@
-import { MILLISECOND, createWorld } from '../../../sim/index.ts';
-import type { DefinedSystem, Micros, ProcessTypes, World } from '../../../sim/index.ts';
-import { loadCode } from '../../../programs/runtime/load-programs.ts';
-import { RunDriver } from '../../../programs/runtime/settle.ts';
-import type { UnsettledRun } from '../../../programs/runtime/settle.ts';
-import { LabError } from './lab-error.ts';
+import { MILLISECOND, createWorld } from '../../../../sim/index.ts';
+import type { DefinedSystem, Micros, ProcessTypes, World } from '../../../../sim/index.ts';
+import { loadCode } from '../../../../programs/runtime/load-programs.ts';
+import { RunDriver } from '../../../../programs/runtime/settle.ts';
+import type { UnsettledRun } from '../../../../programs/runtime/settle.ts';
+import { LabError } from '../lab-error.ts';
 import { labSystem } from './lab-system.ts';
 import type { LabOptions } from './lab-system.ts';
-import type { Lab } from './lab.ts';
+import type { Lab } from './simulated-lab.ts';
 
 /** The seed of every world of a check: what the service generates at its start is then the same in all. */
 export const LAB_SEED = 1;

@@ -1,14 +1,14 @@
-import { MILLISECOND, SECOND } from '../../../sim/index.ts';
-import type { Micros, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../sim/index.ts';
-import type { SentWebhook } from '../../../programs/runtime/admin.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
-import type { Snapshot } from '../flow/step.ts';
-import { Stores } from '../state/stores.ts';
-import { LabError } from './lab-error.ts';
+import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
+import type { Micros, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../../sim/index.ts';
+import type { SentWebhook } from '../../../../programs/runtime/admin.ts';
+import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
+import type { Snapshot } from '../../flow/step.ts';
+import { Stores } from '../../state/stores.ts';
+import { LabError } from '../lab-error.ts';
 import { Scheduler } from './scheduler.ts';
 import { Services } from './services.ts';
 import { Sessions } from './sessions.ts';
-import { Traffic } from './traffic.ts';
+import { Traffic } from './simulated-traffic.ts';
 
 /** A service has started when it has made no call for this long, or at the latest after the second time. */
 const START_QUIET = 300 * MILLISECOND;

@@ -1,7 +1,7 @@
-import type { NodeIndex } from '../../../sim/index.ts';
-import { ClientConnection } from '../../../programs/node/http/client/client-connection.ts';
-import type { Kernel } from '../../../programs/runtime/kernel.ts';
-import type { StepRequest } from '../flow/step.ts';
+import type { NodeIndex } from '../../../../sim/index.ts';
+import { ClientConnection } from '../../../../programs/node/http/client/client-connection.ts';
+import type { Kernel } from '../../../../programs/runtime/kernel.ts';
+import type { StepRequest } from '../../flow/step.ts';
 
 /** Where a service listens. */
 export interface Endpoint {
