@@ -2,7 +2,7 @@ import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem, PropertyInfo } from '../../sim/index.ts';
 import { LabError } from './lab/lab-error.ts';
 import { labSystem } from './lab/simulated/lab-system.ts';
-import type { Lab } from './lab/simulated/simulated-lab.ts';
+import type { SimulatedLab } from './lab/simulated/simulated-lab.ts';
 import { proofs } from './proof.ts';
 import type { ExperimentData } from './proof.ts';
 import { runProbe } from './probes/run-probe.ts';
@@ -53,7 +53,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     );
   const checked = PROPERTIES[finds];
 
-  const run = async (lab: Lab): Promise<void> => {
+  const run = async (lab: SimulatedLab): Promise<void> => {
     const found: CheckFinding[] = [];
     const listener = {
       wantsSources: true,

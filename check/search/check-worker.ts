@@ -1,6 +1,6 @@
 import { FlowRecorder, flowOfRequests } from '../experiment/flow/run-flow.ts';
 import { LabError } from '../experiment/lab/lab-error.ts';
-import type { Lab } from '../experiment/lab/simulated/simulated-lab.ts';
+import type { SimulatedLab } from '../experiment/lab/simulated/simulated-lab.ts';
 import { WarmWorld } from '../experiment/lab/simulated/warm-world.ts';
 import { runProbe } from '../experiment/probes/run-probe.ts';
 import { backgroundTables, survey } from '../experiment/probes/survey.ts';
@@ -81,7 +81,7 @@ export class CheckWorker {
       if (started === null) return null;
       this.startMs = this.host.clock() - start;
     }
-    const used: { lab?: Lab } = {};
+    const used: { lab?: SimulatedLab } = {};
     try {
       return await this.current.world.run((lab) => {
         used.lab = lab;
@@ -93,7 +93,7 @@ export class CheckWorker {
     }
   }
 
-  private async perform(task: WarmTask, lab: Lab): Promise<Tasks[WarmTask['kind']]['result']> {
+  private async perform(task: WarmTask, lab: SimulatedLab): Promise<Tasks[WarmTask['kind']]['result']> {
     switch (task.kind) {
       case 'flow': {
         const recorder = new FlowRecorder(lab);

@@ -3,9 +3,9 @@ import { EarlierResponses } from '../../../programs/runtime/requests/earlier-res
 import { isFetch } from '../../../programs/runtime/requests/requests.ts';
 import type { HttpRequest } from '../../../programs/runtime/requests/request-types.ts';
 import { setCookieHeaders } from '../lab/simulated/http-client.ts';
-import type { WholeResponse } from '../lab/simulated/http-client.ts';
+import type { WholeResponse } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
-import type { Lab } from '../lab/simulated/simulated-lab.ts';
+import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
 import { Trial } from '../lab/trial.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
@@ -19,9 +19,9 @@ const MAX_WEBHOOKS = 20;
 /** Sends requests one after the other, and keeps each with the data before it. A webhook that a mock sends is a step of its own. */
 export class FlowRecorder {
   readonly steps: Step[] = [];
-  private readonly lab: Lab;
+  private readonly lab: SimulatedLab;
 
-  constructor(lab: Lab) {
+  constructor(lab: SimulatedLab) {
     this.lab = lab;
   }
 

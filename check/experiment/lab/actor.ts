@@ -47,6 +47,13 @@ export function isNamed(call: CallName, name: CallName | null | undefined): bool
   return call.shape === name?.shape && call.occurrence === name.occurrence;
 }
 
+/** The request that causes a call, and the lines of its code that led there. */
+export interface Origin {
+  readonly actor: Actor;
+  /** The last stack of the user's code on the way here, the innermost line first. */
+  readonly stack: readonly string[];
+}
+
 /** A request in progress. */
 export class Actor {
   readonly name: ActorName;

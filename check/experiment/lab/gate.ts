@@ -1,58 +1,57 @@
-import type { Bytes, FailureCode, Transport, ConnectionUser } from '../../../programs/os/tcp/connection.ts';
-import type { Operation, Protocol, Unit } from '../protocols/protocol.ts';
-import type { Actor, Call } from './actor.ts';
-import type { Cause, Causes } from './simulated/causes.ts';
+import type { Bytes, ConnectionUser, FailureCode, Transport } from '../../../programs/os/tcp/connection.ts';
+import type { Protocol, Unit } from '../protocols/protocol.ts';
+import type { Actor, Call, Origin, ServerKind } from './actor.ts';
+import type { TrackedConnection, Traffic } from './traffic.ts';
 
-/** What a gate reports to. */
-export interface GateOwner {
-  readonly causes: Causes;
-  /** A call is about to reach the server. Returns it, with the fault to inject. */
-  begin(cause: Cause, operation: Operation): Call;
-  /** The server has replied to it. */
-  end(cause: Cause, call: Call): void;
-  /** The actor's next call waits here. */
-  held(actor: Actor): void;
-  /** An operation that no request has caused. */
-  background(): void;
-  closed(gate: Gate): void;
+/** What a gate works for. `Cause` is what its lab knows about the origin of a call. */
+export interface GateOwner<Cause extends Origin> {
+  readonly traffic: Traffic;
+  readonly server: ServerKind;
+  /** The cause of the data that is being delivered. The gate sets it before it passes data on. */
+  readonly causes: { current: Cause | null };
+  /** Runs an action where the server's side of the connection may be used. */
+  onServer(action: () => void): void;
+  /** The server has replied to a call. */
+  replied(cause: Cause, call: Call): void;
 }
 
 /** A unit on its way to the server; without one, the end of the client's data. */
-interface Queued {
+interface Queued<Cause extends Origin = Origin> {
   readonly unit: Unit | null;
   readonly cause: Cause | null;
 }
 
 /** Sits between a server and one of its connections: holds back the calls of a paused request, and breaks the connection. */
-export class Gate implements Transport, ConnectionUser {
+export class Gate<Cause extends Origin> implements Transport, ConnectionUser, TrackedConnection {
   /** The request whose transaction is open on this connection. */
   transactionOf: Actor | null = null;
   private readonly transport: Transport;
   private readonly protocol: Protocol;
-  private readonly owner: GateOwner;
+  private readonly owner: GateOwner<Cause>;
   private user: ConnectionUser | null = null;
-  private readonly queue: Queued[] = [];
+  private readonly queue: Queued<Cause>[] = [];
   /** Units that the server has yet to reply to. */
   private readonly pending: { readonly cause: Cause | null; readonly call: Call | null }[] = [];
   private isClosed = false;
 
-  constructor(transport: Transport, protocol: Protocol, owner: GateOwner) {
+  constructor(transport: Transport, protocol: Protocol, owner: GateOwner<Cause>) {
     this.transport = transport;
     this.protocol = protocol;
     this.owner = owner;
+    owner.traffic.connections.add(this);
   }
 
-  get isHolding(): boolean {
-    return this.queue.length > 0;
+  release(): void {
+    if (this.queue.length > 0) this.owner.onServer(() => this.pump());
   }
 
-  /** Passes on what may go on. Must be called in a step of the server. */
-  pump(): void {
+  /** Passes on what may go on. */
+  private pump(): void {
     for (let next = this.queue[0]; next !== undefined && !this.isClosed; next = this.queue[0]) {
       const actor = callerOf(next);
       // A shared connection keeps its order: a paused request cannot be overtaken on it.
       if (actor?.isPaused === true && !this.queue.some((each) => callerOf(each)?.isPaused === false)) {
-        this.owner.held(actor);
+        this.owner.traffic.held(actor);
         return;
       }
       this.queue.shift();
@@ -60,14 +59,14 @@ export class Gate implements Transport, ConnectionUser {
     }
   }
 
-  /** Resets the connection at both ends. Must be called in a step of the server. */
+  /** Resets the connection at both ends. */
   cut(): void {
     if (this.isClosed) return;
     this.reset();
     this.user?.failed('ECONNRESET');
   }
 
-  private forward(queued: Queued): void {
+  private forward(queued: Queued<Cause>): void {
     const { unit, cause } = queued;
     const { owner } = this;
     owner.causes.current = cause;
@@ -77,8 +76,8 @@ export class Gate implements Transport, ConnectionUser {
     }
     const { operation } = unit;
     const isCall = operation !== null && cause !== null && callerOf(queued) !== null;
-    const call = isCall ? owner.begin(cause, operation) : null;
-    if (operation !== null && call === null) owner.background();
+    const call = isCall ? owner.traffic.begin(cause, operation, owner.server) : null;
+    if (operation !== null && call === null) owner.traffic.background();
     if (call?.fault === 'break-before') {
       this.cut();
       return;
@@ -107,7 +106,8 @@ export class Gate implements Transport, ConnectionUser {
       const isOpenHere = reply.isInTransaction && this.protocol.hasSessions !== true;
       this.transactionOf = isOpenHere ? (this.transactionOf ?? cause?.actor ?? null) : null;
       if (call === null || cause === null) continue;
-      this.owner.end(cause, Object.assign(call, reply));
+      this.owner.traffic.end(cause.actor);
+      this.owner.replied(cause, Object.assign(call, reply));
       isLost ||= call.fault !== null;
     }
     // A reply belongs to who has asked, even if another request has unblocked it.
@@ -168,7 +168,7 @@ export class Gate implements Transport, ConnectionUser {
 
   private forget(): void {
     this.isClosed = true;
-    this.owner.closed(this);
+    this.owner.traffic.connections.delete(this);
   }
 }
 

@@ -1,20 +1,10 @@
-import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { NO_RESPONSE, statusOf } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { TableChange } from '../state/stores.ts';
 import { Actor } from './actor.ts';
 import type { ActorName, Call } from './actor.ts';
-import { sendRequest } from './simulated/http-client.ts';
-import type { WholeResponse } from './simulated/http-client.ts';
-import type { Lab } from './simulated/simulated-lab.ts';
-
-/** A request without a response for this long hangs. */
-const HANG_TIMEOUT = 30 * SECOND;
-/** A server replies within this time, unless the call waits for a lock. */
-const LOCK_WAIT = 20 * MILLISECOND;
-/** A request may commit after its response, or go on working, for this long. */
-const MAX_AFTERMATH = 5 * SECOND;
+import type { Lab, WholeResponse } from './lab.ts';
 
 /** How long a request takes, in microseconds of virtual time. */
 export interface Timing {
@@ -27,6 +17,11 @@ export interface Timing {
 /** What has come of an experiment. */
 export interface Outcome {
   readonly statuses: Partial<Readonly<Record<ActorName, number>>>;
+  /** The bodies of the responses. */
+  readonly bodies: Partial<Readonly<Record<ActorName, string>>>;
+  /** What the service's clock showed before the first request, and after the data were read, in milliseconds since 1970. */
+  readonly startedAt: number;
+  readonly endedAt: number;
   readonly changes: readonly TableChange[];
   readonly calls: readonly Call[];
   /** The error with which the service has exited; null if it has not. */
@@ -44,6 +39,7 @@ export class Trial {
   private readonly base: Snapshot;
   private readonly timing: Timing;
   private readonly actors = new Map<Actor, () => void>();
+  private readonly startedAt: number;
   private wasRestarted = false;
 
   /** `base`: the current data. */
@@ -52,9 +48,8 @@ export class Trial {
     this.base = base;
     this.state = base;
     this.timing = timing;
-    lab.traffic.calls = [];
-    lab.webhooks.length = 0;
-    lab.experiments += 1;
+    this.startedAt = lab.wallTime;
+    lab.beginExperiment();
   }
 
   /** Restores the data first. `title`: for the trace. `requests`: those that need their sessions. */
@@ -65,9 +60,9 @@ export class Trial {
     title: string,
     requests: readonly StepRequest[],
   ): Promise<Trial> {
-    if (lab.services.isDown) await lab.waitUntilReady();
+    if (lab.isDown) await lab.waitUntilReady();
     let base = await lab.restore(state);
-    if (await lab.sessions.open(lab.scheduler, requests)) base = await lab.restore(state);
+    if (await lab.sessions.open(requests)) base = await lab.restore(state);
     lab.note(`restores the data, and tries ${title}`);
     return new Trial(lab, base, timing);
   }
@@ -79,18 +74,13 @@ export class Trial {
     instance = 1,
     receive?: (response: WholeResponse) => void,
   ): Actor {
-    const { scheduler, services, sessions, traffic, now } = this.lab;
-    const actor = new Actor(name, now);
-    const endpoint = services.endpoint(scheduler, request.host, instance);
-    traffic.causes.current = { actor, sender: null, stack: [] };
-    const close = sendRequest(scheduler.program.kernel, endpoint, sessions.apply(request), (response) => {
+    const actor = new Actor(name, this.lab.now);
+    const close = this.lab.send(actor, request, instance, (response) => {
       actor.status ??= statusOf(response.status, response.body);
       actor.body = response.body;
       actor.recordActivity(this.lab.now);
       receive?.(response);
-      scheduler.notify();
     });
-    traffic.causes.current = null;
     this.actors.set(actor, close);
     return actor;
   }
@@ -100,43 +90,51 @@ export class Trial {
     actor: Actor,
   ): Promise<'held' | 'finished' | 'blocked in a server' | 'blocked in the service'> {
     const { lab, timing } = this;
-    const end = lab.now + HANG_TIMEOUT;
+    const end = lab.now + lab.timeouts.hang;
     for (;;) {
       const { pending } = actor;
       const wait =
-        pending !== undefined ? LOCK_WAIT : actor.status === null ? timing.silence : timing.aftermath;
+        pending !== undefined
+          ? lab.timeouts.lock
+          : actor.status === null
+            ? timing.silence
+            : Math.min(timing.aftermath, lab.timeouts.aftermath);
       const left = Math.min(actor.movedAt + wait, end) - lab.now;
       if (actor.isHeld) return 'held';
-      if (left <= 0 && pending !== undefined) pending.wasBlocked = true;
-      if (left <= 0)
-        return pending !== undefined
-          ? 'blocked in a server'
-          : actor.status === null
-            ? 'blocked in the service'
-            : 'finished';
+      if (left <= 0 && pending === undefined)
+        return actor.status === null ? 'blocked in the service' : 'finished';
+      if (left <= 0 && pending !== undefined) {
+        if (lab.now >= end || (await lab.isBlocked(pending))) {
+          pending.wasBlocked = true;
+          return 'blocked in a server';
+        }
+        actor.movedAt = lab.now;
+        continue;
+      }
       const { status } = actor;
-      await lab.scheduler.waitUntil(() => actor.isHeld || actor.status !== status, left);
+      await lab.waitUntil(() => actor.isHeld || actor.status !== status, left);
     }
   }
 
   /** Lets all requests run to their end. */
-  async finish(aftermath = this.timing.aftermath): Promise<void> {
+  async finish(silence = this.timing.aftermath): Promise<void> {
     const { lab } = this;
+    const aftermath = Math.min(silence, lab.timeouts.aftermath);
     const actors = [...this.actors.keys()].filter(({ isOver }) => !isOver);
     for (const actor of actors) {
       actor.pauseAfter = null;
       if (actor.isPaused) lab.traffic.resume(actor);
     }
-    await lab.scheduler.waitUntil(() => actors.every(({ status }) => status !== null), HANG_TIMEOUT);
+    await lab.waitUntil(() => actors.every(({ status }) => status !== null), lab.timeouts.hang);
     for (const actor of actors.filter(({ status }) => status === null)) {
       actor.status = NO_RESPONSE;
       this.actors.get(actor)?.();
     }
-    const end = lab.now + aftermath + MAX_AFTERMATH;
+    const end = lab.now + aftermath + lab.timeouts.lateWork;
     const quietAt = (): Micros =>
       (lab.traffic.hasTransaction(actors) ? lab.now : Math.max(...actors.map(({ movedAt }) => movedAt))) +
       aftermath;
-    while (lab.now < Math.min(end, quietAt())) await lab.scheduler.sleep(quietAt() - lab.now);
+    while (lab.now < Math.min(end, quietAt())) await lab.sleep(quietAt() - lab.now);
   }
 
   /** Finishes the requests, restarts a service that is down or stuck, and reads the data. */
@@ -146,19 +144,21 @@ export class Trial {
     const actors = [...this.actors.keys()];
     const current = actors.filter(({ isOver }) => !isOver);
     const hasOpenTransaction = lab.traffic.hasTransaction(current);
-    const crash = lab.services.takeCrash();
+    const crash = lab.takeCrash();
     const isStuck = hasOpenTransaction || current.some(({ status }) => status === NO_RESPONSE);
     const wasKilled = current.some(({ calls }) => calls.some(({ fault }) => fault === 'kill-after'));
     for (const actor of actors) actor.isOver = true;
-    if (isStuck) await lab.services.killAll(lab.scheduler);
-    if (isStuck || wasKilled || crash !== null || lab.services.isDown) {
+    if (isStuck || wasKilled || crash !== null || lab.isDown) {
       this.wasRestarted = true;
-      await lab.waitUntilReady();
+      await (isStuck ? lab.restart() : lab.waitUntilReady());
     }
     this.state = await lab.read();
     return {
       statuses: Object.fromEntries(actors.map(({ name, status }) => [name, status])),
-      changes: lab.stores.changes(this.base, this.state),
+      bodies: Object.fromEntries(actors.map(({ name, body }) => [name, body])),
+      startedAt: this.startedAt,
+      endedAt: lab.wallTime,
+      changes: lab.changes(this.base, this.state),
       calls: [...lab.traffic.calls],
       crash,
       hasOpenTransaction,

@@ -111,12 +111,12 @@ async function interrupt(
     actor.fault = fault;
     if (round === times) break;
     await trial.finish();
-    if (actor.status === NO_RESPONSE || isSuccess(actor.status ?? 0) || run.lab.services.isDown) break;
+    if (actor.status === NO_RESPONSE || isSuccess(actor.status ?? 0) || run.lab.isDown) break;
   }
   const outcome = await trial.outcome(aftermath);
   if (isSuccess(outcome.statuses.A)) return { fault, times, outcome, retried: null };
   // A restart has ended the sessions in the service's memory.
-  await run.lab.sessions.open(run.lab.scheduler, run.requests);
+  await run.lab.sessions.open(run.requests);
   run.lab.note('retries the request');
   run.send(trial, 'B');
   return { fault, times, outcome, retried: await trial.outcome() };

@@ -2,7 +2,7 @@ import { SECOND } from '../../../sim/index.ts';
 import { TOO_MANY_REQUESTS, formatStatus, isSuccess } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
-import type { Lab } from '../lab/simulated/simulated-lab.ts';
+import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Outcome, Timing } from '../lab/trial.ts';
 import { differencesOf } from '../verdict/differences.ts';
@@ -62,7 +62,6 @@ const REPEAT_DELAY = 1.1 * SECOND;
 /** One request with hundreds of calls must not use up the time of all others. */
 const BEST_PART = 6;
 const MAX_REPEATS = 3;
-const RATE_LIMIT_WINDOW = 61 * SECOND;
 
 /** Runs the experiments of one probe, and learns generated values from their repetition. */
 export class ProbeRun {
@@ -121,7 +120,7 @@ export class ProbeRun {
     };
     const outcome = await run();
     if (outcome.statuses[names[0] ?? 'A'] !== TOO_MANY_REQUESTS) return outcome;
-    await this.lab.scheduler.sleep(RATE_LIMIT_WINDOW);
+    await this.lab.escapeRateLimit();
     return run();
   }
 
@@ -134,13 +133,12 @@ export class ProbeRun {
 
   /** Runs an experiment again. `isLast`: its calls may be shown. */
   async repeat<T>(experiment: () => Promise<T>, isLast = false): Promise<T> {
-    const { scheduler, traffic } = this.lab;
-    await scheduler.sleep(REPEAT_DELAY);
-    traffic.causes.findSources(isLast && this.listener.wantsSources);
+    await this.lab.separateRuns(REPEAT_DELAY);
+    this.lab.findSources(isLast && this.listener.wantsSources);
     try {
       return await experiment();
     } finally {
-      traffic.causes.findSources(false);
+      this.lab.findSources(false);
     }
   }
 

@@ -127,10 +127,14 @@ async function interleave(
 
 /** The outcome with the names of the requests swapped. */
 function swapActors(outcome: Outcome): Outcome {
-  const { A, B } = outcome.statuses;
+  const swap = <T>({ A, B }: Partial<Record<ActorName, T>>): Partial<Record<ActorName, T>> => ({
+    ...(B !== undefined && { A: B }),
+    ...(A !== undefined && { B: A }),
+  });
   return {
     ...outcome,
-    statuses: { ...(B !== undefined && { A: B }), ...(A !== undefined && { B: A }) },
+    statuses: swap(outcome.statuses),
+    bodies: swap(outcome.bodies),
     calls: outcome.calls.map((call) => ({ ...call, by: otherThan(call.by) })),
   };
 }

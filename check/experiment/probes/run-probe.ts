@@ -1,4 +1,4 @@
-import type { Lab } from '../lab/simulated/simulated-lab.ts';
+import type { Lab } from '../lab/lab.ts';
 import { probeInterruption } from './interruption.ts';
 import { ProbeRun } from './probe.ts';
 import type { Probe, ProbeEnd, ProbeListener } from './probe.ts';

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
-import type { Lab } from '../lab/simulated/simulated-lab.ts';
+import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Timing } from '../lab/trial.ts';
 import { isIgnored } from '../verdict/effects.ts';
@@ -61,14 +61,14 @@ async function replay(
   const actor = trial.send('A', request);
   await trial.finish();
   const silence = actor.longestSilence + MARGIN;
-  const early = lab.services.isDown ? before : await lab.read();
+  const early = lab.isDown ? before : await lab.read();
   const outcome = await trial.outcome(MAX_DELAYED_WORK);
   // The request may have ended its session.
   lab.sessions.clear();
   const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
   const changes = outcome.changes.filter(counts);
   // A job that a queue runs is not attributed to the request, and shows only in the data.
-  const isDelayed = lab.stores
+  const isDelayed = lab
     .changes(early, trial.state)
     .some((change) => counts(change) && !isLogTable(change.table));
   const { reads, writes } = footprintOf(outcome.calls, changes);
@@ -80,7 +80,7 @@ async function replay(
     changesData: changes.length > 0,
     calls: outcome.calls.length,
     commits: outcome.calls.filter(isCommit).length,
-    usesSqlite: lab.stores.hasSqlite,
+    usesSqlite: lab.hasSqlite,
     reads,
     writes: writes.filter((table) => counts({ table })),
     timing: { silence, aftermath: isDelayed ? MAX_DELAYED_WORK : MARGIN },
@@ -91,9 +91,9 @@ async function replay(
 export async function backgroundTables(lab: Lab, state: Snapshot): Promise<readonly string[]> {
   let before = await lab.restore(state);
   const changedWhileIdle = async (): Promise<readonly string[]> => {
-    await lab.scheduler.sleep(IDLE_TIME);
+    await lab.sleep(IDLE_TIME);
     const [earlier, later] = [before, (before = await lab.read())];
-    return lab.stores.changes(earlier, later).map(({ table }) => table);
+    return lab.changes(earlier, later).map(({ table }) => table);
   };
   const first = await changedWhileIdle();
   return first.length === 0 ? [] : (await changedWhileIdle()).filter((table) => first.includes(table));

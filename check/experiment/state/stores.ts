@@ -1,9 +1,5 @@
-import type { Connection } from '../../../programs/databases/sqlite/connection.ts';
 import type { Admin } from '../../../programs/runtime/admin.ts';
-import { program as currentProgram } from '../../../programs/runtime/current.ts';
-import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
 import type { Snapshot, Tables } from '../flow/step.ts';
-import type { Scheduler } from '../lab/simulated/scheduler.ts';
 import { MariadbStore } from './mariadb-store.ts';
 import { MockStore } from './mock-store.ts';
 import { MongodbStore } from './mongodb-store.ts';
@@ -20,49 +16,40 @@ export interface TableChange {
   readonly added: readonly Row[];
 }
 
+/** Runs some work where a store may be used, such as in a step of its node. */
+export type StoreAccess = <T>(work: () => T | Promise<T>) => Promise<T>;
+
 interface Entry {
   readonly store: Store;
-  readonly node: number;
+  readonly access: StoreAccess;
 }
 
-/** The data of all databases and mocks of a world. */
+/** The data of all databases and mocks of a lab. */
 export class Stores {
   /** By node name; for SQLite, with the path of the file. */
   private readonly entries = new Map<string, Entry>();
-  private readonly programOf: (node: number) => RunningProgram | undefined;
   /** What each store held when it was first read, and last. */
   private readonly initial: Record<string, Tables> = {};
   private readonly latest: Record<string, Tables> = {};
   /** The last restored snapshot, and how it was read back: the same rows may have another text. */
   private restored: { readonly from: Snapshot; readonly as: Snapshot } = { from: {}, as: {} };
 
-  constructor(programOf: Stores['programOf']) {
-    this.programOf = programOf;
-  }
-
   get hasSqlite(): boolean {
     return [...this.entries.values()].some(({ store }) => store instanceof SqliteStore);
   }
 
-  add({ name, kernel }: RunningProgram, admin: Admin): void {
-    this.entries.set(name, { store: storeOf(admin, name, () => kernel.milliseconds), node: kernel.self });
+  get(key: string): Store | undefined {
+    return this.entries.get(key)?.store;
   }
 
-  /** The running program has opened an SQLite database. */
-  addSqlite(connection: Connection, path: string): void {
-    const { name, kernel } = currentProgram();
-    const key = `${name} ${path}`;
-    const store = this.entries.get(key)?.store ?? new SqliteStore(path);
-    if (store instanceof SqliteStore) store.onOpen(connection);
-    this.entries.set(key, { store, node: kernel.self });
+  add(key: string, store: Store, access: StoreAccess = async (work) => work()): void {
+    this.entries.set(key, { store, access });
   }
 
   /** @throws {Error} if a table is locked */
-  async read(scheduler: Scheduler): Promise<Snapshot> {
-    for (const [key, { store, node }] of [...this.entries]) {
-      const program = this.programOf(node);
-      if (program === undefined) continue;
-      this.latest[key] = await scheduler.runOn(program, () => store.read());
+  async read(): Promise<Snapshot> {
+    for (const [key, { store, access }] of [...this.entries]) {
+      this.latest[key] = await access(() => store.read());
       this.initial[key] ??= this.latest[key];
     }
     return { ...this.latest };
@@ -73,11 +60,11 @@ export class Stores {
    *
    * @throws {Error} if a table is locked, or its rows do not fit
    */
-  async restore(scheduler: Scheduler, snapshot: Snapshot): Promise<Snapshot> {
+  async restore(snapshot: Snapshot): Promise<Snapshot> {
     const from: Record<string, Tables> = {};
-    for (const [key, { store, node }] of [...this.entries]) {
-      const [program, now] = [this.programOf(node), this.latest[key]];
-      if (program === undefined || now === undefined) continue;
+    for (const [key, { store, access }] of [...this.entries]) {
+      const now = this.latest[key];
+      if (now === undefined) continue;
       const { hasFixedTables } = store;
       const target = hasFixedTables
         ? { ...this.initial[key], ...snapshot[key] }
@@ -88,10 +75,10 @@ export class Stores {
           now[table] !== target[table] &&
           (source?.[table] !== target[table] || readBack?.[table] !== now[table]),
       );
-      await scheduler.runOn(program, () => store.write(target, tables));
+      await access(() => store.write(target, tables));
       from[key] = target;
     }
-    this.restored = { from, as: await this.read(scheduler) };
+    this.restored = { from, as: await this.read() };
     return this.restored.as;
   }
 
@@ -117,7 +104,8 @@ export class Stores {
   }
 }
 
-function storeOf(admin: Admin, node: string, clock: () => number): Store {
+/** The store for a database or a mock. `clock` returns milliseconds since 1970. */
+export function storeOf(admin: Admin, node: string, clock: () => number): Store {
   switch (admin.kind) {
     case 'postgres':
       return new PostgresStore(admin);

@@ -3,15 +3,12 @@ import type { Segment } from '../../../../programs/os/tcp/segment.ts';
 import { currentProgramOrNull } from '../../../../programs/runtime/current.ts';
 import type { SourceLocations } from '../../../../programs/runtime/modules/source-locations.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
-import type { Actor } from '../actor.ts';
+import type { Origin } from '../actor.ts';
 
 /** Why a program does what it does in a step. */
-export interface Cause {
-  readonly actor: Actor;
+export interface Cause extends Origin {
   /** The program that sent the last segment on the way here. */
   readonly sender: RunningProgram | null;
-  /** The last stack of the user's code on the way here, the innermost line first. */
-  readonly stack: readonly string[];
 }
 
 /** Query builders put dozens of frames between the user's code and the socket. */

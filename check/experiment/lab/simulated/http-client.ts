@@ -2,19 +2,12 @@ import type { NodeIndex } from '../../../../sim/index.ts';
 import { ClientConnection } from '../../../../programs/node/http/client/client-connection.ts';
 import type { Kernel } from '../../../../programs/runtime/kernel.ts';
 import type { StepRequest } from '../../flow/step.ts';
+import type { WholeResponse } from '../lab.ts';
 
 /** Where a service listens. */
 export interface Endpoint {
   readonly node: NodeIndex;
   readonly port: number;
-}
-
-/** A whole response. Status 0: the connection was refused or closed before its end. */
-export interface WholeResponse {
-  readonly status: number;
-  /** Names and values in turn. */
-  readonly headers: readonly string[];
-  readonly body: string;
 }
 
 /** The values of a response's `Set-Cookie` headers. */

@@ -17,7 +17,7 @@ import { program as currentProgram, currentProgramOrNull } from '../../../../pro
 import { createProgramProcess } from '../../../../programs/runtime/program-process.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 import { taps } from '../../../../programs/runtime/tap.ts';
-import { Lab } from './simulated-lab.ts';
+import { SimulatedLab } from './simulated-lab.ts';
 import { SECOND_INSTANCE } from './services.ts';
 
 /** The node that sends the requests. */
@@ -42,7 +42,7 @@ export interface LabOptions {
 
 /** What runs on the `check` node, and the properties on which it reports. */
 export interface LabScript {
-  run(lab: Lab): Promise<void>;
+  run(lab: SimulatedLab): Promise<void>;
   readonly properties: readonly PropertyInfo[];
 }
 
@@ -96,7 +96,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
     ...(settings !== undefined && { settings }),
   });
   const build = (input: SystemInput): RunSpec<ProcessTypes> => {
-    const lab = new Lab();
+    const lab = new SimulatedLab();
     const { system } = base.build(generate(input.seed), true);
     const started = (program: RunningProgram): void => {
       lab.begin(program);
@@ -135,14 +135,14 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
 /** A program whose steps the lab follows, and whose clock is ahead by `offset`. Its crashes do not end the run. */
 function inLab(
   process: SettlingProcess<ProcessTypes>,
-  lab: Lab,
+  lab: SimulatedLab,
   offset: Micros,
   started: ((program: RunningProgram) => void) | null,
 ): SettlingProcess<ProcessTypes> {
   const isUsers = isService({ process });
   const enter = (out: HostOutbox<ProcessTypes>): void => {
-    lab.traffic.causes.current = null;
-    taps.set(out.nodes, lab.traffic);
+    lab.tap.causes.current = null;
+    taps.set(out.nodes, lab.tap);
   };
   return {
     ...process,

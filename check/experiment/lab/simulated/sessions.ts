@@ -2,7 +2,7 @@ import { SECOND } from '../../../../sim/index.ts';
 import { cookiesOf, cookiesSetBy } from '../../flow/logins.ts';
 import type { StepRequest } from '../../flow/step.ts';
 import { sendRequest, setCookieHeaders } from './http-client.ts';
-import type { WholeResponse } from './http-client.ts';
+import type { Sessions, WholeResponse } from '../lab.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { Services } from './services.ts';
 
@@ -11,17 +11,19 @@ const LOGIN_TIMEOUT = 30 * SECOND;
 const nameOf = (cookie: string): string => cookie.replace(/=.*/s, '');
 
 /** The sessions that the running service keeps in its memory, for requests that have a `login`. */
-export class Sessions {
+export class SimulatedSessions implements Sessions {
   /** By login request. */
   private readonly responses = new Map<string, WholeResponse>();
   private readonly services: Services;
+  private readonly scheduler: () => Scheduler;
 
-  constructor(services: Services) {
+  constructor(services: Services, scheduler: () => Scheduler) {
+    this.scheduler = scheduler;
     this.services = services;
   }
 
-  /** Sends the login of each request that has no session yet. Returns whether it sent any. */
-  async open(scheduler: Scheduler, requests: readonly StepRequest[]): Promise<boolean> {
+  async open(requests: readonly StepRequest[]): Promise<boolean> {
+    const scheduler = this.scheduler();
     const known = this.responses.size;
     for (const { login } of requests) {
       const key = JSON.stringify(login);
@@ -48,13 +50,11 @@ export class Sessions {
     return { ...request, headers: { ...request.headers, cookie: cookies.join('; ') } };
   }
 
-  /** The status of the request's login, if that has set no cookie. */
   failedLoginOf({ login }: StepRequest): number | null {
     const response = this.responses.get(JSON.stringify(login));
     return response === undefined || setCookieHeaders(response).length > 0 ? null : response.status;
   }
 
-  /** Forgets all sessions. */
   clear(): void {
     this.responses.clear();
   }

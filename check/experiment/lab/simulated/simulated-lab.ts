@@ -2,13 +2,22 @@ import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
 import type { Micros, NodeIndex, ProcessTypes, Reporter, WorldView } from '../../../../sim/index.ts';
 import type { SentWebhook } from '../../../../programs/runtime/admin.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
-import type { Snapshot } from '../../flow/step.ts';
-import { Stores } from '../../state/stores.ts';
+import type { Connection as SqliteConnection } from '../../../../programs/databases/sqlite/connection.ts';
+import { program as currentProgram, currentProgramOrNull } from '../../../../programs/runtime/current.ts';
+import { TOO_MANY_REQUESTS } from '../../flow/step.ts';
+import type { Snapshot, StepRequest } from '../../flow/step.ts';
+import { SqliteStore } from '../../state/sqlite-store.ts';
+import { Stores, storeOf } from '../../state/stores.ts';
+import type { StoreAccess, TableChange } from '../../state/stores.ts';
+import type { Actor } from '../actor.ts';
 import { LabError } from '../lab-error.ts';
+import type { Lab, Timeouts, WholeResponse } from '../lab.ts';
+import { Traffic } from '../traffic.ts';
+import { sendRequest } from './http-client.ts';
 import { Scheduler } from './scheduler.ts';
 import { Services } from './services.ts';
-import { Sessions } from './sessions.ts';
-import { Traffic } from './simulated-traffic.ts';
+import { SimulatedSessions } from './sessions.ts';
+import { TrafficTap } from './simulated-traffic.ts';
 
 /** A service has started when it has made no call for this long, or at the latest after the second time. */
 const START_QUIET = 300 * MILLISECOND;
@@ -19,12 +28,24 @@ const LOCK_RETRIES = [20, 100, 500].map((ms) => ms * MILLISECOND);
 /** A restart takes as long as hundreds of experiments. */
 const MAX_FUTILE_RESTARTS = 2;
 
+const RATE_LIMIT_WINDOW = 61 * SECOND;
+
 /** One world in which experiments run. Its asynchronous functions are for the script on the `check` node. */
-export class Lab {
+export class SimulatedLab implements Lab {
+  readonly timeouts: Timeouts = {
+    hang: 30 * SECOND,
+    lock: 20 * MILLISECOND,
+    aftermath: Infinity,
+    lateWork: 5 * SECOND,
+  };
   readonly services = new Services();
-  readonly sessions = new Sessions(this.services);
-  readonly stores: Stores;
-  readonly traffic: Traffic;
+  readonly sessions = new SimulatedSessions(this.services, () => this.scheduler);
+  readonly traffic = new Traffic({
+    now: () => this.now,
+    event: () => currentProgramOrNull()?.kernel.event ?? 0,
+    changed: () => this.ownScheduler?.notify(),
+  });
+  readonly tap = new TrafficTap(this.traffic, (connection, path) => this.addSqlite(connection, path));
   /** The webhooks that mocks would have sent. */
   readonly webhooks: SentWebhook[] = [];
   /** Set when the world is created, if it checks properties. */
@@ -36,18 +57,24 @@ export class Lab {
   private readonly programs = new Map<NodeIndex, RunningProgram>();
   private futileRestarts = 0;
   private ownScheduler: Scheduler | null = null;
-
-  constructor() {
-    this.stores = new Stores((node) => this.programs.get(node));
-    this.traffic = new Traffic({
-      now: () => this.now,
-      changed: () => this.ownScheduler?.notify(),
-      sqliteOpened: (connection, path) => this.stores.addSqlite(connection, path),
-    });
-  }
+  private readonly stores = new Stores();
+  /** Whether no request has got past a rate limit since the last wait for one. */
+  private hasWaitedInVain = false;
 
   get now(): Micros {
     return this.view?.now ?? 0;
+  }
+
+  get wallTime(): number {
+    return this.scheduler.program.kernel.milliseconds;
+  }
+
+  get isDown(): boolean {
+    return this.services.isDown;
+  }
+
+  get hasSqlite(): boolean {
+    return this.stores.hasSqlite;
   }
 
   get scheduler(): Scheduler {
@@ -58,7 +85,7 @@ export class Lab {
   /** The script starts as this program. */
   begin(program: RunningProgram): void {
     this.ownScheduler = new Scheduler(program, () => this.now);
-    program.release = () => this.traffic.causes.findSources(false);
+    program.release = () => this.findSources(false);
   }
 
   /** A step of a program is over. `isService`: it runs the user's code. */
@@ -70,20 +97,80 @@ export class Lab {
       this.services.programs.set(kernel.self, program);
       return;
     }
-    this.stores.add(program, admin);
+    const store = storeOf(admin, program.name, () => kernel.milliseconds);
+    this.stores.add(program.name, store, this.accessTo(program));
     if ('divertWebhooks' in admin) admin.divertWebhooks((webhook) => this.webhooks.push(webhook));
   }
 
-  /** Adds a line to the trace. */
+  sleep(time: Micros): Promise<void> {
+    return this.scheduler.sleep(time);
+  }
+
+  waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
+    return this.scheduler.waitUntil(isMet, timeout);
+  }
+
+  separateRuns(time: Micros): Promise<void> {
+    return this.sleep(time);
+  }
+
+  beginExperiment(): void {
+    this.traffic.calls = [];
+    this.webhooks.length = 0;
+    this.experiments += 1;
+  }
+
+  send(
+    actor: Actor,
+    request: StepRequest,
+    instance: number,
+    receive: (response: WholeResponse) => void,
+  ): () => void {
+    const { scheduler, tap } = this;
+    const endpoint = this.services.endpoint(scheduler, request.host, instance);
+    tap.causes.current = { actor, sender: null, stack: [] };
+    const close = sendRequest(
+      scheduler.program.kernel,
+      endpoint,
+      this.sessions.apply(request),
+      (response) => {
+        this.hasWaitedInVain &&= response.status === TOO_MANY_REQUESTS;
+        receive(response);
+        scheduler.notify();
+      },
+    );
+    tap.causes.current = null;
+    return close;
+  }
+
+  /** A simulated server is never slow. */
+  isBlocked(): Promise<boolean> {
+    return Promise.resolve(true);
+  }
+
+  findSources(isOn: boolean): void {
+    this.tap.causes.findSources(isOn);
+  }
+
+  takeCrash(): string | null {
+    return this.services.takeCrash();
+  }
+
+  /** Waits for the usual window. If that did not help the last time, restarts the service, which may count in its memory. */
+  async escapeRateLimit(): Promise<void> {
+    await this.sleep(RATE_LIMIT_WINDOW);
+    if (this.hasWaitedInVain) await this.restart();
+    this.hasWaitedInVain = true;
+  }
+
+  changes(before: Snapshot, after: Snapshot): readonly TableChange[] {
+    return this.stores.changes(before, after);
+  }
+
   note(text: string): void {
     this.scheduler.program.kernel.note({ kind: 'service', text });
   }
 
-  /**
-   * Starts what is down, and waits until the service has finished starting.
-   *
-   * @throws {LabError} if it does not start
-   */
   async waitUntilReady(): Promise<void> {
     const { scheduler, traffic } = this;
     this.sessions.clear();
@@ -120,18 +207,26 @@ export class Lab {
     return second;
   }
 
-  /** @throws {LabError} if the data cannot be read */
   read(): Promise<Snapshot> {
-    return this.retryWhileLocked('read', () => this.stores.read(this.scheduler));
+    return this.retryWhileLocked('read', () => this.stores.read());
   }
 
-  /**
-   * Restores a snapshot, and returns it as it is read back.
-   *
-   * @throws {LabError} if it does not fit the system's tables
-   */
   restore(snapshot: Snapshot): Promise<Snapshot> {
-    return this.retryWhileLocked('restored', () => this.stores.restore(this.scheduler, snapshot));
+    return this.retryWhileLocked('restored', () => this.stores.restore(snapshot));
+  }
+
+  /** The running program has opened an SQLite database. */
+  private addSqlite(connection: SqliteConnection, path: string): void {
+    const program = currentProgram();
+    const key = `${program.name} ${path}`;
+    const store = this.stores.get(key) ?? new SqliteStore(path);
+    if (store instanceof SqliteStore) store.onOpen(connection);
+    this.stores.add(key, store, this.accessTo(program));
+  }
+
+  /** A store is used in a step of its node, whichever start of the program runs there by then. */
+  private accessTo(program: RunningProgram): StoreAccess {
+    return (work) => this.scheduler.runOn(this.programs.get(program.kernel.self) ?? program, work);
   }
 
   private async retryWhileLocked(done: string, work: () => Promise<Snapshot>): Promise<Snapshot> {

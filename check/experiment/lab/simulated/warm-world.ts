@@ -6,7 +6,7 @@ import type { UnsettledRun } from '../../../../programs/runtime/settle.ts';
 import { LabError } from '../lab-error.ts';
 import { labSystem } from './lab-system.ts';
 import type { LabOptions } from './lab-system.ts';
-import type { Lab } from './simulated-lab.ts';
+import type { SimulatedLab } from './simulated-lab.ts';
 
 /** The seed of every world of a check: what the service generates at its start is then the same in all. */
 export const LAB_SEED = 1;
@@ -23,7 +23,7 @@ const RUNS = {
 export class WarmWorld implements UnsettledRun {
   private world: World<ProcessTypes> | null = null;
   private readonly settling = new RunDriver(this);
-  private task: ((lab: Lab) => Promise<void>) | null = null;
+  private task: ((lab: SimulatedLab) => Promise<void>) | null = null;
 
   static async create(base: DefinedSystem, options: LabOptions): Promise<WarmWorld> {
     const warm = new WarmWorld();
@@ -57,7 +57,7 @@ export class WarmWorld implements UnsettledRun {
    * @throws {LabError} if the service does not start, or the run ends
    */
   async run<T>(
-    task: (lab: Lab) => Promise<T>,
+    task: (lab: SimulatedLab) => Promise<T>,
     isWanted: () => boolean,
   ): Promise<{ readonly result: T } | null> {
     const ended: { outcome?: { readonly result: T } | { readonly error: unknown } } = {};
@@ -84,7 +84,7 @@ export class WarmWorld implements UnsettledRun {
     this.settling.end();
   }
 
-  private async serve(lab: Lab): Promise<void> {
+  private async serve(lab: SimulatedLab): Promise<void> {
     for (;;) {
       await this.task?.(lab);
       this.task = null;
