@@ -203,7 +203,7 @@ export type {
   Remark,
   UnservedOperations,
 } from './released/attention.ts';
-export type { Outage } from './results/outage.ts';
+export type { Outage, Recovery } from './results/outage.ts';
 export type {
   Absence,
   DownServers,

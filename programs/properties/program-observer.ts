@@ -1,13 +1,14 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { programAttempts } from './program-attempts.ts';
-import { programRecords } from './program-records.ts';
-import { caughtRefusals } from './caught-refusals.ts';
-import { serverErrors } from './server-errors.ts';
-import { uncheckedInvariants } from './unchecked-invariants.ts';
-import { unansweredRequests } from './unanswered-requests.ts';
 import { backlogs } from './backlog.ts';
+import { caughtRefusals } from './caught-refusals.ts';
 import { programClues } from './clues.ts';
 import { neverListened } from './never-listened.ts';
+import { programAttempts } from './program-attempts.ts';
+import { programRecords } from './program-records.ts';
+import { serverErrors } from './server-errors.ts';
+import { silentConnections } from './silent-connections.ts';
+import { unansweredRequests } from './unanswered-requests.ts';
+import { uncheckedInvariants } from './unchecked-invariants.ts';
 
 /** Combines the observers that collect warnings and statistics about programs for the report. */
 export function programObserver(): RunObserver<ProcessTypes> {
@@ -17,6 +18,7 @@ export function programObserver(): RunObserver<ProcessTypes> {
     neverListened(),
     caughtRefusals(),
     uncheckedInvariants(),
+    silentConnections(),
     serverErrors(),
     unansweredRequests(),
     backlogs(),

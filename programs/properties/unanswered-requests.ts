@@ -1,8 +1,9 @@
-import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { responseKind } from './responses.ts';
 import { NOT_MADE } from '../../sim/format/text/measure-name.ts';
-import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
+import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
+import { isBlackholeNote } from '../os/tcp/blackhole.ts';
+import { formatTarget, isFetch } from '../runtime/requests/requests.ts';
 import { isServiceFault } from '../services/service-faults.ts';
+import { responseKind } from './responses.ts';
 import { waitsIn } from './waits.ts';
 
 /**
@@ -24,12 +25,15 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
       (view) => {
         const open = new Map<string, { readonly body: unknown; readonly at: Micros }>();
         let hasFault = false;
+        /** A silent connection is a fault that never ends. */
+        let hasBlackhole = false;
         return {
           onFault(_fault, ended) {
             if (!ended) hasFault = true;
           },
           onNote(_node, note) {
             if (isServiceFault(note)) hasFault = true;
+            if (isBlackholeNote(note)) hasBlackhole = true;
           },
           onRequest(node, id, body, origin, sentAt) {
             if (origin < 0 && isFetch(body)) open.set(`${node} ${id}`, { body, at: sentAt });
@@ -40,7 +44,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (request === undefined) return;
             open.delete(key);
             const kind = responseKind(response);
-            if (kind === NOT_MADE || (hasFault && request.at < view.recoveryFrom)) return;
+            if (kind === NOT_MADE || hasBlackhole || (hasFault && request.at < view.recoveryFrom)) return;
             requestCount += 1;
             if (typeof response === 'object' && response !== null && 'status' in response) return;
             cause ??= waitsIn(view)[0];

@@ -44,6 +44,7 @@ export function profileOfRun(
   const delays = new Set<number>();
   const syncing: string[] = [];
   const changing: string[] = [];
+  const connecting: string[] = [];
   const functions = new Map<string, readonly string[]>();
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = view.state(node);
@@ -52,6 +53,7 @@ export function profileOfRun(
     for (const delay of profile.delays) delays.add(delay);
     if (profile.syncsFiles) syncing.push(name);
     if (profile.changesFiles === true) changing.push(name);
+    if (profile.connects === true) connecting.push(name);
     if (profile.functions !== undefined) functions.set(name, profile.functions);
   }
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
@@ -60,6 +62,7 @@ export function profileOfRun(
     delays: timeouts.sort((a, b) => a - b).map((ms) => ms * MILLISECOND),
     syncing,
     changing,
+    connecting,
     silent,
     functions,
   };

@@ -217,6 +217,7 @@ function mergeProfiles(a: ProgramProfile, b: ProgramProfile): ProgramProfile {
     delays: union(a.delays, b.delays).sort((x, y) => x - y),
     syncing: union(a.syncing, b.syncing),
     changing: union(a.changing, b.changing),
+    connecting: union(a.connecting, b.connecting),
     silent: (a.silent ?? []).filter((node) => b.silent?.includes(node)),
     functions: new Map([...(b.functions ?? []), ...(a.functions ?? [])]),
   };

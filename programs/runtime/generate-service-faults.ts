@@ -24,6 +24,12 @@ type ConnectionFault = 'reset' | 'terminate' | 'kill';
 const BURST = 16;
 
 /**
+ * A connection goes silent in one of this many runs. Numeric seeds take turns, so that even a short range of seeds has
+ * such a run.
+ */
+const BLACKHOLE_ONE_IN = 6;
+
+/**
  * Adds faults of single connections, slow links and DNS failures to a run's input. Each kind is added in only
  * some runs.
  */
@@ -76,6 +82,31 @@ export function withStartupFaults(
     };
   });
   return { ...input, plan: { ...input.plan, faults: sortByTime([...faults, ...input.plan.faults]) } };
+}
+
+/**
+ * Replaces the faults of some runs with one silent connection. It comes early, so that most heartbeats notice it within
+ * the run's usual length. It comes alone, because a restart would hide it, and because a lack of progress is blamed on it.
+ */
+export function withBlackhole(
+  input: SystemInput,
+  { connecting, general, kinds, calibration }: ServiceChoices,
+): SystemInput {
+  const { plan, span } = input;
+  const start = calibration?.start ?? 0;
+  const isPossible = connecting.length > 0 && calibration?.starts !== false && span.chaos - start >= SECOND;
+  if (!isPossible || !kinds.includes('blackhole')) return input;
+  const stream = streams(input.seed).stream('generate/blackhole');
+  const isOnlyKind = general.length === 0 && kinds.length === 1;
+  const turn = Number.isSafeInteger(Number(input.seed))
+    ? Number(input.seed)
+    : stream.int(1, BLACKHOLE_ONE_IN);
+  if (!isOnlyKind && (turn + 1) % BLACKHOLE_ONE_IN !== 0) return input;
+  const percent = stream.int(5, 20);
+  const at = start + Math.floor(((span.chaos - start) * percent) / 100 / MILLISECOND) * MILLISECOND;
+  const fault = buildFault('blackhole', { node: stream.pick(connecting) });
+  const deployment = plan.faults.filter((each) => descriptorOf(each.fault).scope === 'versions');
+  return { ...input, plan: { ...plan, faults: sortByTime([...deployment, { at, fault }]) } };
 }
 
 /**

@@ -50,6 +50,8 @@ export interface ObservedBehaviour {
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
   readonly changesFiles?: boolean;
+  /** Whether a user's program has opened a TCP connection to another machine. */
+  readonly connects?: boolean;
   /**
    * The names of the functions that the program's module exports, or of all its exports while it is still
    * loading. Absent if loading failed.

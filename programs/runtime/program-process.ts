@@ -1,34 +1,35 @@
 import { posix } from 'node:path';
 import { HiddenState, UnseenState } from '../../sim/index.ts';
 import type { NodeVersion } from '../../sim/index.ts';
-import type { Code } from './modules/code.ts';
-import { registerStarted, setProgram } from './current.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import { processOf } from '../node/process/process.ts';
 import type { Disk } from '../os/disk/disk.ts';
 import { Files } from '../os/disk/files.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
-import { Kernel } from './kernel.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
 import { hostFor } from '../os/machines/host.ts';
 import { resolveMounts } from '../os/machines/mounts.ts';
 import type { Mounts } from '../os/machines/mounts.ts';
-import type { Invocation } from './simulated-process.ts';
-import { responseProperties, isServed } from '../properties/responses.ts';
-import { CONNECTION_FAULTS, SIGNALS } from './signals.ts';
-import { assertionsHold } from '../properties/assertions.ts';
-import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
-import { RunningProgram } from './running-program.ts';
 import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
+import { assertionsHold } from '../properties/assertions.ts';
+import { defaultProperties } from '../properties/default-properties.ts';
+import { isServed, responseProperties } from '../properties/responses.ts';
+import { blackholeFamilies } from '../properties/silent-connections.ts';
+import { serviceFaultIn } from '../services/service-faults.ts';
+import { registerStarted, setProgram } from './current.ts';
+import { withBlackhole, withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
+import { Kernel } from './kernel.ts';
+import { programLabels } from './labels/labels.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
+import type { Code } from './modules/code.ts';
+import { programOf, programsByState } from './program-states.ts';
+import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
+import { RunningProgram } from './running-program.ts';
+import { CONNECTION_FAULTS, RESTART_CONTROLS, SIGNALS } from './signals.ts';
+import type { Invocation } from './simulated-process.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { checkHeap } from './watchdog/watchdog.ts';
-import { programLabels } from './labels/labels.ts';
-import { sessionsOf } from '../databases/shared/client-sessions.ts';
-import { defaultProperties } from '../properties/default-properties.ts';
-import { programOf, programsByState } from './program-states.ts';
-import { serviceFaultIn } from '../services/service-faults.ts';
-import { processOf } from '../node/process/process.ts';
-import { withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -130,7 +131,7 @@ export function createProgramProcess(
   };
 
   return {
-    timers: ['wake', ...SIGNALS, ...CONNECTION_FAULTS],
+    timers: ['wake', ...SIGNALS, ...CONNECTION_FAULTS, ...RESTART_CONTROLS],
     clock: 'synchronised',
     ...(machine !== undefined && { machine }),
     words: programLabels,
@@ -147,14 +148,14 @@ export function createProgramProcess(
     faultIn: serviceFaultIn,
     requestProperties: responseProperties,
     defaultProperties,
-    serviceFaults: { withConnectionFaults, withStartupFaults },
+    serviceFaults: { withConnectionFaults, withStartupFaults, withBlackhole, blackholeFamilies },
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
       code = { ...code, ...code.loaded?.() };
       return code.digest;
     },
     habits(state) {
-      const { timerLists, files, kernel, hasLoaded, exports, termination } = runningOf(state);
+      const { timerLists, files, kernel, hasLoaded, exports, termination, loader } = runningOf(state);
       // A module that awaits at its top level has declared its exports, but has not given them values yet.
       const declared = termination.exitCode === null && { functions: Object.keys(Object(exports) as object) };
       for (const each of [code, code?.next?.code]) each?.project?.hide(files.written);
@@ -162,6 +163,8 @@ export function createProgramProcess(
         delays: [...timerLists.delays],
         syncsFiles: kernel.hasSynced,
         changesFiles: kernel.hasChanged,
+        // Lockstep's own servers and clients load no modules.
+        connects: loader !== null && kernel.ports.activity.hasLeftMachine,
         port: kernel.ports.first,
 
         ...(hasLoaded ? { functions: exportedFunctionNames(exports) } : declared),
@@ -191,8 +194,12 @@ export function createProgramProcess(
       if (active !== program) kernel.markWoken();
       files.disk.begin(active.kernel);
       files.disk.project = runningCode(kernel).project ?? null;
+      // The machine handles these itself, however busy the program is.
+      const control =
+        input.kind === 'timer' ? RESTART_CONTROLS.find((name) => name === input.name) : undefined;
+      if (control !== undefined) program.termination[control]();
       // A busy program queues the input, and may handle an earlier one instead, or none.
-      const handled = active.kernel.admit(input);
+      const handled = control === undefined ? active.kernel.admit(input) : null;
       program.ranUserCode = handled !== null;
       const { version = null } = out;
       begin(active, () => {
@@ -200,6 +207,7 @@ export function createProgramProcess(
         if (handled.kind === 'timer' && handled.name === 'SIGTERM' && isOutdated(version))
           program.termination.replace(program.process);
         else if (handled.kind === 'timer' && handled.name === 'reset') kernel.ports.resetOne();
+        else if (handled.kind === 'timer' && handled.name === 'blackhole') kernel.ports.silenceOne();
         else if (handled.kind === 'timer' && handled.name === 'terminate')
           sessionsOf(program)?.terminateOne();
         else if (handled.kind === 'timer') active.wake(handled.name);
@@ -208,6 +216,7 @@ export function createProgramProcess(
           program.ranUserCode = active.kernel.ports.handleSegment(handled.from, handled.message as Segment);
       });
       if (program.termination.isRestartDue) {
+        program.ranUserCode = true;
         // The machine kept running, so the disk is unchanged.
         const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);

@@ -31,12 +31,17 @@ export function toSignalName(nameOrNumber: unknown): string | undefined {
 }
 
 /** The faults that end one connection. Like signals, they arrive as timers of the process. */
-export const CONNECTION_FAULTS = ['reset', 'terminate'] as const;
+export const CONNECTION_FAULTS = ['reset', 'terminate', 'blackhole'] as const;
+
+/** The timers by which a crash keeps a program down after its signal, and starts it again. */
+export const RESTART_CONTROLS = ['hold', 'release'] as const;
+
+const FAULT_TIMERS: readonly (string | undefined)[] = [...SIGNALS, ...CONNECTION_FAULTS, ...RESTART_CONTROLS];
 
 /**
  * Returns whether a timer name stands for an injected fault rather than for something that the program is
  * waiting for.
  */
 export function isFaultTimer(timer: string | undefined): boolean {
-  return isSignal(timer) || timer === 'reset' || timer === 'terminate';
+  return FAULT_TIMERS.includes(timer);
 }

@@ -76,6 +76,8 @@ export class Termination {
   isExiting = false;
   /** Whether the program is being stopped so that its other version can start. */
   private isReplaced = false;
+  /** Whether a crash of the plan keeps the program from restarting by itself. */
+  private isHeld = false;
   private signalled: string | null = null;
   private lastError: EndNote['error'] = null;
   private failure: { readonly error: unknown } | null = null;
@@ -189,6 +191,17 @@ export class Termination {
     this.signal(process, 'SIGTERM');
   }
 
+  /** Keeps the program from restarting by itself until {@link Termination.release}. */
+  hold(): void {
+    this.isHeld = true;
+  }
+
+  /** Ends {@link Termination.hold}, and restarts the program at once if it has exited. */
+  release(): void {
+    this.isRestartDue ||= this.isHeld && this.exitCode !== null;
+    this.isHeld = false;
+  }
+
   /** Whether the program has exited with code 0, without a signal. */
   get hasSucceeded(): boolean {
     return this.exitCode === 0 && this.signalled === null;
@@ -256,7 +269,7 @@ export class Termination {
     const delay = code === 0 && signal === null ? null : restartDelay(restart);
     if (delay === null) return;
     this.kernel.after(delay, () => {
-      this.isRestartDue = true;
+      this.isRestartDue ||= !this.isHeld;
     });
   }
 }

@@ -1,4 +1,5 @@
 import type { Finding, Outage, RunCounts } from '../../sim/index.ts';
+import type { Recovery } from '../../sim/results/outage.ts';
 import type { Seed } from '../seed.ts';
 
 /**
@@ -41,6 +42,8 @@ export interface AttentionSummary {
   /** The runs with many unserved client operations. Absent if there were none. */
   readonly unserved?: UnservedRuns;
   readonly outages?: OutageRuns;
+  /** The slowest recovery from a fault in any run, with the seed of that run. */
+  readonly recovery?: Recovery & { readonly seed: Seed };
   readonly remarks?: readonly RemarkKind[];
 }
 
@@ -51,7 +54,7 @@ export const NO_ATTENTION: AttentionSummary = { refused: [], nonMembers: [] };
 export function attentionOf(
   firstSeed: Seed,
   findings: readonly Finding[],
-  { refused = [], nonMembers = [], unserved, outage }: RunCounts = {},
+  { refused = [], nonMembers = [], unserved, outage, recovery }: RunCounts = {},
 ): AttentionSummary {
   const once = { runs: 1, firstSeed };
   const first = findings.filter(({ kind }, at) => findings.findIndex((each) => each.kind === kind) === at);
@@ -60,6 +63,7 @@ export function attentionOf(
     nonMembers: nonMembers.map((each) => ({ ...each, ...once })),
     ...(unserved && { unserved: { ...unserved, ...once } }),
     ...(outage && { outages: { runs: 1, longest: outage, seed: firstSeed } }),
+    ...(recovery && { recovery: { ...recovery, seed: firstSeed } }),
     ...(first.length > 0 && { remarks: first.map(({ subjects: _, ...remark }) => ({ ...remark, ...once })) }),
   };
 }
@@ -71,6 +75,11 @@ export function attentionOf(
 export function mergeAttention(before: AttentionSummary, next: AttentionSummary): AttentionSummary {
   const [unserved] = mergeByKey([before.unserved, next.unserved], () => '', sumOf);
   const [outages] = mergeByKey([before.outages, next.outages], () => '', mergeOutages);
+  const [recovery] = mergeByKey(
+    [before.recovery, next.recovery],
+    () => '',
+    (a, b) => (b.length > a.length ? b : a),
+  );
   const remarks = mergeByKey(
     [...(before.remarks ?? []), ...(next.remarks ?? [])],
     ({ kind }) => kind,
@@ -79,6 +88,7 @@ export function mergeAttention(before: AttentionSummary, next: AttentionSummary)
   return {
     ...(unserved && { unserved }),
     ...(outages && { outages }),
+    ...(recovery && { recovery }),
     ...(remarks.length > 0 && { remarks }),
     refused: mergeByKey([...before.refused, ...next.refused], refusalKey, sumOf).sort(
       (a, b) => b.times - a.times || compareKeys(refusalKey(a), refusalKey(b)),

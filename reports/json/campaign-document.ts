@@ -6,18 +6,18 @@ import type {
   RemarkKind,
   UnservedRuns,
 } from '../campaign/attention-tally.ts';
+import type { CampaignSummary } from '../campaign/campaign-summary.ts';
+import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import { evidenceFields } from '../campaign/evidence.ts';
 import type { ProgramEvidence } from '../campaign/evidence.ts';
-import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import type { FailureKind } from '../campaign/failure-list.ts';
-import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { ChecklistRow } from '../checklist/checklist.ts';
 import type { RunFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
-import { outageDocument } from './service-document.ts';
-import type { OutageDocument } from './service-document.ts';
-import type { PlanDocument, ShrunkDocument, ViolationDocument } from './run-document.ts';
 import { planDocument, shrunkDocument, violationDocument } from './run-document.ts';
+import type { PlanDocument, ShrunkDocument, ViolationDocument } from './run-document.ts';
+import { outageDocument, recoveryDocument } from './service-document.ts';
+import type { OutageDocument, RecoveryDocument } from './service-document.ts';
 
 /** The `--json` output of a campaign. */
 export interface CampaignDocument {
@@ -67,6 +67,8 @@ export interface CampaignDocument {
    * if there were none.
    */
   readonly outages?: OutagesDocument;
+  /** The slowest recovery from a fault in any run. */
+  readonly recovery?: RecoveryDocument & { readonly seed: Seed };
   /**
    * Other findings that operators would notice, by kind. Each has the text of the first run, or of the run
    * with the highest `times`. Absent if there are none.
@@ -176,16 +178,17 @@ export function campaignDocument(summary: CampaignSummary): CampaignDocument {
 }
 
 function attentionFields({
-  attention: { refused, nonMembers, unserved, outages, remarks },
+  attention: { refused, nonMembers, unserved, outages, recovery, remarks },
 }: CampaignSummary): Pick<
   CampaignDocument,
-  'refusedRequests' | 'nonMembers' | 'unservedOperations' | 'outages' | 'remarks'
+  'refusedRequests' | 'nonMembers' | 'unservedOperations' | 'outages' | 'recovery' | 'remarks'
 > {
   return {
     ...(refused.length === 0 ? {} : { refusedRequests: refused.map(refusalDocument) }),
     ...(nonMembers.length === 0 ? {} : { nonMembers }),
     ...(unserved === undefined ? {} : { unservedOperations: unserved }),
     ...(outages === undefined ? {} : { outages: outagesDocument(outages) }),
+    ...(recovery === undefined ? {} : { recovery: { ...recoveryDocument(recovery), seed: recovery.seed } }),
     ...(remarks === undefined ? {} : { remarks }),
   };
 }

@@ -1,4 +1,5 @@
 import type { Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
+import type { Recovery } from '../../sim/results/outage.ts';
 
 /** A period in which clients made requests and none was served. */
 export interface OutageDocument {
@@ -9,6 +10,16 @@ export interface OutageDocument {
    * if there was none.
    */
   readonly fault?: { readonly name: string; readonly atMs: number; readonly outlastedByMs: number };
+}
+
+/** The time from the end of a fault to the next served request ({@link Recovery}). */
+export interface RecoveryDocument {
+  /** The time at which the fault ended. */
+  readonly fromMs: number;
+  readonly ms: number;
+  /** False if the next fault began, or the run ended, before a request was served. */
+  readonly complete: boolean;
+  readonly fault: { readonly name: string; readonly atMs: number };
 }
 
 /** The numbers of client requests made and served, with response time percentiles if any were served. */
@@ -28,6 +39,7 @@ export interface ServiceDocument extends ServedDocument {
     readonly longest: OutageDocument;
     readonly all: readonly OutageDocument[];
   };
+  readonly recovery?: RecoveryDocument;
   readonly worst?: {
     readonly clients: readonly string[];
     readonly withinMs: number;
@@ -40,7 +52,7 @@ export interface ServiceDocument extends ServedDocument {
 
 /** Converts a service level to JSON output, with times in milliseconds. */
 export function serviceDocument(service: ServiceLevel): ServiceDocument {
-  const { reads, writes, outages, worst, slowest, clients } = service;
+  const { reads, writes, outages, recovery, worst, slowest, clients } = service;
   return {
     ...servedDocument(service),
     ...(reads && { reads: servedDocument(reads) }),
@@ -52,6 +64,7 @@ export function serviceDocument(service: ServiceLevel): ServiceDocument {
         all: outages.all.map(outageDocument),
       },
     }),
+    ...(recovery && { recovery: recoveryDocument(recovery) }),
     ...(worst && {
       worst: {
         clients: worst.clients,
@@ -75,6 +88,16 @@ export function outageDocument({ from, length, fault }: Outage): OutageDocument 
     ...(fault && {
       fault: { name: fault.name, atMs: fault.at / 1000, outlastedByMs: fault.outlastedBy / 1000 },
     }),
+  };
+}
+
+/** Converts a recovery to JSON output, with times in milliseconds. */
+export function recoveryDocument({ fault, at, from, length, isComplete }: Recovery): RecoveryDocument {
+  return {
+    fromMs: from / 1000,
+    ms: length / 1000,
+    complete: isComplete,
+    fault: { name: fault, atMs: at / 1000 },
   };
 }
 

@@ -1,10 +1,10 @@
-import type { AttentionSummary } from '../campaign/attention-tally.ts';
-import type { Finding } from '../../sim/index.ts';
-import { wrapHanging } from './columns.ts';
-import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
+import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
+import type { Finding } from '../../sim/index.ts';
+import type { AttentionSummary } from '../campaign/attention-tally.ts';
+import { formatRecovery, outageFaultLines } from './client-lines.ts';
+import { wrapHanging } from './columns.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
-import { outageFaultLines } from './client-lines.ts';
 
 /** The maximum number of lines for warnings. `--verbose` shows all. */
 const MAX_LINES = 8;
@@ -38,8 +38,8 @@ interface Entry {
   readonly details?: readonly string[];
 }
 
-/** Formats a campaign's unserved requests and outages, with example seeds. */
-export function campaignClientLines({ unserved, outages }: AttentionSummary): string[] {
+/** Formats a campaign's unserved requests, outages and slowest recovery, with example seeds. */
+export function campaignClientLines({ unserved, outages, recovery }: AttentionSummary): string[] {
   return [
     ...(unserved === undefined
       ? []
@@ -50,8 +50,9 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
       ? []
       : [
           `outages in ${formatCount(outages.runs, 'run')}, longest ${duration(outages.longest.length / 1000)} (seed ${outages.seed})`,
-          ...outageFaultLines(outages.longest),
+          ...outageFaultLines(outages.longest, recovery),
         ]),
+    ...(recovery === undefined ? [] : [`${formatRecovery(recovery)} (seed ${recovery.seed})`]),
   ].flatMap((line) => wrapHanging(line, SUMMARY_WIDTH));
 }
 

@@ -46,6 +46,17 @@ describe('the client lines of a report', () => {
     expect(clientLines({ asked: 1, served: 1, outages }, nothing).at(-1)).toEqual([line]);
   });
 
+  it.each([
+    [true, 'slowest recovery 23.5 s, after crash db at 0:05'],
+    [false, 'slowest recovery over 23.5 s, after crash db at 0:05'],
+  ])('give the slowest recovery, and name its fault only once (complete: %s)', (isComplete, line) => {
+    const [at, length] = [5 * SECOND, 23.5 * SECOND];
+    const longest = { from: at, length: 24 * SECOND, fault: { name: 'crash db', at, outlastedBy: length } };
+    const recovery = { fault: 'crash db', at, from: 5.5 * SECOND, length, isComplete };
+    const outages = { times: 1, longest, all: [longest] };
+    expect(clientLines({ asked: 1, served: 1, outages, recovery }, nothing).slice(2)).toEqual([[line]]);
+  });
+
   it('give the number of outages, their total length and the longest', () => {
     const outage = (minute: number, seconds: number) => ({
       from: minute * 60 * SECOND,

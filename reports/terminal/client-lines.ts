@@ -1,15 +1,16 @@
 import {
   count,
-  formatCount,
   durationOfMicros,
+  formatCount,
   minuteAndSecond,
   percentage,
 } from '../../sim/format/text/number-format.ts';
 import { formatOutageFault } from '../../sim/index.ts';
 import type { Micros, Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
+import type { Recovery } from '../../sim/results/outage.ts';
 import type { Evidence } from '../campaign/evidence.ts';
-import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
+import type { Cell } from './columns.ts';
 import type { Paint } from './paint.ts';
 
 /** The maximum number of clients in the table, which lists those with the lowest share of served requests. */
@@ -24,20 +25,30 @@ export function clientLines(
   { attempts }: Evidence,
 ): readonly (readonly string[])[] {
   if (service === undefined) return [];
-  const { outages } = service;
+  const { outages, recovery } = service;
   const [commonest] = attempts.find(({ kind }) => kind === 'operations')?.failures ?? [];
   const reason = commonest === undefined ? '' : `, ${count(commonest.times)} × ${commonest.reason}`;
   return [
     [`${formatShare(service)}${reason}`, ...formatLatencies(service)],
-    ...(outages === undefined
-      ? []
-      : [[formatOutages(outages)], ...outageFaultLines(outages.longest).map((line) => [line])]),
+    ...(outages === undefined ? [] : [[formatOutages(outages)]]),
+    ...outageFaultLines(outages?.longest, recovery).map((line) => [line]),
+    ...(recovery === undefined ? [] : [[formatRecovery(recovery)]]),
   ];
 }
 
-/** The fault before an outage, and how long the outage outlasted it. The line follows one that names the outage. */
-export function outageFaultLines({ fault }: Outage): string[] {
-  if (fault === undefined) return [];
+/** Formats a recovery time with its fault: `slowest recovery 2.3 s, after crash db at 0:05`. */
+export function formatRecovery({ fault: name, at, length, isComplete }: Recovery): string {
+  const time = `${isComplete ? '' : 'over '}${durationOfMicros(length)}`;
+  return `slowest recovery ${time}, after ${formatOutageFault({ name, at })}`;
+}
+
+/**
+ * The fault before an outage, and how long the outage outlasted it. The line follows one that names the outage. It is
+ * omitted if the slowest `recovery` is from the same fault.
+ */
+export function outageFaultLines(outage: Outage | undefined, recovery: Recovery | undefined): string[] {
+  const { fault } = outage ?? {};
+  if (fault === undefined || (fault.name === recovery?.fault && fault.at === recovery.at)) return [];
   const name = formatOutageFault(fault);
   if (fault.outlastedBy === 0) return [`during a fault: ${name}`];
   return [`${durationOfMicros(fault.outlastedBy)} of it after the last fault had ended: ${name}`];

@@ -87,6 +87,12 @@ const outage = z.strictObject({
     .strictObject({ name: z.string().min(1), atMs: z.number().min(0), outlastedByMs: z.number().min(0) })
     .optional(),
 });
+const recovery = z.strictObject({
+  fromMs: z.number().min(0),
+  ms: z.number().min(0),
+  complete: z.boolean(),
+  fault: z.strictObject({ name: z.string().min(1), atMs: z.number().min(0) }),
+});
 const served = z.strictObject({
   asked: z.int().min(1),
   served: count,
@@ -97,6 +103,7 @@ const service = served.extend({
   reads: served.optional(),
   writes: served.optional(),
   outages: z.strictObject({ times: z.int().min(1), longest: outage, all: z.array(outage).min(1) }).optional(),
+  recovery: recovery.optional(),
   worst: z
     .strictObject({
       clients: z.array(z.string()).min(1),
@@ -288,6 +295,7 @@ export const campaignDocumentSchema = z.strictObject({
     .min(1)
     .optional(),
   outages: z.strictObject({ runs: z.int().min(1), longest: outage.extend({ seed }) }).optional(),
+  recovery: recovery.extend({ seed }).optional(),
 });
 
 const listed = z.strictObject({

@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { mistakesOf } from '../../sim/format/yaml/problem.ts';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
+import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
+import { SURVIVES_BLACKHOLE } from '../../programs/properties/silent-connections.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import {
   BUILT_IN,
   DEPLOYMENT_COMPLETES,
@@ -23,8 +25,8 @@ import type {
   Violation,
 } from '../../sim/index.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { generatedInput, callUserCode, simplerInputs } from './own-inputs.ts';
 import { pathFrom } from '../files/system-path.ts';
+import { callUserCode, generatedInput, simplerInputs } from './own-inputs.ts';
 import {
   inputOf,
   objectivesIn,
@@ -33,7 +35,6 @@ import {
   scenarioOf,
 } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
-import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
 
 /**
  * Returns the scenario form of an ordinary user's system: the keys that every system has, plus its own
@@ -85,8 +86,9 @@ export function plainForm(
       const { requests = [], generate = [] } = scenario;
       if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
         notRequired.add(REQUESTS_DELIVERED);
-      // A scenario that lists its faults may deliberately stop a deployment halfway.
-      if (scenario !== plainest && !generate.includes('faults')) notRequired.add(DEPLOYMENT_COMPLETES);
+      // A scenario that lists its faults may deliberately stop a deployment halfway, or silence no connection.
+      if (scenario !== plainest && !generate.includes('faults'))
+        notRequired.add(DEPLOYMENT_COMPLETES).add(SURVIVES_BLACKHOLE);
       // Every property of a user's system is there for a reason, so a campaign that never exercises one is
       // vacuous.
       return this.propertiesOf(scenario)

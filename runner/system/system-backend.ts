@@ -119,6 +119,8 @@ export function openSystem(
     loaded.isShipped === true
       ? JSON.stringify(scenario, asFirstReleased('duration'))
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
+  const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
+  const isHandWritten = stated !== null && !generated.includes('faults') && !('shrunkWith' in scenario);
   const opened = (inputOf: typeof statedInput): OpenScenario => ({
     name,
     ...substituteOf(named),
@@ -131,7 +133,14 @@ export function openSystem(
     prepare: (seed, quick) =>
       systemRun(
         loaded,
-        { scenario: name, ...substituteOf(named), input: inputOf(seed, quick), selected, properties },
+        {
+          scenario: name,
+          ...substituteOf(named),
+          input: inputOf(seed, quick),
+          selected,
+          properties,
+          isHandWritten,
+        },
         host,
         quick,
       ),

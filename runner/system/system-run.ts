@@ -1,3 +1,4 @@
+import { earlyRestarts } from '../../programs/properties/early-restarts.ts';
 import { programObserver } from '../../programs/properties/program-observer.ts';
 import { substituteOf } from '../../reports/index.ts';
 import {
@@ -24,17 +25,17 @@ import type {
   SystemInput,
   SystemRun,
 } from '../../sim/index.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
-import { attributeError, withUserErrors } from './user-errors.ts';
+import { withErrorLocations } from './error-locations.ts';
 import { extendingForm } from './extending-form.ts';
 import { causesOfDifference } from './first-difference.ts';
-import type { LoadedSystem } from '../backend/loaded-system.ts';
-import { withErrorLocations } from './error-locations.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
+import { attributeError, withUserErrors } from './user-errors.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -42,6 +43,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly scenario: string;
   /** The name of the scenario that runs in place of the requested one, if any. */
   readonly substitute?: string;
+  /** Whether a user has written all faults of the run into a scenario file. Default: false. */
+  readonly isHandWritten?: boolean;
   /** The properties to check. */
   readonly properties: readonly PropertyInfo[];
 }
@@ -73,7 +76,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     ...(system.words === undefined ? {} : { words: system.words }),
     ...system.describe?.(input),
     spec: () => specOf(loaded, recipe, quick),
-    observe: (whole) => observerOf(system, input, whole),
+    observe: (whole) => observerOf(system, input, whole, recipe.isHandWritten),
   };
   const experiments = experimentsOf(loaded, recipe);
   if (loaded.isShipped === true) {
@@ -149,10 +152,12 @@ export function observerOf(
   system: DefinedSystem,
   input: SystemInput,
   whole: boolean,
+  isHandWritten = false,
 ): RunObserver<ProcessTypes> {
   const observers = [
     clientObserver(input.plan, system.clientTerms, whole),
     ...(system.programs === undefined ? [] : [programObserver()]),
+    ...(system.programs !== undefined && isHandWritten ? [earlyRestarts()] : []),
     ...(system.observe === undefined ? [] : [system.observe(input, whole)]),
   ];
   return {

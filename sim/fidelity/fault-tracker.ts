@@ -160,6 +160,7 @@ const SUBJECTS = {
   diskSlow: 'disk',
   diskFull: 'disk',
   heal: 'node',
+  blackhole: 'node',
   crash: 'node',
   restart: 'node',
   start: 'node',

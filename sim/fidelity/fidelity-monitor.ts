@@ -225,6 +225,9 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
       case 'restart':
         // The node's start is reported separately, through `onStart`.
         return;
+      case 'blackhole':
+        // A program's own TCP drops these packets, so they never reach a link.
+        return;
       default:
         fault satisfies never;
     }

@@ -18,6 +18,8 @@ export interface ProgramProfile {
   readonly functions?: ReadonlyMap<string, readonly string[]>;
   /** The nodes whose programs change files. Default: none. */
   readonly changing?: readonly string[];
+  /** The nodes whose programs open TCP connections to other machines. Default: none. */
+  readonly connecting?: readonly string[];
 }
 
 /** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */

@@ -22,6 +22,9 @@ export const FAULT_OPTIONS: readonly FaultOption[] = [
  */
 const SERVICE_FAULTS: readonly FaultOption[] = ['reset', 'terminate', 'dns', 'startup'];
 
+/** The kinds of fault that all programs get in addition to the default kinds. That generator draws them, too. */
+const PROGRAM_FAULTS: readonly FaultOption[] = ['blackhole'];
+
 /**
  * Changes to the default kinds of fault. Unlike a list, it includes the kinds that later releases add.
  *
@@ -41,17 +44,22 @@ export type StatedFaults = readonly FaultOption[] | FaultSelection;
 
 /**
  * Returns the kinds of connection and startup fault that generated runs may contain. A service (a system with
- * a database or an HTTP client) gets them by default, and other programs only if their `faults` option lists
- * them.
+ * a database or an HTTP client) gets all of them by default. Other programs get `blackhole` by default, and the rest only
+ * if their `faults` option names them.
  */
 export function serviceFaults(stated: StatedFaults = {}, isService: boolean): readonly FaultOption[] {
-  const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
-  const byDefault = isService && !isList(stated);
-  return [...SERVICE_FAULTS, 'kill' as const].filter(
-    (kind) =>
-      !except.includes(kind) &&
-      (also.includes(kind) || (byDefault && !(kind === 'kill' && except.includes('crash')))),
+  const { except = [] } = isList(stated) ? {} : stated;
+  const isDefault = (kind: FaultOption): boolean =>
+    PROGRAM_FAULTS.includes(kind) || (isService && !(kind === 'kill' && except.includes('crash')));
+  return [...SERVICE_FAULTS, ...PROGRAM_FAULTS, 'kill' as const].filter(
+    (kind) => namesFault(stated, kind) || (!isList(stated) && !except.includes(kind) && isDefault(kind)),
   );
+}
+
+/** Whether a system asks for a kind of fault by name, in its list or in `also`. */
+export function namesFault(stated: StatedFaults = {}, kind: FaultOption): boolean {
+  const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
+  return also.includes(kind) && !except.includes(kind);
 }
 
 /** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */
@@ -66,7 +74,7 @@ export function drawnFaults(
     ? stated
     : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
-  const general = kinds.filter((kind) => !SERVICE_FAULTS.includes(kind));
+  const general = kinds.filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
   return addsClients ? [...general, 'clientCrash'] : general;
 }
 

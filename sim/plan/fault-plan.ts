@@ -104,14 +104,18 @@ export type Fault =
     }
   /** Holds back all messages on the link, then delivers them in order. */
   | { readonly kind: 'clog'; readonly link: LinkRef; readonly for: Micros }
+  /** Drops all further packets of one TCP connection of a program, while new connections work. */
+  | { readonly kind: 'blackhole'; readonly node: NodeRef }
   /**
    * A power loss: volatile state and unsynced saves are lost. The node restarts after `for`, or else with `restart` or
-   * `heal: all`. With `signal`, only the process of a program gets that signal, and restarts by itself.
+   * `heal: all`. With `signal`, only the process of a program gets that signal. It restarts by itself whatever `for`
+   * says, unless it `stays` down as after a power loss.
    */
   | {
       readonly kind: 'crash';
       readonly node: NodeRef;
       readonly signal?: 'SIGTERM' | 'SIGKILL';
+      readonly stays?: 'down';
       readonly when?: FaultTrigger;
       readonly for?: Micros;
     }

@@ -1,10 +1,10 @@
 import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault } from '../plan/fault-plan.ts';
+import type { Clue } from '../process/clue.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { HeadlineRole } from './headline.ts';
 import type { Measure } from './measure.ts';
 import type { WorldView } from './world-view.ts';
-import type { Clue } from '../process/clue.ts';
 
 /**
  * - `always`: an invariant, which holds after every event.
@@ -107,6 +107,11 @@ export interface Monitor<T extends ProcessTypes> {
    */
   overtime?(end: Micros): Micros;
   /**
+   * Called when any monitor reports a violation. If it returns true, the violation is discarded, the run continues, and
+   * the property counts as not exercised.
+   */
+  excuses?(property: PropertyInfo, violation: ViolationDetail): boolean;
+  /**
    * Called when any monitor has reported a violation of `property`. Returns observations that may explain it.
    */
   clues?(property: PropertyInfo, node: NodeIndex | null): readonly Clue[];
@@ -206,6 +211,8 @@ export interface ViolationDetail {
 export interface PropertyFamily<T extends ProcessTypes> {
   readonly name: string;
   readonly properties: readonly PropertyInfo[];
+  /** Whether the monitor runs even if none of the family's properties is selected. Default: false. */
+  readonly isAlwaysOn?: boolean;
   /**
    * Creates the monitor for one run. `selected` has the ids of the properties to check; reports of others are ignored.
    */

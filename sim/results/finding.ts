@@ -1,4 +1,4 @@
-import type { Outage } from './outage.ts';
+import type { Outage, Recovery } from './outage.ts';
 
 /** An observation about a run that does not affect its verdict. */
 export interface Finding {
@@ -53,4 +53,6 @@ export interface RunCounts {
   readonly unserved?: { readonly asked: number; readonly unserved: number };
   /** The longest outage of at least one second, if there was one. */
   readonly outage?: Outage;
+  /** The slowest recovery from a fault, if a client wanted service after one. */
+  readonly recovery?: Recovery;
 }

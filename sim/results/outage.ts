@@ -20,3 +20,16 @@ export interface OutageFault {
    */
   readonly outlastedBy: Micros;
 }
+
+/** The time from the end of a fault to the next served request. Time in which no client wanted service is not counted. */
+export interface Recovery {
+  /** The fault's key in a scenario file, followed by its nodes: `crash stock`. */
+  readonly fault: string;
+  /** The time at which the fault was injected. */
+  readonly at: Micros;
+  /** The time at which it ended. */
+  readonly from: Micros;
+  readonly length: Micros;
+  /** False if the next fault began, or the run ended, before a request was served. The length is then a lower bound. */
+  readonly isComplete: boolean;
+}

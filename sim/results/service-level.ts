@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import type { Outage } from './outage.ts';
+import type { Outage, Recovery } from './outage.ts';
 
 /** The facts that are reported for every run, whatever its verdict. */
 export interface RunFacts {
@@ -27,6 +27,8 @@ export interface ServiceLevel extends ServedOperations {
   readonly writes?: ServedOperations;
   /** The outages of at least one second. Absent if there were none. */
   readonly outages?: { readonly times: number; readonly longest: Outage; readonly all: readonly Outage[] };
+  /** The slowest recovery from a fault. Absent if no client wanted service after a fault. */
+  readonly recovery?: Recovery;
   /** The clients that got the worst service. Absent if all got the same. */
   readonly worst?: WorstClients;
   /** The served operation that took longest. Absent if none was served. */

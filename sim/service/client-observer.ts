@@ -1,12 +1,13 @@
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import type { RunObserver } from '../results/system-run.ts';
 import type { WorldView } from '../property/world-view.ts';
+import type { RunObserver } from '../results/system-run.ts';
 import { ANY_CLIENT, ClientWaits } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
-import { longestOf, outagesOf, serviceOf } from './service-of.ts';
 import { FaultPeriods } from './fault-periods.ts';
 import { slowRecoveries } from './outage-fault.ts';
+import { recoveriesOf, slowestOf } from './recoveries.ts';
+import { longestOf, outagesOf, serviceOf } from './service-of.ts';
 
 /**
  * Returns an observer of the service that a run's clients receive. `terms` is undefined if the system defines
@@ -46,6 +47,7 @@ export function clientObserver(
       const unserved = known.filter(({ isServed }) => !isServed).length;
       const outages = outagesOf(waits.all, virtualMicros, faults.all);
       const outage = longestOf(outages);
+      const recovery = slowestOf(recoveriesOf(known, virtualMicros, faults.all));
       // An outage before the first client is served is startup, not a slow recovery.
       const findings = slowRecoveries(outages.filter(({ from }) => from >= waits.servedFrom));
       const service = whole
@@ -55,6 +57,7 @@ export function clientObserver(
         counts: {
           ...(unserved > 0 && { unserved: { asked: known.length, unserved } }),
           ...(outage && { outage }),
+          ...(recovery && { recovery }),
         },
         ...(findings.length > 0 && { findings }),
         ...(service && { service, waits: waits.all }),

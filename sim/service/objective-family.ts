@@ -3,14 +3,15 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { ClientWaits, isPending } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
+import { FaultPeriods } from './fault-periods.ts';
 import { LatencyWatch } from './latency-watch.ts';
 import { ObjectiveReport } from './objective-report.ts';
 import type { ObjectiveWatch } from './objective-report.ts';
 import { objectiveId, objectiveProperties } from './objectives.ts';
 import type { Objectives } from './objectives.ts';
 import { OutageWatch } from './outage-watch.ts';
+import { recoveryWatch } from './recovery-watch.ts';
 import { ServedShareWatch } from './served-share-watch.ts';
-import { FaultPeriods } from './fault-periods.ts';
 
 /**
  * Returns the service-level objectives of a run as a property family. `requests` are those of the plan, or
@@ -21,7 +22,7 @@ export function objectiveFamily(
   terms: ClientTerms,
   requests: readonly TimedRequest[] | null,
 ): PropertyFamily<ProcessTypes> {
-  const { served, outage, p50, p95, p99 } = objectives;
+  const { served, outage, recovery, p50, p95, p99 } = objectives;
   const planned = requests?.filter(({ body }) => terms.asks(body) !== null).length ?? Infinity;
   return {
     name: 'objectives',
@@ -46,6 +47,7 @@ export function objectiveFamily(
       };
       add('served', served, (own, minShare) => new ServedShareWatch(own, minShare, planned));
       add('outage', outage, (own, limit) => new OutageWatch(own, limit, faults.all));
+      add('recovery', recovery, (own, limit) => recoveryWatch(own, limit, faults.all));
       add('p50', p50, (own, limit) => new LatencyWatch(own, 50, limit, planned));
       add('p95', p95, (own, limit) => new LatencyWatch(own, 95, limit, planned));
       add('p99', p99, (own, limit) => new LatencyWatch(own, 99, limit, planned));

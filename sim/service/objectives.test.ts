@@ -133,6 +133,15 @@ describe('a service-level objective', () => {
     });
   });
 
+  it('for recovery counts only the time after the end of a fault', () => {
+    expect(violationIn({ recovery: '3s' }, [1, 31, 32], [crash(10, 20)])).toBeNull();
+    expect(violationIn({ recovery: '3s' }, [1, -31, -35, 36], [crash(10, 20)])).toMatchObject({
+      property: 'objective-recovery',
+      atMicros: 36 * SECOND + 2000,
+      seen: '4104000 µs after crash desk at 0:10',
+    });
+  });
+
   it('for outages is not missed while no requests are sent, but is missed between two refusals', () => {
     expect(violationIn({ outage: '3s' }, [1, 20, 40])).toBeNull();
     expect(violationIn({ outage: '3s' }, [1, -20, 40])).toBeNull();
@@ -216,7 +225,7 @@ describe('a stated objective', () => {
     [{ served: 99 }, 'objectives.served is 99, and must be a share such as 99%, 99.5 % or 0.995'],
     [{ outage: 'long' }, 'objectives.outage is "long", and must be a duration such as 200ms, 10s or 1m30s'],
     [{ p99: 0 }, 'objectives.p99 is 0, and must be a duration such as 200ms, 10s or 1m30s'],
-    [{ p90: '1s' }, "there is no objective 'p90'; available: served, outage, p50, p95, p99"],
+    [{ p90: '1s' }, "there is no objective 'p90'; available: served, outage, recovery, p50, p95, p99"],
     ['99 %', "objectives must be an object such as { served: '99 %', outage: '10s' }"],
   ])('of %j is rejected', (stated, message) => {
     const define = (): unknown => office(stated as StatedObjectives);

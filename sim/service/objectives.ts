@@ -8,6 +8,8 @@ export interface Objectives {
   readonly served?: number;
   /** The maximum time in which no client is served while one is waiting, in microseconds. */
   readonly outage?: Micros;
+  /** The maximum time from the end of a fault to the next served request, in microseconds. */
+  readonly recovery?: Micros;
   /** The maximum median latency, in microseconds. */
   readonly p50?: Micros;
   /** The maximum 95th percentile of latency, in microseconds. */
@@ -32,12 +34,20 @@ export type StatedObjectives = { readonly [K in keyof Objectives]?: number | str
 const SENTENCES: Readonly<Record<keyof Objectives, string>> = {
   served: 'The share of requests that succeed is at least `served`.',
   outage: 'While clients send requests, no outage lasts longer than `outage`.',
+  recovery: 'After each fault has ended, a request is served within `recovery`.',
   p50: 'The median request latency is at most `p50`.',
   p95: 'The 95th percentile of request latency is at most `p95`.',
   p99: 'The 99th percentile of request latency is at most `p99`.',
 };
 
-const KEYS = ['served', 'outage', 'p50', 'p95', 'p99'] as const satisfies readonly (keyof Objectives)[];
+const KEYS = [
+  'served',
+  'outage',
+  'recovery',
+  'p50',
+  'p95',
+  'p99',
+] as const satisfies readonly (keyof Objectives)[];
 
 /** Returns the id of the property that checks an objective. */
 export function objectiveId(key: keyof Objectives): string {

@@ -42,7 +42,7 @@ export function faultBefore(outage: Span, periods: readonly FaultPeriod[]): Outa
 }
 
 /** Formats a fault with its time: `crash stock at 0:05`. */
-export function formatOutageFault({ name, at }: OutageFault): string {
+export function formatOutageFault({ name, at }: Pick<OutageFault, 'name' | 'at'>): string {
   return `${name} at ${moment(at).replace(/\..*/, '')}`;
 }
 
@@ -51,8 +51,11 @@ export function formatOutageFault({ name, at }: OutageFault): string {
  * one.
  */
 export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
+  // Noticing a silent connection takes a heartbeat's timeout by design. That fault has its own warning.
   const faults = outages.flatMap(({ fault }) =>
-    fault !== undefined && fault.outlastedBy >= SLOW_RECOVERY ? [fault] : [],
+    fault !== undefined && fault.outlastedBy >= SLOW_RECOVERY && !fault.name.startsWith('blackhole ')
+      ? [fault]
+      : [],
   );
   const [worst] = faults.sort((a, b) => b.outlastedBy - a.outlastedBy);
   if (worst === undefined) return [];

@@ -1,12 +1,13 @@
 import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex } from '../process/process.ts';
+import type { ClientWait } from '../results/client-wait.ts';
 import type { Outage } from '../results/outage.ts';
 import type { ServedOperations, ServiceLevel, WorstClients } from '../results/service-level.ts';
 import { lengthOf, outagesIn } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import { faultBefore } from './outage-fault.ts';
-import type { ClientWait } from '../results/client-wait.ts';
+import { recoveriesOf, slowestOf } from './recoveries.ts';
 
 /** The minimum length of an outage. A shorter period without service may be just one slow response. */
 const MIN_OUTAGE = SECOND;
@@ -32,6 +33,7 @@ export function serviceOf(
   const [reads, writes] = ['read', 'write'].map((kind) => waits.filter(({ what }) => what === kind));
   const outages = outagesOf(waits, end, faults);
   const longest = longestOf(outages);
+  const recovery = slowestOf(recoveriesOf(waits, end, faults));
   const worst = all.p99 === undefined ? null : worstOf(clients, all.p99);
   const [slowest] = waits.filter(({ isServed }) => isServed).sort((a, b) => lengthOf(b) - lengthOf(a));
   return {
@@ -39,6 +41,7 @@ export function serviceOf(
     ...(reads?.[0] && { reads: servedOf(reads) }),
     ...(writes?.[0] && { writes: servedOf(writes) }),
     ...(longest && { outages: { times: outages.length, longest, all: outages } }),
+    ...(recovery && { recovery }),
     ...(worst && { worst }),
     ...(slowest && {
       slowest: { client: name(slowest.client), from: slowest.from, took: lengthOf(slowest) },

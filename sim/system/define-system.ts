@@ -1,7 +1,8 @@
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
-import type { Calibration } from '../input/calibration.ts';
+import type { Calibration, ProgramProfile } from '../input/calibration.ts';
+import { drawnFaults, namesFault, serviceFaults, sparesClients } from '../input/drawn-faults.ts';
 import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
 import type { Settings, StatedSettings } from '../input/settings.ts';
 import type { SystemInput } from '../input/system-input.ts';
@@ -27,15 +28,17 @@ import type { ConfiguredSystem } from './definition/configured-system.ts';
 import { CustomInputs } from './definition/custom-inputs.ts';
 import type { CommonScenario, SystemWithForm } from './definition/scenario-form.ts';
 import { strictly } from './definition/strict-run.ts';
-import type { SystemTemplate } from './definition/system-definition.ts';
-import { drawnFaults, serviceFaults, sparesClients } from '../input/drawn-faults.ts';
+import type {
+  DefinedSystem,
+  RunFinder,
+  SystemParts,
+  SystemTemplate,
+} from './definition/system-definition.ts';
 import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
-import type { DefinedSystem, RunFinder, SystemParts } from './definition/system-definition.ts';
-import type { ProgramProfile } from '../input/calibration.ts';
 
 /**
  * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
@@ -108,6 +111,7 @@ export function defineSystem(
     const { servers, databases } = system;
     const ofService = {
       ...{ servers, databases, calibration, general: faults },
+      connecting: known.connecting ?? [],
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
@@ -115,10 +119,12 @@ export function defineSystem(
       withEpisodes(withRequests, { servers, faults, habits: known }),
       ofService,
     );
-    return {
-      ...(calibration === null
+    const started =
+      calibration === null
         ? faulty
-        : generator.withStartupFaults(afterStartup(faulty, calibration), ofService)),
+        : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
+    return {
+      ...generator.withBlackhole(started, ofService),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
@@ -135,6 +141,7 @@ export function defineSystem(
     ...properties,
     ...programs.flatMap(({ invariants = [] }) => invariants),
     ...new Set(programs.flatMap((process) => process.properties?.() ?? [])),
+    ...generator.blackholeFamilies(namesFault(definition.faults, 'blackhole')),
     ...ofRequests,
     ...(specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
   ];

@@ -143,7 +143,10 @@ const HOOKS = {
   onWake: null,
   onEnd: null,
 } as const satisfies Record<
-  Exclude<keyof Monitor<ProcessTypes>, 'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf' | 'overtime' | 'clues'>,
+  Exclude<
+    keyof Monitor<ProcessTypes>,
+    'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf' | 'overtime' | 'excuses' | 'clues'
+  >,
   number | null
 >;
 

@@ -24,6 +24,8 @@ import type { Violation } from '../property/violation.ts';
 class Tally implements Counter {
   readonly info: PropertyInfo;
   exercised = 0;
+  /** Whether a violation was discarded, so that the run says nothing about the property. */
+  isExcused = false;
 
   constructor(info: PropertyInfo) {
     this.info = info;
@@ -84,7 +86,8 @@ export class PropertyChecker<T extends ProcessTypes> {
           this.unselected.set(info.id, new Tally(info));
         }
       }
-      if (chosen.size > 0) monitors.push(family.monitor(view, this.reporter(monitors.length), chosen));
+      if (chosen.size > 0 || family.isAlwaysOn === true)
+        monitors.push(family.monitor(view, this.reporter(monitors.length), chosen));
     }
     for (const id of selected ?? []) {
       if (!this.tallies.has(id)) throw new Error(`there is no property ${id}`);
@@ -152,8 +155,9 @@ export class PropertyChecker<T extends ProcessTypes> {
   /** Returns the result of each checked property, in the order of the families. */
   results(): PropertyResult[] {
     const results: PropertyResult[] = [];
-    for (const { info, exercised } of this.tallies.values()) {
-      const { id, requirements, kind } = info;
+    for (const tally of this.tallies.values()) {
+      const { id, requirements, kind } = tally.info;
+      const exercised = tally.isExcused && this.found?.property !== id ? 0 : tally.exercised;
       const status = this.found?.property === id ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
       results.push({ id, requirements, kind, status, exercised });
     }
@@ -184,9 +188,14 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   private recordViolation(property: string, found: ViolationDetail): void {
     if (this.found !== null || this.unselected.has(property)) return;
-    const { info } = this.tallyOf(property);
+    const tally = this.tallyOf(property);
+    const { info } = tally;
     // A monitor can report a violation while it is being created, before this list is assigned.
     const monitors = this.monitors as readonly Monitor<T>[] | undefined;
+    if (monitors?.some((monitor) => monitor.excuses?.(info, found) === true) === true) {
+      tally.isExcused = true;
+      return;
+    }
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
     const clues = [...(found.clues ?? []), ...observed];
     const { view } = this;

@@ -40,6 +40,8 @@ export class SimulatedHost {
   readonly programs = new Map<NodeIndex, RunningProgram>();
   /** The nodes whose programs have listened on a port in any start. */
   readonly servers = new Set<NodeIndex>();
+  /** The ids of the machine's TCP connections whose packets the network drops for good. */
+  readonly silentConnections = new Set<string>();
   /** The listeners for file operations (`fs.watch`). */
   readonly watchers = new Set<Watcher>();
   /**

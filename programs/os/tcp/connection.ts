@@ -305,6 +305,11 @@ export class Connection implements Transport, SenderConnection {
     return this.phase === 'open' && !this.isClosed;
   }
 
+  /** Whether the program has half-closed the connection. */
+  get isEnding(): boolean {
+    return this.sending.isEnding;
+  }
+
   keepAlive(settings: KeepAliveSettings | null): void {
     this.keepAliveSettings = settings;
     this.prober?.stop();

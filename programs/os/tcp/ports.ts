@@ -1,6 +1,7 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
+import { dropPacketsOf } from './blackhole.ts';
 import { Connection } from './connection.ts';
 import type { ConnectionHost, ConnectionUser } from './connection.ts';
 import { forwardedFrom } from './local-ports.ts';
@@ -38,8 +39,10 @@ export class Ports implements ConnectionHost {
   /** The UDP receivers, by port. */
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
   private opened = 0;
-  /** Whether the program has ever listened, and has ever accepted a connection. */
-  private readonly history = { hasListened: false, hasAccepted: false };
+  /** Whether the program has ever listened, accepted a connection, and connected to another machine. */
+  private readonly history = { hasListened: false, hasAccepted: false, hasLeftMachine: false };
+  /** Whether the next connection that sends data to another machine goes silent. */
+  private silencesNext = false;
   /** The accept queue length of each port that does not use the default. */
   private readonly backlogs = new Map<number | string, number>();
   /**
@@ -78,12 +81,14 @@ export class Ports implements ConnectionHost {
     readonly hasListened: boolean;
     readonly hasAccepted: boolean;
     readonly hasConnected: boolean;
+    readonly hasLeftMachine: boolean;
   } {
     const { family } = this;
     return {
       hasListened: family.some(({ history }) => history.hasListened),
       hasAccepted: family.some(({ history }) => history.hasAccepted),
       hasConnected: family.some(({ opened }) => opened > 0),
+      hasLeftMachine: family.some(({ history }) => history.hasLeftMachine),
     };
   }
 
@@ -103,6 +108,32 @@ export class Ports implements ConnectionHost {
     if (open.length > 0) this.kernel.random.pick(open).abort();
   }
 
+  /**
+   * Silences one of the node's connections to other machines, preferably one that it has opened. If it has none, the next
+   * one that sends data goes silent.
+   */
+  silenceOne(): void {
+    const { host, random } = this.kernel;
+    const open = this.established.filter(
+      ({ id, peer }) => !host.has(peer) && !host.silentConnections.has(id),
+    );
+    const opened = open.filter(({ side }) => side === 'client');
+    if (open.length > 0) dropPacketsOf(random.pick(opened.length > 0 ? opened : open), this.kernel);
+    else for (const each of this.family) each.silencesNext = true;
+  }
+
+  /** Whether the network drops a segment, because its connection is silent. */
+  private isDropped(node: NodeIndex, segment: Segment): boolean {
+    const { host } = this.kernel;
+    if (host.silentConnections.size > 0 && host.silentConnections.has(segment.connection)) return true;
+    if (!this.silencesNext || segment.kind !== 'data' || host.has(node)) return false;
+    const connection = this.endsOn(segment.to === 'client' ? 'server' : 'client').get(segment.connection);
+    if (connection === undefined) return false;
+    for (const each of this.family) each.silencesNext = false;
+    dropPacketsOf(connection, this.kernel);
+    return true;
+  }
+
   /** Sets the `backlog` of a port; 0 is the default. */
   setBacklog(port: number | string, backlog: number): void {
     if (backlog > 0) this.backlogs.set(port, backlog);
@@ -115,6 +146,7 @@ export class Ports implements ConnectionHost {
 
   send(node: NodeIndex, segment: Segment): void {
     const { kernel, family } = this;
+    if (this.isDropped(node, segment)) return;
     kernel.tap?.sent(segment);
     const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
     const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
@@ -285,6 +317,7 @@ export class Ports implements ConnectionHost {
     const peer = this.listenerAt(node, port, 'tcp');
     const { incarnation } = this.kernel;
     this.opened += 1;
+    this.history.hasLeftMachine ||= !this.kernel.host.has(peer);
     const id = `${incarnation}-${this.opened}`;
     const sender =
       own ??

@@ -47,6 +47,8 @@ const MAX_PROBE_TRIES = 8;
 export class Sender {
   /** Whether the peer has acknowledged the FIN. */
   isOver = false;
+  /** Whether a FIN follows the written data. */
+  isEnding = false;
   private readonly path: SenderConnection;
   private readonly rto = new RetransmissionTimeout();
   /**
@@ -58,7 +60,6 @@ export class Sender {
   private acknowledged = 0;
   /** The peer's receive window, in bytes. */
   private peerWindow = WINDOW_BYTES;
-  private isEnding = false;
   private isFinSent = false;
   /** Timeouts since the peer last acknowledged new data. */
   private tries = 0;

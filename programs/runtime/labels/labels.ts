@@ -1,36 +1,37 @@
 import type { ReportFormatters } from '../../../sim/index.ts';
-import { formatExchange } from '../../databases/redis/command-action.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
 import { formatMongoMessage } from '../../databases/mongodb/commands.ts';
+import { formatExchange } from '../../databases/redis/command-action.ts';
 import { formatRows } from '../../databases/shared/invariants.ts';
 import type { InvariantNote } from '../../databases/shared/invariants.ts';
 import {
   formatConversation,
+  formatStatement,
   isRejected,
   isStatementAction,
-  formatStatement,
 } from '../../databases/shared/statement-action.ts';
 import type { StatementAction } from '../../databases/shared/statement-action.ts';
+import type { AssertionNote } from '../../node/assert/assertion-notes.ts';
+import type { CommandNote } from '../../node/children/missing-commands.ts';
+import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
+import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
 import { formatFileAction } from '../../os/disk/file-action.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { LostNote } from '../../os/disk/lost-files.ts';
-import type { CommandNote } from '../../node/children/missing-commands.ts';
-import type { AddonNote } from '../addons/load-addon.ts';
-import type { AssertionNote } from '../../node/assert/assertion-notes.ts';
-import { readableLine } from './log-lines.ts';
-import type { LogNote } from './log-lines.ts';
-import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
-import { formatResponse, formatRequest, isFetch } from '../requests/requests.ts';
-import { isServiceFault } from '../../services/service-faults.ts';
-import type { ServiceNote } from '../../services/service-faults.ts';
-import { shorten, shortenContent } from './short-text.ts';
-import { isFaultTimer, isSignal } from '../signals.ts';
-import type { EndNote, StartNote } from '../termination.ts';
+import type { BlackholeNote } from '../../os/tcp/blackhole.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
 import type { Segment, Side } from '../../os/tcp/segment.ts';
-import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
+import { isServiceFault } from '../../services/service-faults.ts';
+import type { ServiceNote } from '../../services/service-faults.ts';
+import type { AddonNote } from '../addons/load-addon.ts';
+import { formatRequest, formatResponse, isFetch } from '../requests/requests.ts';
+import { isFaultTimer, isSignal } from '../signals.ts';
+import type { EndNote, StartNote } from '../termination.ts';
+import { readableLine } from './log-lines.ts';
+import type { LogNote } from './log-lines.ts';
+import { shorten, shortenContent } from './short-text.ts';
 
 const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, string>> = {
   syn: 'a connection request',
@@ -71,8 +72,11 @@ export const programLabels: ReportFormatters = {
       : formatFileAction(action as FileAction),
   hasFailed: (action) => isRejected(action as FileAction | StatementAction),
   // The machine has one timer for all of a program's timers.
-  timer: (name) =>
-    isSignal(name) ? `receives ${name}` : isFaultTimer(name) ? 'loses a connection' : 'resumes after a wait',
+  timer(name) {
+    if (isSignal(name)) return `receives ${name}`;
+    if (name === 'hold' || name === 'release') return name === 'hold' ? 'is kept down' : 'may start again';
+    return isFaultTimer(name) ? 'loses a connection' : 'resumes after a wait';
+  },
   note(note: unknown) {
     const typedNote = note as
       | LogNote
@@ -83,6 +87,7 @@ export const programLabels: ReportFormatters = {
       | EndNote
       | StartNote
       | UnreachedNote
+      | BlackholeNote
       | ServiceNote
       | AddonNote
       | CommandNote
@@ -98,6 +103,8 @@ export const programLabels: ReportFormatters = {
         return typedNote.error === null
           ? `exits with code ${typedNote.exitCode}`
           : `exits with ${quote(typedNote.error.message)}`;
+      case 'blackhole':
+        return `loses all further packets of a connection to ${typedNote.address}`;
       case 'unreached':
         return `cannot connect: ${shorten(typedNote.message)}`;
       case 'addon-refused':

@@ -304,7 +304,10 @@ const settings: fc.Arbitrary<Scenario> = fc.record(
       },
       optional,
     ),
-    objectives: fc.record({ served: share, outage: span, p50: span, p95: span, p99: span }, optional),
+    objectives: fc.record(
+      { served: share, outage: span, recovery: span, p50: span, p95: span, p99: span },
+      optional,
+    ),
     properties: fc.oneof(fc.constant('all' as const), fc.constant(ARBITRARY_PROPERTIES)),
     exercise: fc.uniqueArray(fc.constantFrom(...ARBITRARY_PROPERTIES)),
   },

@@ -12,12 +12,17 @@ export const crash: FaultDescriptor<'crash'> = {
     signal: {
       type: 'choice',
       values: ['SIGTERM', 'SIGKILL'],
-      doc: 'Ends the process of a program, which may handle the signal, while its machine keeps running.',
+      doc: 'Ends the process of a program, which may handle the signal, while its machine keeps running. The program restarts by itself after its `restart` delay, whatever `for` says.',
+    },
+    stays: {
+      type: 'choice',
+      values: ['down'],
+      doc: 'With `signal`: the program does not restart by itself, but as `for` says.',
     },
     when: TRIGGER,
     for: {
       type: 'duration',
-      doc: 'The node restarts after this time. Default: at a `restart` or `heal: all`.',
+      doc: 'The node restarts after this time. Default: at a `restart` or `heal: all`. With `signal`, this needs `stays: down`.',
       optional: true,
     },
   },
@@ -28,9 +33,11 @@ export const crash: FaultDescriptor<'crash'> = {
   describe: (fault, text) =>
     fault.signal === undefined
       ? `crash ${fault.node}${text.trigger(fault.when)}${text.downtime(fault.for)}`
-      : `send ${fault.signal} to ${fault.node}${text.trigger(fault.when)}`,
+      : `send ${fault.signal} to ${fault.node}${text.trigger(fault.when)}${fault.stays === undefined ? '' : text.downtime(fault.for) || ', which stays down'}`,
   effect: ({ node, signal }) => ({ kind: 'crash', node, signal }),
   *simpler(fault) {
+    const { stays, ...restarting } = fault;
+    if (stays !== undefined) yield restarting;
     if (fault.signal === 'SIGTERM') yield { ...fault, signal: 'SIGKILL' };
     yield* simplerTriggers(fault);
   },

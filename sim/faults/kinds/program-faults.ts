@@ -41,6 +41,20 @@ export const terminate: FaultDescriptor<'terminate'> = {
   check: checkConnectionEnd,
 };
 
+/** A TCP connection that goes silent for good, as behind a NAT or a firewall that has forgotten it. */
+export const blackhole: FaultDescriptor<'blackhole'> = {
+  kind: 'blackhole',
+  scope: 'programs',
+  fields: { node: NODE },
+  syntax: 'flat',
+  doc: 'Drops all further packets of one TCP connection of this node, preferably one that it has opened. New connections work.',
+  noun: ['silent connection', 'silent connections'],
+  label: 'silent connection',
+  describe: ({ node }) => `drop all further packets of a connection of ${node}`,
+  effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'blackhole' }),
+  simpler: () => [],
+};
+
 /**
  * The fault that sends SIGKILL to a database or to its client when a database session reaches a given phase,
  * such as a commit. Runs count it as a crash.
@@ -51,7 +65,10 @@ export const kill: FaultDescriptor<'kill'> = {
   fields: { node: NODE, signal: { type: 'constant', value: 'SIGKILL' }, when: { type: 'phase' } },
   doc: 'Sends SIGKILL to this database, or to this client of one.',
   noun: ['kill', 'kills'],
-  check: ({ signal }) => (signal === 'SIGKILL' ? null : MISPLACED_PHASE),
+  check({ signal, stays }) {
+    if (stays !== undefined) return ['stays', 'cannot be combined with a phase'];
+    return signal === 'SIGKILL' ? null : MISPLACED_PHASE;
+  },
 };
 
 /** A failure of a program's name lookups. */

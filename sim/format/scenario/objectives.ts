@@ -32,9 +32,10 @@ const wait = single(durations, [1, LONGEST_DURATION]);
 /** The `objectives` key of a scenario file. */
 export const OBJECTIVES = optional(
   'objectives',
-  record('the objectives: { served, outage, p50, p95, p99 }', [
+  record('the objectives: { served, outage, recovery, p50, p95, p99 }', [
     optional('served', anyShare, 'Min share of client requests that succeed.'),
     optional('outage', wait, 'Max time in which no client is served while one is waiting.'),
+    optional('recovery', wait, 'Max time from the end of a fault to the next served request.'),
     optional('p50', wait, 'Max median request latency.'),
     optional('p95', wait, 'Max 95th percentile of request latency.'),
     optional('p99', wait, 'Max 99th percentile of request latency.'),

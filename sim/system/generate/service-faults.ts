@@ -1,9 +1,10 @@
 import type { Calibration } from '../../input/calibration.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { TimedRequest } from '../../plan/fault-plan.ts';
 import type { ProcessTypes } from '../../process/process.ts';
+import type { PropertyFamily } from '../../property/property.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
 
 /** The nodes, kinds of fault and requests from which a service's faults are drawn. */
 export interface ServiceChoices {
@@ -15,6 +16,8 @@ export interface ServiceChoices {
   readonly kinds: readonly FaultOption[];
   /** The service's calibration, or null if the system is not a service. */
   readonly calibration: Calibration | null;
+  /** The nodes whose programs open TCP connections to other machines. */
+  readonly connecting: readonly string[];
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
@@ -28,6 +31,10 @@ export interface ServiceFaultGenerator {
   withConnectionFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
   /** Adds faults before the service is ready. It is called only for a calibrated service. */
   withStartupFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
+  /** Replaces the faults of some runs with a silent connection. It is called last. */
+  withBlackhole(input: SystemInput, choices: ServiceChoices): SystemInput;
+  /** Returns the monitors that follow silent connections. `isNamed` is true if the system asks for that fault. */
+  blackholeFamilies(isNamed: boolean): readonly PropertyFamily<ProcessTypes>[];
 }
 
 /** A process that supplies a {@link ServiceFaultGenerator}. */
@@ -38,6 +45,8 @@ export interface WithServiceFaults {
 const NO_FAULTS: ServiceFaultGenerator = {
   withConnectionFaults: (input) => input,
   withStartupFaults: (input) => input,
+  withBlackhole: (input) => input,
+  blackholeFamilies: () => [],
 };
 
 /** Returns the fault generator of the first program that has one, or a generator that adds nothing. */

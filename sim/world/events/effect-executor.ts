@@ -1,10 +1,18 @@
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { ArmableFault } from '../../plan/fault-plan.ts';
 import type { Input, NodeIndex, ProcessTypes, TracedAction } from '../../process/process.ts';
+import type { Network } from '../network/network.ts';
+import { holdDown } from '../nodes/held-programs.ts';
+import type { NodePower } from '../nodes/node-power.ts';
+import type { ReadyList } from '../nodes/ready-list.ts';
+import { scheduleSaved } from '../nodes/save-end.ts';
+import { armTimer, disarmTimer, sendSignal } from '../nodes/timer-slot.ts';
 import {
   CHANGED,
   CLEAR_TIMER,
   HALT,
   KEEP,
+  LOCAL_ACTION,
   NOTE,
   PHASE,
   RESPOND,
@@ -13,21 +21,14 @@ import {
   SAVE_ENDS,
   SEND,
   SET_TIMER,
-  LOCAL_ACTION,
   WAKE,
 } from '../state/effects.ts';
 import type { EffectList, EffectListPool, RecordingOutbox } from '../state/effects.ts';
 import { diskLatency, durableOf } from '../state/simulated-node.ts';
 import type { ArmedFault, SimulatedNode } from '../state/simulated-node.ts';
-import type { Network } from '../network/network.ts';
-import type { NodePower } from '../nodes/node-power.ts';
-import type { ReadyList } from '../nodes/ready-list.ts';
-import type { WorldState } from '../state/world-state.ts';
-import { scheduleSaved } from '../nodes/save-end.ts';
-import { armTimer, disarmTimer, sendSignal } from '../nodes/timer-slot.ts';
 import { DURABLE } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
-import { faultKey } from '../../faults/descriptor/fault-key.ts';
+import type { WorldState } from '../state/world-state.ts';
 
 /** The dependencies of an {@link EffectExecutor}. */
 export interface EffectExecutorParts<T extends ProcessTypes> {
@@ -339,6 +340,7 @@ export class EffectExecutor<T extends ProcessTypes> {
       }
       world.counts.faults.set('crash', (world.counts.faults.get('crash') ?? 0) + 1);
       if ((isTaken && fault.signal !== undefined) || sendSignal(world, machine, fault.signal)) {
+        holdDown(world, machine, fault);
         world.hooks.fault(fault, false);
         continue;
       }

@@ -1,23 +1,24 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { ArmableFault, Fault, LinkRef, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
+import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
+import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
+import type { ArmableFault, Fault, FaultTrigger, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
 import type { Disk, ProcessTypes } from '../../process/process.ts';
+import { digestOfText } from '../../values/rolling-hash.ts';
+import { traceLine } from '../../values/trace-line.ts';
+import { holdDown, releaseHeld } from '../nodes/held-programs.ts';
+import type { NodePower } from '../nodes/node-power.ts';
+import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
+import { durableOf } from '../state/simulated-node.ts';
+import type { SimulatedNode } from '../state/simulated-node.ts';
+import { FAULT, FAULT_END, FLAP, RECOVERY, RESUME } from '../state/world-event.ts';
+import type { WorldEvent } from '../state/world-event.ts';
+import type { WorldState } from '../state/world-state.ts';
 import { Deployment } from './deployment.ts';
 import { DiskFaults } from './disk-faults.ts';
 import { isWithinModel } from './fault-model.ts';
 import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
-import { durableOf } from '../state/simulated-node.ts';
-import type { SimulatedNode } from '../state/simulated-node.ts';
-import type { NodePower } from '../nodes/node-power.ts';
-import { traceLine } from '../../values/trace-line.ts';
-import { digestOfText } from '../../values/rolling-hash.ts';
-import type { WorldState } from '../state/world-state.ts';
-import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
-import { FAULT, FAULT_END, FLAP, RECOVERY, RESUME } from '../state/world-event.ts';
-import type { WorldEvent } from '../state/world-event.ts';
-import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
-import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 
 /** A fault of the plan that has been injected, or is armed. */
 interface InjectedFault {
@@ -186,8 +187,9 @@ export class FaultInjector<T extends ProcessTypes> {
     machine.armed = machine.armed.filter((armed) => armed.fault !== fault);
     for (const each of machine.host.nodes) if (each.pause === fault) this.endPause(each);
     if (effectOf(fault).kind === 'drift') setDrift(this.world, machine, machine.ownPpm);
-    if (!machine.up && machine.starts > 0 && this.lastToStop(machine.name) === position)
-      this.power.scheduleStart(machine, this.world.now);
+    if (this.lastToStop(machine.name) !== position) return;
+    if (machine.up) releaseHeld(this.world, machine);
+    else if (machine.starts > 0) this.power.scheduleStart(machine, this.world.now);
   }
 
   /** Returns the plan index of the last fault that took a node down. */
@@ -215,10 +217,11 @@ export class FaultInjector<T extends ProcessTypes> {
     switch (effect.kind) {
       case 'crash':
         if (!machine.up) return false;
-        if (!sendSignal(world, machine, effect.signal)) this.power.crash(machine, durationOf(fault));
+        if (sendSignal(world, machine, effect.signal)) holdDown(world, machine, fault);
+        else this.power.crash(machine, durationOf(fault));
         return true;
       case 'start':
-        if (machine.up) return false;
+        if (machine.up) return releaseHeld(world, machine);
         this.power.scheduleStart(machine, world.now);
         return true;
       case 'deploy':
@@ -340,6 +343,7 @@ export class FaultInjector<T extends ProcessTypes> {
     for (const machine of machines) {
       if (machine.clock.ppm !== machine.ownPpm) setDrift(world, machine, machine.ownPpm);
       if (machine.paused) this.endPause(machine);
+      releaseHeld(world, machine);
       if (!machine.up && machine.starts > 0) this.power.scheduleStart(machine, world.now);
     }
   }

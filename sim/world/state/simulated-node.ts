@@ -79,6 +79,8 @@ export class SimulatedNode<T extends ProcessTypes> {
   up = false;
   paused = false;
   pausedUntil: Micros = 0;
+  /** The time until which a crash keeps the node's program down while its machine is up. */
+  heldUntil: Micros = 0;
   /** The fault that paused the node, or null. */
   pause: Fault | null = null;
   /** The event that completes the save in progress, or null if there is none. */

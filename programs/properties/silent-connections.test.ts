@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { MINUTE, SECOND, defineSystem } from '../../sim/index.ts';
+import type { DefinedSystem, SystemParts } from '../../sim/index.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { observedRun, programWith } from '../testing/observed-run.ts';
+
+const HUB = `(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7000);`;
+
+/** A client that reconnects whenever its socket closes. `guard` runs for each new socket. */
+const meter = (guard: string): string => `
+  import { connect } from 'node:net';
+  let socket, waiting = [], isStopped = false;
+  function open() {
+    socket = connect(7000, 'hub').on('error', () => {}).on('close', () => isStopped || setTimeout(open, 500));
+    socket.on('data', () => waiting.splice(0).forEach((done) => done(true)));
+    if (waiting.length > 0) socket.write('ping');
+    ${guard}
+  }
+  open();
+  export const measure = () => new Promise((done) => (waiting.push(done), socket.write('ping')));`;
+
+/** Returns a guard that calls `action` if nothing has arrived for some seconds, and pings meanwhile. */
+const heartbeat = (seconds: number, action = 'own.destroy()'): string => `
+  const own = socket;
+  const ping = setInterval(() => own.writable && own.write('ping'), ${seconds * 500});
+  const watchdog = setTimeout(() => { ${action} }, ${seconds * 1000});
+  own.on('data', () => watchdog.refresh()).on('close', () => (clearInterval(ping), clearTimeout(watchdog)));`;
+
+function systemWith(guard: string, parts: Partial<SystemParts> = {}): DefinedSystem {
+  return defineSystem({
+    nodes: { hub: programWith(HUB), meter: programWith(meter(guard)) },
+    requests: { meter: [{ call: 'measure' }] },
+    chaos: 20 * SECOND,
+    ...parts,
+  });
+}
+
+const faults = [{ at: 2 * SECOND, fault: { kind: 'blackhole', node: 'meter' } }] as const;
+
+async function outcomeOf(guard: string, parts: Partial<SystemParts> = {}) {
+  const { violation, findings = [], ...run } = await observedRun(systemWith(guard, parts), { faults });
+  return { ...run, violated: violation?.property, warnings: findings.map(({ text }) => text) };
+}
+
+describe('a silent connection', () => {
+  it('gives a warning, and no verdict on liveness, if the program never notices it', async () => {
+    const { violated, warnings, properties } = await outcomeOf('', { objectives: { outage: '5s' } });
+    expect(violated).toBe(undefined);
+    expect(warnings).toEqual([
+      'meter never recovered from a silent connection to hub:7000: it still awaited a response 10 min later',
+    ]);
+    expect(properties.find(({ id }) => id === 'objective-outage')?.status).toBe('not-exercised');
+  });
+
+  it('does not extend the run if a heartbeat notices it in time', async () => {
+    const { violated, warnings, virtualMicros, properties } = await outcomeOf(heartbeat(4));
+    expect([violated, warnings]).toEqual([undefined, []]);
+    expect(virtualMicros).toBeLessThan(2 * MINUTE);
+    expect(properties.find(({ id }) => id === 'answers-in-the-end')?.status).toBe('held');
+  });
+
+  it('extends the run until a slow heartbeat has noticed it', async () => {
+    const { violated, warnings, virtualMicros } = await outcomeOf(heartbeat(240), { faults: ['blackhole'] });
+    expect([violated, warnings]).toEqual([undefined, []]);
+    expect(Math.round(virtualMicros / MINUTE)).toBe(4);
+  });
+
+  it('is noticed by TCP keep-alive while it is idle, but not while data is unacknowledged', async () => {
+    const guard = 'socket.setKeepAlive(true, 5000);';
+    const idle = await observedRun(systemWith(guard), { faults, requests: [] });
+    expect(idle.findings).toBe(undefined);
+    expect((await outcomeOf(guard)).warnings).toHaveLength(1);
+  });
+
+  it('gives a warning if the program only half-closes it, and waits for the peer', async () => {
+    const { findings } = await observedRun(systemWith(heartbeat(4, 'own.end()')), { faults, requests: [] });
+    expect(findings?.[0]?.text).toContain('it still waited for it to close 10 min later');
+  });
+
+  it('gives a warning if the program gives it up, but does not reconnect', async () => {
+    const { violated, warnings } = await outcomeOf(heartbeat(4, 'isStopped = true; own.destroy()'));
+    expect(violated).toBe(undefined);
+    expect(warnings).toEqual([expect.stringContaining('but then measure() gets no response')]);
+  });
+
+  it.each([
+    ['', 'survives-blackhole'],
+    [heartbeat(4, 'isStopped = true; own.destroy()'), 'answers-in-the-end'],
+  ])('is a violation if the system names the fault (%#)', async (guard, property) => {
+    expect((await outcomeOf(guard, { faults: { also: ['blackhole'] } })).violated).toBe(property);
+  });
+
+  it('stays silent when the server restarts, so that no RST ends it', async () => {
+    const crash = { at: 3 * SECOND, fault: { kind: 'crash', node: 'hub', for: SECOND } } as const;
+    const { findings } = await observedRun(systemWith(''), { faults: [...faults, crash] });
+    expect(findings?.map(({ kind }) => kind)).toEqual(['silent-connection']);
+  });
+
+  it.each<[SystemParts['faults'], number]>([
+    [{}, 2],
+    [['blackhole'], 12],
+    [['crash'], 0],
+    [{ except: ['blackhole'] }, 0],
+  ])('with the faults %j, is the only fault of %d of 12 seeds', async (stated = {}, times) => {
+    const system = systemWith('', { faults: stated });
+    await loadPrograms(system);
+    const plans = Array.from({ length: 12 }, (_, seed) =>
+      system.generate(seed).plan.faults.map(({ fault }) => fault),
+    );
+    expect(plans.filter((plan) => plan.some(({ kind }) => kind === 'blackhole'))).toEqual(
+      Array.from({ length: times }, () => [faults[0].fault]),
+    );
+  });
+});

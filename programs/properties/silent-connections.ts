@@ -1,0 +1,208 @@
+import { durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { MINUTE, SECOND, objectiveProperties } from '../../sim/index.ts';
+import type {
+  Finding,
+  Micros,
+  Monitor,
+  NodeIndex,
+  ProcessTypes,
+  PropertyFamily,
+  PropertyInfo,
+  Reporter,
+  RunObserver,
+  ViolationDetail,
+  WorldView,
+} from '../../sim/index.ts';
+import { isBlackholeNote } from '../os/tcp/blackhole.ts';
+import type { BlackholeNote } from '../os/tcp/blackhole.ts';
+import type { Connection } from '../os/tcp/connection.ts';
+import { programOf } from '../runtime/program-states.ts';
+
+/** The id of the property that a system has if it names the fault `blackhole`. */
+export const SURVIVES_BLACKHOLE = 'survives-blackhole';
+
+const PROPERTY: PropertyInfo = {
+  id: SURVIVES_BLACKHOLE,
+  sentence: 'A program gives up a connection that has gone silent.',
+  requirements: [],
+  kind: 'eventually',
+};
+
+/**
+ * The time that a program gets to notice a silent connection. It covers the default heartbeats of common protocols, and
+ * stays below the 15 minutes after which Linux stops retransmitting.
+ */
+const MAX_WAIT = 10 * MINUTE;
+
+/**
+ * If only a warning is at stake, a busy system gets less time: `MIN_WAIT`, which covers two heartbeats of a minute, and
+ * beyond that only as long as the run's extension has had fewer than `MAX_EXTRA_EVENTS` events.
+ */
+const MIN_WAIT = 150 * SECOND;
+const MAX_EXTRA_EVENTS = 5000;
+
+const CHECK_INTERVAL = SECOND;
+
+const OBJECTIVES = new Set(objectiveProperties().map(({ id }) => id));
+
+const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
+
+/** A connection that has gone silent. */
+interface SilentConnection extends BlackholeNote {
+  readonly since: Micros;
+  /** The number of the event in which it went silent. */
+  readonly event: number;
+  /** The ids of all connections that the client had to that server then. */
+  readonly siblings: ReadonlySet<string>;
+  /** When the client was first seen to have given it up; null while it still relies on it. */
+  givenUpAt: Micros | null;
+}
+
+/** The monitor of each run, whose findings the observer reports. */
+const monitors = new WeakMap<WorldView<ProcessTypes>, BlackholeMonitor>();
+
+/**
+ * Returns the family that follows silent connections. Many clients can never notice one, so that is a violation only if
+ * the system names the fault (`isNamed`), and otherwise a warning.
+ */
+export function blackholeFamilies(isNamed: boolean): readonly PropertyFamily<ProcessTypes>[] {
+  return [
+    {
+      name: SURVIVES_BLACKHOLE,
+      properties: isNamed ? [PROPERTY] : [],
+      // The monitor extends the run, whose length must not depend on the selected properties.
+      isAlwaysOn: true,
+      monitor(view, report) {
+        const monitor = new BlackholeMonitor(view, report, isNamed);
+        monitors.set(view, monitor);
+        return monitor;
+      },
+    },
+  ];
+}
+
+/** Warns of each silent connection from which a program never recovered. */
+export function silentConnections(): RunObserver<ProcessTypes> {
+  let monitor: BlackholeMonitor | undefined;
+  return {
+    watches: [
+      (view) => {
+        monitor = monitors.get(view);
+        return {};
+      },
+    ],
+    findings: ({ violation }) =>
+      violation === null && monitor?.warnings[0] ? { findings: monitor.warnings } : {},
+  };
+}
+
+class BlackholeMonitor implements Monitor<ProcessTypes> {
+  /** The warnings of the run. There are none if a violation ended it before the program had had its time. */
+  warnings: readonly Finding[] = [];
+  private readonly view: WorldView<ProcessTypes>;
+  private readonly report: Reporter;
+  private readonly isNamed: boolean;
+  private readonly silent: SilentConnection[] = [];
+  /** The first lack of progress that was excused although all connections had been given up in time. */
+  private stall: ViolationDetail | null = null;
+  /** The number of events before the run was extended. */
+  private regularEvents: number | null = null;
+
+  constructor(view: WorldView<ProcessTypes>, report: Reporter, isNamed: boolean) {
+    this.view = view;
+    this.report = report;
+    this.isNamed = isNamed;
+  }
+
+  onNote(_node: NodeIndex, note: unknown): void {
+    if (!isBlackholeNote(note)) return;
+    const { now, events } = this.view;
+    const siblings = new Set(this.connectionsLike(note).map(({ id }) => id));
+    this.silent.push({ ...note, since: now, event: events, siblings, givenUpAt: null });
+    if (this.isNamed) this.report.exercise(SURVIVES_BLACKHOLE);
+    this.report.wakeAt(now + CHECK_INTERVAL);
+  }
+
+  onWake(): void {
+    if (this.stillUsed().length > 0) this.report.wakeAt(this.view.now + CHECK_INTERVAL);
+  }
+
+  overtime(end: Micros): Micros {
+    this.regularEvents ??= this.view.events;
+    const isBusy = !this.isNamed && this.view.events - this.regularEvents >= MAX_EXTRA_EVENTS;
+    const deadlines = this.stillUsed().map(({ since }) => since + (isBusy ? MIN_WAIT : MAX_WAIT));
+    return Math.min(end + CHECK_INTERVAL, Math.max(end, ...deadlines));
+  }
+
+  excuses({ id, kind }: PropertyInfo, violation: ViolationDetail): boolean {
+    if (this.silent.length === 0 || id === SURVIVES_BLACKHOLE) return false;
+    if (kind !== 'eventually') return OBJECTIVES.has(id) && !this.isNamed;
+    // Liveness properties assume that all faults have ended when the recovery starts.
+    if (this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom)) return true;
+    if (this.isNamed) return false;
+    this.stall ??= violation;
+    return true;
+  }
+
+  onEnd(): void {
+    this.warnings = this.findings();
+    const [silent] = this.stillUsed();
+    if (silent === undefined || !this.isNamed) return;
+    this.report.violate(SURVIVES_BLACKHOLE, {
+      node: silent.client,
+      others: [silent.server],
+      message: 'A program never recovers from a silent connection.',
+      expected: `${this.view.name(silent.client)} gives up its connection to ${silent.address} within ${durationOfMicros(MAX_WAIT)}`,
+      seen: this.formatUse(silent),
+      remedy: HINT,
+      evidence: [silent.event],
+    });
+  }
+
+  private findings(): readonly Finding[] {
+    const finding = ({ client, server, address }: SilentConnection, detail: string): Finding => ({
+      kind: 'silent-connection',
+      subjects: [this.view.name(client), this.view.name(server)],
+      text: `${this.view.name(client)} never recovered from a silent connection to ${address}: ${detail}`,
+    });
+    const unnoticed = this.stillUsed().map((each) => ({
+      ...finding(each, this.formatUse(each)),
+      remedy: HINT,
+    }));
+    const last = this.silent.at(-1);
+    if (unnoticed.length > 0 || last === undefined || this.stall === null) return unnoticed;
+    const noticedAfter = durationOfMicros((last.givenUpAt ?? last.since) - last.since);
+    return [finding(last, `it gave the connection up within ${noticedAfter}, but then ${this.stall.seen}`)];
+  }
+
+  private formatUse(silent: SilentConnection): string {
+    const connection = this.connectionsLike(silent).find(({ id }) => id === silent.connection);
+    const use =
+      connection?.isEnding === true
+        ? 'waited for it to close'
+        : connection?.awaitsResponse === true
+          ? 'awaited a response'
+          : 'had it open';
+    const waited = Math.round((this.view.now - silent.since) / SECOND) * SECOND;
+    return `it still ${use} ${durationOfMicros(waited)} later`;
+  }
+
+  /** Returns the silent connections on which their clients still rely, and records when they stop. */
+  private stillUsed(): readonly SilentConnection[] {
+    for (const silent of this.silent) {
+      if (silent.givenUpAt !== null) continue;
+      const all = this.connectionsLike(silent);
+      const own = all.find(({ id }) => id === silent.connection);
+      // A FIN is never acknowledged either, so half-closing helps only if the client does not wait for that.
+      const isReplaced = own?.isEnding === true && all.some(({ id }) => !silent.siblings.has(id));
+      if (own === undefined || isReplaced) silent.givenUpAt = this.view.now;
+    }
+    return this.silent.filter(({ givenUpAt }) => givenUpAt === null);
+  }
+
+  /** Returns the established connections from the client of a silent connection to its server. */
+  private connectionsLike({ client, server }: BlackholeNote): readonly Connection[] {
+    const established = programOf(this.view.state(client))?.kernel.ports.established ?? [];
+    return established.filter(({ side, peer }) => side === 'client' && peer === server);
+  }
+}
