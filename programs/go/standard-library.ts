@@ -28,6 +28,9 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'net/tcpsockopt_stub.go': ['NoDelay', 'KeepAliveIdle', 'KeepAliveInterval', 'KeepAliveCount'].map(
     (option) => rename(`func set${option}`),
   ),
+  'runtime/mem_wasm.go': [rename('func sbrk')],
+  // The size of the memory depends on earlier processes, so the runtime must not see it.
+  'runtime/os_wasm.go': [['blocMax = uintptr(currentMemory()) * physPageSize', '']],
   'runtime/proc.go': [
     rename('func runqget', 'runqgetInOrder'),
     // As under the race detector, a goroutine that has just become runnable is not always the next to run.
@@ -40,6 +43,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'sync/mutex.go': [prepend('func (m *Mutex) Lock()', 'maybeYield()')],
   'sync/rwmutex.go': [prepend('func (rw *RWMutex) RLock()', 'maybeYield()')],
   'syscall/fs_js.go': [rename('func Write', 'writeFile'), rename('func Pwrite', 'pwriteFile')],
+  'syscall/js/func.go': [rename('func handleEvent', 'handleCallback')],
   'syscall/syscall_js.go': [rename('func Syscall'), rename('func Sysctl')],
 };
 

@@ -5,42 +5,58 @@ import { fsModule } from '../node/fs/fs.ts';
 import { simulatedPath } from '../node/fs/path.ts';
 import { SimulatedDate, performance } from '../node/timers/date.ts';
 import { clearTimeout, setTimeout } from '../node/timers/timers.ts';
+import type { SimulatedHost } from '../os/machines/host.ts';
 import { publicAddressOf } from '../os/tcp/addresses.ts';
 import { program } from '../runtime/current.ts';
 import { log } from '../runtime/log.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { GoBuild } from './build.ts';
+import { InstancePool } from './instances.ts';
+import type { GoInstance, Imports } from './instances.ts';
 import { GoOutput, GoPanic } from './output.ts';
 import type { Reported } from './output.ts';
 import { GoSockets } from './sockets.ts';
-
-/** What is used of `WebAssembly`, which the types of Node leave out. */
-interface WebAssembly {
-  readonly Module: new (bytes: Uint8Array) => object;
-  readonly Instance: new (module: object, imports: object) => object;
-}
-
-const wasm = Reflect.get(globalThis, 'WebAssembly') as WebAssembly;
 
 /** An instance of the class `Go` of `wasm_exec.js`. */
 interface Go {
   argv: readonly string[];
   env: Readonly<Record<string, string>>;
   exit: (code: number) => void;
-  readonly importObject: object;
+  readonly importObject: Imports;
   readonly mem: DataView;
-  readonly exited: boolean;
+  exited: boolean;
+  /** The call of a Go function that JavaScript has made, until Go takes it. */
+  readonly _pendingEvent: object | null;
   run(instance: object): Promise<void>;
+  /** Runs the program until all its goroutines are blocked. It throws once `exited` is set. */
+  _resume(): void;
 }
 
-/** The `globalThis` of a Go program. `wasm_exec.js` adds `Go`, and package `net` adds `wakeSocket`. */
+/** The `globalThis` of a Go program. `wasm_exec.js` adds `Go`. */
 interface GoGlobal extends Record<string, unknown> {
   readonly Go?: new () => Go;
-  readonly wakeSocket?: (id: number) => void;
 }
 
 /** The globals through which `wasm_exec.js` would reach the real machine. It gets them as parameters instead. */
 const SHADOWED = ['fs', 'crypto', 'performance', 'Date', 'setTimeout', 'clearTimeout', 'console'];
+
+/** What `wasm_exec.js` uses of `Date`. Go reads the clock very often, and a whole `Date` is slow to create. */
+class WallClock {
+  static now(): number {
+    return Math.floor(program().kernel.readMilliseconds());
+  }
+
+  getTime(): number {
+    return WallClock.now();
+  }
+}
+
+/** The reasons for resuming a program other than a socket, as `overlay/syscall/js/events.go` defines them. */
+const TIMER_EVENT = 0;
+const CALLBACK_EVENT = -1;
+
+/** For each machine, the function that frees the instance of its latest Go process. */
+const releases = new WeakMap<SimulatedHost, () => void>();
 
 /** The exit code of a Go program after a panic. */
 const EXIT_PANIC = 2;
@@ -53,7 +69,7 @@ const MAX_FRAMES = 4;
  * object into which the program's JSON lines are merged.
  */
 export function starterOf(build: GoBuild): () => Reported {
-  const module = new wasm.Module(build.wasm);
+  const pool = new InstancePool(build.wasm);
   const defineGo = compileFunction(build.support, ['globalThis', ...SHADOWED], { filename: 'wasm_exec.js' });
 
   return () => {
@@ -61,29 +77,55 @@ export function starterOf(build: GoBuild): () => Reported {
     const output = new GoOutput((stream, line) => log(stream === 'stdout' ? 'info' : 'error', line));
     const address = publicAddressOf(running.kernel.self);
     const global = globalOf(running, output, address);
-    Reflect.apply(defineGo, undefined, [global, ...SHADOWED.map((name) => global[name])]);
+    const shadows = SHADOWED.map((name) => (name === 'Date' ? WallClock : global[name]));
+    Reflect.apply(defineGo, undefined, [global, ...shadows]);
     if (global.Go === undefined) throw new Error('wasm_exec.js does not define the class Go');
 
     const go = new global.Go();
     const memory = (pointer: number, size: number): Buffer => Buffer.from(go.mem.buffer, pointer >>> 0, size);
+    let wokenSocket: number | null = null;
     const sockets = new GoSockets({
       address,
       memory,
       wake(id) {
-        if (!go.exited && !running.hasTerminated) global.wakeSocket?.(id);
+        if (go.exited || running.hasTerminated) return;
+        wokenSocket = id;
+        go._resume();
       },
     });
+    const current = (): number => {
+      const event = wokenSocket ?? (go._pendingEvent === null ? TIMER_EVENT : CALLBACK_EVENT);
+      wokenSocket = null;
+      return event;
+    };
     const write = (descriptor: number, pointer: number, size: number): void =>
       output.write(descriptor === 1 ? 'stdout' : 'stderr', memory(pointer, size));
 
     go.argv = running.process.argv.slice(1);
     go.env = running.process.env;
     go.exit = (code) => exit(running, output, code);
-    const imports = { ...go.importObject, sockets: sockets.imports(), output: { write } };
-    go.run(new wasm.Instance(module, imports)).catch((error: unknown) => running.fail(error));
+    const borrowed = borrow(pool, running, go);
+    borrowed.attach({ ...go.importObject, sockets: sockets.imports(), output: { write }, events: { current } });
+    go.run(borrowed.instance).catch((error: unknown) => running.fail(error));
     running.hasLoaded = true;
     return output.reported;
   };
+}
+
+/** Takes an instance for a process, until the run ends or the machine starts its next process. */
+function borrow(pool: InstancePool, running: RunningProgram, go: Go): GoInstance {
+  const { host } = running.kernel;
+  releases.get(host)?.();
+  const instance = pool.take();
+  const release = (): void => {
+    go.exited = true;
+    running.release = null;
+    releases.delete(host);
+    pool.release(instance);
+  };
+  running.release = release;
+  releases.set(host, release);
+  return instance;
 }
 
 /** Creates all that a Go program can reach through `syscall/js`. Without `fetch`, `net/http` uses sockets. */

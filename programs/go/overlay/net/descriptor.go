@@ -17,7 +17,7 @@ import (
 )
 
 // No host function blocks. Each returns a handle, a count or a negated errno. After EAGAIN, the host calls
-// wakeSocket with the handle when it is worth trying again.
+// js.WakeSocket with the handle when it is worth trying again.
 
 //go:wasmimport sockets listen
 func hostListen(ip string, port int32) int32
@@ -79,12 +79,11 @@ type fakeNetFD struct {
 var descriptors = map[int32]*fakeNetFD{}
 
 func init() {
-	js.Global().Set("wakeSocket", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		if d := descriptors[int32(args[0].Int())]; d != nil {
+	js.WakeSocket = func(handle int32) {
+		if d := descriptors[handle]; d != nil {
 			d.wake()
 		}
-		return nil
-	}))
+	}
 }
 
 func newDescriptor(handle int32) *fakeNetFD {
