@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SECOND, defineSystem } from '../../sim/index.ts';
+import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { simulate } from '../script/simulate.ts';
 import { observedRun } from '../testing/observed-run.ts';
 import { temporaryProject, writeTree } from '../testing/temporary-project.ts';
@@ -103,6 +103,30 @@ describe('a Go program', () => {
     });
 
     expect(state).toEqual({ starts: 2 });
+  });
+
+  it('gets the errors of a write and of a sync', async () => {
+    let state: unknown;
+    const seen = always('the state is recorded', (world) => (state = world.state('app')) !== null);
+    const system = defineSystem({ nodes: { app: probe('fill') }, properties: [seen], chaos: 3 * SECOND });
+    await observedRun(system, { faults: [{ at: SECOND, fault: { kind: 'diskFull', node: 'app' } }] });
+
+    expect(state).toEqual({ isFull: true, closed: true });
+  });
+
+  it('finds nothing of an earlier process in its memory', async () => {
+    const states: unknown[] = [];
+    await simulate(1, async (world) => {
+      await world.start('app', probe('memory'));
+      for (let start = 0; start < 2; start += 1) {
+        await world.sleep('1s');
+        states.push(world.state('app'));
+        await world.crash('app');
+        await world.restart('app');
+      }
+    });
+
+    expect(states).toEqual([{ isClean: true }, { isClean: true }]);
   });
 
   it('fails the run when it panics, and the report names the Go function', async () => {

@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import { programsRestart } from '../properties/programs-restart.ts';
-import { program } from '../runtime/current.ts';
 import { expectKnown } from '../runtime/expect-known.ts';
 import type { FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
 import type { Code } from '../runtime/modules/code.ts';
@@ -42,15 +41,8 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   restartDelay(restart);
 
   const calledHere = new Error('called here');
-  const load = (folderOf: FolderOf = folderInStack): Promise<Code> => {
-    const code = codeOf(pathOf(folder, folderOf(calledHere)));
-    const start = (): unknown => {
-      // The first state is exposed even if it is empty, so that it replaces the exit code of the last process.
-      if (state !== undefined) program().exposedStateJson = '';
-      return code.start();
-    };
-    return Promise.resolve({ ...code, start });
-  };
+  const load = (folderOf: FolderOf = folderInStack): Promise<Code> =>
+    Promise.resolve(codeOf(pathOf(folder, folderOf(calledHere))));
   const process = createProgramProcess(
     load,
     { file: `/${basename(folder)}`, args, env, files, restart },

@@ -42,7 +42,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   ],
   'sync/mutex.go': [prepend('func (m *Mutex) Lock()', 'maybeYield()')],
   'sync/rwmutex.go': [prepend('func (rw *RWMutex) RLock()', 'maybeYield()')],
-  'syscall/fs_js.go': [rename('func Write', 'writeFile'), rename('func Pwrite', 'pwriteFile')],
+  'syscall/fs_js.go': [rename('func Write', 'writeFile'), rename('func Pwrite'), rename('func Fsync')],
   'syscall/js/func.go': [rename('func handleEvent', 'handleCallback')],
   'syscall/syscall_js.go': [rename('func Syscall'), rename('func Sysctl')],
 };

@@ -11,6 +11,8 @@ import { program } from '../runtime/current.ts';
 import { log } from '../runtime/log.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { GoBuild } from './build.ts';
+import { fileImports } from './files.ts';
+import type { FileFunctions } from './files.ts';
 import { InstancePool } from './instances.ts';
 import type { GoInstance, Imports } from './instances.ts';
 import { GoOutput, GoPanic } from './output.ts';
@@ -51,9 +53,8 @@ class WallClock {
   }
 }
 
-/** The reasons for resuming a program other than a socket, as `overlay/syscall/js/events.go` defines them. */
-const TIMER_EVENT = 0;
-const CALLBACK_EVENT = -1;
+/** The reasons for resuming a program, as `overlay/syscall/js/events.go` numbers them. */
+const EVENTS = { timer: 0, callback: 1, socket: 2, file: 3 } as const;
 
 /** For each machine, the function that frees the instance of its latest Go process. */
 const releases = new WeakMap<SimulatedHost, () => void>();
@@ -83,21 +84,9 @@ export function starterOf(build: GoBuild): () => Reported {
 
     const go = new global.Go();
     const memory = (pointer: number, size: number): Buffer => Buffer.from(go.mem.buffer, pointer >>> 0, size);
-    let wokenSocket: number | null = null;
-    const sockets = new GoSockets({
-      address,
-      memory,
-      wake(id) {
-        if (go.exited || running.hasTerminated) return;
-        wokenSocket = id;
-        go._resume();
-      },
-    });
-    const current = (): number => {
-      const event = wokenSocket ?? (go._pendingEvent === null ? TIMER_EVENT : CALLBACK_EVENT);
-      wokenSocket = null;
-      return event;
-    };
+    const { resume, events } = eventsOf(go, running);
+    const sockets = new GoSockets({ address, memory, wake: (handle) => resume(EVENTS.socket, handle) });
+    const files = fileImports(fsModule() as FileFunctions, memory, (handle) => resume(EVENTS.file, handle));
     const write = (descriptor: number, pointer: number, size: number): void =>
       output.write(descriptor === 1 ? 'stdout' : 'stderr', memory(pointer, size));
 
@@ -105,10 +94,35 @@ export function starterOf(build: GoBuild): () => Reported {
     go.env = running.process.env;
     go.exit = (code) => exit(running, output, code);
     const borrowed = borrow(pool, running, go);
-    borrowed.attach({ ...go.importObject, sockets: sockets.imports(), output: { write }, events: { current } });
+    borrowed.attach({ ...go.importObject, events, sockets: sockets.imports(), files, output: { write } });
     go.run(borrowed.instance).catch((error: unknown) => running.fail(error));
     running.hasLoaded = true;
     return output.reported;
+  };
+}
+
+/** Returns the function that resumes a program for a socket or a file call, and the imports that tell Go why. */
+function eventsOf(
+  go: Go,
+  running: RunningProgram,
+): { readonly resume: (kind: number, handle: number) => void; readonly events: Imports[string] } {
+  let pendingKind: number | null = null;
+  let pendingHandle = 0;
+  return {
+    resume(kind, handle) {
+      if (go.exited || running.hasTerminated) return;
+      pendingKind = kind;
+      pendingHandle = handle;
+      go._resume();
+    },
+    events: {
+      kind() {
+        const kind = pendingKind ?? (go._pendingEvent === null ? EVENTS.timer : EVENTS.callback);
+        pendingKind = null;
+        return kind;
+      },
+      handle: () => pendingHandle,
+    },
   };
 }
 

@@ -23,7 +23,7 @@ import (
 func main() {
 	map[string]func(){
 		"serve": serve, "machine": machine, "orders": orders, "sockets": sockets,
-		"echo": echo, "count": count, "panic": crash, "exit": exit,
+		"echo": echo, "count": count, "panic": crash, "exit": exit, "fill": fill, "memory": memory,
 	}[os.Args[1]]()
 	time.Sleep(time.Hour)
 }
@@ -129,6 +129,28 @@ func count() {
 	must(0, file.Sync())
 	must(0, must(os.Open(".")).Sync())
 	report("starts", bytes.Count(mapped, []byte("x")))
+}
+
+// fill extends a file until the disk is full.
+func fill() {
+	file := must(os.Create("growing"))
+	var err error
+	for offset := int64(0); err == nil; offset += 4096 {
+		time.Sleep(100 * time.Millisecond)
+		_, err = file.WriteAt(make([]byte, 4096), offset)
+	}
+	report("isFull", errors.Is(err, syscall.ENOSPC))
+	report("closed", errors.Is(syscall.Fsync(99), syscall.EBADF))
+}
+
+var starts int
+
+// memory reports whether its variables and a large new slice are zero, and then overwrites them.
+func memory() {
+	slice := make([]byte, 40<<20)
+	report("isClean", starts == 0 && bytes.IndexByte(slice, 1) < 0)
+	starts++
+	copy(slice, bytes.Repeat([]byte{1}, len(slice)))
 }
 
 func crash() {
