@@ -19,7 +19,9 @@ export function fileImports(
   let lastHandle = 0;
   /** The count or the error code of the call that has ended last. */
   let result: number | string = 0;
-  const start = (call: (done: (error: NodeJS.ErrnoException | null, count?: number) => void) => void): number => {
+  const start = (
+    call: (done: (error: NodeJS.ErrnoException | null, count?: number) => void) => void,
+  ): number => {
     lastHandle += 1;
     const handle = lastHandle;
     call((error, count = 0) => {

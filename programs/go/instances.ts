@@ -55,7 +55,9 @@ export class GoInstance {
     for (const slot of this.slots) {
       const call = imports[slot.module]?.[slot.name];
       if (call === undefined)
-        throw new Error(`the Go program imports ${slot.module}.${slot.name}, which Lockstep does not provide`);
+        throw new Error(
+          `the Go program imports ${slot.module}.${slot.name}, which Lockstep does not provide`,
+        );
       slot.call = call;
     }
   }

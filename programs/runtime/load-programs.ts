@@ -3,7 +3,9 @@ import { baselineProfileOf } from './baseline-profile.ts';
 import { calibrate } from './calibration.ts';
 import { setWatchdog } from './watchdog/watchdog.ts';
 import { isProgram } from './loadable-process.ts';
-import type { FolderOf, EarlierRelease } from './loadable-process.ts';
+import type { FolderOf, EarlierRelease, ProgramProcess } from './loadable-process.ts';
+import { loadBeforeNextRun } from './pending-loads.ts';
+import { ProgramError } from './program-error.ts';
 
 /** Loads the code of a system's programs. Returns a digest of it all. */
 export async function loadCode(
@@ -17,7 +19,33 @@ export async function loadCode(
   const digests = (system.programs ?? [])
     .filter(isProgram)
     .map((process) => process.load(folderOf, present.includes(process) ? undefined : earlier));
+  if (!followedSystems.has(system)) loadOtherPrograms(system, folderOf, earlier);
   return (await Promise.all(digests)).join(' ');
+}
+
+/** The systems for which {@link loadOtherPrograms} has been called. */
+const followedSystems = new WeakSet<DefinedSystem>();
+
+/** Arranges to load the programs that a system creates for other settings than its defaults. */
+function loadOtherPrograms(system: DefinedSystem, folderOf?: FolderOf, earlier?: EarlierRelease): void {
+  followedSystems.add(system);
+  const loaded = new WeakSet<object>(system.programs);
+  const load = async (name: string, process: ProgramProcess): Promise<void> => {
+    if (loaded.has(process)) return;
+    await process.load(folderOf);
+    // The run's plan was generated before this load, and so without the node's part in the deployment.
+    if (earlier !== undefined || (process.change?.() ?? null) !== null)
+      throw new ProgramError(
+        `the node ${name} is created anew for each value of the settings, so it cannot take part in an upgrade. ` +
+          'Create its process once, outside the function `nodes`.',
+        null,
+      );
+    loaded.add(process);
+  };
+  system.onBuild?.((nodes) => {
+    for (const { name, process } of nodes)
+      if (isProgram(process) && !loaded.has(process)) loadBeforeNextRun(() => load(name, process));
+  });
 }
 
 /**

@@ -70,6 +70,7 @@ export function createProgramProcess(
     program.exposedStateJson = text;
     // `exitCode` is not enumerable: properties still see an empty state, but a script can see the exit.
     if (text === FINISHED) return stateFor(program, Object.defineProperty({}, 'exitCode', { value: 0 }));
+    if (exitCode === null && exposeState === null) return stateFor(program, new HiddenState());
     if (text === 'null') return stateFor(program, new UnseenState());
     const state = JSON.parse(text) as unknown;
     if (!isObject(state))
@@ -225,7 +226,10 @@ export function createProgramProcess(
         files.disk.begin(next);
         files.disk.handOver(kernel, next);
         next.note(switchToInstalledVersion(version));
-        programsByState.set(state as object, launch(next, files.disk));
+        const restarted = launch(next, files.disk);
+        // Properties still see the last state of the old process, so the next state is compared with that.
+        restarted.exposedStateJson = program.exposedStateJson;
+        programsByState.set(state as object, restarted);
       }
       return state;
     },

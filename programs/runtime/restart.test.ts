@@ -3,6 +3,7 @@ import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { program } from './program.ts';
 import type { ProgramOptions } from './program-options.ts';
+import { programWith } from '../testing/observed-run.ts';
 import { runProgram } from '../testing/run-program.ts';
 
 /**
@@ -97,5 +98,26 @@ describe('a signal', () => {
   it('with a when clause is sent only once that trigger occurs, like other crash faults', async () => {
     const fault: Fault = { kind: 'crash', node: 'server', signal: 'SIGKILL', when: { on: 'send', n: 3 } };
     expect((await outcome({}, {}, fault)).server).toEqual(['start', 'start']);
+  });
+});
+
+describe('a program that has restarted in place', () => {
+  const killed: Fault = { kind: 'crash', node: 'app', signal: 'SIGKILL' };
+
+  it.each([
+    ['exposes no state', {}],
+    ['exposes an empty state', { state: () => ({}) }],
+  ])('no longer shows its exit code if it %s', async (_name, options) => {
+    const states: string[] = [];
+    const seen = always(
+      'the state is recorded',
+      (world) => states.push(JSON.stringify(world.state('app'))) > 0,
+    );
+    const app = programWith('setInterval(() => {}, 100);', { ...options, restart: '200ms' });
+    const system = defineSystem({ nodes: { app }, properties: [seen], recovery: SECOND });
+    const { view } = await runProgram(system, 1, [{ at: SECOND / 2, fault: killed }], SECOND);
+
+    expect(states).toContain('{"exitCode":137}');
+    expect(JSON.stringify(view.state(0))).toBe('{}');
   });
 });

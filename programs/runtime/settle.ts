@@ -3,6 +3,7 @@ import { restoreBuiltins } from './isolation/builtin-changes.ts';
 import { currentProgramOrNull, takeStarted, dispatchUncaught } from './current.ts';
 import { useVirtualReadlineClock } from './patches/readline-clock.ts';
 import { keepTicksFast } from './patches/fast-ticks.ts';
+import { finishPendingLoads, hasPendingLoads } from './pending-loads.ts';
 import { hasPendingRealWork, onRealWorkDone } from './real-work.ts';
 import { redirectWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
@@ -49,6 +50,7 @@ export class RunDriver {
    * Node runs an immediate only after all promises and ticks have settled.
    */
   advance(events: number): Promise<boolean> {
+    if (hasPendingLoads()) return finishPendingLoads().then(() => this.advance(events));
     setWatchdog(true);
     const errors = (this.errors ??= catchErrors());
     if (this.restore.length === 0)

@@ -1,3 +1,4 @@
+import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { ImpureProcessError, SpecError, isFrozenWrite } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
@@ -22,6 +23,9 @@ export async function withUserErrors<R>(loaded: LoadedSystem, action: () => Prom
 export function attributeError(loaded: LoadedSystem, error: unknown): unknown {
   if (error instanceof CommandError || error instanceof SpecError) return error;
   if (error instanceof ImpureProcessError) return faultOf(error, loaded.stackOf);
+  // The programs of other settings than the defaults are loaded by their first run.
+  if (error instanceof ProgramError)
+    return new CommandError('system', error.message, { position: error.position ?? { file: loaded.path } });
   const [place] = loaded.stackOf(error);
   if (place === undefined) return error;
   // A typical cause is a property that sorts one of a state's lists in place.

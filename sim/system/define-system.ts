@@ -77,6 +77,7 @@ export function defineSystem(
   const own = new CustomInputs(definition, (input) => configured(input.settings).systemFor(input));
   const isService = standard.databases.length > 0 || programs.some(({ isClient }) => isClient === true);
   const generator = serviceFaultsOf(programs);
+  let onBuild: ((nodes: ConfiguredSystem['specs']) => void) | null = null;
   let currentCalibration: Calibration | null = null;
   const draw = (
     calibration: Calibration | null,
@@ -136,14 +137,19 @@ export function defineSystem(
     sampleRequests.length > 0
       ? [...(program?.requestProperties?.(sampleRequests) ?? []), deliveryOfRequests]
       : [];
+  // The programs of other settings are loaded only by their first run, and later runs must check the same properties.
+  const propertiesOfPrograms = (system: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] =>
+    system === standard
+      ? [...new Set(programs.flatMap((process) => process.properties?.() ?? []))]
+      : system.propertiesBeforeLoad;
   // Computed on demand, because some properties depend on the programs' code, which is loaded later.
-  const familiesOf = ({ properties, specs }: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] => [
-    ...properties,
-    ...programs.flatMap(({ invariants = [] }) => invariants),
-    ...new Set(programs.flatMap((process) => process.properties?.() ?? [])),
+  const familiesOf = (system: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] => [
+    ...system.properties,
+    ...system.programs.flatMap(({ invariants = [] }) => invariants),
+    ...propertiesOfPrograms(system),
     ...generator.blackholeFamilies(namesFault(definition.faults, 'blackhole')),
     ...ofRequests,
-    ...(specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
+    ...(system.specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
   ];
   const formatters = { ...program?.words, ...definition.words };
   const { scenarios, knownBugs } = definition;
@@ -197,6 +203,9 @@ export function defineSystem(
     ...(definition.settings !== undefined && {
       settings,
       nodesOf: (input) => configured(input.settings).names,
+      onBuild: (listener) => {
+        onBuild = listener;
+      },
     }),
     ...(programs.length === 0 && { searchSubject: (input) => configured(input.settings).searchSubject() }),
     variations: (input) =>
@@ -220,6 +229,7 @@ export function defineSystem(
     },
     build: (input, quick = false) => {
       const system = configured(input.settings);
+      onBuild?.(system.specs);
       const families = familiesOf(system).map(withKnownHooks);
       const { objectives: inputObjectives, plan } = input;
       if (inputObjectives !== undefined) {

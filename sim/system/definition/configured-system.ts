@@ -33,18 +33,28 @@ export interface ConfiguredSystem {
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  /** The properties that the programs declared when the settings were evaluated. */
+  readonly propertiesBeforeLoad: readonly PropertyFamily<ProcessTypes>[];
   systemFor(input: Pick<SystemInput, 'plan'>): System<ProcessTypes>;
   searchSubject(): SearchSubject;
 }
 
+/** A configured system, and its settings as JSON. */
+interface Configured {
+  readonly key: string;
+  readonly system: ConfiguredSystem;
+}
+
 /**
- * Returns a function that evaluates a system's definition with the settings of a run. It caches the most
- * recent result.
+ * Returns a function that evaluates a system's definition with the settings of a run. It caches the first
+ * result, whose programs are loaded before any run, and the most recent one.
  */
 export function createConfigurer(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
-  let last: { readonly key: string; readonly system: ConfiguredSystem } | null = null;
+  let last: Configured | null = null;
+  let first: Configured | null = null;
   return (values = {}) => {
     const key = JSON.stringify(values);
+    if (first?.key === key) return first.system;
     if (last?.key !== key) {
       const given = <Part>(part: Given<Settings, Part>): Part =>
         typeof part === 'function' ? (part as (settings: SettingValues) => Part)(values) : part;
@@ -58,6 +68,7 @@ export function createConfigurer(definition: SystemTemplate): (values?: SettingV
         }),
       };
     }
+    first ??= last;
     return last.system;
   };
 }
@@ -93,6 +104,7 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     programs,
     requests,
     properties,
+    propertiesBeforeLoad: [...new Set(programs.flatMap((process) => process.properties?.() ?? []))],
     systemFor: ({ plan }) => ({
       ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(plan)])]),
       ...(deployment.length > 0 && { deployment }),

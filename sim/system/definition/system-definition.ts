@@ -169,6 +169,11 @@ export interface DefinedSystem {
   readonly definedAt?: string;
   /** The processes that run programs, which must be loaded before a run. */
   readonly programs?: readonly SettlingProcess<ProcessTypes>[];
+  /**
+   * Sets the function that receives the nodes of each run that is built. With other settings than the defaults,
+   * they can have processes that are not among `programs`, and that must be loaded too.
+   */
+  onBuild?(listener: (nodes: readonly NodeSpec<ProcessTypes>[]) => void): void;
   /** See {@link SystemTemplate.requests}; with the default settings. */
   readonly requests?: Readonly<Record<string, readonly unknown[]>>;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
