@@ -39,7 +39,7 @@ export class GoInstance {
       if (imported.module === 'memory') continue;
       const slot = { ...imported, call: notRunning };
       this.slots.push(slot);
-      (imports[slot.module] ??= {})[slot.name] = (...values) => slot.call(...values);
+      (imports[slot.module] ??= {})[slot.name] = (...values: number[]) => slot.call(...values);
     }
     this.instance = new wasm.Instance(module, imports);
     this.reserved = this.memory.length;
