@@ -18,18 +18,17 @@ export function raftStore({ fastPath }: { readonly fastPath: boolean }): Defined
       // Garbage collection costs real time, and these heaps are small.
       env: { GOGC: '800' },
       state: (reported: Member) => reported,
+      // The library panics if it cannot save its term, as on a full disk.
+      restart: '1s',
     });
-  // Nodes of the group `service` do not crash.
-  const client = { process: program('./client.ts', { args: MEMBERS }), group: 'service' } as const;
+  const client = { process: program('./client.ts', { args: MEMBERS }), group: 'client' } as const;
 
   return defineSystem({
     nodes: {
       ...Object.fromEntries(MEMBERS.map((name) => [name, member(name)])),
       ...Object.fromEntries(CLIENTS.map((name) => [name, client])),
     },
-    chaos: 40 * SECOND,
     recovery: RECOVERY,
-    faults: ['partition', 'isolate', 'cut', 'clog', 'heal', 'crash', 'restart', 'pause', 'diskSlow'],
     generate: (random, { chaos }) => ({
       network: { latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0, duplicate: 0, order: 'fifo' },
       requests: Array.from({ length: 100 }, (_, index) => {

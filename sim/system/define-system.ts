@@ -37,6 +37,7 @@ import type {
 import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
 import { generateInput } from './generate/generate-input.ts';
+import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
 
@@ -102,7 +103,10 @@ export function defineSystem(
       span,
       programs: programs.length > 0 ? known : null,
     };
-    const drawn = generateInput(seed, choices);
+    const replicas = members.filter((name) => known.syncing.includes(name));
+    const lag = laggingReplicaFaults(seed, { replicas, faults, chaos: length });
+    const independent = generateInput(seed, choices);
+    const drawn = lag === null ? independent : { ...independent, plan: { ...independent.plan, faults: lag } };
     const deployed = withDeployment(
       calibration === null ? drawn : asService(drawn, system, calibration),
       system,
@@ -117,7 +121,7 @@ export function defineSystem(
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
     const faulty = generator.withConnectionFaults(
-      withEpisodes(withRequests, { servers, faults, habits: known }),
+      lag === null ? withEpisodes(withRequests, { servers, faults, habits: known }) : withRequests,
       ofService,
     );
     const started =
