@@ -37,9 +37,9 @@ export class GoInstance {
     };
     for (const imported of wasm.Module.imports(module)) {
       if (imported.module === 'memory') continue;
-      const slot = { ...imported, call: notRunning };
+      const slot = { ...imported, call: notRunning as HostFunction };
       this.slots.push(slot);
-      (imports[slot.module] ??= {})[slot.name] = (...values: number[]) => slot.call(...values);
+      (imports[slot.module] ??= {})[slot.name] = (...values) => slot.call(...values);
     }
     this.instance = new wasm.Instance(module, imports);
     this.reserved = this.memory.length;
