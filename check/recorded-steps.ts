@@ -1,6 +1,6 @@
 import { cookiesSetBy } from './experiment/flow/logins.ts';
-import { changedBetween, statusOf } from './experiment/flow/step.ts';
-import type { Snapshot, Step, StepRequest } from './experiment/flow/step.ts';
+import { SEQUENCES, changedBetween, statusOf } from './experiment/flow/step.ts';
+import type { Snapshot, Step, StepRequest, Tables } from './experiment/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from './record/test-recording.ts';
 
 /** A recorded request as a check sends it. */
@@ -37,5 +37,7 @@ export function hasData({ requests }: TestRecording): boolean {
 }
 
 function snapshotOf(state: RecordedState): Snapshot {
-  return Object.fromEntries(Object.entries(state).map(([node, { tables }]) => [node, tables]));
+  const tablesOf = ({ kind, tables, sequences }: RecordedState[string]): Tables =>
+    kind === 'postgres' ? { ...tables, [SEQUENCES]: JSON.stringify(sequences) } : tables;
+  return Object.fromEntries(Object.entries(state).map(([node, contents]) => [node, tablesOf(contents)]));
 }

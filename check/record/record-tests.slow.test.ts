@@ -76,7 +76,7 @@ it('records requests with the state around each, and reaches none of the decoys'
   const last = requests[2];
   expect(last?.before?.['db']).toMatchObject({
     database: 'notes_test',
-    tables: { notes: '[{"id":7,"text":"fixture"}]' },
+    tables: { notes: '{"text":[{"id":"7","text":"fixture"}]}' },
   });
   expect(changedTables(last?.before?.['redis'], last?.after?.['redis'])).toEqual(['0:writes']);
   expect(readTestRecording(join(directory, 'lockstep/recorded/requests.jsonl'))).toEqual(recording);
@@ -92,7 +92,7 @@ it('starts the service for tests that expect it to be running', async () => {
   expect({ notes, startedService }).toEqual({ notes: [], startedService: true });
   expect(
     requests.map(({ before, after }) => [before, after].map((state) => state?.['db']?.tables['notes'])),
-  ).toEqual([['[]', '[{"id":1,"text":"a"}]']]);
+  ).toEqual([['[]', '{"text":[{"id":"1","text":"a"}]}']]);
 }, 120_000);
 
 it('shows the output of a command that makes no request, and keeps the last recording', async () => {

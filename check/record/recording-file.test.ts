@@ -50,7 +50,7 @@ it('refuses another version and a truncated file, and never crashes on a damaged
   writeTestRecording(path, recordingOf([stateOf({ a: '[]' }), stateOf({ b: '[]' })]));
   const text = readFileSync(path, 'utf8');
   const read = (changed: string) => (writeFileSync(path, changed), readTestRecording(path));
-  expect(() => read(text.replace('"version":1', '"version":2'))).toThrow('format version 2');
+  expect(() => read(text.replace('"version":2', '"version":3'))).toThrow('format version 3');
   expect(() => read(text.split('\n')[0])).toThrow('0 of 1 requests');
   const property = fc.property(
     fc.nat(text.length),

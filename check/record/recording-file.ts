@@ -11,7 +11,8 @@ import type { RecordedRequest, RecordedState, TestRecording } from './test-recor
  * states by their number.
  */
 const FORMAT = 'lockstep-test-recording';
-const VERSION = 1;
+/** Version 1 differs only in the values of PostgreSQL's rows, which are still restored. */
+const VERSION = 2;
 
 type Header = Omit<TestRecording, 'requests'> & {
   readonly format: string;
@@ -100,8 +101,8 @@ export function readTestRecording(path: string): TestRecording {
   const { format, version, requests: count, ...header } = objectIn(lines.line(0)) as Header;
   if (format !== FORMAT || !Array.isArray(header.command) || !Array.isArray(header.notes))
     throw fault('it is not a recording of tests');
-  if (version !== VERSION)
-    throw fault(`the recording has format version ${version}, and this Lockstep reads ${VERSION}`);
+  if (version !== 1 && version !== VERSION)
+    throw fault(`the recording has format version ${version}, and this Lockstep reads 1 and ${VERSION}`);
   const states: RecordedState[] = [];
   const requests: RecordedRequest[] = [];
   for (let index = 1; index < lines.lineCount; index += 1) {

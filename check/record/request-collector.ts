@@ -117,7 +117,10 @@ export class RequestCollector {
 
   private stateOf(snapshots: Snapshots): RecordedState | null {
     if (snapshots === null) return null;
-    const nodes = snapshots.map(([node, snapshot]) => [node, snapshot()] as const);
+    const nodes = snapshots.flatMap(([node, snapshot]) => [
+      [node, snapshot()] as const,
+      ...[...(snapshot.others ?? [])].map(([name, contents]) => [`${node} ${name}`, contents] as const),
+    ]);
     if (nodes.some(([node, contents]) => this.lastState[node] !== contents))
       this.lastState = Object.fromEntries(nodes);
     return this.lastState;

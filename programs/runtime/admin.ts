@@ -9,9 +9,11 @@ export interface SqlAdmin {
   readonly kind: 'postgres' | 'mariadb';
   /**
    * Runs a statement and returns its rows. PostgreSQL accepts several statements, and returns only the first
-   * value, in the column `value`.
+   * value, in the column `value`. `database` is one of {@link otherDatabases}; the default is the node's own.
    */
-  query(statement: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
+  query(statement: string, database?: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
+  /** The names of the further databases that belong to the system under test. */
+  otherDatabases?(): Promise<readonly string[]>;
 }
 
 /** A connection to MongoDB. */

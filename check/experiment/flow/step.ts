@@ -15,8 +15,11 @@ export interface StepRequest {
   readonly login?: StepRequest | undefined;
 }
 
-/** The rows of each table of one database or mock, as a JSON array. */
+/** The rows of each table of one database or mock, as JSON. */
 export type Tables = Readonly<Record<string, string>>;
+
+/** The entry of {@link Tables} that holds the last values of PostgreSQL's sequences. It is not compared. */
+export const SEQUENCES = '(sequences)';
 
 /** The data of a system, by node name. */
 export type Snapshot = Readonly<Record<string, Tables>>;
@@ -87,6 +90,7 @@ export function isIdempotent({ method, headers, isWebhook }: StepRequest): boole
 export function changedBetween(before: Snapshot, after: Snapshot): readonly string[] {
   return Object.keys({ ...before, ...after }).flatMap((node) =>
     Object.keys({ ...before[node], ...after[node] })
+      .filter((table) => table !== SEQUENCES)
       .filter((table) => (before[node]?.[table] ?? '[]') !== (after[node]?.[table] ?? '[]'))
       .map((table) => `${node} ${table}`),
   );

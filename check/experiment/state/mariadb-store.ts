@@ -1,72 +1,76 @@
 import { quoteIdentifier } from '../../../programs/databases/mariadb/template.ts';
-import { refillStatements } from '../../../programs/databases/shared/contents/refill.ts';
+import { readMariadbRows, refillStatements } from '../../../programs/databases/shared/contents/refill.ts';
+import type { MariadbColumn } from '../../../programs/databases/shared/contents/refill.ts';
 import type { SqlAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
-import { FIRST_SERIAL_ID } from './store.ts';
-import type { Row, Store } from './store.ts';
+import { exactNumber } from './exact-values.ts';
+import { Schema } from './schema.ts';
+import type { Row, Store, TableView } from './store.ts';
 
+const IS_TABLE = `table_type in ('BASE TABLE', 'SYSTEM VERSIONED')`;
 const COLUMNS = `select c.table_name as owner, column_name as name, data_type as type, extra
   from information_schema.columns c join information_schema.tables t using (table_schema, table_name)
-  where table_schema = database() and table_type = 'BASE TABLE' and is_generated = 'NEVER' order by c.table_name, ordinal_position`;
+  where table_schema = database() and ${IS_TABLE} and coalesce(generation_expression, '') = '' order by c.table_name, ordinal_position`;
 const TRIGGERS = `select trigger_name as name from information_schema.triggers where trigger_schema = database() order by action_order, trigger_name`;
-const BINARY = /blob|binary|^bit$|geometry|point|polygon|linestring/;
+const VIEWS = `select table_name, view_definition from information_schema.views where table_schema = database()`;
+const ROUTINES = `select routine_name, routine_definition from information_schema.routines where routine_schema = database()`;
+const REFERENCES = `select table_name, referenced_table_name from information_schema.referential_constraints where constraint_schema = database()`;
+const NUMBER_TYPE = /^(?:(?:tiny|small|medium|big)?int|decimal|float|double)$/;
 
-interface Column {
-  readonly name: string;
-  readonly isBinary: boolean;
+interface Column extends MariadbColumn {
   readonly isSerial: boolean;
 }
 
-/** The tables of MariaDB. Values are strings, null, or `{ hex }`. */
+/** The tables of one MariaDB database. Values are strings, null, or `{ hex }`. */
 export class MariadbStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = true;
+  schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
   private readonly admin: SqlAdmin;
+  private readonly database: string | undefined;
   private tables = new Map<string, Column[]>();
   private triggers: readonly string[] = [];
   private readonly known = new Map<string, { readonly checksum: unknown; readonly rows: string }>();
-  private hasRaisedIds = false;
 
-  constructor(admin: SqlAdmin) {
+  /** Without `database`, the store covers the database that has the node's schema. */
+  constructor(admin: SqlAdmin, database?: string) {
     this.admin = admin;
+    this.database = database;
+  }
+
+  async otherDatabases(): Promise<ReadonlyMap<string, Store>> {
+    const names = this.database === undefined ? await this.admin.otherDatabases?.() : [];
+    return new Map(names?.map((name) => [name, new MariadbStore(this.admin, name)]));
   }
 
   async read(): Promise<Tables> {
-    const { admin } = this;
-    const existing = await admin.query(`show full tables where table_type = 'BASE TABLE'`);
+    const existing = await this.query(`show full tables where ${IS_TABLE}`);
     if (existing.length !== this.tables.size) await this.readCatalog();
     const names = [...this.tables.keys()];
     const checksums =
-      names.length === 0 ? [] : await admin.query(`checksum table ${names.map(quoteIdentifier).join(', ')}`);
-    for (const [at, table] of names.entries()) {
+      names.length === 0 ? [] : await this.query(`checksum table ${names.map(quoteIdentifier).join(', ')}`);
+    for (const [at, [table, columns]] of [...this.tables].entries()) {
       const checksum = checksums[at]?.['Checksum'];
-      if (this.known.get(table)?.checksum !== checksum)
-        this.known.set(table, { checksum, rows: await this.rowsOf(table) });
+      if (this.known.get(table)?.checksum === checksum) continue;
+      this.known.set(table, { checksum, rows: await readMariadbRows((text) => this.query(text), table, columns) });
     }
     return Object.fromEntries(names.map((table) => [table, this.known.get(table)?.rows ?? '[]']));
   }
 
+  /** The server advances the counter of an AUTO_INCREMENT column beyond the restored ids, and never sets it back. */
   async write(target: Tables, tables: readonly string[]): Promise<void> {
-    if (tables.length === 0 && this.hasRaisedIds) return;
-    const contents = { kind: 'mariadb', database: '', schema: '', tables: target, sequences: {} } as const;
-    const serial = this.hasRaisedIds
-      ? []
-      : [...this.tables].filter(([, columns]) => columns.some(({ isSerial }) => isSerial));
+    if (tables.length === 0) return;
     // MariaDB cannot disable triggers.
     const triggers = [];
     for (const name of this.triggers)
-      triggers.push((await this.admin.query(`show create trigger ${quoteIdentifier(name)}`))[0]);
+      triggers.push((await this.query(`show create trigger ${quoteIdentifier(name)}`))[0]);
     const run = async (statements: readonly string[]): Promise<void> => {
-      for (const statement of statements) await this.admin.query(statement);
+      for (const statement of statements) await this.query(statement);
     };
     await run(['set session transaction read write', `set sql_mode = 'no_auto_value_on_zero'`]);
     try {
       await run(this.triggers.map((name) => `drop trigger ${quoteIdentifier(name)}`));
-      await run(refillStatements(contents, tables));
-      await run(
-        serial.map(([table]) => `alter table ${quoteIdentifier(table)} auto_increment = ${FIRST_SERIAL_ID}`),
-      );
-      this.hasRaisedIds = true;
+      await run(refillStatements({ kind: 'mariadb', tables: target }, tables));
     } finally {
       const create = triggers.map((row) =>
         String(row?.['SQL Original Statement']).replace(/^create (?:or replace )?/i, 'create or replace '),
@@ -75,40 +79,40 @@ export class MariadbStore implements Store {
     }
   }
 
-  view(name: string, text: string): ReturnType<Store['view']> {
-    return { name, rows: JSON.parse(text) as Row[] };
+  view(table: string, text: string): TableView {
+    const columns = this.tables.get(table) ?? [];
+    const numbers = columns.filter(({ type }) => NUMBER_TYPE.test(type)).map(({ name }) => name);
+    const valueOf = (name: string, value: unknown): unknown =>
+      typeof value === 'string' && numbers.includes(name) ? exactNumber(value) : value;
+    return {
+      name: [this.database ?? [], table].flat().join('.'),
+      rows: (JSON.parse(text) as Row[]).map((row) =>
+        Object.fromEntries(Object.entries(row).map(([name, value]) => [name, valueOf(name, value)])),
+      ),
+      serial: columns.filter(({ isSerial }) => isSerial).map(({ name }) => name),
+    };
+  }
+
+  private query(statement: string): ReturnType<SqlAdmin['query']> {
+    return this.admin.query(statement, this.database);
   }
 
   private async readCatalog(): Promise<void> {
+    const texts = async (query: string): Promise<string[][]> =>
+      (await this.query(query)).map((row) => Object.values(row).map(String));
+    const pairs = async (query: string): Promise<(readonly [string, string])[]> =>
+      (await texts(query)).map(([one = '', other = '']) => [one, other]);
     const tables = new Map<string, Column[]>();
-    for (const row of await this.admin.query(COLUMNS)) {
-      const [owner = '', name = '', type = '', extra = ''] = Object.values(row).map(String);
-      const isSerial = extra.includes('auto_increment') && /^(?:int|bigint|mediumint)$/.test(type);
-      tables.set(owner, [...(tables.get(owner) ?? []), { name, isBinary: BINARY.test(type), isSerial }]);
-    }
+    for (const [owner = '', name = '', type = '', extra = ''] of await texts(COLUMNS))
+      tables.set(owner, [...(tables.get(owner) ?? []), { name, type, isSerial: extra.includes('auto_increment') }]);
     this.tables = tables;
-    this.triggers = (await this.admin.query(TRIGGERS)).map((row) => String(row['name']));
+    this.triggers = (await texts(TRIGGERS)).flat();
+    this.schema = new Schema({
+      tables: [...tables.keys()],
+      definitions: [...(await pairs(VIEWS)), ...(await pairs(ROUTINES))],
+      references: await pairs(REFERENCES),
+      uncompared: [],
+    });
     this.known.clear();
-    this.hasRaisedIds = false;
-  }
-
-  private async rowsOf(table: string): Promise<string> {
-    const columns = this.tables.get(table) ?? [];
-    const selected = columns.map(({ name, isBinary }, at) =>
-      isBinary
-        ? `hex(concat(${quoteIdentifier(name)})) as c${at}`
-        : `cast(${quoteIdentifier(name)} as char) as c${at}`,
-    );
-    const rows = await this.admin.query(`select ${selected.join(', ')} from ${quoteIdentifier(table)}`);
-    return JSON.stringify(
-      rows.map((row) =>
-        Object.fromEntries(
-          columns.map(({ name, isBinary }, at) => {
-            const value = row[`c${at}`] ?? null;
-            return [name, isBinary && value !== null ? { hex: value } : value];
-          }),
-        ),
-      ),
-    );
   }
 }

@@ -1,6 +1,6 @@
 import type { MockAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
-import type { Row, Store } from './store.ts';
+import type { Row, Store, TableView } from './store.ts';
 
 /** The state of a mock. Each of its fields is a table whose text is `[value]`. */
 export class MockStore implements Store {
@@ -28,7 +28,7 @@ export class MockStore implements Store {
     this.admin.restore(Object.fromEntries(fields));
   }
 
-  view(table: string, text: string): ReturnType<Store['view']> {
+  view(table: string, text: string): TableView {
     return { name: `${this.node}.${table}`, rows: (JSON.parse(text) as unknown[]).flatMap(rowsOf) };
   }
 }

@@ -2,7 +2,9 @@ import { bson } from '../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../programs/databases/mongodb/protocol.ts';
 import type { MongodbAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
-import type { Row, Store } from './store.ts';
+import { exactNumber } from './exact-values.ts';
+import { Schema } from './schema.ts';
+import type { Row, Store, TableView } from './store.ts';
 
 const SYSTEM_DATABASES = new Set(['admin', 'config', 'local']);
 const BATCH_SIZE = 1000;
@@ -13,6 +15,7 @@ const writeConcern = { w: 1 };
 export class MongodbStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = false;
+  schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
   private readonly admin: MongodbAdmin;
   /** All collections that have existed, so that a dropped one is restored too. */
   private readonly names = new Set<string>();
@@ -23,12 +26,18 @@ export class MongodbStore implements Store {
 
   async read(): Promise<Tables> {
     const { databases } = await this.admin.run({ listDatabases: 1, nameOnly: true });
+    const definitions: [string, string][] = [];
+    const uncompared: string[] = [];
     for (const { name: $db } of databases as readonly { readonly name: string }[]) {
       if (SYSTEM_DATABASES.has($db)) continue;
-      const filter = { type: 'collection', name: { $not: { $regex: '^system\\.' } } };
-      for (const { name } of await this.all({ listCollections: 1, nameOnly: true, filter, $db }))
-        this.names.add(`${$db}.${String(name)}`);
+      const filter = { name: { $not: { $regex: '^system\\.' } } };
+      for (const { name, type, options } of await this.all({ listCollections: 1, filter, $db })) {
+        if (type === 'collection') this.names.add(`${$db}.${String(name)}`);
+        else if (type === 'view') definitions.push([String(name), JSON.stringify(options)]);
+        else uncompared.push(`time series ${String(name)}`);
+      }
     }
+    this.schema = new Schema({ tables: [...this.names], definitions, references: [], uncompared });
     const tables: Record<string, string> = {};
     for (const table of [...this.names].sort()) {
       const [$db, find] = partsOf(table);
@@ -50,9 +59,8 @@ export class MongodbStore implements Store {
     }
   }
 
-  /** Object ids and dates become strings. */
-  view(table: string, text: string): ReturnType<Store['view']> {
-    return { name: partsOf(table)[1], rows: JSON.parse(JSON.stringify(bson().EJSON.parse(text))) as Row[] };
+  view(table: string, text: string): TableView {
+    return { name: partsOf(table)[1], rows: JSON.parse(text, plainValue) as Row[] };
   }
 
   /** A transaction outlives its connection, so that of a killed service would keep its documents locked. */
@@ -77,6 +85,16 @@ export class MongodbStore implements Store {
       next = { getMore: id, collection, $db };
     }
   }
+}
+
+/** Revives canonical Extended JSON: numbers stay exact, and object ids and dates become strings. */
+function plainValue(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const [[type, content] = [], ...others] = Object.entries(value as Row);
+  if (others.length > 0) return value;
+  if (type?.startsWith('$number') === true) return exactNumber(String(content));
+  if (type === '$date' && typeof content === 'number') return new Date(content).toJSON() ?? content;
+  return type === '$oid' ? content : value;
 }
 
 interface Cursor {

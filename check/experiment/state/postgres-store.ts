@@ -1,37 +1,51 @@
 import { quoteIdentifier, quoteLiteral } from '../../../programs/databases/postgres/server.ts';
-import { refillStatements } from '../../../programs/databases/shared/contents/refill.ts';
+import { POSTGRES_SEQUENCES } from '../../../programs/databases/shared/contents/contents.ts';
+import type { PostgresRows } from '../../../programs/databases/shared/contents/contents.ts';
+import {
+  isPostgresJson,
+  postgresRowsExpression,
+  refillStatements,
+} from '../../../programs/databases/shared/contents/refill.ts';
 import type { SqlAdmin } from '../../../programs/runtime/admin.ts';
+import { SEQUENCES } from '../flow/step.ts';
 import type { Tables } from '../flow/step.ts';
-import { FIRST_SERIAL_ID } from './store.ts';
-import type { Row, Store } from './store.ts';
+import { JSON_NULL, exactNumber, parseExactJson, parsePostgresArray } from './exact-values.ts';
+import { CATALOG, CATALOG_VERSION, OF_USERS } from './postgres-catalog.ts';
+import type { ColumnKind, PostgresCatalog } from './postgres-catalog.ts';
+import { Schema } from './schema.ts';
+import type { Store, TableView } from './store.ts';
 
-const OF_USERS = `c.relpersistence <> 't' and c.relnamespace::regnamespace::text not in ('pg_catalog', 'information_schema')`;
-/** Changes with each table and column that is created or dropped. */
-const CATALOG_VERSION = `(select count(*) || ' ' || max(xmin::text::bigint) from pg_class where relkind = 'r' and relpersistence <> 't')`;
-const CATALOG = `select json_build_object('version', ${CATALOG_VERSION}, 'tables', (
-  select coalesce(json_agg(t order by name), '[]') from (
-    select c.oid::regclass::text as name, json_agg(attname order by attnum) as columns
-    from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
-    where relkind = 'r' and ${OF_USERS} group by 1) t))`;
-const RAISE_SEQUENCES = `select count(setval(c.oid, greatest(least(${FIRST_SERIAL_ID}, seqmax / 3), pg_sequence_last_value(c.oid), seqmin)))
+/** Experiments of version 1 lack the values of sequences, and expect all of them to be beyond the ids of their rows. */
+const RAISE_ALL_SEQUENCES = `select count(setval(c.oid, greatest(least(1000000, seqmax / 3), pg_sequence_last_value(c.oid), seqmin)))
   from pg_class c join pg_sequence on seqrelid = c.oid where seqincrement > 0 and ${OF_USERS}`;
 
-interface Catalog {
-  readonly version: string;
-  readonly tables: readonly { readonly name: string; readonly columns: readonly string[] }[];
-}
+const PARSERS: Readonly<Record<ColumnKind, (text: string) => unknown>> = {
+  boolean: (text) => text === 't',
+  number: exactNumber,
+  json: (text) => parseExactJson(text) ?? JSON_NULL,
+  array: parsePostgresArray,
+  text: (text) => text,
+};
 
-/** The tables of PostgreSQL. Only those are read whose rows have changed. */
+/** The tables of one PostgreSQL database, in the server's own text form. Only those are read whose rows have changed. */
 export class PostgresStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = true;
+  schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
   private readonly admin: SqlAdmin;
-  private catalog: Catalog | null = null;
+  private readonly database: string | undefined;
+  private catalog: PostgresCatalog | null = null;
   private readonly known = new Map<string, { readonly version: string; readonly rows: string }>();
-  private hasRaisedSequences = false;
 
-  constructor(admin: SqlAdmin) {
+  /** Without `database`, the store covers the database that has the node's schema. */
+  constructor(admin: SqlAdmin, database?: string) {
     this.admin = admin;
+    this.database = database;
+  }
+
+  async otherDatabases(): Promise<ReadonlyMap<string, Store>> {
+    const names = this.database === undefined ? await this.admin.otherDatabases?.() : [];
+    return new Map(names?.map((name) => [name, new PostgresStore(this.admin, name)]));
   }
 
   async read(): Promise<Tables> {
@@ -41,49 +55,109 @@ export class PostgresStore implements Store {
       this.catalog = await this.readCatalog();
       versions = await this.json<string[]>('execute versions');
     }
-    const tables = this.catalog.tables.map((table, at) => ({ ...table, version: versions[at + 1] ?? '' }));
+    const [, sequences = '{}', ...ofTables] = versions;
+    const tables = this.catalog.tables.map((table, at) => ({ ...table, version: ofTables[at] ?? '' }));
     const changed = tables.filter(({ name, version }) => this.known.get(name)?.version !== version);
-    const selects = changed.map(
-      ({ name, columns }) =>
-        `(select coalesce(json_agg(lockstep_row), '[]')::text from (select ${columns.map(quoteIdentifier).join(', ')} from only ${name}) lockstep_row)`,
+    const selects = changed.map(({ name, columns }) =>
+      postgresRowsExpression(
+        name,
+        columns.map((column) => column.name),
+      ),
     );
     const texts =
       changed.length === 0 ? [] : await this.json<string[]>(`select to_json(array[${selects.join(', ')}])`);
     for (const [at, { name, version }] of changed.entries())
       this.known.set(name, { version, rows: texts[at] ?? '[]' });
-    return Object.fromEntries(tables.map(({ name }) => [name, this.known.get(name)?.rows ?? '[]']));
+    return {
+      ...Object.fromEntries(tables.map(({ name }) => [name, this.known.get(name)?.rows ?? '[]'])),
+      [SEQUENCES]: JSON.stringify(JSON.parse(sequences)),
+    };
   }
 
-  /** Sequences are never set back, so each experiment gets other ids, and they are seen to be generated. */
-  async write(target: Tables, tables: readonly string[]): Promise<void> {
-    const contents = { kind: 'postgres', database: '', schema: '', tables: target, sequences: {} } as const;
-    const raise = this.hasRaisedSequences ? [] : [RAISE_SEQUENCES];
-    if (tables.length + raise.length > 0)
-      await this.admin.query([...refillStatements(contents, tables), ...raise].join(';'));
-    this.hasRaisedSequences = true;
+  /**
+   * A sequence advances only as far as the restored data need, and is never set back. So each experiment gets other
+   * ids, which shows that they are generated, and the service's memory never holds an id that is assigned again.
+   */
+  async write(target: Tables, changed: readonly string[]): Promise<void> {
+    const tables = changed.filter((name) => name !== SEQUENCES);
+    if (changed.length === 0) return;
+    const triggers = (this.catalog?.persistentTriggers ?? []).filter(([table]) => tables.includes(table));
+    const statements = [
+      ...triggers.map(([table, name]) => `alter table ${table} disable trigger ${name}`),
+      ...refillStatements({ kind: 'postgres', tables: target }, tables),
+      ...triggers.map(([table, name, mode]) => `alter table ${table} enable ${mode} trigger ${name}`),
+      advanceSequences([...recordedValues(target[SEQUENCES]), ...this.highestIds(tables)]),
+      ...(tables.some((name) => isPostgresJson(target[name] ?? '[]')) ? [RAISE_ALL_SEQUENCES] : []),
+    ];
+    await this.admin.query(statements.join(';'), this.database);
   }
 
-  view(table: string, text: string): ReturnType<Store['view']> {
-    return { name: table.replaceAll('"', ''), rows: JSON.parse(text) as Row[] };
+  view(table: string, text: string): TableView {
+    const columns = this.catalog?.tables.find(({ name }) => name === table)?.columns ?? [];
+    const kinds = new Map(columns.map(({ name, kind }) => [name, kind]));
+    const rows = table === SEQUENCES || text === '[]' ? [] : (JSON.parse(text) as PostgresRows).text;
+    return {
+      name: [this.database ?? [], table.replaceAll('"', '')].flat().join('.'),
+      rows: rows.map((row) =>
+        Object.fromEntries(
+          Object.entries(row).map(([name, value]) => [
+            name,
+            value === null ? null : PARSERS[kinds.get(name) ?? 'text'](value),
+          ]),
+        ),
+      ),
+      serial: columns.flatMap(({ name, sequence }) => (sequence === null ? [] : [name])),
+    };
+  }
+
+  /** The SQL rows `(sequence, value)` for the ids in these tables, which a test may have chosen itself. */
+  private highestIds(tables: readonly string[]): readonly string[] {
+    return (this.catalog?.tables ?? [])
+      .filter(({ name }) => tables.includes(name))
+      .flatMap(({ name: table, columns }) =>
+        columns.flatMap(({ name, sequence }) =>
+          sequence === null
+            ? []
+            : `(${quoteLiteral(sequence)}, (select max(${quoteIdentifier(name)})::bigint from only ${table}))`,
+        ),
+      );
   }
 
   /** Prepares `versions`: each change of a table changes its number of rows, or the sum of their transaction ids. */
-  private async readCatalog(): Promise<Catalog> {
-    const catalog = await this.json<Catalog>(CATALOG);
+  private async readCatalog(): Promise<PostgresCatalog> {
+    const catalog = await this.json<PostgresCatalog>(CATALOG);
     const versions = catalog.tables.map(
       ({ name }) =>
         `(select ${quoteLiteral(name)}::regclass::oid || ' ' || count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) from only ${name})`,
     );
+    const all = [CATALOG_VERSION, `(${POSTGRES_SEQUENCES})::text`, ...versions];
     await this.admin.query(
-      `deallocate all; prepare versions as select to_json(array[${[CATALOG_VERSION, ...versions].join(', ')}])`,
+      `deallocate all; prepare versions as select to_json(array[${all.join(', ')}])`,
+      this.database,
     );
     this.known.clear();
-    this.hasRaisedSequences = false;
+    this.schema = new Schema({ ...catalog, tables: catalog.tables.map(({ name }) => name) });
     return catalog;
   }
 
   private async json<T>(statement: string): Promise<T> {
-    const [row] = await this.admin.query(statement);
+    const [row] = await this.admin.query(statement, this.database);
     return JSON.parse(String(row?.['value'])) as T;
   }
+}
+
+function recordedValues(sequences = '{}'): readonly string[] {
+  return Object.entries(JSON.parse(sequences) as Readonly<Record<string, string>>).map(
+    ([name, value]) => `(${quoteLiteral(name)}, ${quoteLiteral(value)}::bigint)`,
+  );
+}
+
+/** Returns a statement that advances each sequence to its highest value among the SQL rows, unless it is beyond that. */
+function advanceSequences(values: readonly string[]): string {
+  if (values.length === 0) return '';
+  return `select count(setval(seqrelid, value)) from (
+      select seqrelid, seqincrement, seqstart, seqmin, seqmax, case when seqincrement > 0 then max(value) else min(value) end as value
+      from (values ${values.join(', ')}) wanted (name, value) join pg_sequence on seqrelid = to_regclass(name) group by 1, 2, 3, 4, 5) each
+    where value between seqmin and seqmax
+      and sign(seqincrement) * (value::numeric - coalesce(pg_sequence_last_value(seqrelid), seqstart::numeric - seqincrement)) > 0`;
 }

@@ -1,43 +1,71 @@
+import { isUtf8 } from 'node:buffer';
 import type { RedisRow } from '../../../programs/databases/shared/contents/contents.ts';
 import type { RedisAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
-import type { Store } from './store.ts';
+import type { Store, TableView } from './store.ts';
 
-/** Returns `[database, key, dump, TTL, value]` for each key. Keys and dumps are hexadecimal. */
+/**
+ * Takes the numbers of the databases, and returns `[database, key, dump, TTL, expiry, value]` for each key. Keys and
+ * dumps are hexadecimal. Each string in a value has the prefix `t`, or `x` if it is hexadecimal. Servers before
+ * version 7 report no expiry time.
+ */
 const READ = `
 local function hex(text) return (text:gsub('.', function(c) return string.format('%02x', c:byte()) end)) end
 local function sorted(list) table.sort(list) return list end
+local function encode(value)
+  if type(value) == 'string' then return value:find('[^ -~]') and 'x' .. hex(value) or 't' .. value end
+  local encoded = {}
+  for key, item in pairs(value) do encoded[type(key) == 'string' and encode(key) or key] = encode(item) end
+  return encoded
+end
+local function fields(list)
+  local all = {}
+  for at = 1, #list, 2 do all[list[at]] = list[at + 1] end
+  return all
+end
 local readers = {
   string = function(key) return redis.call('GET', key) end,
   list = function(key) return redis.call('LRANGE', key, 0, -1) end,
   set = function(key) return sorted(redis.call('SMEMBERS', key)) end,
-  zset = function(key) return redis.call('ZRANGE', key, 0, -1, 'WITHSCORES') end,
-  stream = function(key) return redis.call('XLEN', key) end,
-  hash = function(key)
-    local fields, all = {}, redis.call('HGETALL', key)
-    for at = 1, #all, 2 do fields[all[at]] = all[at + 1] end
-    return fields
+  hash = function(key) return fields(redis.call('HGETALL', key)) end,
+  zset = function(key)
+    local members, all = {}, redis.call('ZRANGE', key, 0, -1, 'WITHSCORES')
+    for at = 1, #all, 2 do members[#members + 1] = { member = all[at], score = all[at + 1] } end
+    return members
+  end,
+  stream = function(key)
+    local entries = {}
+    for at, entry in ipairs(redis.call('XRANGE', key, '-', '+')) do entries[at] = { id = entry[1], fields = fields(entry[2]) } end
+    return entries
   end,
 }
 local found = {}
-for database = 0, 15 do
+for _, database in ipairs(cjson.decode(ARGV[1])) do
   redis.call('SELECT', database)
   for _, key in ipairs(sorted(redis.call('KEYS', '*'))) do
-    local read = readers[redis.call('TYPE', key).ok]
-    if read then found[#found + 1] = { database, hex(key), hex(redis.call('DUMP', key)), redis.call('PTTL', key), read(key) } end
+    local dump, read = redis.call('DUMP', key), readers[redis.call('TYPE', key).ok]
+    local expiry = redis.pcall('PEXPIRETIME', key)
+    if dump then
+      found[#found + 1] = { database, hex(key), hex(dump), redis.call('PTTL', key),
+        type(expiry) == 'number' and expiry, encode(read and read(key) or dump) }
+    end
   end
 end
 return #found == 0 and '[]' or cjson.encode(found)`;
 
-/** Takes `[database, key, dump, TTL]` for each key. An empty dump deletes it. */
+type ReadKey = [database: number, key: string, dump: string, ttl: number, expiry: number | false, value: unknown];
+
+/** Takes `[database, key, dump, expiry time]` for each key. An empty dump deletes it. */
 const WRITE = `
 local function bytes(text) return (text:gsub('..', function(pair) return string.char(tonumber(pair, 16)) end)) end
 for _, each in ipairs(cjson.decode(ARGV[1])) do
   redis.call('SELECT', each[1])
   redis.call('DEL', bytes(each[2]))
-  if each[3] ~= '' then redis.call('RESTORE', bytes(each[2]), each[4], bytes(each[3])) end
+  if each[3] ~= '' then redis.call('RESTORE', bytes(each[2]), each[4], bytes(each[3]), 'ABSTTL') end
 end
 return ''`;
+
+const DEFAULT_DATABASES = Array.from({ length: 16 }, (_, number) => number);
 
 /** A restored key lives at least this long, in milliseconds, so that none expires during an experiment. */
 const MIN_TTL = 600_000;
@@ -49,26 +77,22 @@ export class RedisStore implements Store {
   private readonly admin: RedisAdmin;
   private readonly node: string;
   private readonly clock: () => number;
+  private readonly databases: readonly number[];
 
-  /** `clock`: milliseconds since 1970. */
-  constructor(admin: RedisAdmin, node: string, clock: () => number) {
+  /** `clock` returns milliseconds since 1970. `databases` are the numbers of those that are read. */
+  constructor(admin: RedisAdmin, node: string, clock: () => number, databases = DEFAULT_DATABASES) {
     this.admin = admin;
     this.node = node;
     this.clock = clock;
+    this.databases = databases;
   }
 
   async read(): Promise<Tables> {
-    const keys = JSON.parse(await this.admin.evaluate(READ, '')) as [
-      number,
-      string,
-      string,
-      number,
-      unknown,
-    ][];
+    const keys = JSON.parse(await this.admin.evaluate(READ, JSON.stringify(this.databases))) as ReadKey[];
     return Object.fromEntries(
-      keys.map(([database, key, dump, ttl, value]) => {
-        const expiresAt = ttl < 0 ? null : Math.floor(this.clock()) + ttl;
-        const row = { dump: Buffer.from(dump, 'hex').toString('base64'), expiresAt, value };
+      keys.map(([database, key, dump, ttl, expiry, value]) => {
+        const expiresAt = ttl < 0 ? null : expiry === false ? Math.floor(this.clock()) + ttl : expiry;
+        const row = { dump: Buffer.from(dump, 'hex').toString('base64'), expiresAt, value: decode(value) };
         return [`${database}:${Buffer.from(key, 'hex').toString('latin1')}`, JSON.stringify([row])];
       }),
     );
@@ -77,34 +101,36 @@ export class RedisStore implements Store {
   async write(target: Tables, tables: readonly string[]): Promise<void> {
     const keys = tables.map((table) => {
       const [{ dump = '', expiresAt = null } = {}] = JSON.parse(target[table] ?? '[]') as RedisRow[];
-      const ttl = expiresAt === null ? 0 : Math.max(MIN_TTL, Math.ceil(expiresAt - this.clock()));
+      const expiry = expiresAt === null ? 0 : Math.max(expiresAt, Math.ceil(this.clock()) + MIN_TTL);
       const key = Buffer.from(table.slice(table.indexOf(':') + 1), 'latin1').toString('hex');
-      return [String(Number.parseInt(table)), key, Buffer.from(dump, 'base64').toString('hex'), String(ttl)];
+      return [String(Number.parseInt(table)), key, Buffer.from(dump, 'base64').toString('hex'), String(expiry)];
     });
     if (keys.length > 0) await this.admin.evaluate(WRITE, JSON.stringify(keys));
   }
 
   /** Keys with the same first word form a table, such as `cache.session`. */
-  view(table: string, text: string): ReturnType<Store['view']> {
+  view(table: string, text: string): TableView {
     const key = Buffer.from(table.slice(table.indexOf(':') + 1), 'latin1').toString();
     const [, prefix = 'keys'] = /^([a-z_-]+)(?:$|[:/.])/i.exec(key) ?? [];
     const rows = (JSON.parse(text) as (RedisRow & { readonly value: unknown })[]).map(
       ({ value, expiresAt }) => ({
         key,
-        value: parseIfJson(value),
-        expires: expiresAt !== null,
+        value,
+        expires: expiresAt === null ? null : new Date(expiresAt).toJSON(),
       }),
     );
     return { name: `${this.node}.${prefix}`, rows };
   }
 }
 
-/** JSON in a value is compared field by field, since only some fields may be generated. */
-function parseIfJson(value: unknown): unknown {
-  if (typeof value !== 'string' || !/^[[{]/.test(value)) return value;
-  try {
-    return JSON.parse(value);
-  } catch {
-    return value;
+/** Decodes a value of {@link READ}. Bytes that are not UTF-8 become `0x` and their hexadecimal digits. */
+function decode(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(decode);
+  if (typeof value !== 'string') {
+    const fields = Object.entries(value as object).sort(([a], [b]) => (a < b ? -1 : 1));
+    return Object.fromEntries(fields.map((field) => field.map(decode) as [string, unknown]));
   }
+  if (value.startsWith('t')) return value.slice(1);
+  const bytes = Buffer.from(value.slice(1), 'hex');
+  return isUtf8(bytes) ? bytes.toString() : `0${value}`;
 }

@@ -3,11 +3,17 @@ import type { ValueConverters } from '../../../programs/databases/sqlite/values.
 import { program } from '../../../programs/runtime/current.ts';
 import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
 import type { Tables } from '../flow/step.ts';
-import type { Row, Store } from './store.ts';
+import { Schema } from './schema.ts';
+import type { Row, Store, TableView } from './store.ts';
 
 const READ_WRITE = 2;
 const ENABLE_TRIGGER = 1003;
 const TABLES = `select name from pragma_table_list where schema = 'main' and type = 'table' and name not like 'sqlite\\_%' escape '\\' order by name`;
+const DEFINITIONS = `select name, sql from sqlite_schema where type = 'view'`;
+const REFERENCES = `select name, "table" from sqlite_schema, pragma_foreign_key_list(name) where type = 'table'`;
+const VIRTUAL_TABLES = `select name from pragma_table_list where schema = 'main' and type = 'virtual'`;
+const ROW_IDS = `select t.name as owner, min(c.name) as name from sqlite_schema t, pragma_table_info(t.name) c
+  where t.type = 'table' and pk > 0 group by 1 having count(*) = 1 and lower(min(c.type)) = 'integer'`;
 const PLAIN: ValueConverters = {
   integer: (value) => (Number.isSafeInteger(Number(value)) ? Number(value) : value),
   blob: (bytes) => bytes,
@@ -15,10 +21,14 @@ const PLAIN: ValueConverters = {
 
 const quoteIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
-/** The tables of a program's SQLite database. Large integers are `{ integer }`, and blobs are `{ hex }`. */
+/** The tables of a program's SQLite database. Large integers are `{ integer }`, infinities are `{ real }`, and blobs are `{ hex }`. */
 export class SqliteStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = true;
+  schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
+  private schemaVersion: unknown = null;
+  /** The column of each table that is an alias of its row id. */
+  private rowIds = new Map<string, string>();
   private readonly path: string;
   /** The program's own connection: a database in memory has no other. */
   private own: { readonly connection: Connection; readonly program: RunningProgram } | null = null;
@@ -35,6 +45,7 @@ export class SqliteStore implements Store {
   read(): Tables {
     return this.withConnection((connection) => {
       const names = select(connection, TABLES).map((row) => String(row['name']));
+      this.readSchema(connection, names);
       return Object.fromEntries(
         names.map((name) => {
           const columns = select(connection, `pragma table_info(${quoteIdentifier(name)})`).map((row) =>
@@ -66,8 +77,25 @@ export class SqliteStore implements Store {
     });
   }
 
-  view(name: string, text: string): ReturnType<Store['view']> {
-    return { name, rows: JSON.parse(text) as Row[] };
+  view(name: string, text: string): TableView {
+    return { name, rows: JSON.parse(text) as Row[], serial: [this.rowIds.get(name) ?? []].flat(), reusesIds: true };
+  }
+
+  private readSchema(connection: Connection, tables: readonly string[]): void {
+    const version = select(connection, 'pragma schema_version')[0]?.['schema_version'];
+    if (version === this.schemaVersion) return;
+    const pairs = (query: string): (readonly [string, string])[] =>
+      select(connection, query)
+        .map((row) => Object.values(row).map(String))
+        .map(([one = '', other = '']) => [one, other]);
+    this.schemaVersion = version;
+    this.rowIds = new Map(pairs(ROW_IDS));
+    this.schema = new Schema({
+      tables,
+      definitions: pairs(DEFINITIONS),
+      references: pairs(REFERENCES),
+      uncompared: pairs(VIRTUAL_TABLES).map(([name]) => `virtual table ${name}`),
+    });
   }
 
   private get ownConnection(): Connection | null {
@@ -105,6 +133,7 @@ function select(connection: Connection, query: string): readonly Row[] {
 
 function asJson(value: unknown): unknown {
   if (typeof value === 'bigint') return { integer: String(value) };
+  if (value === Infinity || value === -Infinity) return { real: String(value) };
   return value instanceof Uint8Array ? { hex: Buffer.from(value).toString('hex') } : value;
 }
 
@@ -122,6 +151,7 @@ function refill(connection: Connection, table: string, rows: readonly Row[]): vo
 function fromJson(value: unknown): unknown {
   if (Number.isSafeInteger(value)) return BigInt(value as number);
   if (typeof value !== 'object' || value === null) return value;
-  const { integer, hex = '' } = value as { readonly integer?: string; readonly hex?: string };
+  const { integer, real, hex = '' } = value as Readonly<Partial<Record<'integer' | 'real' | 'hex', string>>>;
+  if (real !== undefined) return Number(real);
   return integer === undefined ? Buffer.from(hex, 'hex') : BigInt(integer);
 }

@@ -1,4 +1,5 @@
 import type { Tables } from '../flow/step.ts';
+import type { Schema } from './schema.ts';
 
 /** A row as JSON. */
 export type Row = Readonly<Record<string, unknown>>;
@@ -6,17 +7,28 @@ export type Row = Readonly<Record<string, unknown>>;
 /** What kind of data a table holds. A collection of MongoDB is compared as an SQL table is. */
 export type DataKind = 'sql' | 'redis' | 'mock' | 'mail';
 
+/** A table as it is compared. */
+export interface TableView {
+  /** The name that reports use. */
+  readonly name: string;
+  readonly rows: readonly Row[];
+  /** The columns whose values the database assigns from a counter. */
+  readonly serial?: readonly string[];
+  /** Whether a restore also sets those counters back, so that the same ids are assigned again. */
+  readonly reusesIds?: boolean;
+}
+
 /** The data of one database or mock. `read` and `write` must be called in a step of its node. */
 export interface Store {
   readonly kind: DataKind;
   /** Whether a schema decides which tables exist. Otherwise a table appears with its first row, and a new world may lack it. */
   readonly hasFixedTables: boolean;
+  /** The schema at the time of the last `read`. */
+  readonly schema?: Schema;
   read(): Promise<Tables> | Tables;
   /** Gives these tables the rows of `target`. */
   write(target: Tables, tables: readonly string[]): Promise<void> | void;
-  /** The name that reports have for a table, and its rows as they are compared. */
-  view(table: string, text: string): { readonly name: string; readonly rows: readonly Row[] };
+  view(table: string, text: string): TableView;
+  /** Creates a store for each further database of the same server, by the name of the database. */
+  otherDatabases?(): Promise<ReadonlyMap<string, Store>>;
 }
-
-/** From here on, serial ids are above those of any test data. */
-export const FIRST_SERIAL_ID = 1_000_000;

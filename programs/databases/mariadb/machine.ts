@@ -1,3 +1,5 @@
+import type { SqlAdmin } from '../../runtime/admin.ts';
+import { quoteIdentifier } from './template.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
@@ -32,11 +34,16 @@ interface Client {
 
 /** The state of a MariaDB node that survives crashes within a run. */
 export interface Database {
+  /** The name of the database that has the schema. */
+  readonly name: string;
   readonly server: ServerProcess;
   readonly watched: WatchedRows;
   /** The number of transactions that clients have begun. */
   transactions: number;
 }
+
+const OTHER_DATABASES = `select schema_name as name from information_schema.schemata
+  where schema_name not in (database(), 'mysql', 'information_schema', 'performance_schema', 'sys') order by 1`;
 
 /**
  * Relays bytes between simulated clients and the real MariaDB server. Virtual time stops until the server is
@@ -60,16 +67,18 @@ export class MariaMachine {
     this.tasks = new RealTasks(program);
     this.sessions = new ClientSessions(program);
     this.enqueue(() => database.server.rounds.run());
-    program.admin = {
-      kind: 'mariadb',
-      query: (statement) =>
-        this.tasks.result(async () => {
-          database.server.set(nextRoundInput(program));
-          const response = await adminSession.query(statement);
-          if (response.kind === 'error') throw new Error(response.message);
-          return response.kind === 'rows' ? rowsOf(response) : [];
-        }),
-    };
+    const query: SqlAdmin['query'] = (statement, other) =>
+      this.tasks.result(async () => {
+        database.server.set(nextRoundInput(program));
+        if (other !== undefined) await adminSession.execute(`use ${quoteIdentifier(other)}`);
+        const response = await adminSession.query(statement);
+        if (other !== undefined) await adminSession.execute(`use ${quoteIdentifier(database.name)}`);
+        if (response.kind === 'error') throw new Error(response.message);
+        return response.kind === 'rows' ? rowsOf(response) : [];
+      });
+    const otherDatabases = async (): Promise<string[]> =>
+      (await query(OTHER_DATABASES)).map(({ name }) => String(name));
+    program.admin = { kind: 'mariadb', query, otherDatabases };
   }
 
   accept(socket: Socket): void {

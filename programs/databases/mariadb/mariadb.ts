@@ -104,7 +104,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     if (database === null) {
       running.get(program.name)?.database.server.end();
       const watched = new WatchedRows({ state, invariants });
-      database = { server: await template.server(), watched, transactions: 0 };
+      database = { name, server: await template.server(), watched, transactions: 0 };
     }
     running.set(program.name, { database, disk: program.files.disk });
     const adminSession = await startServer(database.server, nextRoundInput(program), template.folder);

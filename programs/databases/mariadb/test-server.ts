@@ -2,6 +2,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
+import { readMariadbRows } from '../shared/contents/refill.ts';
 import {
   TEST_SERVER,
   backendFor,
@@ -30,9 +31,8 @@ type Row = Readonly<Record<string, unknown>>;
 const COLUMNS = `
   select table_name as tbl, column_name as name, data_type as type from information_schema.columns
   where table_schema = database() and is_generated = 'NEVER'
-    and table_name in (select table_name from information_schema.tables where table_schema = database() and table_type = 'BASE TABLE')
+    and table_name in (select table_name from information_schema.tables where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED'))
   order by table_name, ordinal_position`;
-const BINARY_TYPE = /blob|binary|^bit$|geometry|point|polygon|linestring/;
 /** The length of an OK packet with small numbers and no message, as after BEGIN and COMMIT. */
 const PLAIN_OK_BYTES = 11;
 
@@ -131,23 +131,8 @@ export class MariadbTestServer implements TestServer {
     for (const table of names) {
       const own = columns
         .filter(({ tbl }) => tbl === table)
-        .map(({ name, type }) => ({ name: String(name), isBinary: BINARY_TYPE.test(String(type)) }));
-      const values = own.map(({ name, isBinary }, at) =>
-        isBinary
-          ? `hex(cast(${quoteIdentifier(name)} as binary)) as c${at}`
-          : `cast(${quoteIdentifier(name)} as char) as c${at}`,
-      );
-      const rows = (
-        await send(encodeQuery(`select ${values.join(', ')} from ${quoteIdentifier(table)}`))
-      ).map((row) =>
-        Object.fromEntries(
-          own.map(({ name, isBinary }, at) => {
-            const value = row[`c${at}`];
-            return [name, isBinary && value !== null ? { hex: value } : value];
-          }),
-        ),
-      );
-      tables.push([table, JSON.stringify(rows)]);
+        .map(({ name, type }) => ({ name: String(name), type: String(type) }));
+      tables.push([table, await readMariadbRows((text) => send(encodeQuery(text)), table, own)]);
     }
     const catalog = JSON.stringify(columns);
     let schema = this.schemas.get(catalog);

@@ -12,12 +12,12 @@ export class AdminSession {
    *
    * @throws {Error} with the server's error message
    */
-  async query(server: Server, statements: string): Promise<string | null> {
-    if (this.backend === null || this.backend.isClosed || this.database !== server.database) {
+  async query(server: Server, statements: string, database = server.database): Promise<string | null> {
+    if (this.backend === null || this.backend.isClosed || this.database !== database) {
       await this.backend?.closeInput();
       await this.backend?.waitUntilClosed();
-      this.database = server.database;
-      this.backend = await server.openAdminSession(server.database);
+      this.database = database;
+      this.backend = await server.openAdminSession(database);
     }
     const { backend } = this;
     backend.send([{ kind: 'Q', body: Buffer.from(`${statements}\0`) }]);

@@ -5,6 +5,8 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { Backend } from './backend.ts';
+import { otherDatabasesQuery } from './server.ts';
+import type { Server } from './server.ts';
 import { AdminSession } from './admin-session.ts';
 import { AsyncCommits } from './async-commits.ts';
 import type { DatabaseData } from './database-data.ts';
@@ -87,15 +89,25 @@ export class DatabaseMachine {
       this.role?.respond ? this.role.respond(send) : send(),
     );
     this.asyncCommits = new AsyncCommits(data, program);
-    const session = new AdminSession();
+    const adminSessions = new Map<string | undefined, AdminSession>();
+    const onServer = <T>(work: (server: Server) => Promise<T>): Promise<T> =>
+      this.tasks.result(async () => {
+        const server = await data.serverFor('postgres', 'postgres');
+        this.syncMachineFile();
+        return work(server);
+      });
     program.admin = {
       kind: 'postgres',
-      query: (statement) =>
-        this.tasks.result(async () => {
-          const server = await data.serverFor('postgres', 'postgres');
-          this.syncMachineFile();
-          return [{ value: await session.query(server, statement) }];
+      query: (statement, database) =>
+        onServer(async (server) => {
+          const session = adminSessions.get(database) ?? new AdminSession();
+          adminSessions.set(database, session);
+          return [{ value: await session.query(server, statement, database) }];
         }),
+      otherDatabases: () =>
+        onServer(
+          async (server) => JSON.parse(String(await server.query(otherDatabasesQuery(server.database)))) as string[],
+        ),
     };
   }
 

@@ -21,6 +21,12 @@ export const STANDBY = 'standby';
 /** An SQL condition on `pg_database` that selects the databases with client data. */
 export const IS_CLIENT_DATABASE = `datallowconn and not datistemplate and datname <> '${ADMIN_DATABASE}'`;
 
+/** Returns a query for the names of the databases that exist beside `main` and the default one, as a JSON array. */
+export function otherDatabasesQuery(main: string): string {
+  return `select coalesce(json_agg(datname order by datname), '[]') from pg_database
+    where ${IS_CLIENT_DATABASE} and datname not in ('${DEFAULT_DATABASE}', ${quoteLiteral(main)})`;
+}
+
 const HAS_VOLATILE_STATE = `select 1 from pg_class where case relkind
   when 'S' then relpersistence <> 't' and pg_sequence_last_value(oid) is not null else relpersistence = 'u' end limit 1`;
 

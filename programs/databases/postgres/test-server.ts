@@ -2,6 +2,8 @@ import { execFile } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { POSTGRES_SEQUENCES } from '../shared/contents/contents.ts';
+import { postgresRowsExpression } from '../shared/contents/refill.ts';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
 import { TEST_SERVER, backendFor, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
@@ -9,7 +11,7 @@ import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { Backend } from './backend.ts';
 import { encodeStartupMessage } from './messages.ts';
-import { ADMIN_DATABASE, quoteIdentifier, isReady, quoteLiteral } from './server.ts';
+import { ADMIN_DATABASE, otherDatabasesQuery, quoteIdentifier, isReady, quoteLiteral } from './server.ts';
 import type { DataDirectory } from './server.ts';
 import { onStartup } from './startup.ts';
 
@@ -22,16 +24,12 @@ const INITIAL = 'lockstep_initial';
 /** A query that returns `[name, columns, types]` for each user table. */
 const CATALOG = `
   select coalesce(json_agg(json_build_array(name, columns, types) order by name), '[]') from (
-    select c.oid::regclass::text as name, string_agg(quote_ident(attname), ',' order by attnum) as columns,
+    select c.oid::regclass::text as name, json_agg(attname order by attnum) as columns,
       string_agg(format_type(atttypid, atttypmod), ',' order by attnum) as types
     from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
     where relkind = 'r' and relpersistence <> 't' and c.oid >= 16384
       and not exists (select from pg_depend where objid = c.oid and deptype = 'e')
     group by 1) tables`;
-
-const SEQUENCES = `
-  select coalesce(json_object_agg(format('%I.%I', schemaname, sequencename), last_value::text order by schemaname, sequencename), '{}')
-  from pg_sequences where last_value is not null and schemaname !~ '^pg_temp'`;
 
 /** ReadyForQuery, without its status byte. */
 const READY = Buffer.from('Z\0\0\0\x05', 'latin1');
@@ -49,6 +47,8 @@ export class PostgresTestServer implements TestServer {
   /** Schema dumps, by the result of {@link CATALOG}. */
   private readonly schemas = new Map<string, string>();
   private lastUsed = INITIAL;
+  /** The further databases that the node's schema has created. */
+  private others: readonly string[] = [];
   private logins: Promise<unknown> = Promise.resolve();
 
   private constructor(supervisor: ServerSupervisor) {
@@ -61,9 +61,11 @@ export class PostgresTestServer implements TestServer {
     const prepare = 'cp -rP "$source" "$name"; find "$name" -name pg_internal.init -exec rm {} +';
     const server = new PostgresTestServer(new ServerSupervisor({ ...kind, libraries: [], prepare }));
     await startServer(server.supervisor, data.folder, () => isReady(server.folder));
-    await server.inSession(ADMIN_DATABASE, (own) =>
-      own.query(`create database ${INITIAL} template ${quoteIdentifier(data.database)}`),
-    );
+    await server.inSession(ADMIN_DATABASE, async (own) => {
+      server.others = JSON.parse(String(await own.query(otherDatabasesQuery(data.database)))) as string[];
+      await own.query(`create database ${INITIAL} template ${quoteIdentifier(data.database)}`);
+    });
+    for (const name of server.others) server.stale.add(name);
     // Take the first snapshot now, because a database with an open session cannot be copied.
     await server.snapshot();
     return server;
@@ -98,7 +100,8 @@ export class PostgresTestServer implements TestServer {
       }
     }
     const all = new Map(this.contents);
-    return () => (all.get(this.lastUsed) ?? all.get(INITIAL)) as DatabaseContents;
+    const others = new Map([...all].filter(([name]) => this.others.includes(name)));
+    return Object.assign(() => (all.get(this.lastUsed) ?? all.get(INITIAL)) as DatabaseContents, { others });
   }
 
   close(): void {
@@ -121,7 +124,8 @@ export class PostgresTestServer implements TestServer {
     });
     if (client.destroyed) return;
     const backend = backendFor(client, this.socket, (bytes) => {
-      this.stale.add((this.lastUsed = database));
+      this.stale.add(database);
+      if (!this.others.includes(database)) this.lastUsed = database;
       if (bytes.subarray(-6, -1).equals(READY))
         this.inTransaction[bytes.at(-1) === IDLE ? 'delete' : 'add'](client);
     });
@@ -150,16 +154,16 @@ export class PostgresTestServer implements TestServer {
   private async read(session: Backend, database: string): Promise<DatabaseContents> {
     await session.query('begin isolation level repeatable read');
     const catalog = String(await session.query(CATALOG));
-    const selects = (JSON.parse(catalog) as readonly (readonly [string, string])[]).map(
+    const selects = (JSON.parse(catalog) as readonly (readonly [string, string[]])[]).map(
       ([name, columns]) =>
-        `select ${quoteLiteral(name)}, coalesce(json_agg(t.*)::text, '[]') from (select ${columns} from only ${name}) t`,
+        `select ${quoteLiteral(name)}, ${postgresRowsExpression(name, columns)}`,
     );
     const all = `select json_object_agg(name, rows) from (${selects.join(' union all ')}) tables (name, rows)`;
     const tables = JSON.parse(selects.length === 0 ? '{}' : String(await session.query(all))) as Record<
       string,
       string
     >;
-    const sequences = JSON.parse(String(await session.query(SEQUENCES))) as Record<string, string>;
+    const sequences = JSON.parse(String(await session.query(POSTGRES_SEQUENCES))) as Record<string, string>;
     const schema = this.schemas.get(catalog) ?? (selects.length === 0 ? '' : await this.dumpSchema(database));
     this.schemas.set(catalog, schema);
     return { kind: this.kind, database: database === INITIAL ? '' : database, schema, tables, sequences };

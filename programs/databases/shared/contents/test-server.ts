@@ -12,7 +12,11 @@ import type { DatabaseContents } from './contents.ts';
  * A snapshot of a server's databases. Calling it returns the contents of the database that clients have used
  * most recently.
  */
-export type Snapshot = () => DatabaseContents;
+export interface Snapshot {
+  (): DatabaseContents;
+  /** The further databases that the node's schema has created, by name. */
+  readonly others?: ReadonlyMap<string, DatabaseContents>;
+}
 
 /** A temporary server outside the simulation, with the real clock, for a project's own tests. It accepts any user and password. */
 export interface TestServer {
