@@ -6,7 +6,7 @@ import { CommandError } from '../runner/host/command-error.ts';
 import { writeFileWhole } from '../runner/files/output-file.ts';
 import { readInputText } from '../runner/files/scenario-loader.ts';
 
-const KEYS = ['accept', 'ignore', 'prefix'] as const;
+const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
 /** What a team has decided about the findings of `check`. */
 export interface Accepted {
@@ -16,6 +16,8 @@ export interface Accepted {
   readonly ignore: readonly string[];
   /** What the service has before the paths that the tests use; null: it is guessed. */
   readonly prefix: string | null;
+  /** Whether an incomplete check fails. */
+  readonly requiresComplete: boolean;
 }
 
 /** The file lies beside the system's module. */
@@ -35,10 +37,11 @@ export function readAcceptFile(file: string, directory: string): Accepted {
     if (Array.isArray(list) && list.every((item) => typeof item === 'string')) return list;
     throw fault(`${key} must be a list of strings; put quotes around one that contains ': '`);
   };
-  const { prefix = null } = values;
+  const { prefix = null, requireComplete = false } = values;
+  if (typeof requireComplete !== 'boolean') throw fault('requireComplete must be true or false');
   if (prefix !== null && (typeof prefix !== 'string' || !/^(?:\/[\w.~-]+)+$/.test(prefix)))
     throw fault('prefix must be a path such as /api/v2');
-  return { accept: listOf('accept'), ignore: listOf('ignore'), prefix };
+  return { accept: listOf('accept'), ignore: listOf('ignore'), prefix, requiresComplete: requireComplete };
 }
 
 /** Adds ids to `accept`, and keeps the file's comments. */

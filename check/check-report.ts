@@ -11,6 +11,8 @@ export interface UncheckedRoute {
 
 /** The reason of a route for which the budget was too short. */
 export const OUT_OF_TIME = 'the time ran out';
+/** Like {@link OUT_OF_TIME}, for a budget in experiments. */
+export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
 
 /** A finding with the requests that it is about. */
 export interface ReportedFinding extends CheckFinding {
@@ -31,6 +33,8 @@ export interface CheckReport {
   readonly requests: number;
   readonly checkedRoutes: readonly string[];
   readonly unchecked: readonly UncheckedRoute[];
+  /** Those of `checkedRoutes` for which some planned experiments have not run. */
+  readonly partlyChecked: readonly UncheckedRoute[];
   /** The worst first. */
   readonly findings: readonly ProvenFinding[];
   readonly minor: readonly ReportedFinding[];
@@ -38,30 +42,41 @@ export interface CheckReport {
   readonly accepted: readonly string[];
   /** Ids of major findings that did not appear again in a new world. */
   readonly unproven: readonly string[];
+  /** The routes of those findings. */
+  readonly unprovenRoutes: readonly string[];
   readonly acceptFile: string;
   /** Tables that are not compared, because the service changes them while it is idle. */
   readonly backgroundTables: readonly string[];
+  /** What holds data and cannot be compared, such as `materialized view totals`. */
+  readonly uncompared: readonly string[];
+  /** The tables and columns that the accept file excludes. */
+  readonly ignored: readonly string[];
+  /** The tables that make findings minor, because they behave like logs. */
+  readonly logTables: readonly string[];
+  /** Whether the accept file makes an incomplete check fail. */
+  readonly requiresComplete: boolean;
   /** Further limits of this check, each a sentence. */
   readonly notes: readonly string[];
   readonly experiments: number;
-  /** Series of experiments: those that have run, and those for which the time has run out. */
-  readonly probes: { readonly done: number; readonly left: number };
+  /** The numbers of combinations that have run, that could not run in full, and for which the budget was too short. */
+  readonly probes: { readonly done: number; readonly skipped: number; readonly left: number };
   /** Null without `--shard`. */
   readonly shard: (CheckShard & { readonly probesElsewhere: number }) | null;
   readonly isInterrupted: boolean;
   readonly realMs: number;
 }
 
-/** The verdict of a check. */
-export function verdictOf({
-  findings,
-  isInterrupted,
-  checkedRoutes,
-  probes,
-  shard,
-}: CheckReport): 'violated' | 'interrupted' | 'vacuous' | 'passed' {
+/** Whether every route that changes data was checked, every planned combination has run, and every finding is proven. */
+export function isComplete({ unchecked, partlyChecked, unproven, isInterrupted }: CheckReport): boolean {
+  return !isInterrupted && unchecked.length + partlyChecked.length + unproven.length === 0;
+}
+
+/** The verdict of a check. One that is not complete has passed, unless the accept file requires more. */
+export function verdictOf(report: CheckReport): 'violated' | 'interrupted' | 'vacuous' | 'incomplete' | 'passed' {
+  const { findings, isInterrupted, checkedRoutes, probes, shard, requiresComplete } = report;
   if (findings.length > 0) return 'violated';
   if (isInterrupted) return 'interrupted';
-  const isEmptyShard = probes.done + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
-  return checkedRoutes.length === 0 && !isEmptyShard ? 'vacuous' : 'passed';
+  const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
+  if (checkedRoutes.length === 0 && !isEmptyShard) return 'vacuous';
+  return requiresComplete && !isComplete(report) ? 'incomplete' : 'passed';
 }

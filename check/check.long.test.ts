@@ -119,10 +119,33 @@ it.each(SERVICES)(
 
     fix(directory);
     const fixed = await checked(directory);
-    expect(fixed).toMatchObject({ code: 0, ids: [], unproven: [], unchecked: [], probes: { left: 0 } });
+    expect(fixed).toMatchObject({ code: 0, complete: true, ids: [], unproven: [], unchecked: [], probes: { left: 0 } });
     expect(fixed.checkedRoutes).toHaveLength(routes);
   },
 );
+
+it('finds the same with a budget in experiments, however many cores it has', { timeout: 0 }, async () => {
+  const directory = serviceProject('bank.mjs', BANK_FLOW, { dialect: 'sqlite' });
+  const summaryWith = async (jobs: string): Promise<object> => {
+    const { ids, experiments, probes, complete } = await checked(directory, '--experiments', '50', '--jobs', jobs);
+    return { ids, experiments, probes, complete };
+  };
+  const alone = await summaryWith('1');
+  expect(alone).toMatchObject({ complete: false, ids: expect.arrayContaining([BANK_BUGS[2]]) as unknown });
+  expect(await summaryWith('3')).toEqual(alone);
+});
+
+it('has findings from a flow of 200 routes in a short time', { timeout: 0 }, async () => {
+  const flow = `for (let n = 0; n < 200; n += 1) await send('POST', '/count' + n.toString(26).replace(/\\d/g, (digit) => 'qrstuvwxyz'[digit]));`;
+  const service = `
+    import { serve } from './serve.mjs';
+    import { connect } from './sql.mjs';
+    const { query } = await connect();
+    const count = async () => query('update tickets set drawn = ?', (await query('select drawn from tickets'))[0].drawn + 1).then(() => 200);
+    serve(new Proxy({}, { get: () => count }));`;
+  const directory = serviceProject('many.mjs', flow, { dialect: 'sqlite', files: { 'many.mjs': service } });
+  expect(await checked(directory, '--experiments', '40')).toMatchObject({ code: 1, complete: false });
+});
 
 it('divides the combinations among shards, and passes a shard that gets none', { timeout: 0 }, async () => {
   const directory = serviceProject('bank.mjs', BANK_FLOW, { dialect: 'sqlite' });
@@ -171,7 +194,7 @@ describe('with one bug', { timeout: 0 }, () => {
     expect(await run()).toMatch(/^PASSED/);
     writeFileSync(
       join(directory, file),
-      readFileSync(join(directory, file), 'utf8').replace('"path": "/members"', '"path": "/gone"'),
+      readFileSync(join(directory, file), 'utf8').replace(/"path": ?"\/members"/, '"path": "/gone"'),
     );
     expect(await run()).toMatch(/^VIOLATED {2}experiment-applies[^]*fails on its own \(404\)/);
   });
@@ -224,6 +247,14 @@ describe('with one bug', { timeout: 0 }, () => {
     expect(await checked(directory)).toMatchObject({ code: 0, ids: [], accepted: [ID] });
     writeFileSync(join(directory, 'lockstep/check.yaml'), 'ignore: [members]');
     expect(await checked(directory)).toMatchObject({ code: 0, ids: [], accepted: [] });
+  });
+
+  it('is incomplete if a route is not checked, which fails only if check.yaml says so', async () => {
+    const directory = project(`${MEMBERS} await send('POST', '/unknown');`);
+    fix(directory);
+    expect(await checked(directory)).toMatchObject({ code: 0, verdict: 'passed', complete: false });
+    writeFileSync(join(directory, 'lockstep/check.yaml'), 'requireComplete: true');
+    expect(await checked(directory)).toMatchObject({ code: 4, verdict: 'incomplete', complete: false });
   });
 
   it('exits with 4, and says why, if nothing is checked', async () => {

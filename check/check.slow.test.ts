@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../programs/testing/temporary-project.ts';
 import { ROOT, timeless, transcript } from '../dev/documents/testing/readme.ts';
-import { lockstep } from './testing/projects.ts';
+import { checked, lockstep, serviceProject } from './testing/projects.ts';
 
 it("finds the shop's race without an invariant, as the README shows, and replays it in a new process", async () => {
   const directory = temporaryProject({});
@@ -21,3 +21,28 @@ it("finds the shop's race without an invariant, as the README shows, and replays
   expect(replayed.stdout).toMatch(/^Reproduced: every event matches the trace\.\n\nVIOLATED {2}no-race/);
   expect(replayed.code).toBe(1);
 }, 120_000);
+
+it('has one finding of each kind, and none in the correct routes', async () => {
+  const routes = ['withdrawals', 'credits', 'transfers', 'crashing', 'hanging', 'unfinished', 'leaking', 'invoices', 'limited'];
+  const flow = `await send('PUT', '/limits'); for (const route of ${JSON.stringify(routes)}) await send('POST', '/' + route);`;
+  const schema = readFileSync(new URL('testing/every-kind.sql', import.meta.url), 'utf8');
+  const directory = serviceProject('every-kind.mjs', flow, { files: { 'schema.sql': schema } });
+  const { ids, checkedRoutes, unproven, findings } = await checked(directory, '--jobs', '1');
+  expect(ids).toEqual([
+    'crash (Error: read ECONNRESET)',
+    'half-done POST /transfers',
+    'hang POST /hanging',
+    'no-recovery POST /hanging',
+    'no-recovery POST /leaking',
+    'open-transaction POST /unfinished',
+    'race POST /credits (billing.credits)',
+    'race POST /withdrawals (entries)',
+    'repeat PUT /limits',
+  ]);
+  expect([checkedRoutes.length, unproven]).toEqual([routes.length + 1, []]);
+
+  const experiment = findings.find(({ id }) => id.endsWith('(entries)'))?.files.experiment ?? '';
+  const text = readFileSync(join(directory, experiment), 'utf8');
+  expect(text).toMatch(/"entries": ?\{"text":\[\{"amount":"10"\}\]\}/);
+  expect(text).not.toContain('"accounts"');
+}, 300_000);

@@ -14,7 +14,7 @@ import { isSettling } from '../sim/index.ts';
 import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
 import type { Accepted } from './accept-file.ts';
 import { isService, serverNodes } from './experiment/lab/simulated/lab-system.ts';
-import { proveFindings, reported } from './search/prove-findings.ts';
+import { proveFindings } from './search/prove-findings.ts';
 import { recordTests } from './record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from './record/recording-file.ts';
 import type { TestRecording } from './record/test-recording.ts';
@@ -32,7 +32,10 @@ export interface CheckRequest {
   readonly system: string | null;
   /** The command whose requests are recorded; empty: none. */
   readonly tests: readonly string[];
+  /** The budget in real time; it may be infinite. */
   readonly forMs: number;
+  /** The budget in experiments; null if there is none. */
+  readonly maxExperiments: number | null;
   readonly jobs: number | null;
   readonly shard: CheckShard | null;
   readonly out: string;
@@ -104,14 +107,14 @@ async function searched(
   interrupt: Interrupt,
 ): Promise<CheckReport> {
   const began = host.clock();
-  const { forMs, jobs, shard, out, keeps } = request;
+  const { forMs, maxExperiments, jobs, shard, out, keeps } = request;
   const size = jobs ?? Math.min(host.processors, Math.ceil(totalmem() / BYTES_PER_WORKER));
   const workers =
     size > 1 && host.startThreads !== null
       ? await checkThreads(size, loaded.path, host.startThreads)
       : localWorker(loaded, host);
   interrupt.onPress(() => workers.stop());
-  const progress = host.progress.work({ total: null, forMs, what: 'experiments', atMost: false });
+  const progress = host.progress.work({ total: maxExperiments, forMs: Number.isFinite(forMs) ? forMs : null, what: 'experiments', atMost: maxExperiments !== null });
   // Two instances on one machine would need the same port.
   const allowsTwoInstances = serverNodes(loaded.system)
     .filter(isService)
@@ -123,35 +126,29 @@ async function searched(
     progress,
     accepted,
     forMs,
+    maxExperiments,
     shard,
     allowsTwoInstances,
     isStopped,
   });
   try {
-    search.startsAt = recording?.requests.at(-1)?.time ?? 0;
+    const { dispatcher, results } = search;
+    dispatcher.startsAt = recording?.requests.at(-1)?.time ?? 0;
     const steps =
       recording !== null && hasData(recording)
         ? stepsOf(recording)
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
     await search.run(steps);
-    const { findings, unproven } = await proveFindings(search, { system: loaded.path, out, keeps }, host);
-    const worst = [...search.candidates.values()]
-      .flatMap((all) => all.slice(0, 1))
-      .sort((a, b) => (a.finding.id < b.finding.id ? -1 : 1));
-    const isAccepted = (id: string): boolean => accepted.accept.includes(id);
+    const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     return {
-      ...{ system: loaded.path, source, requests: steps.length, findings, unproven },
-      checkedRoutes: [...search.checked].sort(),
-      unchecked: [...search.unchecked.values()].sort((a, b) => (a.route < b.route ? -1 : 1)),
-      minor: worst.filter(({ finding }) => finding.harm === 0 && !isAccepted(finding.id)).map(reported),
-      accepted: worst.map(({ finding }) => finding.id).filter(isAccepted),
+      ...{ system: loaded.path, source, requests: steps.length },
+      ...proven,
+      ...results.report(dispatcher.whyLeft),
       acceptFile: acceptFileOf(loaded.path),
-      backgroundTables: search.background,
-      notes: search.lacksSecondInstance
-        ? ['two instances of the service, although it serializes some requests in its own memory']
-        : [],
-      experiments: search.experiments,
-      probes: { done: search.probes, left: search.waiting.length },
+      backgroundTables: search.background.tables,
+      uncompared: search.background.uncompared,
+      notes: [],
+      experiments: dispatcher.experiments,
       shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },
       isInterrupted: interrupt.pressed(),
       realMs: host.clock() - began,

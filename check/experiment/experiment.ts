@@ -3,7 +3,7 @@ import type { DefinedSystem, PropertyInfo } from '../../sim/index.ts';
 import { LabError } from './lab/lab-error.ts';
 import { labSystem } from './lab/simulated/lab-system.ts';
 import type { SimulatedLab } from './lab/simulated/simulated-lab.ts';
-import { proofs } from './proof.ts';
+import { proofs, snapshotOfStored } from './proof.ts';
 import type { ExperimentData } from './proof.ts';
 import { runProbe } from './probes/run-probe.ts';
 import type { CheckFinding, ComparedOutcome, FindingKind } from './verdict/finding.ts';
@@ -43,13 +43,13 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
   if (!isDefinedSystem(system)) throw new TypeError('experiment: the first argument must be a system');
   const { version, finds, startsAt, probe } = Object(data) as Partial<ExperimentData>;
   if (
-    version !== 1 ||
+    (version !== 1 && version !== 2) ||
     finds === undefined ||
     !Object.hasOwn(PROPERTIES, finds) ||
     probe?.subjects?.[0] === undefined
   )
     throw new TypeError(
-      'experiment: the second argument must be data that `lockstep check` has written, with version 1',
+      'experiment: the second argument must be data that `lockstep check` has written, with version 1 or 2',
     );
   const checked = PROPERTIES[finds];
 
@@ -65,7 +65,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     try {
       await lab.waitUntilReady();
       await lab.read();
-      ({ skipped } = await runProbe(lab, probe, listener));
+      ({ skipped } = await runProbe(lab, { ...probe, state: snapshotOfStored(probe.state) }, listener));
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       skipped = error.message;

@@ -1,4 +1,4 @@
-import { verdictOf } from '../check-report.ts';
+import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
 
 /** The result of `check --json`. Requests are without their headers, which hold credentials. */
@@ -10,6 +10,7 @@ export function checkDocument(report: CheckReport): object {
       schema: 1,
       command: 'check',
       verdict: verdictOf(report),
+      complete: isComplete(report) && verdictOf(report) !== 'vacuous',
       system,
       source,
       requests,
@@ -22,6 +23,9 @@ export function checkDocument(report: CheckReport): object {
     accepted: report.accepted,
     unproven: report.unproven,
     ...{ checkedRoutes, unchecked, backgroundTables, notes },
+    partlyChecked: report.partlyChecked,
+    uncompared: report.uncompared,
+    logTables: report.logTables,
     realMs: Math.round(report.realMs),
   };
 }

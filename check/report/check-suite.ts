@@ -1,15 +1,15 @@
 import { plainPaint } from '../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../reports/index.ts';
-import { verdictOf } from '../check-report.ts';
+import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { checkSummary, checkVerdictLine, findingLines } from './check-summary.ts';
 
 /** The name of the suite. */
 export const CHECK_SUITE = 'check';
 
-/** A case for each finding, and for each route that has none. */
+/** A case for each finding, and for each route that has none. Only a route that was checked in full passes. */
 export function checkSuite(report: CheckReport): JunitSuite {
-  const { findings, checkedRoutes, unchecked, accepted } = report;
+  const { findings, checkedRoutes, unchecked, partlyChecked, unproven, unprovenRoutes, accepted } = report;
   const output = checkSummary(report, plainPaint, false).join('\n');
   const testCase = (name: string, outcome: JunitOutcome, realMs = 0): JunitCase => ({
     name,
@@ -17,10 +17,17 @@ export function checkSuite(report: CheckReport): JunitSuite {
     outcome,
   });
   const verdict = verdictOf(report);
+  const heading = checkVerdictLine(report, plainPaint);
   const completed: JunitOutcome =
-    verdict === 'vacuous' || verdict === 'interrupted'
-      ? { kind: 'error', type: verdict, message: checkVerdictLine(report, plainPaint), text: output }
-      : { kind: 'held' };
+    verdict !== 'passed' && verdict !== 'violated'
+      ? { kind: 'error', type: verdict, message: heading, text: output }
+      : isComplete(report)
+        ? { kind: 'held' }
+        : { kind: 'skipped', why: heading };
+  const reasons = new Map([
+    ...[...unchecked, ...partlyChecked].map(({ route, reason }) => [route, reason] as const),
+    ...unprovenRoutes.map((route) => [route, 'it has a finding that is not proven'] as const),
+  ]);
   const failing = new Set(findings.flatMap(({ subjects }) => subjects.map(({ route }) => route)));
   return {
     name: CHECK_SUITE,
@@ -39,10 +46,13 @@ export function checkSuite(report: CheckReport): JunitSuite {
         }),
       ),
       ...accepted.map((id) => testCase(id, { kind: 'skipped', why: `accepted in ${report.acceptFile}` })),
-      ...checkedRoutes
+      ...unproven.map((id) => testCase(id, { kind: 'skipped', why: 'the finding is not proven' })),
+      ...[...checkedRoutes, ...unchecked.map(({ route }) => route)]
         .filter((route) => !failing.has(route))
-        .map((route) => testCase(route, { kind: 'held' })),
-      ...unchecked.map(({ route, reason }) => testCase(route, { kind: 'skipped', why: reason })),
+        .map((route) => {
+          const why = reasons.get(route);
+          return testCase(route, why === undefined ? { kind: 'held' } : { kind: 'skipped', why });
+        }),
     ],
     output,
   };

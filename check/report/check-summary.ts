@@ -4,8 +4,8 @@ import type { FindingKind } from '../experiment/verdict/finding.ts';
 import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
 import { columns, count, formatCount, duration, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import { OUT_OF_TIME, verdictOf } from '../check-report.ts';
-import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
+import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, isComplete, verdictOf } from '../check-report.ts';
+import type { CheckReport, ProvenFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
   race: 'RACE',
@@ -95,17 +95,70 @@ function otherText(second: Subject, first: Subject): string {
   return users[0] === users[1] || users.includes('') ? text : `${text}, with other credentials`;
 }
 
+/** The option that raises the budget for which a reason stands. */
+const BUDGET_OPTIONS: Readonly<Record<string, string>> = {
+  [OUT_OF_TIME]: '--for',
+  [OUT_OF_EXPERIMENTS]: '--experiments',
+};
+
+function budgetReasonOf(routes: readonly UncheckedRoute[]): string | undefined {
+  return routes.find(({ reason }) => Object.hasOwn(BUDGET_OPTIONS, reason))?.reason;
+}
+
 function whyVacuous({ unchecked }: CheckReport): string {
   if (unchecked.length === 0) return 'no request changes data';
-  return unchecked.some(({ reason }) => reason === OUT_OF_TIME)
-    ? `${OUT_OF_TIME} before any route was checked: raise --for`
-    : 'no route that changes data could be checked';
+  const reason = budgetReasonOf(unchecked);
+  return reason === undefined
+    ? 'no route that changes data could be checked'
+    : `${reason} before any route was checked: raise ${BUDGET_OPTIONS[reason]}`;
+}
+
+/** `5 routes` if the check is complete, and otherwise `3 of 5 routes and 12 of 40 combinations`. */
+function extentOf(report: CheckReport): string {
+  const { checkedRoutes, unchecked, probes } = report;
+  const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
+  if (isComplete(report)) return routes;
+  const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
+  return `${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
+}
+
+/** One line for each reason why something was not checked. */
+function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
+  const { unchecked, partlyChecked, probes } = report;
+  const routesByReason = new Map<string, string[]>();
+  for (const [routes, suffix] of [
+    [unchecked, ''],
+    [partlyChecked.filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)), ' (in part)'],
+  ] as const)
+    for (const { route, reason } of routes)
+      routesByReason.set(reason, [...(routesByReason.get(reason) ?? []), route + suffix]);
+  const lines = [...routesByReason].flatMap(([reason, routes]) =>
+    isVerbose || routes.length === 1
+      ? routes.map((route) => `${route}: ${reason}`)
+      : `${routes[0]} and ${formatCount(routes.length - 1, 'more route')}: ${reason}`,
+  );
+  const listed = isVerbose ? lines : lines.slice(0, MAX_UNCHECKED);
+  const option = BUDGET_OPTIONS[budgetReasonOf([...unchecked, ...partlyChecked]) ?? OUT_OF_TIME];
+  return [
+    ...listed,
+    ...(listed.length < lines.length ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`] : []),
+    ...(probes.left === 0 ? [] : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
+    ...report.notes,
+  ];
+}
+
+function notComparedLines({ backgroundTables, ignored, uncompared, acceptFile }: CheckReport): string[] {
+  return [
+    ...(backgroundTables.length === 0 ? [] : [`tables that change without requests: ${backgroundTables.join(', ')}`]),
+    ...(ignored.length === 0 ? [] : [`ignored in ${acceptFile}: ${ignored.join(', ')}`]),
+    ...(uncompared.length === 0 ? [] : [uncompared.join(', ')]),
+  ];
 }
 
 /** The verdict in one line. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
-  const { findings, checkedRoutes, unchecked } = report;
-  const routes = `${unchecked.length === 0 ? '' : `${count(checkedRoutes.length)} of `}${formatCount(checkedRoutes.length + unchecked.length, 'route')}`;
+  const { findings } = report;
+  const routes = extentOf(report);
   switch (verdictOf(report)) {
     case 'violated':
       return `${paint.bold(paint.red('FAILED'))}  ${formatCount(findings.length, 'finding')} in ${routes}`;
@@ -113,31 +166,15 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven in ${routes}`;
     case 'vacuous':
       return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${whyVacuous(report)}`;
+    case 'incomplete':
     case 'passed':
-      return `${paint.bold(paint.green('PASSED'))}  no new major finding in ${routes}`;
+      return `${paint.bold(isComplete(report) ? paint.green('PASSED') : paint.yellow('INCOMPLETE'))}  no new major finding in ${routes}`;
   }
 }
 
 /** The findings, then the verdict with what was and was not checked. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
-  const { findings, minor, accepted, unproven, unchecked, probes, shard, backgroundTables, acceptFile } =
-    report;
-  const listed = isVerbose ? unchecked : unchecked.slice(0, MAX_UNCHECKED);
-  const notChecked = [
-    ...listed.map(({ route, reason }) => `${route}: ${reason}`),
-    ...(listed.length < unchecked.length
-      ? [`${formatCount(unchecked.length - listed.length, 'more route')} (--verbose)`]
-      : []),
-    ...(probes.left === 0
-      ? []
-      : [
-          `${count(probes.left)} of ${count(probes.done + probes.left)} combinations, the least promising: raise --for`,
-        ]),
-    ...(backgroundTables.length === 0
-      ? []
-      : [`tables that change without requests: ${backgroundTables.join(', ')}`]),
-    ...report.notes,
-  ];
+  const { findings, minor, accepted, unproven, shard, logTables, acceptFile } = report;
   const named = (name: string, texts: readonly string[]): string[][] =>
     texts.map((text, at) => [at === 0 ? name : '', text]);
   const rows = [
@@ -155,7 +192,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     ),
     ...named(
       'minor',
-      minor.length === 0 ? [] : [`${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`],
+      minor.length === 0 ? [] : [`${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`, ...(logTables.length === 0 ? [] : [`taken for logs, because no request reads them: ${logTables.join(', ')}`])],
     ),
     ...named(
       'accepted',
@@ -168,7 +205,8 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
           `${id}: ${report.isInterrupted ? 'no time was left to prove it' : 'it did not appear again in a new world'}`,
       ),
     ),
-    ...named('not checked', notChecked),
+    ...named('not checked', notCheckedLines(report, isVerbose)),
+    ...named('not compared', notComparedLines(report)),
     ...named(
       'next',
       findings.length === 0 ? [] : [`fix them, or add their ids to ${acceptFile} with --accept`],

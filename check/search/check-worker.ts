@@ -1,6 +1,7 @@
 import { FlowRecorder, flowOfRequests } from '../experiment/flow/run-flow.ts';
 import { LabError } from '../experiment/lab/lab-error.ts';
 import type { SimulatedLab } from '../experiment/lab/simulated/simulated-lab.ts';
+import { isService, serverNodes } from '../experiment/lab/simulated/lab-system.ts';
 import { WarmWorld } from '../experiment/lab/simulated/warm-world.ts';
 import { runProbe } from '../experiment/probes/run-probe.ts';
 import { backgroundTables, survey } from '../experiment/probes/survey.ts';
@@ -10,14 +11,12 @@ import type { Host } from '../../runner/host/host.ts';
 import { withUserErrors } from '../../runner/system/user-errors.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { prove } from './proof.ts';
-import type { CheckTask, TaskAnswer, Tasks } from './tasks.ts';
+import type { CheckTask, SeriesKind, TaskAnswer, Tasks, WarmTask } from './tasks.ts';
 
 /** Virtual time advances between experiments, so recorded tokens would expire in an older world. */
 const MAX_AGE = 10 * MINUTE;
 /** Signatures of webhooks are usually valid for five minutes. */
 const MAX_AGE_FOR_WEBHOOKS = 3 * MINUTE;
-
-type WarmTask = CheckTask<'flow' | 'background' | 'survey' | 'probe'>;
 
 /** Does one task after the other, in a world that it keeps alive. */
 export class CheckWorker {
@@ -38,6 +37,7 @@ export class CheckWorker {
   /** @throws {CommandError} if the system cannot be simulated */
   async run(task: CheckTask): Promise<TaskAnswer> {
     const end = this.host.clock() + task.forMs;
+    if (task.kind === 'series') return this.runSeries(task, end);
     const isWanted = (): boolean => !this.isStopped() && this.host.clock() < end;
     this.experiments = 0;
     this.findings = [];
@@ -60,6 +60,20 @@ export class CheckWorker {
   close(): void {
     this.current?.world.close();
     this.current = null;
+  }
+
+  private async runSeries({ tasks, maxExperiments }: CheckTask<'series'>, end: number): Promise<TaskAnswer> {
+    const answers: TaskAnswer<SeriesKind>[] = [];
+    let experiments = 0;
+    this.close();
+    for (const task of tasks) {
+      const forMs = end - this.host.clock();
+      if (experiments >= maxExperiments || forMs <= 0 || this.isStopped()) break;
+      const answer = await this.run({ ...task, forMs });
+      answers.push(answer as TaskAnswer<SeriesKind>);
+      experiments += answer.experiments;
+    }
+    return { done: { result: answers }, failure: null, findings: [], experiments, startMs: this.startMs };
   }
 
   private async inWorld(task: WarmTask, isWanted: () => boolean): Promise<TaskAnswer['done']> {
@@ -102,8 +116,12 @@ export class CheckWorker {
         if (task.requests === null) await recorder.run(flow ?? flowOfRequests(system.requests ?? {}));
         return { steps: recorder.steps, endsAt: Math.ceil(lab.scheduler.program.kernel.milliseconds) };
       }
-      case 'background':
-        return backgroundTables(lab, task.state);
+      case 'background': {
+        const opaque = serverNodes(this.loaded.system)
+          .filter((node) => !isService(node) && lab.stores.get(node.name) === undefined)
+          .map(({ name }) => `node ${name}`);
+        return { tables: await backgroundTables(lab, task.state), uncompared: [...lab.stores.uncompared, ...opaque] };
+      }
       case 'survey':
         return survey(lab, task.step, task.ignore);
       case 'probe':

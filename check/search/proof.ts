@@ -12,6 +12,19 @@ import { openSystem } from '../../runner/system/system-backend.ts';
 import { pathFrom } from '../../runner/files/system-path.ts';
 import type { Tasks } from './tasks.ts';
 
+const MAX_LINE_LENGTH = 120;
+
+/** Formats JSON so that a short value, such as a row, has one line. */
+function formatData(value: unknown, indent = ''): string {
+  const line = JSON.stringify(value);
+  if (typeof value !== 'object' || value === null || indent.length + line.length <= MAX_LINE_LENGTH) return line;
+  const isList = Array.isArray(value);
+  const items = Object.entries(value)
+    .filter(([, item]) => item !== undefined)
+    .map(([key, item]) => `${indent}  ${isList ? '' : `${JSON.stringify(key)}: `}${formatData(item, `${indent}  `)}`);
+  return `${isList ? '[' : '{'}\n${items.join(',\n')}\n${indent}${isList ? ']' : '}'}`;
+}
+
 /** Writes the module whose default export reproduces a finding. The paths are relative to the host's directory. */
 export function writeExperiment(file: string, system: string, data: ExperimentData, host: Host): void {
   const path = resolve(host.directory, file);
@@ -20,7 +33,7 @@ export function writeExperiment(file: string, system: string, data: ExperimentDa
     "import { experiment } from 'lockstep';",
     `import system from ${JSON.stringify(pathFrom(dirname(path), system, host.directory))};`,
     '',
-    `export default experiment(system, ${JSON.stringify(data, null, 2)});`,
+    `export default experiment(system, ${formatData(data)});`,
   ];
   writeFileWhole(path, `${lines.join('\n')}\n`);
 }

@@ -1,12 +1,16 @@
 import { createHash } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import type { Subject } from '../experiment/probes/probe.ts';
+import type { Snapshot } from '../experiment/flow/step.ts';
+import { storedState } from '../experiment/proof.ts';
 import type { ExperimentData } from '../experiment/proof.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeExperiment } from './proof.ts';
-import type { ProvenFinding, ReportedFinding } from '../check-report.ts';
-import type { Candidate, Search } from './search.ts';
+import type { CheckReport, ProvenFinding } from '../check-report.ts';
+import { routesOf } from '../shard.ts';
+import { reported } from './results.ts';
+import type { Candidate } from './results.ts';
+import type { Search } from './search.ts';
 
 /** So many examples of a finding are tried. */
 const MAX_ATTEMPTS = 2;
@@ -21,32 +25,27 @@ export interface ProofPlaces {
   readonly keeps: boolean;
 }
 
-/** A candidate as reports have it. */
-export function reported({ finding, probe }: Candidate): ReportedFinding {
-  return { ...finding, subjects: probe.subjects.filter((each): each is Subject => each !== undefined) };
-}
-
 /** Runs each major finding in a new world. Returns those that appear there, the worst first, and the ids of the others. */
 export async function proveFindings(
-  search: Search,
+  { dispatcher, results }: Search,
   { system, out, keeps }: ProofPlaces,
   host: Host,
-): Promise<{ readonly findings: readonly ProvenFinding[]; readonly unproven: readonly string[] }> {
+): Promise<Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'>> {
   const proven = new Map<string, ProvenFinding>();
-  const prove = async ({ finding, probe }: Candidate): Promise<boolean> => {
+  const prove = async ({ finding, probe }: Candidate, state: Snapshot): Promise<boolean> => {
     const name = nameOf(finding.id);
     const directory = join(out, 'check', name);
     const file = join(directory, 'experiment.mjs');
-    const { kind, subjects, instances = 1, timing, ignore, state } = probe;
+    const { kind, subjects, instances = 1, timing, ignore, read } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
     const data: ExperimentData = {
-      version: 1,
+      version: 2,
       finds: finding.kind,
-      startsAt: search.startsAt,
-      probe: { kind, subjects, instances, timing, ignore, ...first, state },
+      startsAt: dispatcher.startsAt,
+      probe: { kind, subjects, instances, timing, ignore, ...(read && { read }), ...first, state: storedState(state) },
     };
     writeExperiment(file, system, data, host);
-    const answer = await search.ask('proof', { file, directory }, Infinity).catch((error: unknown) => {
+    const answer = await dispatcher.ask('proof', { file, directory }).catch((error: unknown) => {
       if (error instanceof CommandError && error.kind === 'interrupted') return null;
       throw error;
     });
@@ -61,18 +60,30 @@ export async function proveFindings(
     });
     return true;
   };
-  const { major } = search;
-  await search.inParallel(
+  const { major } = results;
+  await dispatcher.inParallel(
     major.map((examples) => async () => {
-      for (const example of examples.slice(0, MAX_ATTEMPTS)) if (await prove(example)) return;
+      for (const example of examples.slice(0, MAX_ATTEMPTS))
+        for (const state of statesOf(example)) if (await prove(example, state)) return;
     }),
   );
+  const unproven = major.flatMap((all) => all.slice(0, 1)).filter(({ finding }) => !proven.has(finding.id));
   return {
     findings: [...proven.values()].sort((a, b) => b.harm - a.harm || (a.id < b.id ? -1 : 1)),
-    unproven: major.flatMap(([worst]) =>
-      worst === undefined || proven.has(worst.finding.id) ? [] : [worst.finding.id],
-    ),
+    unproven: unproven.map(({ finding }) => finding.id),
+    unprovenRoutes: [...new Set(unproven.flatMap(({ probe }) => routesOf(probe)))],
   };
+}
+
+/** The data to try a candidate with: first only the tables that its requests use, and then all, which a trigger may need. */
+function statesOf({ probe: { state }, neededTables }: Candidate): readonly Snapshot[] {
+  if (neededTables === undefined) return [state];
+  const needed = new Set(neededTables);
+  const nodes = Object.entries(state)
+    .map(([node, tables]) => [node, Object.entries(tables).filter(([table]) => needed.has(`${node} ${table}`))] as const)
+    .filter(([, tables]) => tables.length > 0);
+  const reduced = Object.fromEntries(nodes.map(([node, tables]) => [node, Object.fromEntries(tables)]));
+  return JSON.stringify(reduced) === JSON.stringify(state) ? [state] : [reduced, state];
 }
 
 /** A file name for an id. The digest tells ids apart that differ only in what is dropped. */

@@ -11,7 +11,11 @@ export interface Tasks {
     readonly given: { readonly requests: readonly Step['request'][] | null };
     readonly result: { readonly steps: readonly Step[]; readonly endsAt: number };
   };
-  readonly background: { readonly given: { readonly state: Snapshot }; readonly result: readonly string[] };
+  /** Finds the tables that change without requests, and names what holds data and cannot be compared. */
+  readonly background: {
+    readonly given: { readonly state: Snapshot };
+    readonly result: { readonly tables: readonly string[]; readonly uncompared: readonly string[] };
+  };
   readonly survey: {
     readonly given: {
       readonly step: Pick<Step, 'request' | 'before' | 'status'>;
@@ -22,6 +26,11 @@ export interface Tasks {
   readonly probe: {
     readonly given: { readonly probe: Probe; readonly known: readonly string[] };
     readonly result: ProbeEnd;
+  };
+  /** Runs tasks one after the other in a new world, until they have made `maxExperiments`. */
+  readonly series: {
+    readonly given: { readonly tasks: readonly WarmTask[]; readonly maxExperiments: number };
+    readonly result: readonly TaskAnswer<SeriesKind>[];
   };
   /** Runs a written experiment in a new world. Null: it finds nothing. */
   readonly proof: {
@@ -40,6 +49,12 @@ export type CheckTask<K extends keyof Tasks = keyof Tasks> = {
     readonly forMs: number;
   };
 }[K];
+
+/** The kinds of task that a series can have. */
+export type SeriesKind = 'background' | 'survey' | 'probe';
+
+/** A task that runs in a world that is kept alive. */
+export type WarmTask = CheckTask<'flow' | SeriesKind>;
 
 /** What has come of a task. */
 export interface TaskAnswer<K extends keyof Tasks = keyof Tasks> {

@@ -25,7 +25,7 @@ serve({
       await run('update accounts set balance = balance + ? where id = 2', amount);
       return 201;
     }),
-  // Checks, then inserts. Ids, hashes and times are generated, and the audit log is never in the transaction.
+  // Checks, then inserts. Ids, hashes and times are generated, and each attempt is logged outside the transaction.
   async 'POST /members'({ email }) {
     const status = await atomically(async (run) => {
       await run(`select id from accounts where id = 2${lock}`);
@@ -34,7 +34,7 @@ serve({
       await run('insert into members (email, hash) values (?, ?)', email, hash);
       return 201;
     });
-    if (status === 201) await query('insert into audit_log (entry) values (?)', `${email} joined`);
+    await query('insert into audit_log (entry) values (?)', `${email} wanted to join`);
     return status;
   },
   // Adds where it should set.

@@ -5,7 +5,7 @@ import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
 import { LaunchedCommand } from '../../runner/campaign/queue/testing/launched-command.ts';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const SERVICES = ['serve.mjs', 'sql.mjs', 'bank.mjs', 'checkout.mjs', 'fragile.mjs'];
+const SERVICES = ['serve.mjs', 'sql.mjs', 'bank.mjs', 'checkout.mjs', 'fragile.mjs', 'every-kind.mjs'];
 
 export type Dialect = 'postgres' | 'mariadb' | 'sqlite';
 
@@ -39,7 +39,7 @@ export function serviceProject(
   }: { dialect?: Dialect; isFixed?: boolean; nodes?: string; files?: ProjectTree } = {},
 ): string {
   const database = {
-    postgres: "db: postgres({ schema: '../schema.sql' }),",
+    postgres: "db: postgres({ database: 'app', schema: '../schema.sql' }),",
     mariadb: "db: mariadb({ database: 'app', schema: '../schema.sql' }),",
     sqlite: '',
   }[dialect];
@@ -76,6 +76,8 @@ export async function lockstep(
 
 export interface Checked {
   readonly verdict: string;
+  readonly complete: boolean;
+  readonly experiments: number;
   readonly findings: readonly {
     readonly id: string;
     readonly seen: readonly { readonly label: string; readonly responses: string; readonly state: string }[];

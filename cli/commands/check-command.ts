@@ -11,7 +11,7 @@ import { durationValue } from '../../runner/host/option-values.ts';
 import { EXIT } from '../exit-code.ts';
 import type { JunitOptions } from '../options/command-request.ts';
 import { jobsOf, junitOf, outOf } from '../options/raw-options.ts';
-import { systemValue } from '../options/values.ts';
+import { integerValue, systemValue } from '../options/values.ts';
 import { OUTPUT_OPTIONS } from '../subcommand.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 
@@ -24,7 +24,10 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   name: 'check',
   about: 'find races and half-finished requests in a service, without invariants',
   positionals: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
-  options: [['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail']],
+  options: [
+    ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
+    ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
+  ],
   accepts: [...OUTPUT_OPTIONS, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
   help: withActualCommand(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
 --junit, --json, --quiet, --verbose (with minor findings), --keep (write the experiment of each
@@ -38,12 +41,19 @@ Examples:
   npm run sim -- check -- npm run test:e2e
   npm run sim -- check --system examples/shop/system.ts
 
-Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
+Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked, or the check is
+incomplete and check.yaml has requireComplete: true.
 `),
   read: ({ positionals, own, raw }) => ({
     system: raw.system === undefined ? null : systemValue(raw.system),
     tests: positionals,
-    forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
+    forMs:
+      raw.for !== undefined
+        ? durationValue('--for', raw.for) / 1000
+        : own['experiments'] === undefined
+          ? DEFAULT_MS
+          : Infinity,
+    maxExperiments: typeof own['experiments'] === 'string' ? integerValue('--experiments', own['experiments'], 1, 1e9) : null,
     jobs: jobsOf(raw),
     shard: raw.shard === undefined ? null : parseShardNumber('--shard', raw.shard),
     out: outOf(raw),
@@ -63,6 +73,7 @@ Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
           ? [checkVerdictLine(report, show.paint)]
           : checkSummary(report, show.paint, request.verbose === true),
       );
-    return EXIT[verdictOf(report)];
+    const verdict = verdictOf(report);
+    return EXIT[verdict === 'incomplete' ? 'vacuous' : verdict];
   },
 };

@@ -53,12 +53,13 @@ export class FlowRecorder {
     const trial = new Trial(this.lab, before, { silence: 0, aftermath: MAX_DELAYED_WORK });
     let response: WholeResponse = { status: 0, headers: [], body: '' };
     trial.send('A', request, 1, (whole) => (response = whole));
-    await trial.outcome();
+    const { calls } = await trial.outcome();
     this.steps.push({
       request,
       before,
       status: statusOf(response.status, response.body),
       changed: changedBetween(before, trial.state),
+      reads: [...new Set(calls.flatMap(({ reads }) => reads))],
       cookies: cookiesSetBy(setCookieHeaders(response)),
     });
     return response;

@@ -33,6 +33,8 @@ export interface Step {
   readonly changed: readonly string[];
   /** The cookies that its response set, as `name=value`. */
   readonly cookies?: readonly string[];
+  /** The tables that it read, if that was observed. */
+  readonly reads?: readonly string[];
   /** Why its replay may differ, if a reason is known. */
   readonly caveat?: string;
 }
@@ -76,14 +78,14 @@ export function isSuccess(status: number | undefined): boolean {
 const REPEATABLE =
   /^(?:(?:x-)?idempotency-key|stripe-signature|x-hub-signature(?:-256)?|x-github-delivery|x-shopify-hmac-sha256|svix-id|webhook-id)$/;
 
+/** Whether a request says that it may be repeated, by an idempotency key or as a webhook. */
+export function hasRepeatKey({ headers, isWebhook }: StepRequest): boolean {
+  return isWebhook === true || Object.keys(headers).some((name) => REPEATABLE.test(name));
+}
+
 /** Whether sending a request twice must have the effect of sending it once. */
-export function isIdempotent({ method, headers, isWebhook }: StepRequest): boolean {
-  return (
-    method === 'PUT' ||
-    method === 'DELETE' ||
-    isWebhook === true ||
-    Object.keys(headers).some((name) => REPEATABLE.test(name))
-  );
+export function isIdempotent(request: StepRequest): boolean {
+  return request.method === 'PUT' || request.method === 'DELETE' || hasRepeatKey(request);
 }
 
 /** The tables that differ between two snapshots, as `node table`. */

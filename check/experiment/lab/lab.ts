@@ -1,6 +1,6 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
-import type { TableChange } from '../state/stores.ts';
+import type { Stores, TableChange } from '../state/stores.ts';
 import type { Actor, Call } from './actor.ts';
 import type { Traffic } from './traffic.ts';
 
@@ -43,6 +43,8 @@ export interface Lab {
   readonly timeouts: Timeouts;
   readonly traffic: Traffic;
   readonly sessions: Sessions;
+  /** What is known about the tables. */
+  readonly stores: Pick<Stores, 'resolve' | 'neededTables' | 'uncompared'>;
   /** Whether the service has exited. */
   readonly isDown: boolean;
   readonly hasSqlite: boolean;

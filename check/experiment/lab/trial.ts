@@ -159,7 +159,7 @@ export class Trial {
       startedAt: this.startedAt,
       endedAt: lab.wallTime,
       changes: lab.changes(this.base, this.state),
-      calls: [...lab.traffic.calls],
+      calls: lab.traffic.calls.map((call) => lab.stores.resolve(call)),
       crash,
       hasOpenTransaction,
       wasRestarted: this.wasRestarted,

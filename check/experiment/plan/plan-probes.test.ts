@@ -59,7 +59,7 @@ it('leaves out reads, failed requests, and pairs that share no table', () => {
     step('POST /a', 'ann', 'a'),
     step('POST /b', 'ann', 'b'),
     step('GET /a', 'ann', null),
-    step('PUT /a', 'ann', null, 403),
+    step('PUT /a', 'ann', null, 401),
   ]);
   expect(probes).toEqual([
     'race, POST /a as ann',
@@ -67,4 +67,15 @@ it('leaves out reads, failed requests, and pairs that share no table', () => {
     'break, POST /a as ann',
     'break, POST /b as ann',
   ]);
+});
+
+it('tries each route on its own before any pair, whatever its table is called', () => {
+  const probes = planned([step('POST /a', 'ann', 'events'), step('POST /b', 'ann', 'events')]);
+  expect(probes.slice(0, 4).map((probe) => probe.split(', ').length)).toEqual([2, 2, 2, 2]);
+  expect(probes).toContain('race, POST /a as ann, POST /b as ann');
+});
+
+it('races a request against one that was refused after it', () => {
+  const probes = planned([step('POST /leave/ann', 'ann'), step('POST /leave/bob', 'bob', null, 409)]);
+  expect(probes).toContain('race, POST /leave/ann as ann, POST /leave/bob as bob');
 });

@@ -3,7 +3,7 @@ import type { Step } from '../flow/step.ts';
 import { conflicts } from '../probes/footprint.ts';
 import type { Probe, Subject } from '../probes/probe.ts';
 import type { Survey } from '../probes/survey.ts';
-import { isLogTable } from '../verdict/names.ts';
+import { isNamedLikeLog } from '../verdict/names.ts';
 import { PARAMETER, Routes, segmentsOf } from './routes.ts';
 import { asUserOf, retarget, userOf } from './variants.ts';
 
@@ -25,26 +25,31 @@ export interface SurveyedKind extends RequestKind {
 
 /** A probe, and how promising it is. */
 export interface PlannedProbe {
+  /** Is the same for probes that would do the same. */
+  readonly key: string;
   readonly probe: Probe;
   readonly priority: number;
 }
 
-/** Probes with a higher priority run first. */
+/** Probes with a higher priority run first. Breadth comes first: each route is tried on its own before any pair. */
 export const PRIORITY = {
   againstItself: 100,
+  severalCommits: 95,
+  oneCommit: 90,
+  refusedAfter: 86,
   sameRoute: 85,
-  severalCommits: 80,
   sameTable: 70,
   otherUser: 65,
   twoInstances: 60,
   kill: 50,
-  oneCommit: 45,
   readsTable: 40,
+  sharesOnlyLog: 0,
 } as const;
 /** Each further pair of examples for the same two kinds is this much less promising, and so is the rest of a probe. */
 export const PER_VARIANT = 18;
 const READ = /^(?:GET|HEAD|OPTIONS) /;
 const MAX_EXAMPLES = 30;
+const MAX_REFUSALS = 4;
 
 /** Gives each step its route. */
 export function examplesOf(steps: readonly Step[]): readonly Example[] {
@@ -112,7 +117,7 @@ export function planProbes(
       ignore,
       state: state.before,
     };
-    planned.set(key, { probe, priority });
+    planned.set(key, { key, probe, priority });
   };
   for (const [at, kind] of kinds.entries()) {
     const { survey, examples } = kind;
@@ -135,9 +140,12 @@ export function planProbes(
       ] as const;
       add('race', PRIORITY.otherUser - penalty - variant * PER_VARIANT, [survey], { state: first, subjects });
     }
+    for (const [variant, pairing] of refusedAfter(kind, all).entries())
+      add('race', PRIORITY.refusedAfter - penalty - variant * PER_VARIANT, [survey], pairing);
     for (const other of kinds.slice(at)) {
-      const shared = conflicts(survey, other.survey).filter((table) => !isLogTable(table));
-      if (shared.length === 0) continue;
+      const conflicting = conflicts(survey, other.survey);
+      if (conflicting.length === 0) continue;
+      const shared = conflicting.filter((table) => !isNamedLikeLog(table));
       const bothWrite = shared.some(
         (table) => survey.writes.includes(table) && other.survey.writes.includes(table),
       );
@@ -146,7 +154,9 @@ export function planProbes(
           ? PRIORITY.sameRoute
           : bothWrite
             ? PRIORITY.sameTable
-            : PRIORITY.readsTable;
+            : shared.length > 0
+              ? PRIORITY.readsTable
+              : PRIORITY.sharesOnlyLog;
       for (const [variant, pairing] of pairingsOf(kind, other).entries())
         add('race', priority - penalty - variant * PER_VARIANT, [survey, other.survey], pairing);
     }
@@ -172,6 +182,23 @@ function otherUsers(example: Example, all: readonly Example[]): readonly Example
       byUser.set(user, other);
   }
   return [...byUser.values()];
+}
+
+/**
+ * Pairs an example with a request that was refused before anything else changed. If the example is the reason, as
+ * when it took the last seat, the two must not both succeed.
+ */
+function refusedAfter({ examples }: RequestKind, all: readonly Example[]): readonly Pairing[] {
+  const byRoute = new Map<string, Pairing>();
+  for (const example of examples) {
+    for (const next of all.slice(example.index + 1, example.index + 1 + MAX_REFUSALS)) {
+      if (isSuccess(next.status) && next.changed.length > 0) break;
+      const isRefusal = !isSuccess(next.status) && ![401, 404].includes(next.status) && !READ.test(next.route);
+      const key = `${next.route} ${next.status}`;
+      if (isRefusal && !byRoute.has(key)) byRoute.set(key, { state: example, subjects: [example, next] });
+    }
+  }
+  return [...byRoute.values()].slice(0, MAX_REFUSALS);
 }
 
 /** Ways in which a request of each kind may meet, the likeliest first. */

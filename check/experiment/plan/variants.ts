@@ -58,3 +58,16 @@ function parametersOf({
     return [{ name: `${pattern[fixed]} ${at - fixed}`, value, at }];
   });
 }
+
+/** Variants of a request that a service is likely to refuse: one for a resource that does not exist, and one without its fields. */
+export function invalidVariants({ route, request }: Subject): readonly StepRequest[] {
+  const segments = segmentsOf(request.path);
+  const parameter = parametersOf({ route, request }).at(-1);
+  const unknown = (value: string): string => (/^\d+$/.test(value) ? '987654' : value.replace(/[\da-z]/gi, '0'));
+  return [
+    ...(parameter === undefined
+      ? []
+      : [{ ...request, path: segments.map((each, at) => (at === parameter.at ? unknown(each) : each)).join('/') }]),
+    ...(/^\s*\{\s*"/.test(request.body) ? [{ ...request, body: '{}' }] : []),
+  ];
+}

@@ -4,7 +4,12 @@ import { plainTableName } from '../protocols/sql.ts';
 import type { TableChange } from '../state/stores.ts';
 
 /** The tables, and the servers without tables, that a request uses. */
-export type Footprint = Pick<Call, 'reads' | 'writes'>;
+export interface Footprint extends Pick<Call, 'reads' | 'writes'> {
+  /** Those of `writes` into which it only inserts, without reading them. */
+  readonly appends?: readonly string[];
+}
+
+const PLAIN_INSERT = /^insert\s(?!ignore|or\s)(?!.*\bon (?:conflict|duplicate)\b)/is;
 
 /** The name that calls have for a table. */
 export function resourceOf({ table, kind }: Pick<TableChange, 'table' | 'kind'>): string {
@@ -13,17 +18,21 @@ export function resourceOf({ table, kind }: Pick<TableChange, 'table' | 'kind'>)
 
 /** `changes` adds what cascades and triggers write. */
 export function footprintOf(calls: readonly Call[], changes: Outcome['changes']): Footprint {
-  return {
-    reads: [...new Set(calls.flatMap(({ reads }) => reads))],
-    writes: [...new Set([...calls.flatMap(({ writes }) => writes), ...changes.map(resourceOf)])],
-  };
+  const reads = [...new Set(calls.flatMap((call) => call.reads))];
+  const writes = [...new Set([...calls.flatMap((call) => call.writes), ...changes.map(resourceOf)])];
+  const isAppend = (table: string): boolean =>
+    !reads.includes(table) &&
+    calls.every(({ text, writes: own }) => !own.includes(table) || PLAIN_INSERT.test(text)) &&
+    changes.every((change) => resourceOf(change) !== table || change.removed.length === 0);
+  return { reads, writes, appends: writes.filter(isAppend) };
 }
 
-/** What one of the two writes, and the other reads or writes. */
+/** What one of the two writes, and the other reads or writes. Two plain inserts into the same table do not conflict. */
 export function conflicts(one: Footprint, other: Footprint): readonly string[] {
   const writesUsedBy = (a: Footprint, b: Footprint): string[] =>
     a.writes.filter((name) => b.reads.includes(name) || b.writes.includes(name));
-  return [...new Set([...writesUsedBy(one, other), ...writesUsedBy(other, one)])];
+  const bothAppend = (name: string): boolean => [one, other].every(({ appends }) => appends?.includes(name));
+  return [...new Set([...writesUsedBy(one, other), ...writesUsedBy(other, one)])].filter((name) => !bothAppend(name));
 }
 
 /** Whether a call makes a change lasting. */

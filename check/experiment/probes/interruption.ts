@@ -5,6 +5,7 @@ import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
 import { judgeInterruption, judgeRepetition } from '../verdict/judge-interruption.ts';
 import type { Interrupted } from '../verdict/judge-interruption.ts';
+import type { Evidence } from '../verdict/evidence.ts';
 import { isCommit } from './footprint.ts';
 import { skipAsFailingAlone, skipAsErratic } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
@@ -33,31 +34,37 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     once === null ? null : await run.repeatUntilStable(await run.sequence('A', 'B'), ['A', 'B'], true);
   if (once === null || twice === null) return skipAsErratic(subject);
   const undisturbed = { once, twice };
-  const repeated =
-    run.probe.kind === 'break' && run.probe.part !== 'rest' && isIdempotent(subject.request)
-      ? judgeRepetition(run, undisturbed)
-      : null;
-  if (repeated !== null && !run.report(repeated)) return { skipped: null };
+  if (run.probe.kind === 'break' && run.probe.part !== 'rest' && isIdempotent(subject.request))
+    for (const finding of await run.judgeFully((evidence) => [judgeRepetition(evidence, undisturbed)]))
+      if (!run.report(finding)) return { skipped: null };
+  const verdictOn = (interrupted: Interrupted) => (evidence: Evidence) =>
+    judgeInterruption(evidence, interrupted, undisturbed);
 
   let knowsStart = false;
   const { part, hasRest } = run.partOf(faultsOf(run, once.calls));
   for (const planned of part) {
     // A restart is slow, and a service that crashes when a transaction loses its connection does so at each of its statements.
     if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) continue;
-    const seen = await interrupt(run, planned);
-    const candidates = judgeInterruption(run, seen, undisturbed).filter(
-      (candidate) => !run.isKnown(candidate),
-    );
+    const attempt = (aftermath?: Micros): Promise<Interrupted | null> =>
+      run.withinRateLimit(
+        () => interrupt(run, planned, aftermath),
+        ({ outcome, retried }) => retried ?? outcome,
+      );
+    const seen = await attempt();
+    if (seen === null) continue;
+    const candidates = run.judge(verdictOn(seen)).filter((candidate) => !run.isKnown(candidate));
     if (candidates.length === 0) continue;
     if (seen.outcome.wasRestarted && !knowsStart && candidates.some(({ kind }) => kind === 'half-done')) {
       knowsStart = true;
       run.ignored.push(...(await tablesWrittenAtStart(run)));
     }
-    const again = await run.repeat(() => interrupt(run, planned, RECOVERY_TIME), true);
+    const again = await run.repeat(() => attempt(RECOVERY_TIME), true);
+    if (again === null) continue;
     run.learn(seen.outcome, again.outcome);
     if (seen.retried !== null && again.retried !== null) run.learn(seen.retried, again.retried);
-    const ids = judgeInterruption(run, seen, undisturbed).map(({ id }) => id);
-    for (const finding of judgeInterruption(run, again, undisturbed))
+    const findings = await run.judgeFully(verdictOn(again));
+    const ids = run.judge(verdictOn(seen)).map(({ id }) => id);
+    for (const finding of findings)
       if (ids.includes(finding.id) && !run.report(finding)) return { skipped: null };
   }
   return { skipped: null, hasRest };

@@ -1,5 +1,5 @@
 import { SECOND } from '../../../sim/index.ts';
-import { TOO_MANY_REQUESTS, formatStatus, isSuccess } from '../flow/step.ts';
+import { TOO_MANY_REQUESTS, formatStatus, hasRepeatKey, isSuccess } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -10,7 +10,11 @@ import { effectsOf } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
+import type { Evidence } from '../verdict/evidence.ts';
 import { filterSignificant } from '../verdict/harm.ts';
+import { TableRoles } from '../verdict/table-roles.ts';
+import { invalidVariants } from '../plan/variants.ts';
+import { resourceOf } from './footprint.ts';
 
 /** A request under test. */
 export interface Subject {
@@ -30,6 +34,8 @@ export interface Probe {
   readonly timing: Timing;
   /** Tables and columns that are not compared. */
   readonly ignore: readonly string[];
+  /** Tables that other requests are known to read, and that are therefore no mere logs. */
+  readonly read?: readonly string[];
   /** Only the most promising interleavings or faults, or only the others. Default: all. */
   readonly part?: 'best' | 'rest';
   /** What to try first. */
@@ -51,6 +57,12 @@ export interface ProbeListener {
 export interface ProbeEnd {
   /** Why it did not apply; null if it did. */
   readonly skipped: string | null;
+  /** Whether it was skipped because the second request does not fit the data of the first, which leaves nothing to check. */
+  readonly isInapplicable?: boolean;
+  /** Why some of its experiments do not count. */
+  readonly gap?: string;
+  /** The tables of its state that its requests need, as `node table`. */
+  readonly neededTables?: readonly string[];
   /** Whether its part has left out further interleavings or faults. */
   readonly hasRest?: boolean;
   /** Whether the service itself kept the two requests apart, which two instances would not. */
@@ -62,6 +74,13 @@ const REPEAT_DELAY = 1.1 * SECOND;
 /** One request with hundreds of calls must not use up the time of all others. */
 const BEST_PART = 6;
 const MAX_REPEATS = 3;
+const MAX_ESCAPES = 2;
+
+/** A minor finding that may turn out to be major ranks above one that cannot. */
+const rankOf = ({ harm, ifRead }: CheckFinding): number => (ifRead === undefined ? harm : 1);
+
+/** The service has refused a request that a probe cannot do without, because of a rate limit. */
+export class RateLimited extends Error {}
 
 /** Runs the experiments of one probe, and learns generated values from their repetition. */
 export class ProbeRun {
@@ -69,7 +88,15 @@ export class ProbeRun {
   readonly probe: Probe;
   /** Grows by the tables that the service writes to when it starts. */
   readonly ignored: string[];
+  /** Whether an experiment has been left out because of a rate limit. */
+  wasLimited = false;
+  /** The tables and servers that the requests have used. */
+  readonly used = new Set<string>();
   private readonly listener: ProbeListener;
+  private readonly tableRoles: TableRoles;
+  private hasLearntRoles = false;
+  /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
+  private refusesWith429 = false;
   private readonly generated = new GeneratedValues();
   /** The worst harm of each id so far. */
   private readonly reported = new Map<string, number>();
@@ -79,6 +106,7 @@ export class ProbeRun {
     this.probe = probe;
     this.listener = listener;
     this.ignored = [...probe.ignore];
+    this.tableRoles = new TableRoles(probe.read ?? []);
   }
 
   subject(name: ActorName): Subject {
@@ -108,20 +136,32 @@ export class ProbeRun {
     return trial.send(name, this.subject(name).request, name === 'B' ? this.probe.instances : 1);
   }
 
-  /** Sends the requests one after the other. */
-  async sequence(...names: readonly ActorName[]): Promise<Outcome> {
-    const run = async (): Promise<Outcome> => {
-      const trial = await this.trial(names.map((name) => this.subject(name).route).join(', then '));
-      for (const name of names) {
-        this.send(trial, name);
-        await trial.finish();
-      }
-      return trial.outcome();
-    };
-    const outcome = await run();
-    if (outcome.statuses[names[0] ?? 'A'] !== TOO_MANY_REQUESTS) return outcome;
-    await this.lab.escapeRateLimit();
-    return run();
+  /**
+   * Sends the requests one after the other.
+   *
+   * @throws {RateLimited} if the first one keeps getting 429
+   */
+  sequence(...names: readonly ActorName[]): Promise<Outcome> {
+    return this.inSequence(names.map((name) => [name, this.subject(name)]));
+  }
+
+  /**
+   * Runs an experiment, and runs it again if a rate limit has interfered. Returns null if it keeps interfering: the
+   * experiments have caused that themselves, so it says nothing about the service.
+   */
+  async withinRateLimit<T>(experiment: () => Promise<T>, outcomeOf: (result: T) => Outcome): Promise<T | null> {
+    for (let escapes = 0; ; escapes += 1) {
+      const result = await experiment();
+      const outcome = outcomeOf(result);
+      const statuses = Object.values(outcome.statuses);
+      const limited = statuses.filter((status) => status === TOO_MANY_REQUESTS).length;
+      this.observe(outcome);
+      if (limited === 0 || (this.refusesWith429 && limited < statuses.length)) return result;
+      if (escapes === MAX_ESCAPES) break;
+      await this.lab.escapeRateLimit();
+    }
+    this.wasLimited = true;
+    return null;
   }
 
   /** Sends one request on its own. `A` was recorded in this state; `B` may well fail in it, unless a finding says otherwise. */
@@ -156,7 +196,9 @@ export class ProbeRun {
       const next = await this.repeat(() => this.sequence(...names), isShown);
       if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
       this.learn(last, next);
-      if (filterSignificant(differencesOf(this.effects(next), this.effects(last))).length === 0) return next;
+      const isStable = (): boolean =>
+        filterSignificant(differencesOf(this.effects(next), this.effects(last)), this.tableRoles.roles(new Set())).length === 0;
+      if (isStable() || ((await this.learnRoles()) && isStable())) return next;
       last = next;
     }
     return null;
@@ -164,16 +206,67 @@ export class ProbeRun {
 
   /** Takes two outcomes of the same experiment. */
   learn(first: Outcome, second: Outcome): void {
-    this.generated.learn(first.changes, second.changes);
+    this.generated.learn(first, second);
   }
 
-  effects({ changes }: Outcome): Effects {
-    return effectsOf(changes, this.generated, this.ignored);
+  /**
+   * Finds out what the requests do when they are refused or repeated. That takes a few experiments, so it waits until
+   * a major finding depends on it. Returns false if it was known already.
+   */
+  async learnRoles(): Promise<boolean> {
+    if (this.hasLearntRoles) return false;
+    this.hasLearntRoles = true;
+    for (const subject of new Set([this.subject('A'), this.subject('B')])) {
+      const twice = (): Promise<Outcome> => this.inSequence([['A', subject], ['B', subject]]);
+      const once = await this.inSequence([['A', subject]]);
+      const [first, second] = [await twice(), await this.repeat(twice)];
+      this.learn(first, second);
+      this.tableRoles.observeRepetition(this.effects(once), this.effects(second), second, hasRepeatKey(subject.request));
+      for (const request of invalidVariants(subject)) {
+        const trial = await this.trial(`an invalid ${subject.route}`);
+        trial.send('A', request);
+        const outcome = await trial.outcome();
+        const { A: status = 0 } = outcome.statuses;
+        if (status >= 400 && status < 500) this.tableRoles.observeRefusal(this.effects(outcome));
+      }
+    }
+    return true;
+  }
+
+  effects(outcome: Outcome): Effects {
+    return effectsOf(outcome, this.generated, this.ignored);
+  }
+
+  /** Applies a verdict. If it takes a table for a mere log, each finding also says what holds if that table is read. */
+  judge(verdict: (evidence: Evidence) => readonly (CheckFinding | null)[]): readonly CheckFinding[] {
+    const findingsIf = (assumed: Set<string> | null): CheckFinding[] =>
+      verdict({
+        subjects: { A: this.subject('A'), B: this.subject('B') },
+        instances: this.probe.instances ?? 1,
+        roles: this.tableRoles.roles(assumed),
+        effects: (outcome) => this.effects(outcome),
+      }).filter((each) => each !== null);
+    const assumed = new Set<string>();
+    const findings = findingsIf(assumed);
+    const alternatives = assumed.size === 0 ? [] : findingsIf(null);
+    return findings.map((finding) => {
+      const worse = alternatives.find(({ kind, harm }) => kind === finding.kind && harm > 0 && finding.harm === 0);
+      return worse === undefined ? finding : { ...finding, ifRead: { tables: [...assumed], finding: worse } };
+    });
+  }
+
+  /** Like {@link judge}, but learns the roles of the tables first if a finding about data would be major. */
+  async judgeFully(verdict: Parameters<ProbeRun['judge']>[0]): Promise<readonly CheckFinding[]> {
+    const findings = this.judge(verdict);
+    const dependsOnRoles = findings.some(
+      (each) => each.harm > 0 && ['race', 'half-done', 'repeat'].includes(each.kind),
+    );
+    return dependsOnRoles && (await this.learnRoles()) ? this.judge(verdict) : findings;
   }
 
   /** Whether a finding would add nothing. */
-  isKnown({ id, harm }: CheckFinding): boolean {
-    return this.listener.known.includes(id) || (this.reported.get(id) ?? -1) >= harm;
+  isKnown(finding: CheckFinding): boolean {
+    return this.listener.known.includes(finding.id) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding);
   }
 
   /** Whether the service is known to crash. */
@@ -184,8 +277,34 @@ export class ProbeRun {
   /** Returns whether the probe is to go on. */
   report(finding: CheckFinding): boolean {
     if (this.isKnown(finding)) return true;
-    this.reported.set(finding.id, finding.harm);
+    this.reported.set(finding.id, rankOf(finding));
     return this.listener.found(finding);
+  }
+
+  private observe(outcome: Outcome): void {
+    this.tableRoles.observe(outcome);
+    for (const { reads, writes } of outcome.calls) for (const name of [...reads, ...writes]) this.used.add(name);
+    for (const change of outcome.changes) this.used.add(resourceOf(change));
+  }
+
+  private async inSequence(requests: readonly (readonly [ActorName, Subject])[]): Promise<Outcome> {
+    const run = async (): Promise<Outcome> => {
+      const trial = await this.trial(requests.map(([, { route }]) => route).join(', then '));
+      for (const [name, { request }] of requests) {
+        trial.send(name, request, name === 'B' ? this.probe.instances : 1);
+        await trial.finish();
+      }
+      return trial.outcome();
+    };
+    for (let escapes = 0; ; escapes += 1) {
+      const outcome = await run();
+      const limited = requests.findIndex(([name]) => outcome.statuses[name] === TOO_MANY_REQUESTS);
+      this.observe(outcome);
+      this.refusesWith429 ||= limited > 0 && escapes === MAX_ESCAPES;
+      if (limited < 0 || (limited > 0 && this.refusesWith429)) return outcome;
+      if (escapes === MAX_ESCAPES) throw new RateLimited();
+      await this.lab.escapeRateLimit();
+    }
   }
 }
 

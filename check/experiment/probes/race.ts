@@ -2,9 +2,9 @@ import { isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
-import type { Schedule } from '../verdict/finding.ts';
+import type { CheckFinding, Schedule } from '../verdict/finding.ts';
 import { judgeRace } from '../verdict/judge-race.ts';
-import type { SerialOutcomes } from '../verdict/judge-race.ts';
+import type { SerialOutcomes } from '../verdict/race-finding.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 import { skipAsFailingAlone, skipAsErratic } from './probe.ts';
@@ -12,6 +12,11 @@ import type { ProbeEnd, ProbeRun } from './probe.ts';
 
 /** Once two requests have a major race, further interleavings mostly show the same, and the search has better things to try. */
 const SCHEDULES_AFTER_FINDING = 4;
+
+interface Interleaved extends Outcome {
+  /** Whether the service itself has kept the second request from starting. */
+  readonly wasSerialized: boolean;
+}
 
 const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
 
@@ -21,7 +26,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const A = await run.sendAlone('A');
   if (!isSuccess(A.statuses.A)) return skipAsFailingAlone(run.subject('A'), A.statuses.A);
   const B = isSelf ? swapActors(A) : await run.sendAlone('B');
-  if (!isSuccess(B.statuses.B)) return skipAsFailingAlone(run.subject('B'), B.statuses.B);
+  if (!isSuccess(B.statuses.B)) return { ...skipAsFailingAlone(run.subject('B'), B.statuses.B), isInapplicable: true };
   const AB = await run.sequence('A', 'B');
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? swapActors(AB) : await run.sequence('B', 'A') };
 
@@ -33,9 +38,17 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const { part, hasRest } = run.partOf(schedulesOf(run, serial, isSelf));
   for (const schedule of part) {
     if ((left -= 1) < 0) break;
-    const outcome = await interleave(run, schedule);
+    const attempt = (): Promise<Interleaved | null> =>
+      run.withinRateLimit(
+        () => interleave(run, schedule),
+        (each) => each,
+      );
+    const judge = (outcome: Outcome): CheckFinding | undefined =>
+      run.judge((evidence) => [judgeRace(evidence, { outcome, serial, schedule })])[0];
+    const outcome = await attempt();
+    if (outcome === null) continue;
     needsTwoInstances ||= outcome.wasSerialized;
-    if (!hasLearnt && judgeRace(run, outcome, serial, schedule) !== null) {
+    if (!hasLearnt && judge(outcome) !== undefined) {
       hasLearnt = true;
       for (const order of isSelf ? (['AB'] as const) : (['AB', 'BA'] as const)) {
         const again = await run.repeatUntilStable(serial[order], order === 'AB' ? ['A', 'B'] : ['B', 'A']);
@@ -43,22 +56,18 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
         serial = { ...serial, [order]: again, ...(isSelf && { BA: swapActors(again) }) };
       }
     }
-    const candidate = judgeRace(run, outcome, serial, schedule);
-    if (candidate !== null && candidate.harm > 0 && run.isKnown(candidate) && run.probe.first === undefined)
+    const candidate = judge(outcome);
+    if (candidate !== undefined && candidate.harm > 0 && run.isKnown(candidate) && run.probe.first === undefined)
       left = Math.min(left, SCHEDULES_AFTER_FINDING);
-    if (candidate === null || run.isKnown(candidate)) continue;
+    if (candidate === undefined || run.isKnown(candidate)) continue;
     // A request that was refused in both orders has values that are not learnt yet.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
       serial = { ...serial, [name]: (await run.repeatUntilStable(serial[name], [name])) ?? serial[name] };
-    const again = await run.repeat(() => interleave(run, schedule), true);
+    const again = await run.repeat(attempt, true);
+    if (again === null) continue;
     run.learn(outcome, again);
-    const finding = judgeRace(run, again, serial, schedule);
-    if (
-      finding !== null &&
-      finding.id === judgeRace(run, outcome, serial, schedule)?.id &&
-      !run.report(finding)
-    )
-      break;
+    const [finding] = await run.judgeFully((evidence) => [judgeRace(evidence, { outcome: again, serial, schedule })]);
+    if (finding !== undefined && finding.id === judge(outcome)?.id && !run.report(finding)) break;
   }
   return { skipped: null, needsTwoInstances, hasRest: hasRest && left === Infinity };
 }
@@ -107,7 +116,7 @@ function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
 async function interleave(
   run: ProbeRun,
   { first, pauseAfter }: Schedule,
-): Promise<Outcome & { readonly wasSerialized: boolean }> {
+): Promise<Interleaved> {
   const trial = await run.trial(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
   const paused = run.send(trial, first);
   if (pauseAfter === null) {

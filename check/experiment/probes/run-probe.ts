@@ -1,11 +1,21 @@
 import type { Lab } from '../lab/lab.ts';
 import { probeInterruption } from './interruption.ts';
-import { ProbeRun } from './probe.ts';
+import { ProbeRun, RateLimited } from './probe.ts';
 import type { Probe, ProbeEnd, ProbeListener } from './probe.ts';
 import { probeRace } from './race.ts';
 
-/** Runs a probe in a world whose service has started. */
-export function runProbe(lab: Lab, probe: Probe, listener: ProbeListener): Promise<ProbeEnd> {
+/** Runs a probe in a lab whose service has started. */
+export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener): Promise<ProbeEnd> {
   const run = new ProbeRun(lab, probe, listener);
-  return probe.kind === 'race' ? probeRace(run) : probeInterruption(run);
+  try {
+    const end = await (probe.kind === 'race' ? probeRace(run) : probeInterruption(run));
+    return {
+      ...end,
+      ...(run.wasLimited && { gap: 'a rate limit refuses some experiments (429)' }),
+      neededTables: lab.stores.neededTables(probe.state, [...run.used]),
+    };
+  } catch (error) {
+    if (!(error instanceof RateLimited)) throw error;
+    return { skipped: 'a rate limit refuses the experiments (429)' };
+  }
 }

@@ -1,10 +1,10 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import { TOO_MANY_REQUESTS } from '../flow/step.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
 import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Timing } from '../lab/trial.ts';
 import { isIgnored } from '../verdict/effects.ts';
-import { isLogTable } from '../verdict/names.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 
@@ -17,6 +17,8 @@ export interface Survey extends Footprint {
   /** The status of its repeated login, if that has opened no session. */
   readonly failedLogin: number | null;
   readonly changesData: boolean;
+  /** The tables that it has changed, apart from the ignored ones. */
+  readonly changed: readonly string[];
   readonly calls: number;
   /** How many of its calls make a change lasting. */
   readonly commits: number;
@@ -40,7 +42,12 @@ export function survey(
   // A 404 is more likely a missing prefix, and a 401 another secret.
   return lab.retryAfterRestart(
     step.before,
-    () => replay(lab, step, ignore),
+    async () => {
+      const first = await replay(lab, step, ignore);
+      if (first.status !== TOO_MANY_REQUESTS) return first;
+      await lab.escapeRateLimit();
+      return replay(lab, step, ignore);
+    },
     ({ status }) => [step.status, 401, 404].includes(status),
   );
 }
@@ -70,18 +77,20 @@ async function replay(
   // A job that a queue runs is not attributed to the request, and shows only in the data.
   const isDelayed = lab
     .changes(early, trial.state)
-    .some((change) => counts(change) && !isLogTable(change.table));
-  const { reads, writes } = footprintOf(outcome.calls, changes);
+    .some((change) => counts(change));
+  const { reads, writes, appends = [] } = footprintOf(outcome.calls, changes);
   return {
     status: actor.status ?? 0,
     body: actor.body.slice(0, MAX_BODY_LENGTH),
     crash: outcome.crash,
     failedLogin,
     changesData: changes.length > 0,
+    changed: changes.map(({ table }) => table),
     calls: outcome.calls.length,
     commits: outcome.calls.filter(isCommit).length,
     usesSqlite: lab.hasSqlite,
     reads,
+    appends,
     writes: writes.filter((table) => counts({ table })),
     timing: { silence, aftermath: isDelayed ? MAX_DELAYED_WORK : MARGIN },
   };

@@ -1,15 +1,19 @@
 import type { Admin } from '../../../programs/runtime/admin.ts';
+import { SEQUENCES } from '../flow/step.ts';
 import type { Snapshot, Tables } from '../flow/step.ts';
+import type { Operation } from '../protocols/protocol.ts';
+import { plainTableName } from '../protocols/sql.ts';
 import { MariadbStore } from './mariadb-store.ts';
 import { MockStore } from './mock-store.ts';
 import { MongodbStore } from './mongodb-store.ts';
 import { PostgresStore } from './postgres-store.ts';
 import { RedisStore } from './redis-store.ts';
 import { SqliteStore } from './sqlite-store.ts';
-import type { DataKind, Row, Store } from './store.ts';
+import { expandJson } from './exact-values.ts';
+import type { DataKind, Row, Store, TableView } from './store.ts';
 
 /** The rows of one table that an experiment has removed and added. An update is both. */
-export interface TableChange {
+export interface TableChange extends Pick<TableView, 'serial' | 'reusesIds'> {
   readonly table: string;
   readonly kind: DataKind;
   readonly removed: readonly Row[];
@@ -22,11 +26,13 @@ export type StoreAccess = <T>(work: () => T | Promise<T>) => Promise<T>;
 interface Entry {
   readonly store: Store;
   readonly access: StoreAccess;
+  /** Whether the further databases of its server have been added. */
+  isExplored: boolean;
 }
 
 /** The data of all databases and mocks of a lab. */
 export class Stores {
-  /** By node name; for SQLite, with the path of the file. */
+  /** By node name. That of SQLite has the path of the file, and that of a further database has its name. */
   private readonly entries = new Map<string, Entry>();
   /** What each store held when it was first read, and last. */
   private readonly initial: Record<string, Tables> = {};
@@ -43,11 +49,44 @@ export class Stores {
   }
 
   add(key: string, store: Store, access: StoreAccess = async (work) => work()): void {
-    this.entries.set(key, { store, access });
+    this.entries.set(key, { store, access, isExplored: store.otherDatabases === undefined });
+  }
+
+  /** What holds data and is not compared, such as `materialized view totals`. */
+  get uncompared(): readonly string[] {
+    return [...new Set([...this.entries.values()].flatMap(({ store }) => store.schema?.uncompared ?? []))];
+  }
+
+  /** Returns an operation with the tables behind the views, parent tables and functions that it names. */
+  resolve<T extends Operation>(operation: T): T {
+    return [...this.entries.values()].reduce(
+      (resolved, { store }) => ({ ...resolved, ...store.schema?.accessOf(resolved) }),
+      operation,
+    );
+  }
+
+  /**
+   * Names the tables of a snapshot that requests with these reads and writes need, as `node table`. The tables of
+   * Redis and of a mock are needed together.
+   */
+  neededTables(snapshot: Snapshot, used: readonly string[]): readonly string[] {
+    return Object.entries(snapshot).flatMap(([key, tables]) => {
+      const wanted = this.get(key)?.schema?.withReferenced(used);
+      const isNeeded = (table: string): boolean =>
+        wanted === undefined ? used.includes(key) : table === SEQUENCES || wanted.has(plainTableName(table));
+      return Object.keys(tables).flatMap((table) => (isNeeded(table) ? `${key} ${table}` : []));
+    });
   }
 
   /** @throws {Error} if a table is locked */
   async read(): Promise<Snapshot> {
+    for (const [key, entry] of [...this.entries]) {
+      const { store, access } = entry;
+      if (entry.isExplored) continue;
+      for (const [name, other] of (await access(() => store.otherDatabases?.())) ?? [])
+        this.add(`${key} ${name}`, other, access);
+      entry.isExplored = true;
+    }
     for (const [key, { store, access }] of [...this.entries]) {
       this.latest[key] = await access(() => store.read());
       this.initial[key] ??= this.latest[key];
@@ -89,14 +128,14 @@ export class Stores {
       for (const table of Object.keys({ ...before[key], ...after[key] })) {
         const [old = '[]', now = '[]'] = [before[key]?.[table], after[key]?.[table]];
         if (old === now) continue;
-        const { name, rows } = store.view(table, now);
+        const { name, rows, ...ids } = store.view(table, now);
         const { removed, added } = difference(store.view(table, old).rows, rows);
-        const known = changes.get(name) ?? { table: name, kind: store.kind, removed: [], added: [] };
+        const known = changes.get(name) ?? { ...ids, table: name, kind: store.kind, removed: [], added: [] };
         if (removed.length + added.length > 0)
           changes.set(name, {
             ...known,
-            removed: [...known.removed, ...removed],
-            added: [...known.added, ...added],
+            removed: [...known.removed, ...removed.map(expandRow)],
+            added: [...known.added, ...added.map(expandRow)],
           });
       }
     }
@@ -121,12 +160,16 @@ export function storeOf(admin: Admin, node: string, clock: () => number): Store 
   }
 }
 
+const expandRow = (row: Row): Row => expandJson(row) as Row;
+
 /** The difference of two multisets. */
 function difference(before: readonly Row[], after: readonly Row[]): Pick<TableChange, 'removed' | 'added'> {
   const unmatched = new Map<string, Row[]>();
   for (const row of before) {
     const text = JSON.stringify(row);
-    unmatched.set(text, [...(unmatched.get(text) ?? []), row]);
+    const equal = unmatched.get(text) ?? [];
+    equal.push(row);
+    unmatched.set(text, equal);
   }
   const added = after.filter((row) => unmatched.get(JSON.stringify(row))?.pop() === undefined);
   return { removed: [...unmatched.values()].flat(), added };

@@ -1,8 +1,7 @@
 import type { DataKind } from '../state/store.ts';
 import { isSameEffect } from './effects.ts';
 import type { Effect, Effects } from './effects.ts';
-import { GENERATED, TIME } from './generated-values.ts';
-import { isBookkeeping } from './names.ts';
+import { focusOn, formatValue } from './format-values.ts';
 
 /** One way in which the data after an experiment differ from what is expected. */
 export interface Difference {
@@ -14,13 +13,14 @@ export interface Difference {
   readonly expires: boolean;
   /** Empty unless values differ. */
   readonly columns: readonly string[];
+  /** Whether only the order of arrival differs: that of the items of a list, or the numbers that new rows got. */
+  readonly isOnlyOrder: boolean;
   /** What holds of this after any experiment from the same state: `items.stock is 0`. */
   describe(effects: Effects): string;
 }
 
 type Insert = Effect & { readonly kind: 'insert' };
 
-const MAX_VALUE_LENGTH = 40;
 const ORDER: readonly Difference['kind'][] = [
   'value',
   'not deleted',
@@ -50,7 +50,7 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
         data === 'redis' ? `key ${formatValue(effect.row)}` : `row ${formatValue(effect.row)} of ${table}`;
       const describe = (effects: Effects): string => `${row} ${effects.has(key) ? 'is deleted' : 'exists'}`;
       return [
-        { kind: seen.has(key) ? 'deleted' : 'not deleted', table, data, expires, columns: [], describe },
+        { kind: seen.has(key) ? 'deleted' : 'not deleted', table, data, expires, columns: [], isOnlyOrder: false, describe },
       ];
     }
     if (deleted.has(table + effect.row)) return [];
@@ -62,13 +62,21 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
         other.row !== effect.row,
     );
     const column = `${table}.${effect.column}${hasSiblings ? ` of ${formatValue(effect.row)}` : ''}`;
-    const subject = data === 'redis' ? `key ${formatValue(effect.row)}` : column;
-    const describe = (effects: Effects): string => {
+    const subject =
+      data === 'redis' ? `${effect.column === 'expires' ? 'the expiry of ' : ''}key ${formatValue(effect.row)}` : column;
+    const valueIn = (effects: Effects): string => {
       const now = effects.get(key);
-      const isGone = effects.has(key.slice(0, -effect.column.length - 1));
-      return `${subject} is ${isGone ? 'deleted' : now?.kind === 'update' ? formatValue(now.value) : formatValue(effect.old)}`;
+      return now?.kind === 'update' ? now.value : effect.old;
     };
-    return [{ kind: 'value', table, data, expires, columns: [effect.column], describe }];
+    const { path, format } = focusOn(valueIn(seen), valueIn(expected));
+    const describe = (effects: Effects): string => {
+      const isGone = effects.has(key.slice(0, -effect.column.length - 1));
+      return isGone ? `${subject} is deleted` : `${subject}${path} is ${format(valueIn(effects))}`;
+    };
+    // A request that has set a list back to its old order has lost an update.
+    const isOnlyOrder =
+      sortedItems(valueIn(seen)) === sortedItems(valueIn(expected)) && sortedItems(valueIn(seen)) !== sortedItems(effect.old);
+    return [{ kind: 'value', table, data, expires, columns: [effect.column], isOnlyOrder, describe }];
   });
   const all = [
     ...found,
@@ -93,7 +101,7 @@ function insertDifference(
   const surplus = rowsIn(seen).length - rowsIn(expected).length;
   if (surplus !== 0) {
     const describe = (effects: Effects): string => formatNewRows(rowsIn(effects).length, table, data);
-    return { kind: surplus > 0 ? 'extra rows' : 'missing rows', table, data, expires, columns: [], describe };
+    return { kind: surplus > 0 ? 'extra rows' : 'missing rows', table, data, expires, columns: [], isOnlyOrder: false, describe };
   }
   const valuesIn = (effects: Effects, column: string): string[] =>
     rowsIn(effects)
@@ -103,44 +111,58 @@ function insertDifference(
     (column) => String(valuesIn(seen, column)) !== String(valuesIn(expected, column)),
   );
   const [column] = columns;
-  const describe = (effects: Effects): string =>
-    column === undefined
-      ? `${formatNewRows(rowsIn(effects).length, table, data)}${effects === seen ? ', with mixed values' : ''}`
-      : `${data === 'redis' && column === 'value' ? `key ${formatValue(fields['key'] ?? '')}` : `new ${table}.${column}`} is ${valuesIn(effects, column).map(formatValue).join(' and ') || 'absent'}`;
-  // The same values in other rows, as with positions that follow the order of arrival.
-  const without = (effects: Effects, omitted: string): string =>
+  // The same values are in other rows, as with positions that follow the order of arrival.
+  const without = (effects: Effects, omitted: string | null): string =>
     String(
       rowsIn(effects)
-        .map((row) => JSON.stringify({ ...row, [omitted]: null }))
+        .map((row) => Object.keys(fields).map((each) => (each === omitted ? '' : sortedItems(row[each] ?? 'null'))))
+        .map(String)
         .sort(),
     );
+  const isNumber = (each: string): boolean => valuesIn(seen, each).every((value) => /^\d+$/.test(value));
   const swapped =
     column === undefined
       ? Object.keys(fields).filter((each) => without(seen, each) === without(expected, each))
       : [];
-  const blamed = swapped.find(isBookkeeping) ?? swapped[0];
-  return {
-    kind: 'content',
-    table,
-    data,
-    expires,
-    columns: blamed === undefined ? columns : [blamed],
-    describe,
-  };
+  const isOnlyOrder =
+    without(seen, null) === without(expected, null) || swapped.some((each) => isNumber(each) && isRun(valuesIn(seen, each)));
+  const difference = { kind: 'content', table, data, expires, isOnlyOrder } as const;
+  if (column === undefined) {
+    const describe = (effects: Effects): string =>
+      `${formatNewRows(rowsIn(effects).length, table, data)}${effects === seen ? ', with mixed values' : ''}`;
+    return { ...difference, columns: swapped.slice(0, 1), describe };
+  }
+  const [ones, others] = [valuesIn(seen, column), valuesIn(expected, column)];
+  const at = ones.findIndex((value, index) => value !== others[index]);
+  const { path, format } = focusOn(ones[at] ?? 'null', others[at] ?? 'null');
+  const key = `key ${formatValue(fields['key'] ?? '')}`;
+  const subject =
+    data !== 'redis' || column === 'key' ? `new ${table}.${column}` : column === 'value' ? key : `the expiry of ${key}`;
+  const describe = (effects: Effects): string =>
+    `${subject}${path} is ${valuesIn(effects, column).map(format).join(' and ') || 'absent'}`;
+  return { ...difference, columns, describe };
+}
+
+/** Whether the texts are consecutive whole numbers, in any order. */
+function isRun(texts: readonly string[]): boolean {
+  const numbers = texts.map(Number).sort((a, b) => a - b);
+  return numbers.every((number, at) => number === (numbers[0] ?? 0) + at);
+}
+
+/** Returns JSON with the items of each array sorted. */
+function sortedItems(json: string): string {
+  if (!json.includes('[')) return json;
+  return JSON.stringify(
+    JSON.parse(json, (_key, value: unknown) =>
+      Array.isArray(value) ? value.map((item) => JSON.stringify(item)).sort() : value,
+    ),
+  );
 }
 
 function formatNewRows(count: number, table: string, data: DataKind): string {
   const noun = { sql: 'new row', redis: 'new key', mock: 'new item', mail: 'mail' }[data];
   const counted = count === 0 ? `no ${noun}` : count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
   return data === 'mail' ? counted : `${counted} in ${table}`;
-}
-
-/** A value, given as JSON. */
-function formatValue(json: string): string {
-  if (json === JSON.stringify(TIME)) return 'set';
-  if (json === JSON.stringify(GENERATED)) return 'a new value';
-  const text = json.replace(/^"(-?\d+(?:\.\d+)?)"$/, '$1').replace(/^"(.*)"$/s, "'$1'");
-  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;
 }
 
 /** Differences in one line. */

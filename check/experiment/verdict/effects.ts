@@ -1,7 +1,8 @@
 import type { DataKind, Row } from '../state/store.ts';
 import type { TableChange } from '../state/stores.ts';
-import { GENERATED, withoutTimes } from './generated-values.ts';
-import type { GeneratedValues } from './generated-values.ts';
+import { GENERATED, TIME, mapLeaves } from './generated-values.ts';
+import type { GeneratedValues, TimedChanges } from './generated-values.ts';
+import { parseTime } from './times.ts';
 
 /** One thing that an experiment has done to the data, without generated values. */
 export type Effect = { readonly table: string; readonly data: DataKind; readonly expires: boolean } & (
@@ -25,44 +26,36 @@ export function isIgnored(ignored: readonly string[], table: string, column?: st
   return ignored.some((each) => `.${name}`.endsWith(`.${each.toLowerCase()}`));
 }
 
-/** The effects of an experiment. An update that changes only times is none. */
-export function effectsOf(
-  all: readonly TableChange[],
-  generated: GeneratedValues,
-  ignored: readonly string[],
-): Effects {
+/** The effects of an experiment. An update that only sets times to the current time is none. */
+export function effectsOf(outcome: TimedChanges, generated: GeneratedValues, ignored: readonly string[]): Effects {
   const effects = new Map<string, Effect>();
-  const changes = all
+  const changes = outcome.changes
     .filter(({ table }) => !isIgnored(ignored, table))
     .map((change) => ({ ...change, ...pairUpdates(change) }));
-  // SQLite reuses ids, so repetition does not show that they are generated.
-  const newIds = new Set(
-    changes.flatMap(({ inserted }) => inserted.map((row) => row['id']).filter(Number.isInteger)),
+  // Repetition does not show that a reference to a new row is generated, if the database assigns the same id again.
+  const reusedIds = new Set(
+    changes.flatMap(({ inserted, serial = [], reusesIds }) =>
+      reusesIds === true ? inserted.flatMap((row) => serial.map((column) => row[column])) : [],
+    ),
   );
-  for (const { table, kind: data, updated, inserted, deleted } of changes) {
+  for (const { table, kind: data, serial = [], updated, inserted, deleted } of changes) {
     const columnsOf = (row: Row): string[] =>
       Object.keys(row).filter((column) => !isIgnored(ignored, table, column));
     const maskColumn = (row: Row, column: string): string =>
       JSON.stringify(
-        /(?:^id|_id|Id)$/.test(column) && newIds.has(row[column])
+        serial.includes(column) || (/(?:_id|Id)$/.test(column) && reusedIds.has(row[column]))
           ? GENERATED
-          : generated.mask(row[column], `${table}.${column}`),
+          : generated.mask(row[column], `${table}.${column}`, outcome),
       );
-    const about = (row: Row) => ({ table, data, expires: data === 'redis' && row['expires'] === true });
+    const about = (row: Row) => ({ table, data, expires: data === 'redis' && row['expires'] !== null });
     for (const [before, after] of updated) {
       for (const column of columnsOf(after)) {
-        const [old = '', now] = [before, after].map((row) =>
-          JSON.stringify(withoutTimes(row[column], column)),
-        );
-        const effect = {
-          ...about(after),
-          kind: 'update',
-          row: keyOf(before),
-          column,
-          old,
-          value: maskColumn(after, column),
-        } as const;
-        if (old !== now) effects.set(`${table} ${JSON.stringify(before)} ${column}`, effect);
+        const [old = '', now] = [before, after].map((row) => JSON.stringify(mapLeaves(row[column], '', (leaf) => leaf)));
+        if (old === now) continue;
+        const value = maskColumn(after, column);
+        if (isOnlyTouched(JSON.parse(old), JSON.parse(value))) continue;
+        const effect = { ...about(after), kind: 'update', row: keyOf(before), column, old, value } as const;
+        effects.set(`${table} ${JSON.stringify(before)} ${column}`, effect);
       }
     }
     for (const row of deleted)
@@ -80,6 +73,16 @@ export function effectsOf(
     }
   }
   return effects;
+}
+
+/** Whether a masked value differs from the old one only where a time has become the current time. */
+function isOnlyTouched(old: unknown, masked: unknown): boolean {
+  if (masked === TIME) return parseTime(old) !== null;
+  if (typeof old !== 'object' || old === null || typeof masked !== 'object' || masked === null) return old === masked;
+  const fields = Object.entries(masked);
+  return (
+    fields.length === Object.keys(old).length && fields.every(([key, field]) => isOnlyTouched((old as Row)[key], field))
+  );
 }
 
 /** Whether two effects with the same key are the same. */

@@ -59,6 +59,8 @@ export interface CheckFinding {
   readonly calls: readonly ReportedCall[];
   /** Null: the requests in sequence show it. */
   readonly trigger: Trigger | null;
+  /** The worse finding that applies if one of these tables, which were taken for mere logs, is read after all. */
+  readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
 }
 
 /** `201, 409`, in the order A, B. */
@@ -81,14 +83,19 @@ const FAULTS: Readonly<Record<FaultKind, string>> = {
 const MAX_SHOWN_CALLS = 10;
 const MAX_ERROR_LENGTH = 100;
 
-/** The calls that explain a finding: the wanted ones, those that are remarkable, and the ends of transactions. `others`: further calls of the same code. */
+/** The calls that explain a finding: the wanted ones, those that are remarkable, and the ends of transactions. `others` are further calls of the same code. */
 export function selectReportedCalls(
   calls: readonly Call[],
   isWanted: (call: Call) => boolean,
-  others: readonly Call[] = [],
+  { others = [], remarks }: { readonly others?: readonly Call[]; readonly remarks?: ReadonlyMap<Call, string> } = {},
 ): readonly ReportedCall[] {
-  const isRemarkable = ({ fault, wasBlocked, isError }: Call): boolean =>
-    fault !== null || wasBlocked || isError;
+  const remarkOn = (call: Call): string => {
+    const { fault, wasBlocked, isError, result } = call;
+    if (fault !== null) return FAULTS[fault];
+    if (isError) return `fails with ${result?.slice(0, MAX_ERROR_LENGTH)}`;
+    return wasBlocked ? 'waits for a lock' : (remarks?.get(call) ?? '');
+  };
+  const isRemarkable = (call: Call): boolean => remarkOn(call) !== '';
   const relevant = calls.filter(
     (call) => isWanted(call) || isRemarkable(call) || /^(?:commit|rollback)\b/i.test(call.text),
   );
@@ -114,19 +121,12 @@ export function selectReportedCalls(
   const isWrapper = (line: string): boolean =>
     new Set([...calls, ...others].flatMap(({ stack, shape }) => (stack.includes(line) ? [shape] : []))).size >
     1;
-  return fewer.map(({ by, text, stack, event, fault, wasBlocked, isError, result }) => ({
-    by,
-    text: shortenStatements([compact(text)]),
-    source: stack.find((line) => !isWrapper(line)) ?? stack[0] ?? null,
-    event,
-    remark:
-      fault !== null
-        ? FAULTS[fault]
-        : isError
-          ? `fails with ${result?.slice(0, MAX_ERROR_LENGTH)}`
-          : wasBlocked
-            ? 'waits for a lock'
-            : '',
+  return fewer.map((call) => ({
+    by: call.by,
+    text: shortenStatements([compact(call.text)]),
+    source: call.stack.find((line) => !isWrapper(line)) ?? call.stack[0] ?? null,
+    event: call.event,
+    remark: remarkOn(call),
   }));
 }
 

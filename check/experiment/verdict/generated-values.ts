@@ -1,18 +1,21 @@
 import type { TableChange } from '../state/stores.ts';
+import { areEquivalent, formatDistance, isDuring, parseTime } from './times.ts';
+import type { ObservedTime, TimeSpan } from './times.ts';
 
-/** Stand for values that differ between two runs of the same experiment. */
+/** Stands for a value that differs between two runs of the same experiment. */
 export const GENERATED = '<generated>';
-/** See {@link GENERATED}. */
+/** Stands for the time of the experiment, or for a random time. Other times that follow the clock are `<time in 2 hours>`. */
 export const TIME = '<time>';
 
-const DATE_AND_TIME = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/;
-const EPOCH = /^[12]\d{9}(?:\d{3})?(?:\.\d+)?$/;
-const TIME_FIELD = /(?:at|on|time|timestamp|date|ts|expires?|exp|created|updated|modified|until)$/i;
+/** The changes of an experiment, and when it ran. */
+export interface TimedChanges extends TimeSpan {
+  readonly changes: readonly TableChange[];
+}
 
 type Replace = (leaf: unknown, path: string) => unknown;
 
-/** Replaces the leaves and keys of a value, and sorts its keys. A place is `table.column.field`; the items of an array share one. */
-function mapLeaves(value: unknown, path: string, replace: Replace): unknown {
+/** Replaces the leaves and keys of a value, and sorts its keys. A path is `table.column.field`; the items of an array share one. */
+export function mapLeaves(value: unknown, path: string, replace: Replace): unknown {
   if (Array.isArray(value)) return value.map((item) => mapLeaves(item, `${path}[]`, replace));
   if (typeof value !== 'object' || value === null) return replace(value ?? null, path);
   const fields = Object.entries(value).map(([key, field]) => {
@@ -20,52 +23,85 @@ function mapLeaves(value: unknown, path: string, replace: Replace): unknown {
     const [name, inner] = /\d/.test(key) ? [replace(key, `${path}{}`), '*'] : [key, key];
     return JSON.stringify([name, mapLeaves(field, `${path}.${inner}`, replace)]);
   });
-  return Object.fromEntries(fields.sort().map((field) => JSON.parse(field) as [string, unknown]));
+  // Several keys may have been replaced by the same text.
+  const counts = new Map<string, number>();
+  return Object.fromEntries(
+    fields.sort().map((field) => {
+      const [name, inner] = JSON.parse(field) as [string, unknown];
+      const count = (counts.get(name) ?? 0) + 1;
+      counts.set(name, count);
+      return [count === 1 ? name : `${name} ${count}`, inner];
+    }),
+  );
 }
 
-function isTime(leaf: unknown, path: string): boolean {
-  if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
-  return DATE_AND_TIME.test(String(leaf)) || (EPOCH.test(String(leaf)) && TIME_FIELD.test(path));
-}
-
-/** The value with {@link TIME} for each time. */
-export function withoutTimes(value: unknown, path: string): unknown {
-  return mapLeaves(value, path, (leaf, at) => (isTime(leaf, at) ? TIME : leaf));
-}
-
-/** Learns which values a service generates, such as ids, tokens and salted hashes, from experiments that are run twice. */
+/** Learns which values a service generates, such as ids, tokens, salted hashes and times, from experiments that are run twice. */
 export class GeneratedValues {
-  /** The places in which two runs have differed. */
+  /** The paths at which two runs have differed. */
   private readonly generatedPaths = new Set<string>();
-  /** The values, with their places, that both runs have had. A foreign key can be generated in one row and given in another. */
+  /** The paths whose times have differed by more than the clock explains. */
+  private readonly randomTimePaths = new Set<string>();
+  /** The values, with their paths, that both runs have had. A foreign key can be generated in one row and given in another. */
   private readonly stable = new Set<string>();
+  /** One example for each distance from the clock that has been seen at a path. */
+  private readonly distances = new Map<string, (ObservedTime & { readonly label: string })[]>();
 
-  learn(first: readonly TableChange[], second: readonly TableChange[]): void {
+  learn(first: TimedChanges, second: TimedChanges): void {
     const [one, other] = [leavesOf(first), leavesOf(second)];
-    for (const [leaf, path] of [...one, ...other]) {
-      if (one.has(leaf) && other.has(leaf)) this.stable.add(leaf);
-      else this.generatedPaths.add(path);
+    for (const [own, others] of [
+      [one, other],
+      [other, one],
+    ] as const) {
+      const times = [...others.values()].filter(({ time }) => time !== null);
+      for (const [key, { path, time }] of own) {
+        if (others.has(key)) {
+          this.stable.add(key);
+          continue;
+        }
+        this.generatedPaths.add(path);
+        const matches = (each: Leaf): boolean =>
+          each.path === path && time !== null && each.time !== null && areEquivalent(time, each.time);
+        if (time !== null && !times.some(matches)) this.randomTimePaths.add(path);
+      }
     }
   }
 
-  /** The value with {@link TIME} and {@link GENERATED} for what is so. */
-  mask(value: unknown, path: string): unknown {
+  /** Returns the value with a placeholder for each part that is generated, or follows the clock. */
+  mask(value: unknown, path: string, { startedAt, endedAt }: TimeSpan): unknown {
     return mapLeaves(value, path, (leaf, at) => {
-      if (isTime(leaf, at)) return TIME;
-      const isGenerated =
-        leaf !== null &&
-        typeof leaf !== 'boolean' &&
-        this.generatedPaths.has(at) &&
-        !this.stable.has(JSON.stringify([at, leaf]));
-      return isGenerated ? GENERATED : leaf;
+      if (leaf === null || typeof leaf === 'boolean') return leaf;
+      const time = parseTime(leaf);
+      if (time !== null && isDuring(time, { startedAt, endedAt })) return TIME;
+      if (!this.generatedPaths.has(at) || this.stable.has(JSON.stringify([at, leaf]))) return leaf;
+      if (time === null) return GENERATED;
+      return this.randomTimePaths.has(at) ? TIME : this.labelOf(at, { time, startedAt, endedAt });
     });
+  }
+
+  private labelOf(path: string, time: ObservedTime): string {
+    const known = this.distances.get(path) ?? [];
+    const same = known.find((each) => areEquivalent(each, time));
+    if (same !== undefined) return same.label;
+    const rounded = `<time ${formatDistance(time)}>`;
+    const label = known.some((each) => each.label === rounded)
+      ? `<time ${new Date(time.time).toISOString()}>`
+      : rounded;
+    this.distances.set(path, [...known, { ...time, label }]);
+    return label;
   }
 }
 
-function leavesOf(changes: readonly TableChange[]): ReadonlyMap<string, string> {
-  const leaves = new Map<string, string>();
+interface Leaf {
+  readonly path: string;
+  readonly time: ObservedTime | null;
+}
+
+/** The leaves of the new rows, by their path and value. */
+function leavesOf({ changes, startedAt, endedAt }: TimedChanges): ReadonlyMap<string, Leaf> {
+  const leaves = new Map<string, Leaf>();
   const add: Replace = (leaf, path) => {
-    leaves.set(JSON.stringify([path, leaf]), path);
+    const time = parseTime(leaf);
+    leaves.set(JSON.stringify([path, leaf]), { path, time: time === null ? null : { time, startedAt, endedAt } });
     return leaf;
   };
   for (const { table, added } of changes)

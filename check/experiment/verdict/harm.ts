@@ -1,18 +1,41 @@
 import type { Difference } from './differences.ts';
-import { isBookkeeping, isLogTable } from './names.ts';
+import type { Effects } from './effects.ts';
+import { soundsUnimportant } from './names.ts';
+import type { Roles } from './table-roles.ts';
 
-/** The differences that users of the service would notice: not those in logs, in bookkeeping columns, or of a cache miss. */
-export function filterSignificant(differences: readonly Difference[]): readonly Difference[] {
-  return differences.filter(({ table, data, kind, columns, expires }) => {
-    if (data !== 'mock' && isLogTable(table)) return false;
-    if (columns.length > 0 && columns.every(isBookkeeping)) return false;
-    return !(expires && (kind === 'missing rows' || kind === 'deleted'));
-  });
+/**
+ * The differences that users of the service would notice: not those in logs, in the order of items, or of a cache
+ * miss. Those whose names sound unimportant come last.
+ */
+export function filterSignificant(differences: readonly Difference[], roles: Roles): readonly Difference[] {
+  return differences
+    .filter((difference) => {
+      const { kind, expires, isOnlyOrder } = difference;
+      if (isOnlyOrder || (expires && (kind === 'missing rows' || kind === 'deleted'))) return false;
+      return !roles.isLog(difference);
+    })
+    .sort((a, b) => Number(soundsUnimportant(a)) - Number(soundsUnimportant(b)));
 }
 
-/** Whether all that is wrong is rows or mails that a failed request has left behind. */
-export function areLeftovers(differences: readonly Difference[]): boolean {
-  return differences.every(({ kind, data }) => kind === 'extra rows' && data !== 'mock');
+/**
+ * Whether all that is wrong is mails that a failed request has sent, or rows that show its failure, such as an order
+ * that stays pending. A row that looks like that of a successful request in `done` is not harmless.
+ */
+export function areHarmlessLeftovers(differences: readonly Difference[], seen: Effects, done: readonly Effects[]): boolean {
+  const countIn = (effects: Effects, key: string): number => {
+    const effect = effects.get(key);
+    return effect?.kind === 'insert' ? effect.count : 0;
+  };
+  const looksSuccessful = (table: string): boolean =>
+    [...seen].some(
+      ([key, effect]) =>
+        effect.table === table &&
+        done.some((each) => countIn(each, key) > 0) &&
+        countIn(seen, key) > countIn(done[0] ?? new Map(), key),
+    );
+  return differences.every(
+    ({ kind, data, table }) => kind === 'extra rows' && data !== 'mock' && (data === 'mail' || !looksSuccessful(table)),
+  );
 }
 
 /** Ranks findings; minor ones have 0. */
@@ -26,13 +49,18 @@ export const HARM = {
   crash: 50,
   unavailable: 40,
   bothSucceed: 30,
+  leftover: 25,
   mail: 20,
+  deadlock: 15,
+  /** A difference whose names sound like those of a log, or of bookkeeping. */
+  soundsUnimportant: 10,
   minor: 0,
 } as const;
 
-/** The harm of significant differences. `defaultHarm`: that of differences in a database. */
+/** The harm of significant differences. `defaultHarm` is that of differences in a database. */
 export function harmOf(differences: readonly Difference[], defaultHarm: number): number {
   if (differences.length === 0) return HARM.minor;
   if (differences.some(({ data }) => data === 'mock')) return HARM.thirdParty;
+  if (differences.every(soundsUnimportant)) return HARM.soundsUnimportant;
   return differences.every(({ data }) => data === 'mail') ? HARM.mail : defaultHarm;
 }

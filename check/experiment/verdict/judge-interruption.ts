@@ -1,14 +1,13 @@
 import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
-import type { ProbeRun } from '../probes/probe.ts';
+import type { Evidence } from './evidence.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
 import { crashId, responsesOf, selectReportedCalls } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
-import { HARM, areLeftovers, harmOf, filterSignificant } from './harm.ts';
-import { holdsOneTimeSecrets } from './names.ts';
+import { HARM, areHarmlessLeftovers, harmOf, filterSignificant } from './harm.ts';
 
 /** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
 export interface Interrupted {
@@ -28,12 +27,12 @@ export interface Undisturbed {
 
 /** An interrupted request must be done or not done, and the service must go on. */
 export function judgeInterruption(
-  run: ProbeRun,
+  { subjects, roles, effects }: Evidence,
   interrupted: Interrupted,
   { once, twice }: Undisturbed,
 ): readonly CheckFinding[] {
   const { fault, times, outcome, retried } = interrupted;
-  const { route } = run.subject('A');
+  const { route } = subjects.A;
   const firstRound =
     times === 1
       ? outcome.calls
@@ -48,7 +47,7 @@ export function judgeInterruption(
     const line = (name: string, of: Outcome, actor: 'A' | 'B'): ComparedOutcome => ({
       label: name,
       responses: responsesOf(of, [actor]),
-      state: describeAll(differences, run.effects(of)),
+      state: describeAll(differences, effects(of)),
     });
     const showsRetry =
       retried !== null &&
@@ -61,7 +60,7 @@ export function judgeInterruption(
         { ...line(label, outcome, 'A'), ...(state !== undefined && { state }) },
         ...(showsRetry ? [line('then retried', retried, 'B')] : []),
       ],
-      calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, twice.calls),
+      calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, { others: twice.calls }),
       trigger: { fault, ...(times > 1 && { times }) },
     };
   };
@@ -81,7 +80,7 @@ export function judgeInterruption(
   else if (outcome.hasOpenTransaction && !once.hasOpenTransaction)
     found.push(unavailable('open-transaction', 'a transaction stays open'));
 
-  const [seen, done] = [run.effects(outcome), run.effects(once)];
+  const [seen, done] = [effects(outcome), effects(once)];
   const isRetryServed = isSuccess(retried?.statuses.B);
   const retryStatus = retried?.statuses.B ?? 200;
   // A change in an ignored table may be why the retry is refused.
@@ -90,30 +89,39 @@ export function judgeInterruption(
   if (isRefusedInVain || (seen.size === 0 && retryStatus <= 0)) return [...found, unavailable('no-recovery')];
   if (areSame(seen, done) || (seen.size === 0 && retried !== null) || times > 1) return found;
 
-  const after = retried === null ? seen : run.effects(retried);
-  const isHealed = areSame(after, done) || (retried !== null && areSame(after, run.effects(twice)));
-  const all = differencesOf(isHealed ? seen : after, done);
+  const after = retried === null ? seen : effects(retried);
+  const isHealed = areSame(after, done) || (retried !== null && areSame(after, effects(twice)));
+  const isFailed = retried !== null;
+  const significant = (differences: readonly Difference[]): readonly Difference[] =>
+    filterSignificant(differences, roles).filter((each) => !(isFailed && roles.isCounter(each)));
+  const all = differencesOf(isHealed ? seen : after, done).filter((each) => !(isFailed && roles.isCounter(each)));
+  if (all.length === 0) return found;
   // A cache that is stale after its server has failed expires.
-  const major = filterSignificant(all).filter(({ expires }) => !expires);
+  const major = significant(all).filter(({ expires }) => !expires);
   const reported = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
   // A client of Redis sends a command again if its reply is lost, by default.
-  const isResent =
-    retried === null && fault.kind === 'break-after' && major.every(({ data }) => data === 'redis');
+  const isResent = !isFailed && fault.kind === 'break-after' && major.every(({ data }) => data === 'redis');
+  // The service has chosen to succeed without a record that nothing reads.
+  const isOptional = (): boolean =>
+    !isFailed && major.every((each) => each.kind === 'missing rows' && roles.isUnreadRecord(each));
+  // The request has been done, and has failed only while it counted or wrote its log.
+  const isDone = (): boolean => significant(differencesOf(seen, done)).length === 0;
   const isMinor =
     isHealed ||
     isResent ||
-    (retried === null || isRetryServed
-      ? isOnlyMail || areLeftovers(major)
-      : (isOnlyMail && fault.kind !== 'break-before') ||
-        [...seen.values()].every(({ table }) => holdsOneTimeSecrets(table)));
-  const harm = isMinor
-    ? HARM.minor
-    : harmOf(major, retried === null ? HARM.confirmedIncomplete : HARM.halfDone);
+    isDone() ||
+    isOptional() ||
+    (!isFailed || isRetryServed
+      ? isOnlyMail || areHarmlessLeftovers(major, after, [done])
+      : isOnlyMail && fault.kind !== 'break-before');
+  const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
+  const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
+  const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
   // What was done, and what was left undone, tell as much as the state after the retry.
   const context = [
-    ...filterSignificant(differencesOf(seen, done)).slice(0, 1),
-    ...filterSignificant(differencesOf(seen, new Map())).slice(0, 1),
+    ...significant(differencesOf(seen, done)).slice(0, 1),
+    ...significant(differencesOf(seen, new Map())).slice(0, 1),
   ].filter((each, at) => at === 0 || !reported.some(({ table }) => table === each.table));
   const described = new Map(
     [...reported.slice(0, 1), ...context, ...reported].map((each) => [each.describe(done), each]),
@@ -122,16 +130,17 @@ export function judgeInterruption(
 }
 
 /** An idempotent request must have the same effects twice as once. Returns null if it has. */
-export function judgeRepetition(run: ProbeRun, { once, twice }: Undisturbed): CheckFinding | null {
-  const [done, again] = [run.effects(once), run.effects(twice)];
+export function judgeRepetition({ subjects, roles, effects }: Evidence, { once, twice }: Undisturbed): CheckFinding | null {
+  const [done, again] = [effects(once), effects(twice)];
   if (areSame(done, again)) return null;
-  const { route } = run.subject('A');
+  const { route } = subjects.A;
   const all = differencesOf(again, done);
-  const major = filterSignificant(all);
+  const major = filterSignificant(all, roles).filter((each) => !each.expires && !roles.isCounter(each));
   const reported = major.length > 0 ? major : all;
   // A second notification of a PUT is common, and harmless.
   const isMinor =
-    /^(?:PUT|DELETE) /.test(route) && areLeftovers(major) && !major.some(({ data }) => data === 'sql');
+    /^(?:PUT|DELETE) /.test(route) &&
+    major.every(({ kind, data }) => kind === 'extra rows' && (data === 'mail' || data === 'redis'));
   return {
     id: `repeat ${route}`,
     kind: 'repeat',

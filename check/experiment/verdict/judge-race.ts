@@ -1,133 +1,157 @@
 import { NO_RESPONSE, isSuccess } from '../flow/step.ts';
-import { isNamed } from '../lab/actor.ts';
-import type { ActorName, Call } from '../lab/actor.ts';
+import type { ActorName } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
+import { userOf } from '../plan/variants.ts';
 import { resourceOf } from '../probes/footprint.ts';
-import type { ProbeRun } from '../probes/probe.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
 import type { Effects } from './effects.ts';
-import { crashId, responsesOf, selectReportedCalls } from './finding.ts';
-import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
-import { HARM, areLeftovers, harmOf, filterSignificant } from './harm.ts';
-
-/** The outcomes of each request alone, and of both orders. */
-export type SerialOutcomes = Readonly<Record<'A' | 'B' | 'AB' | 'BA', Outcome>>;
+import type { Evidence } from './evidence.ts';
+import { crashId } from './finding.ts';
+import type { CheckFinding } from './finding.ts';
+import { formatValue } from './format-values.ts';
+import { HARM, areHarmlessLeftovers, harmOf, filterSignificant } from './harm.ts';
+import { raceFinding } from './race-finding.ts';
+import type { Race } from './race-finding.ts';
+import { fieldOf, findSharedField } from './responses.ts';
 
 const BOTH: readonly ActorName[] = ['A', 'B'];
+const CREATED = 201;
 
-const usedBy = ({ reads, writes }: Call): readonly string[] => [...reads, ...writes];
+/** A result that an interleaving may have. */
+interface Allowed {
+  readonly effects: Effects;
+  readonly statuses: Outcome['statuses'];
+  /** The only request that it has, if the other one was refused. */
+  readonly alone?: ActorName;
+}
 
 /**
  * Compares an interleaving with the serial orders. It may also end as if a refused request had not been sent. Returns null if nothing is
  * wrong.
  */
-export function judgeRace(
-  run: ProbeRun,
-  outcome: Outcome,
-  serial: SerialOutcomes,
-  schedule: Schedule,
-): CheckFinding | null {
-  const { statuses } = outcome;
-  const seen = run.effects(outcome);
-  const [a, b] = [run.subject('A'), run.subject('B')];
-  const { route } = run.subject(schedule.first);
-  const label = run.probe.instances === 2 ? 'on two instances' : 'concurrently';
-  const finding = (
-    part: Pick<CheckFinding, 'id' | 'kind' | 'harm'>,
-    differences: readonly Difference[],
-    state?: string,
-  ): CheckFinding => {
-    const line = (name: string, of: Outcome): ComparedOutcome => ({
-      label: name,
-      responses: responsesOf(of),
-      state: describeAll(differences, of === outcome ? seen : run.effects(of)),
-    });
-    const [ab, ba] = [line('A, then B', serial.AB), line('B, then A', serial.BA)];
-    const isSymmetric = ab.state === ba.state && (ab.responses === ba.responses || a === b);
-    const paused = outcome.calls.find(
-      (call) => call.by === schedule.first && isNamed(call, schedule.pauseAfter),
-    );
-    const differing = differences.map(({ table, data }) => resourceOf({ table, kind: data }));
-    const written = outcome.calls.flatMap(({ writes }) => writes);
-    const tables =
-      differing.length === 0
-        ? written
-        : [...differing, ...(paused?.reads ?? []).filter((name) => written.includes(name))];
-    return {
-      ...part,
-      title: `${a.route} and ${b.route}`,
-      expected: isSymmetric ? [{ ...ab, label: 'in either order' }] : [ab, ba],
-      seen: [{ ...line(label, outcome), ...(state !== undefined && { state }) }],
-      calls: selectReportedCalls(
-        outcome.calls,
-        (call) => call === paused || usedBy(call).some((name) => tables.includes(name)),
-      ),
-      trigger: { schedule },
-    };
-  };
+export function judgeRace(evidence: Evidence, race: Race): CheckFinding | null {
+  const { outcome, serial, schedule } = race;
+  const { route } = evidence.subjects[schedule.first];
   const orders = [serial.AB, serial.BA];
-  if (orders.some(({ crash, statuses: each }) => crash !== null || Object.values(each).includes(NO_RESPONSE)))
+  const failure = (id: string, kind: CheckFinding['kind'], harm: number, state = ''): CheckFinding =>
+    raceFinding(evidence, race, { id, kind, harm, describe: (of) => (of === outcome ? state : '') });
+  if (orders.some(({ crash, statuses }) => crash !== null || Object.values(statuses).includes(NO_RESPONSE)))
     return null;
   if (outcome.crash !== null)
-    return finding(
-      { id: crashId(outcome.crash), kind: 'crash', harm: HARM.crash },
-      [],
-      `the service exits: ${outcome.crash}`,
-    );
-  if (Object.values(statuses).includes(NO_RESPONSE))
-    return finding({ id: `hang ${route}`, kind: 'hang', harm: HARM.unavailable }, []);
+    return failure(crashId(outcome.crash), 'crash', HARM.crash, `the service exits: ${outcome.crash}`);
+  if (Object.values(outcome.statuses).includes(NO_RESPONSE))
+    return failure(`hang ${route}`, 'hang', HARM.unavailable);
   if (outcome.hasOpenTransaction && !orders.some(({ hasOpenTransaction }) => hasOpenTransaction))
-    return finding(
-      { id: `open-transaction ${route}`, kind: 'open-transaction', harm: HARM.unavailable },
-      [],
-      'a transaction stays open',
-    );
+    return failure(`open-transaction ${route}`, 'open-transaction', HARM.unavailable, 'a transaction stays open');
+  return judgeData(evidence, race);
+}
 
-  const refused = BOTH.filter((name) => !isSuccess(statuses[name]));
-  const allowed: { readonly effects: Effects; readonly statuses: Outcome['statuses'] }[] = [
-    ...[...orders, ...refused.map((name) => serial[name === 'A' ? 'B' : 'A'])].map((each) => ({
-      ...each,
-      effects: run.effects(each),
-    })),
+function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
+  const { outcome, serial, schedule } = race;
+  const { effects, roles, subjects } = evidence;
+  const { route } = subjects[schedule.first];
+  const seen = effects(outcome);
+  const refused = BOTH.filter((name) => !isSuccess(outcome.statuses[name]));
+  const allowed: readonly Allowed[] = [
+    ...[serial.AB, serial.BA].map((each) => ({ effects: effects(each), statuses: each.statuses })),
+    ...refused
+      .map((name) => (name === 'A' ? 'B' : 'A'))
+      .map((alone) => ({ effects: effects(serial[alone]), statuses: serial[alone].statuses, alone })),
     ...(refused.length === 2 ? [{ effects: new Map(), statuses: {} }] : []),
   ];
-  const agrees = (other: Outcome['statuses']): boolean =>
-    BOTH.every((name) => isSuccess(other[name]) === isSuccess(statuses[name]));
-  const sameData = allowed.filter(({ effects }) => areSame(effects, seen));
-  if (sameData.some((each) => agrees(each.statuses))) {
-    const failed = BOTH.find(
-      (name) => (statuses[name] ?? 0) >= 500 && orders.every((each) => (each.statuses[name] ?? 0) < 500),
-    );
-    return failed === undefined
-      ? null
-      : finding({ id: `race ${run.subject(failed).route} (500)`, kind: 'race', harm: HARM.minor }, []);
-  }
+  const agrees = ({ statuses }: Allowed): boolean =>
+    BOTH.every((name) => isSuccess(statuses[name]) === isSuccess(outcome.statuses[name]));
+  if (allowed.some((each) => agrees(each) && areSame(each.effects, seen))) return judgeResponses(evidence, race);
+
+  const isExcused = (difference: Difference): boolean =>
+    refused.length > 0 && (roles.isCounter(difference) || isCountedFirst(evidence, race, difference));
   const [nearest] = allowed
-    .map(({ effects, statuses: each }) => {
-      const all = differencesOf(seen, effects);
-      return { all, major: filterSignificant(all), agrees: agrees(each) };
+    .map((each) => {
+      const all = differencesOf(seen, each.effects).filter((difference) => !isExcused(difference));
+      return { ...each, all, major: filterSignificant(all, roles), agrees: agrees(each) };
     })
     .sort(
       (x, y) =>
         x.major.length - y.major.length || Number(y.agrees) - Number(x.agrees) || x.all.length - y.all.length,
     );
-  const { all = [], major = [] } = nearest ?? {};
-  if (major.length === 0 && nearest?.agrees === false) {
-    // The data are as if one had been refused. That matters if a client was told that its own, different change was made.
-    const isHarmless =
-      a.route !== b.route ||
-      a.request.body === b.request.body ||
-      a.request.method === 'DELETE' ||
-      refused.length > 0;
-    return finding(
-      { id: `race ${route} (status)`, kind: 'race', harm: isHarmless ? HARM.minor : HARM.bothSucceed },
-      [],
-    );
+  if (nearest === undefined) return null;
+  const { all, major, alone } = nearest;
+  if (major.length === 0 && !nearest.agrees) {
+    const harm = refused.length === 0 && promisesBoth(evidence) ? HARM.bothSucceed : HARM.minor;
+    return raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
   }
-  const reported = major.length > 0 ? major : all;
-  const defaultHarm = major.some(({ kind }) => kind !== 'extra rows') ? HARM.lostUpdate : HARM.duplicate;
-  const harm = refused.length > 0 && areLeftovers(major) ? HARM.minor : harmOf(major, defaultHarm);
-  return finding({ id: `race ${route} (${reported[0]?.table})`, kind: 'race', harm }, reported);
+  const ofResponses = major.length === 0 ? judgeResponses(evidence, race) : null;
+  if (all.length === 0 || (ofResponses?.harm ?? 0) > 0) return ofResponses;
+  const differences = major.length > 0 ? major : all;
+  const isHarmless =
+    refused.length > 0 && areHarmlessLeftovers(major, seen, [nearest.effects, effects(serial.A), effects(serial.B)]);
+  const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
+  const defaultHarm = !hasOnlyExtraRows ? HARM.lostUpdate : refused.length > 0 ? HARM.leftover : HARM.duplicate;
+  return raceFinding(evidence, race, {
+    id: `race ${route} (${differences[0]?.table})`,
+    kind: 'race',
+    harm: isHarmless ? HARM.minor : harmOf(major, defaultHarm),
+    describe: (of) => describeAll(differences, of === outcome ? seen : effects(of)),
+    tables: differences.map(({ table, data }) => resourceOf({ table, kind: data })),
+    ...(alone !== undefined && { alone }),
+  });
+}
+
+/** Judges an interleaving whose data are right. */
+function judgeResponses(evidence: Evidence, race: Race): CheckFinding | null {
+  const { subjects } = evidence;
+  const { outcome, serial, schedule } = race;
+  const { statuses, calls } = outcome;
+  const orders = [serial.AB, serial.BA];
+  const failed = BOTH.find(
+    (name) => (statuses[name] ?? 0) >= 500 && orders.every((each) => (each.statuses[name] ?? 0) < 500),
+  );
+  if (failed !== undefined) {
+    const isDeadlock = calls.some(({ isError, result }) => isError && /deadlock/i.test(result ?? ''));
+    const harm = isDeadlock ? HARM.deadlock : HARM.minor;
+    return raceFinding(evidence, race, { id: `race ${subjects[failed].route} (500)`, kind: 'race', harm });
+  }
+  const areServed = [outcome, ...orders].every((each) => BOTH.every((name) => isSuccess(each.statuses[name])));
+  const field = areServed && subjects.A.route === subjects.B.route ? findSharedField(outcome, orders) : undefined;
+  if (field === undefined) return null;
+  return raceFinding(evidence, race, {
+    id: `race ${subjects[schedule.first].route} (response)`,
+    kind: 'race',
+    // Any other response may just report a shared state, such as the number of likes after both requests.
+    harm: BOTH.every((name) => statuses[name] === CREATED) ? HARM.bothSucceed : HARM.minor,
+    describe: (of) =>
+      `the responses have ${field} ${fieldOf(of, field)
+        .map((value) => formatValue(value ?? 'null'))
+        .join(' and ')}`,
+  });
+}
+
+/**
+ * The data are as if one request had been refused, but both have succeeded. That is harmless only if one client has
+ * sent the same request twice, or if what they wanted is gone anyway.
+ */
+function promisesBoth({ subjects: { A, B } }: Evidence): boolean {
+  const [a, b] = [A.request, B.request];
+  if (a.method === 'DELETE' || b.method === 'DELETE') return false;
+  const isAnonymous = userOf(a) === '' && a.method === 'POST';
+  return isAnonymous || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
+}
+
+/**
+ * Whether a difference is in a key with an expiry that a refused request has written with its first call, and that is
+ * as after both requests in sequence. That is how a rate limit counts, before anything is decided.
+ */
+function isCountedFirst({ effects }: Evidence, { outcome, serial }: Race, { table, data, expires }: Difference): boolean {
+  const resource = resourceOf({ table, kind: data });
+  const startsThere = (name: ActorName): boolean =>
+    outcome.calls.find(({ by }) => by === name)?.writes.includes(resource) === true;
+  const isAsIn = (order: Outcome): boolean =>
+    differencesOf(effects(outcome), effects(order)).every((each) => each.table !== table);
+  return (
+    expires &&
+    BOTH.every((name) => isSuccess(outcome.statuses[name]) || startsThere(name)) &&
+    (isAsIn(serial.AB) || isAsIn(serial.BA))
+  );
 }

@@ -21,10 +21,10 @@ export const STANDBY = 'standby';
 /** An SQL condition on `pg_database` that selects the databases with client data. */
 export const IS_CLIENT_DATABASE = `datallowconn and not datistemplate and datname <> '${ADMIN_DATABASE}'`;
 
-/** Returns a query for the names of the databases that exist beside `main` and the default one, as a JSON array. */
-export function otherDatabasesQuery(main: string): string {
+/** Returns a query for the names of the databases that exist beside the given ones, as a JSON array. */
+export function otherDatabasesQuery(...excluded: readonly string[]): string {
   return `select coalesce(json_agg(datname order by datname), '[]') from pg_database
-    where ${IS_CLIENT_DATABASE} and datname not in ('${DEFAULT_DATABASE}', ${quoteLiteral(main)})`;
+    where ${IS_CLIENT_DATABASE} and datname not in (${excluded.map(quoteLiteral).join(', ')})`;
 }
 
 const HAS_VOLATILE_STATE = `select 1 from pg_class where case relkind

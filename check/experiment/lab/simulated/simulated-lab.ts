@@ -57,7 +57,7 @@ export class SimulatedLab implements Lab {
   private readonly programs = new Map<NodeIndex, RunningProgram>();
   private futileRestarts = 0;
   private ownScheduler: Scheduler | null = null;
-  private readonly stores = new Stores();
+  readonly stores = new Stores();
   /** Whether no request has got past a rate limit since the last wait for one. */
   private hasWaitedInVain = false;
 

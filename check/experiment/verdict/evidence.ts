@@ -1,0 +1,14 @@
+import type { ActorName } from '../lab/actor.ts';
+import type { Outcome } from '../lab/trial.ts';
+import type { Subject } from '../probes/probe.ts';
+import type { Effects } from './effects.ts';
+import type { Roles } from './table-roles.ts';
+
+/** What a verdict needs besides the outcomes that it compares. */
+export interface Evidence {
+  readonly subjects: Readonly<Record<ActorName, Subject>>;
+  /** The number of instances of the service. */
+  readonly instances: number;
+  readonly roles: Roles;
+  effects(this: void, outcome: Outcome): Effects;
+}

@@ -1,0 +1,79 @@
+import { isNamed } from '../lab/actor.ts';
+import type { ActorName, Call } from '../lab/actor.ts';
+import type { Outcome } from '../lab/trial.ts';
+import type { Evidence } from './evidence.ts';
+import { responsesOf, selectReportedCalls } from './finding.ts';
+import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
+import { excerpt, firstDifference } from './format-values.ts';
+
+/** The outcomes of each request alone, and of both orders. */
+export type SerialOutcomes = Readonly<Record<'A' | 'B' | 'AB' | 'BA', Outcome>>;
+
+/** An interleaving, with the outcomes that it is compared with. */
+export interface Race {
+  readonly schedule: Schedule;
+  readonly outcome: Outcome;
+  readonly serial: SerialOutcomes;
+}
+
+/** What is wrong with an interleaving. */
+interface RaceVerdict extends Pick<CheckFinding, 'id' | 'kind' | 'harm'> {
+  /** Describes the relevant state after an experiment. */
+  describe?(this: void, outcome: Outcome): string;
+  /** The tables that differ. The default is all that were written. */
+  readonly tables?: readonly string[];
+  /** The request whose outcome alone is nearest to that of the interleaving. */
+  readonly alone?: ActorName;
+}
+
+/** Builds the finding for a verdict, with the calls that show its cause. */
+export function raceFinding({ subjects, instances }: Evidence, race: Race, verdict: RaceVerdict): CheckFinding {
+  const { outcome, serial, schedule } = race;
+  const { id, kind, harm, describe = () => '', alone } = verdict;
+  const line = (label: string, of: Outcome): ComparedOutcome => ({
+    label,
+    responses: responsesOf(of),
+    state: describe(of),
+  });
+  const [ab, ba] = [line('A, then B', serial.AB), line('B, then A', serial.BA)];
+  const isSymmetric = ab.state === ba.state && (ab.responses === ba.responses || subjects.A === subjects.B);
+  const seen = line(instances === 2 ? 'on two instances' : 'concurrently', outcome);
+  const needsAlone = alone !== undefined && [ab.state, ba.state].includes(seen.state);
+
+  const written = outcome.calls.flatMap(({ writes }) => writes);
+  const paused = outcome.calls.find((call) => call.by === schedule.first && isNamed(call, schedule.pauseAfter));
+  const stale = staleReads(race);
+  const decisive = [...stale.keys(), ...(paused === undefined ? [] : [paused])].flatMap(({ reads }) => reads);
+  const tables = [...(verdict.tables ?? written), ...decisive.filter((name) => written.includes(name))];
+  const isWanted = (call: Call): boolean =>
+    call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
+  return {
+    ...{ id, kind, harm },
+    title: `${subjects.A.route} and ${subjects.B.route}`,
+    expected: [
+      ...(isSymmetric ? [{ ...ab, label: 'in either order' }] : [ab, ba]),
+      ...(needsAlone ? [line(`only ${alone}`, serial[alone])] : []),
+    ],
+    seen: [seen],
+    calls: selectReportedCalls(outcome.calls, isWanted, { remarks: new Map([...stale].filter(([{ by }]) => by === schedule.first)) }),
+    trigger: { schedule },
+  };
+}
+
+/** Finds the reads that return what they would before the other request, and not what they would after it. */
+function staleReads({ outcome, serial }: Race): ReadonlyMap<Call, string> {
+  const remarks = new Map<Call, string>();
+  for (const call of outcome.calls) {
+    const { by, result, writes } = call;
+    const other = by === 'A' ? 'B' : 'A';
+    const resultIn = ({ calls }: Outcome): string | null =>
+      calls.find((each) => each.by === by && isNamed(each, call))?.result ?? null;
+    const after = resultIn(serial[`${other}${by}` as 'AB' | 'BA']);
+    if (writes.length > 0 || result === null || after === null || after === result) continue;
+    if (result !== resultIn(serial[by])) continue;
+    const [now = '', then = ''] = [result, after].map((text) => text.replace(/^1 (?:row|document): /, ''));
+    const at = firstDifference(now, then);
+    remarks.set(call, `returns ${excerpt(now, at)}, but would return ${excerpt(then, at)} after ${other}`);
+  }
+  return remarks;
+}

@@ -1,0 +1,35 @@
+import type { Outcome } from '../lab/trial.ts';
+import { parseTime } from './times.ts';
+
+/** The leaves of a JSON body by their paths, as JSON. Another body has none. */
+function leavesOf(body = ''): ReadonlyMap<string, string> {
+  const leaves = new Map<string, string>();
+  const visit = (value: unknown, path: string): void => {
+    if (typeof value === 'object' && value !== null)
+      for (const [key, field] of Object.entries(value)) visit(field, path === '' ? key : `${path}.${key}`);
+    else if (typeof value !== 'boolean' && value !== null && parseTime(value) === null)
+      leaves.set(path, JSON.stringify(value));
+  };
+  try {
+    visit(JSON.parse(body), '');
+  } catch {
+    // The body is not JSON.
+  }
+  return leaves;
+}
+
+/** The values of a field in the responses to A and to B. */
+export function fieldOf({ bodies }: Outcome, path: string): readonly (string | undefined)[] {
+  return [bodies.A, bodies.B].map((body) => leavesOf(body).get(path));
+}
+
+/** Finds a field that both clients got with the same value, although each gets its own in either sequential order. */
+export function findSharedField(outcome: Outcome, orders: readonly Outcome[]): string | undefined {
+  const [ofA, ofB] = [leavesOf(outcome.bodies.A), leavesOf(outcome.bodies.B)];
+  const serial = orders.map(({ bodies }) => [leavesOf(bodies.A), leavesOf(bodies.B)] as const);
+  return [...ofA.keys()].find(
+    (path) =>
+      ofA.get(path) === ofB.get(path) &&
+      serial.every(([a, b]) => a.has(path) && b.has(path) && a.get(path) !== b.get(path)),
+  );
+}

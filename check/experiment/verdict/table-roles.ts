@@ -1,0 +1,94 @@
+import { isSuccess } from '../flow/step.ts';
+import type { ActorName, Call } from '../lab/actor.ts';
+import type { Outcome } from '../lab/trial.ts';
+import { resourceOf } from '../probes/footprint.ts';
+import { differencesOf } from './differences.ts';
+import type { Difference } from './differences.ts';
+import type { Effect, Effects } from './effects.ts';
+
+/** What the verdicts need to know about the role of a table. */
+export interface Roles {
+  /** Whether a table is a mere log: it also grows on refused or repeated requests, and nothing reads it. */
+  isLog(difference: Difference): boolean;
+  /** Whether a table grows on repeated requests and nothing reads it, although it may be the purpose of the request. */
+  isUnreadRecord(difference: Difference): boolean;
+  /** Whether a request counts in this table even when it is refused, as for a rate limit. */
+  isCounter(difference: Difference): boolean;
+}
+
+/** Learns the roles of tables from what the service does with them. Their names play no part. */
+export class TableRoles {
+  private readonly read: Set<string>;
+  /** The tables in which a row has been updated or deleted. */
+  private readonly modified = new Set<string>();
+  private readonly growsOnRepeat = new Set<string>();
+  private readonly growsWithoutEffect = new Set<string>();
+  private readonly counters = new Set<string>();
+
+  /** `read` holds the tables that other requests are known to read. */
+  constructor(read: readonly string[]) {
+    this.read = new Set(read);
+  }
+
+  /** Takes the outcome of any experiment. */
+  observe({ calls, changes }: Pick<Outcome, 'calls' | 'changes'>): void {
+    for (const { reads } of calls) for (const table of reads) this.read.add(table);
+    for (const { table, removed } of changes) if (removed.length > 0) this.modified.add(table);
+  }
+
+  /** Takes the effects of a single request that was refused with a status of 4xx. */
+  observeRefusal(effects: Effects, before: Effects = new Map()): void {
+    for (const { table, kind, expires } of differencesOf(effects, before)) {
+      if (kind === 'extra rows') this.growsWithoutEffect.add(table);
+      const own = [...effects].filter(([, effect]) => effect.table === table);
+      if (expires || own.every(([key, effect]) => countsOne(effect, before.get(key)))) this.counters.add(table);
+    }
+  }
+
+  /**
+   * Takes the effects of a request that was sent once, and twice. `hasKey` says that the request asks to be applied
+   * only once, as a webhook does. Its second row is then a duplicate, unless the service has noticed the repetition.
+   */
+  observeRepetition(once: Effects, twice: Effects, { statuses, calls }: Outcome, hasKey: boolean): void {
+    const [first, second] = calls[0]?.by === 'B' ? (['B', 'A'] as const) : (['A', 'B'] as const);
+    const status = statuses[second] ?? 0;
+    if (status >= 400 && status < 500) this.observeRefusal(twice, once);
+    if (!isSuccess(status)) return;
+    const differences = differencesOf(twice, once);
+    const grown = differences.filter(({ kind }) => kind === 'extra rows').map(({ table }) => table);
+    for (const table of grown) this.growsOnRepeat.add(table);
+    const hasOtherPurpose = [...once.values()].some(({ table }) => !grown.includes(table));
+    const isNoticed = writesBy(calls, second) < writesBy(calls, first);
+    if (grown.length === differences.length && hasOtherPurpose && (isNoticed || !hasKey))
+      for (const table of grown) this.growsWithoutEffect.add(table);
+  }
+
+  /**
+   * Returns the roles as they are known now. Each table that they take for unread is added to `assumed`. Without
+   * that set, every table counts as read.
+   */
+  roles(assumed: Set<string> | null): Roles {
+    const isUnread = ({ table, data }: Difference): boolean => {
+      const name = resourceOf({ table, kind: data });
+      if (assumed === null || data !== 'sql' || this.read.has(name) || this.modified.has(table)) return false;
+      assumed.add(name);
+      return true;
+    };
+    return {
+      isLog: (each) => this.growsWithoutEffect.has(each.table) && isUnread(each),
+      isUnreadRecord: (each) => this.growsOnRepeat.has(each.table) && isUnread(each),
+      isCounter: ({ table, data }) => data !== 'mock' && this.counters.has(table),
+    };
+  }
+}
+
+/** Whether an effect is an insert, or adds one to what the column held after the `earlier` effect. */
+function countsOne(effect: Effect, earlier: Effect | undefined): boolean {
+  if (effect.kind !== 'update') return effect.kind === 'insert';
+  const old = earlier?.kind === 'update' ? earlier.value : effect.old;
+  return effect.value === old || Number(effect.value) === Number(old) + 1;
+}
+
+function writesBy(calls: readonly Call[], actor: ActorName): number {
+  return calls.filter(({ by, writes }) => by === actor && writes.length > 0).length;
+}

@@ -1,0 +1,43 @@
+import { withLogins } from '../experiment/flow/logins.ts';
+import type { Step } from '../experiment/flow/step.ts';
+import { examplesOf, kindsOf } from '../experiment/plan/plan-probes.ts';
+import { PARAMETER } from '../experiment/plan/routes.ts';
+import type { Survey } from '../experiment/probes/survey.ts';
+
+const USUAL_PREFIXES = ['/api', '/api/v1', '/v1'];
+const NOT_FOUND = 404;
+
+/** Replays a step. Returns null if that has failed. */
+export type Replay = (step: Step) => Promise<Survey | null>;
+
+/** Tests often mount the routes without the prefix that the started service has. `stated` is the prefix of `check.yaml`. */
+export async function withPrefix(steps: readonly Step[], stated: string | null, replay: Replay): Promise<readonly Step[]> {
+  const prefixed = (step: Step, prefix: string): Step => ({
+    ...step,
+    request: { ...step.request, path: prefix + step.request.path },
+  });
+  if (stated !== null) return steps.map((step) => prefixed(step, stated));
+  // A request without a parameter cannot fail to find a row.
+  const step = kindsOf(examplesOf(steps)).find(({ route }) => !route.includes(PARAMETER))?.examples[0];
+  if (step === undefined) return steps;
+  for (const prefix of ['', ...USUAL_PREFIXES])
+    if ((await replay(prefixed(step, prefix)))?.status !== NOT_FOUND) return steps.map((each) => prefixed(each, prefix));
+  return steps;
+}
+
+/** Cookies are useless if their sessions were in the memory of another process. Logins are repeated only if that helps. */
+export async function withSessions(steps: readonly Step[], replay: Replay): Promise<readonly Step[]> {
+  const renewed = withLogins(steps);
+  const example = kindsOf(examplesOf(renewed))
+    .flatMap(({ examples }) => examples)
+    .find(({ request, changed }) => request.login !== undefined && changed.length > 0);
+  if (example === undefined) return steps;
+  for (const candidate of [steps, renewed]) {
+    const survey = await replay(candidate[example.index] ?? example);
+    // A redirect to the login page may have the same status as a success.
+    if (survey?.status === example.status && survey.changesData) return candidate;
+    // The surveys then name the login as the cause.
+    if (survey !== null && survey.failedLogin !== null) return candidate;
+  }
+  return steps;
+}

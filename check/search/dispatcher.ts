@@ -1,0 +1,137 @@
+import type { Host } from '../../runner/host/host.ts';
+import type { Progress } from '../../runner/host/progress.ts';
+import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../check-report.ts';
+import type { CheckWorkers, SeriesKind, TaskAnswer, Tasks, WarmTask } from './tasks.ts';
+
+/** A proof starts the service, and records a trace. */
+const STARTS_PER_PROOF = 1.5;
+/** With a budget in experiments, this many tasks share one start of the service. */
+const SERIES_LENGTH = 12;
+
+/** What a dispatcher works with. */
+export interface DispatcherSetting {
+  readonly workers: CheckWorkers;
+  readonly host: Host;
+  readonly progress: Progress;
+  /** The budget in real time; it may be infinite. */
+  readonly forMs: number;
+  /** The budget in experiments; null if there is none. */
+  readonly maxExperiments: number | null;
+  isStopped(this: void): boolean;
+}
+
+/**
+ * Hands tasks to the workers until the budget is used up.
+ *
+ * With a budget in experiments, nothing may depend on which worker is free first. So the tasks are cut into series of
+ * a fixed length, each series runs in a new world, and the answers are taken in the order of the tasks.
+ */
+export class Dispatcher {
+  experiments = 0;
+  /** What the clocks of new worlds show at the start, in milliseconds since 1970. */
+  startsAt = 0;
+  private readonly setting: DispatcherSetting;
+  private readonly countFindings: () => number;
+  private began: number;
+  private startMs = 0;
+
+  /** `countFindings` returns the number of findings that are still to be proven. */
+  constructor(setting: DispatcherSetting, countFindings: () => number) {
+    this.setting = setting;
+    this.countFindings = countFindings;
+    this.began = setting.host.clock();
+  }
+
+  get hasBudget(): boolean {
+    return this.leftMs > 0 && this.leftExperiments > 0;
+  }
+
+  /** Why tasks have not run. */
+  get whyLeft(): string {
+    return this.leftExperiments > 0 ? OUT_OF_TIME : OUT_OF_EXPERIMENTS;
+  }
+
+  /** Starts the budget again, because preparing the requests does not count. */
+  restartBudget(): void {
+    this.began = this.setting.host.clock();
+    this.experiments = 0;
+  }
+
+  /** Runs one task, whatever is left of the budget. */
+  async ask<K extends keyof Tasks>(kind: K, given: Tasks[K]['given'], forMs = Infinity): Promise<TaskAnswer<K>> {
+    const answer = await this.setting.workers.run({ ...given, kind, startsAt: this.startsAt, forMs });
+    this.count(answer);
+    return answer;
+  }
+
+  /**
+   * Runs a task for each item, and passes each answer to `take`. Items for which the budget is too short get no
+   * answer, unless `isRequired`.
+   */
+  async askEach<K extends SeriesKind, Item>(
+    kind: K,
+    items: readonly Item[],
+    steps: {
+      given(item: Item): Tasks[K]['given'];
+      take(item: Item, answer: TaskAnswer<K>): void;
+      readonly isRequired?: boolean;
+    },
+  ): Promise<void> {
+    const isRequired = steps.isRequired === true;
+    const leftMs = (): number => (isRequired ? Infinity : this.leftMs);
+    if (this.setting.maxExperiments === null) {
+      await this.inParallel(
+        items.map((item) => async () => {
+          if (leftMs() > 0) steps.take(item, await this.ask(kind, steps.given(item), leftMs()));
+        }),
+      );
+      return;
+    }
+    const { startsAt } = this;
+    const tasks = items.map((item) => ({ ...steps.given(item), kind, startsAt, forMs: Infinity }) as WarmTask);
+    const answers = new Map<number, TaskAnswer>();
+    const leftExperiments = (): number => (isRequired ? Infinity : this.leftExperiments);
+    let taken = 0;
+    const runSeries = (from: number) => async (): Promise<void> => {
+      if (leftExperiments() <= 0 || leftMs() <= 0) return;
+      const given = { tasks: tasks.slice(from, from + SERIES_LENGTH), maxExperiments: leftExperiments() };
+      const { done } = await this.setting.workers.run({ ...given, kind: 'series', startsAt, forMs: leftMs() });
+      for (const [at, answer] of (done?.result ?? []).entries()) answers.set(from + at, answer);
+      for (let next = answers.get(taken); next !== undefined && leftExperiments() > 0; next = answers.get(taken)) {
+        steps.take(items[taken] as Item, next as TaskAnswer<K>);
+        this.count(next);
+        taken += 1;
+      }
+    };
+    await this.inParallel(
+      Array.from({ length: Math.ceil(items.length / SERIES_LENGTH) }, (_, at) => runSeries(at * SERIES_LENGTH)),
+    );
+  }
+
+  /** Runs jobs in their order, as many at a time as there are workers. */
+  async inParallel(jobs: readonly (() => Promise<void>)[]): Promise<void> {
+    const left = [...jobs];
+    const work = async (): Promise<void> => {
+      for (let job = left.shift(); job !== undefined && !this.setting.isStopped(); job = left.shift()) await job();
+    };
+    await Promise.all(Array.from({ length: this.setting.workers.size }, work));
+  }
+
+  private count({ experiments, startMs }: TaskAnswer): void {
+    const { progress, host } = this.setting;
+    this.experiments += experiments;
+    if (startMs > 0) this.startMs = startMs;
+    progress.update({ done: this.experiments, failures: this.countFindings(), elapsedMs: host.clock() - this.began });
+  }
+
+  private get leftExperiments(): number {
+    return (this.setting.maxExperiments ?? Infinity) - this.experiments;
+  }
+
+  /** The search leaves time for the proofs, but takes at least half of the budget. */
+  private get leftMs(): number {
+    const { forMs, host, workers, isStopped } = this.setting;
+    const proofsMs = Math.ceil(this.countFindings() / workers.size) * STARTS_PER_PROOF * this.startMs;
+    return isStopped() ? 0 : forMs - Math.min(proofsMs, forMs / 2) - (host.clock() - this.began);
+  }
+}
