@@ -10,9 +10,19 @@ it.each([{}, { 'check.yaml': '' }, { 'check.yaml': 'accept:\n' }])(
   'reads back the ids that it adds to %j',
   (files) => {
     const directory = temporaryProject(files);
-    expect(readAcceptFile('check.yaml', directory)).toEqual({ accept: [], ignore: [], prefix: null, requiresComplete: false });
+    expect(readAcceptFile('check.yaml', directory)).toEqual({
+      accept: [],
+      ignore: [],
+      prefix: null,
+      requiresComplete: false,
+    });
     addToAcceptFile('check.yaml', directory, IDS);
-    expect(readAcceptFile('check.yaml', directory)).toEqual({ accept: IDS, ignore: [], prefix: null, requiresComplete: false });
+    expect(readAcceptFile('check.yaml', directory)).toEqual({
+      accept: IDS,
+      ignore: [],
+      prefix: null,
+      requiresComplete: false,
+    });
   },
 );
 

@@ -72,7 +72,9 @@ export function isComplete({ unchecked, partlyChecked, unproven, isInterrupted }
 }
 
 /** The verdict of a check. One that is not complete has passed, unless the accept file requires more. */
-export function verdictOf(report: CheckReport): 'violated' | 'interrupted' | 'vacuous' | 'incomplete' | 'passed' {
+export function verdictOf(
+  report: CheckReport,
+): 'violated' | 'interrupted' | 'vacuous' | 'incomplete' | 'passed' {
   const { findings, isInterrupted, checkedRoutes, probes, shard, requiresComplete } = report;
   if (findings.length > 0) return 'violated';
   if (isInterrupted) return 'interrupted';

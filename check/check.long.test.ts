@@ -119,7 +119,14 @@ it.each(SERVICES)(
 
     fix(directory);
     const fixed = await checked(directory);
-    expect(fixed).toMatchObject({ code: 0, complete: true, ids: [], unproven: [], unchecked: [], probes: { left: 0 } });
+    expect(fixed).toMatchObject({
+      code: 0,
+      complete: true,
+      ids: [],
+      unproven: [],
+      unchecked: [],
+      probes: { left: 0 },
+    });
     expect(fixed.checkedRoutes).toHaveLength(routes);
   },
 );
@@ -127,7 +134,13 @@ it.each(SERVICES)(
 it('finds the same with a budget in experiments, however many cores it has', { timeout: 0 }, async () => {
   const directory = serviceProject('bank.mjs', BANK_FLOW, { dialect: 'sqlite' });
   const summaryWith = async (jobs: string): Promise<object> => {
-    const { ids, experiments, probes, complete } = await checked(directory, '--experiments', '50', '--jobs', jobs);
+    const { ids, experiments, probes, complete } = await checked(
+      directory,
+      '--experiments',
+      '50',
+      '--jobs',
+      jobs,
+    );
     return { ids, experiments, probes, complete };
   };
   const alone = await summaryWith('1');

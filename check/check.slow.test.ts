@@ -23,7 +23,17 @@ it("finds the shop's race without an invariant, as the README shows, and replays
 }, 120_000);
 
 it('has one finding of each kind, and none in the correct routes', async () => {
-  const routes = ['withdrawals', 'credits', 'transfers', 'crashing', 'hanging', 'unfinished', 'leaking', 'invoices', 'limited'];
+  const routes = [
+    'withdrawals',
+    'credits',
+    'transfers',
+    'crashing',
+    'hanging',
+    'unfinished',
+    'leaking',
+    'invoices',
+    'limited',
+  ];
   const flow = `await send('PUT', '/limits'); for (const route of ${JSON.stringify(routes)}) await send('POST', '/' + route);`;
   const schema = readFileSync(new URL('testing/every-kind.sql', import.meta.url), 'utf8');
   const directory = serviceProject('every-kind.mjs', flow, { files: { 'schema.sql': schema } });

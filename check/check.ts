@@ -114,7 +114,12 @@ async function searched(
       ? await checkThreads(size, loaded.path, host.startThreads)
       : localWorker(loaded, host);
   interrupt.onPress(() => workers.stop());
-  const progress = host.progress.work({ total: maxExperiments, forMs: Number.isFinite(forMs) ? forMs : null, what: 'experiments', atMost: maxExperiments !== null });
+  const progress = host.progress.work({
+    total: maxExperiments,
+    forMs: Number.isFinite(forMs) ? forMs : null,
+    what: 'experiments',
+    atMost: maxExperiments !== null,
+  });
   // Two instances on one machine would need the same port.
   const allowsTwoInstances = serverNodes(loaded.system)
     .filter(isService)

@@ -30,18 +30,30 @@ function reportOf(ends: Record<string, ProbeEnd | null>, rest: Partial<CheckRepo
     results.record(planned, end, []);
   }
   return {
-    ...{ system: 'system.ts', source: 'flow', requests: 2, acceptFile: 'check.yaml', experiments: 9, realMs: 5 },
+    ...{
+      system: 'system.ts',
+      source: 'flow',
+      requests: 2,
+      acceptFile: 'check.yaml',
+      experiments: 9,
+      realMs: 5,
+    },
     ...{ findings: [], unproven: [], unprovenRoutes: [], backgroundTables: [], uncompared: [], notes: [] },
     ...{ shard: null, isInterrupted: false, ...results.report(OUT_OF_TIME), ...rest },
   };
 }
 
-const summaryOf = (report: CheckReport): string => checkSummary(report, plainPaint, false).join('\n').replace(/ +/g, ' ');
+const summaryOf = (report: CheckReport): string =>
+  checkSummary(report, plainPaint, false).join('\n').replace(/ +/g, ' ');
 const passedCases = (report: CheckReport): string[] =>
   checkSuite(report).cases.flatMap(({ name, outcome }) => (outcome.kind === 'held' ? name : []));
 
 it('passes if everything has run, or did not apply', () => {
-  const report = reportOf({ 'PUT /a': RAN, 'PUT /b': RAN, 'PUT /a and PUT /b': { skipped: 'no', isInapplicable: true } });
+  const report = reportOf({
+    'PUT /a': RAN,
+    'PUT /b': RAN,
+    'PUT /a and PUT /b': { skipped: 'no', isInapplicable: true },
+  });
   expect(summaryOf(report)).toMatch(/^PASSED no new major finding in 2 routes/);
   expect(checkDocument(report)).toMatchObject({ verdict: 'passed', complete: true });
   expect(passedCases(report)).toEqual(['completed', 'PUT /a', 'PUT /b']);
@@ -81,14 +93,19 @@ it.each<[string, CheckReport, string, string]>([
 });
 
 it('names what is not compared', () => {
-  const report = reportOf({ 'PUT /a': RAN }, { uncompared: ['materialized view totals'], ignored: ['views'] });
+  const report = reportOf(
+    { 'PUT /a': RAN },
+    { uncompared: ['materialized view totals'], ignored: ['views'] },
+  );
   expect(summaryOf(report)).toContain('not compared ignored in check.yaml: views\n materialized view totals');
 });
 
 it('makes a finding major once a request turns out to read its log', () => {
   const results = newResults();
   const finding = { id: 'race PUT /a (notes)', harm: 70 } as CheckFinding;
-  results.record(plannedFor('PUT /a'), RAN, [{ ...finding, harm: 0, ifRead: { tables: ['notes'], finding } }]);
+  results.record(plannedFor('PUT /a'), RAN, [
+    { ...finding, harm: 0, ifRead: { tables: ['notes'], finding } },
+  ]);
   expect([results.major, results.logTables]).toEqual([[], ['notes']]);
   results.addReads(['notes']);
   expect(results.major).toMatchObject([[{ finding, probe: { read: ['notes'] } }]]);

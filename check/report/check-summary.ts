@@ -141,15 +141,21 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
   const option = BUDGET_OPTIONS[budgetReasonOf([...unchecked, ...partlyChecked]) ?? OUT_OF_TIME];
   return [
     ...listed,
-    ...(listed.length < lines.length ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`] : []),
-    ...(probes.left === 0 ? [] : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
+    ...(listed.length < lines.length
+      ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`]
+      : []),
+    ...(probes.left === 0
+      ? []
+      : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
     ...report.notes,
   ];
 }
 
 function notComparedLines({ backgroundTables, ignored, uncompared, acceptFile }: CheckReport): string[] {
   return [
-    ...(backgroundTables.length === 0 ? [] : [`tables that change without requests: ${backgroundTables.join(', ')}`]),
+    ...(backgroundTables.length === 0
+      ? []
+      : [`tables that change without requests: ${backgroundTables.join(', ')}`]),
     ...(ignored.length === 0 ? [] : [`ignored in ${acceptFile}: ${ignored.join(', ')}`]),
     ...(uncompared.length === 0 ? [] : [uncompared.join(', ')]),
   ];
@@ -192,7 +198,14 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     ),
     ...named(
       'minor',
-      minor.length === 0 ? [] : [`${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`, ...(logTables.length === 0 ? [] : [`taken for logs, because no request reads them: ${logTables.join(', ')}`])],
+      minor.length === 0
+        ? []
+        : [
+            `${formatCount(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`,
+            ...(logTables.length === 0
+              ? []
+              : [`taken for logs, because no request reads them: ${logTables.join(', ')}`]),
+          ],
     ),
     ...named(
       'accepted',

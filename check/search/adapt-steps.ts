@@ -11,7 +11,11 @@ const NOT_FOUND = 404;
 export type Replay = (step: Step) => Promise<Survey | null>;
 
 /** Tests often mount the routes without the prefix that the started service has. `stated` is the prefix of `check.yaml`. */
-export async function withPrefix(steps: readonly Step[], stated: string | null, replay: Replay): Promise<readonly Step[]> {
+export async function withPrefix(
+  steps: readonly Step[],
+  stated: string | null,
+  replay: Replay,
+): Promise<readonly Step[]> {
   const prefixed = (step: Step, prefix: string): Step => ({
     ...step,
     request: { ...step.request, path: prefix + step.request.path },
@@ -21,7 +25,8 @@ export async function withPrefix(steps: readonly Step[], stated: string | null, 
   const step = kindsOf(examplesOf(steps)).find(({ route }) => !route.includes(PARAMETER))?.examples[0];
   if (step === undefined) return steps;
   for (const prefix of ['', ...USUAL_PREFIXES])
-    if ((await replay(prefixed(step, prefix)))?.status !== NOT_FOUND) return steps.map((each) => prefixed(each, prefix));
+    if ((await replay(prefixed(step, prefix)))?.status !== NOT_FOUND)
+      return steps.map((each) => prefixed(each, prefix));
   return steps;
 }
 

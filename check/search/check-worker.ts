@@ -69,7 +69,12 @@ export class CheckWorker {
     for (const task of tasks) {
       const forMs = end - this.host.clock();
       if (experiments >= maxExperiments || forMs <= 0 || this.isStopped()) break;
-      const answer = await this.run({ ...task, forMs });
+      const crashes = answers.flatMap(({ findings }) =>
+        findings.flatMap(({ id, kind }) => (kind === 'crash' ? id : [])),
+      );
+      const answer = await this.run(
+        task.kind === 'probe' ? { ...task, forMs, known: [...task.known, ...crashes] } : { ...task, forMs },
+      );
       answers.push(answer as TaskAnswer<SeriesKind>);
       experiments += answer.experiments;
     }
@@ -120,7 +125,10 @@ export class CheckWorker {
         const opaque = serverNodes(this.loaded.system)
           .filter((node) => !isService(node) && lab.stores.get(node.name) === undefined)
           .map(({ name }) => `node ${name}`);
-        return { tables: await backgroundTables(lab, task.state), uncompared: [...lab.stores.uncompared, ...opaque] };
+        return {
+          tables: await backgroundTables(lab, task.state),
+          uncompared: [...lab.stores.uncompared, ...opaque],
+        };
       }
       case 'survey':
         return survey(lab, task.step, task.ignore);

@@ -9,8 +9,11 @@ import type { CheckTask, CheckWorkers } from './tasks.ts';
 async function answered(size: number, delays: readonly number[]): Promise<readonly unknown[]> {
   let started = 0;
   const run = async ({ tasks }: CheckTask<'series'>): Promise<unknown> => {
-    for (let turns = delays[(started += 1) % delays.length] ?? 0; turns > 0; turns -= 1) await Promise.resolve();
-    return { done: { result: tasks.map((_task, at) => ({ experiments: 3, startMs: 0, done: { result: at } })) } };
+    for (let turns = delays[(started += 1) % delays.length] ?? 0; turns > 0; turns -= 1)
+      await Promise.resolve();
+    return {
+      done: { result: tasks.map((_task, at) => ({ experiments: 3, startMs: 0, done: { result: at } })) },
+    };
   };
   const dispatcher = new Dispatcher(
     {
@@ -33,9 +36,13 @@ it('answers the same tasks in the same worlds, however many workers there are an
   const expected = await answered(1, [0]);
   expect(expected).toHaveLength(34);
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 6 }), fc.array(fc.nat(50), { minLength: 1 }), async (size, delays) => {
-      expect(await answered(size, delays)).toEqual(expected);
-    }),
+    fc.asyncProperty(
+      fc.integer({ min: 1, max: 6 }),
+      fc.array(fc.nat(50), { minLength: 1 }),
+      async (size, delays) => {
+        expect(await answered(size, delays)).toEqual(expected);
+      },
+    ),
     { seed: 1, numRuns: 50 },
   );
 });

@@ -58,7 +58,11 @@ export class Dispatcher {
   }
 
   /** Runs one task, whatever is left of the budget. */
-  async ask<K extends keyof Tasks>(kind: K, given: Tasks[K]['given'], forMs = Infinity): Promise<TaskAnswer<K>> {
+  async ask<K extends keyof Tasks>(
+    kind: K,
+    given: Tasks[K]['given'],
+    forMs = Infinity,
+  ): Promise<TaskAnswer<K>> {
     const answer = await this.setting.workers.run({ ...given, kind, startsAt: this.startsAt, forMs });
     this.count(answer);
     return answer;
@@ -88,23 +92,36 @@ export class Dispatcher {
       return;
     }
     const { startsAt } = this;
-    const tasks = items.map((item) => ({ ...steps.given(item), kind, startsAt, forMs: Infinity }) as WarmTask);
+    const tasks = items.map(
+      (item) => ({ ...steps.given(item), kind, startsAt, forMs: Infinity }) as WarmTask,
+    );
     const answers = new Map<number, TaskAnswer>();
     const leftExperiments = (): number => (isRequired ? Infinity : this.leftExperiments);
     let taken = 0;
     const runSeries = (from: number) => async (): Promise<void> => {
       if (leftExperiments() <= 0 || leftMs() <= 0) return;
       const given = { tasks: tasks.slice(from, from + SERIES_LENGTH), maxExperiments: leftExperiments() };
-      const { done } = await this.setting.workers.run({ ...given, kind: 'series', startsAt, forMs: leftMs() });
+      const { done } = await this.setting.workers.run({
+        ...given,
+        kind: 'series',
+        startsAt,
+        forMs: leftMs(),
+      });
       for (const [at, answer] of (done?.result ?? []).entries()) answers.set(from + at, answer);
-      for (let next = answers.get(taken); next !== undefined && leftExperiments() > 0; next = answers.get(taken)) {
+      for (
+        let next = answers.get(taken);
+        next !== undefined && leftExperiments() > 0;
+        next = answers.get(taken)
+      ) {
         steps.take(items[taken] as Item, next as TaskAnswer<K>);
         this.count(next);
         taken += 1;
       }
     };
     await this.inParallel(
-      Array.from({ length: Math.ceil(items.length / SERIES_LENGTH) }, (_, at) => runSeries(at * SERIES_LENGTH)),
+      Array.from({ length: Math.ceil(items.length / SERIES_LENGTH) }, (_, at) =>
+        runSeries(at * SERIES_LENGTH),
+      ),
     );
   }
 
@@ -112,7 +129,8 @@ export class Dispatcher {
   async inParallel(jobs: readonly (() => Promise<void>)[]): Promise<void> {
     const left = [...jobs];
     const work = async (): Promise<void> => {
-      for (let job = left.shift(); job !== undefined && !this.setting.isStopped(); job = left.shift()) await job();
+      for (let job = left.shift(); job !== undefined && !this.setting.isStopped(); job = left.shift())
+        await job();
     };
     await Promise.all(Array.from({ length: this.setting.workers.size }, work));
   }
@@ -121,7 +139,11 @@ export class Dispatcher {
     const { progress, host } = this.setting;
     this.experiments += experiments;
     if (startMs > 0) this.startMs = startMs;
-    progress.update({ done: this.experiments, failures: this.countFindings(), elapsedMs: host.clock() - this.began });
+    progress.update({
+      done: this.experiments,
+      failures: this.countFindings(),
+      elapsedMs: host.clock() - this.began,
+    });
   }
 
   private get leftExperiments(): number {

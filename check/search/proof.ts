@@ -17,11 +17,15 @@ const MAX_LINE_LENGTH = 120;
 /** Formats JSON so that a short value, such as a row, has one line. */
 function formatData(value: unknown, indent = ''): string {
   const line = JSON.stringify(value);
-  if (typeof value !== 'object' || value === null || indent.length + line.length <= MAX_LINE_LENGTH) return line;
+  if (typeof value !== 'object' || value === null || indent.length + line.length <= MAX_LINE_LENGTH)
+    return line;
   const isList = Array.isArray(value);
   const items = Object.entries(value)
     .filter(([, item]) => item !== undefined)
-    .map(([key, item]) => `${indent}  ${isList ? '' : `${JSON.stringify(key)}: `}${formatData(item, `${indent}  `)}`);
+    .map(
+      ([key, item]) =>
+        `${indent}  ${isList ? '' : `${JSON.stringify(key)}: `}${formatData(item, `${indent}  `)}`,
+    );
   return `${isList ? '[' : '{'}\n${items.join(',\n')}\n${indent}${isList ? ']' : '}'}`;
 }
 

@@ -42,7 +42,16 @@ export async function proveFindings(
       version: 2,
       finds: finding.kind,
       startsAt: dispatcher.startsAt,
-      probe: { kind, subjects, instances, timing, ignore, ...(read && { read }), ...first, state: storedState(state) },
+      probe: {
+        kind,
+        subjects,
+        instances,
+        timing,
+        ignore,
+        ...(read && { read }),
+        ...first,
+        state: storedState(state),
+      },
     };
     writeExperiment(file, system, data, host);
     const answer = await dispatcher.ask('proof', { file, directory }).catch((error: unknown) => {
@@ -80,7 +89,10 @@ function statesOf({ probe: { state }, neededTables }: Candidate): readonly Snaps
   if (neededTables === undefined) return [state];
   const needed = new Set(neededTables);
   const nodes = Object.entries(state)
-    .map(([node, tables]) => [node, Object.entries(tables).filter(([table]) => needed.has(`${node} ${table}`))] as const)
+    .map(
+      ([node, tables]) =>
+        [node, Object.entries(tables).filter(([table]) => needed.has(`${node} ${table}`))] as const,
+    )
     .filter(([, tables]) => tables.length > 0);
   const reduced = Object.fromEntries(nodes.map(([node, tables]) => [node, Object.fromEntries(tables)]));
   return JSON.stringify(reduced) === JSON.stringify(state) ? [state] : [reduced, state];

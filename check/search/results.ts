@@ -62,7 +62,10 @@ export class Results {
   /** The ids that need no further example. Two are enough for a race, and a minor finding may hide a worse one. */
   get known(): readonly string[] {
     return [...this.candidates()]
-      .filter(([id, all]) => all.filter(({ finding }) => finding.harm > 0).length > (id.startsWith('race ') ? 1 : 0))
+      .filter(
+        ([id, all]) =>
+          all.filter(({ finding }) => finding.harm > 0).length > (id.startsWith('race ') ? 1 : 0),
+      )
       .map(([id]) => id);
   }
 

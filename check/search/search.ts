@@ -83,7 +83,9 @@ export class Search {
     for (let from = 0; from < kinds.length; from += GROUP_SIZE) {
       for (const kind of await this.survey(kinds.slice(from, from + GROUP_SIZE))) {
         if (surveyed.every(({ route }) => route !== kind.route))
-          this.enqueue(planProbes([kind], [], ignore).filter(({ priority }) => priority === PRIORITY.againstItself));
+          this.enqueue(
+            planProbes([kind], [], ignore).filter(({ priority }) => priority === PRIORITY.againstItself),
+          );
         surveyed.push(kind);
       }
       await this.runQueue(PRIORITY.againstItself);
@@ -135,7 +137,8 @@ export class Search {
       await this.dispatcher.askEach('survey', open, {
         given: ({ example: { request, before, status } }) => ({ step: { request, before, status }, ignore }),
         take: ({ kind, example }, { done, failure }) => {
-          const reason = done === null ? failure?.message : whyUncheckable(example, done.result, this.background.tables);
+          const reason =
+            done === null ? failure?.message : whyUncheckable(example, done.result, this.background.tables);
           if (reason !== undefined && !reasons.has(kind)) reasons.set(kind, reason);
           if (done === null) return;
           const survey = done.result;
@@ -181,20 +184,33 @@ export class Search {
     }
   }
 
-  private followUpsOf({ key, probe, priority }: PlannedProbe, { done, findings }: TaskAnswer<'probe'>): PlannedProbe[] {
+  private followUpsOf(
+    { key, probe, priority }: PlannedProbe,
+    { done, findings }: TaskAnswer<'probe'>,
+  ): PlannedProbe[] {
     const { needsTwoInstances = false, hasRest = false } = done?.result ?? {};
-    const wantsTwo = needsTwoInstances && probe.instances === undefined && findings.every(({ harm }) => harm === 0);
+    const wantsTwo =
+      needsTwoInstances && probe.instances === undefined && findings.every(({ harm }) => harm === 0);
     const { allowsTwoInstances } = this.setting;
     if (wantsTwo && !allowsTwoInstances)
       for (const route of routesOf(probe))
-        this.results.skip(route, 'the service serializes it in its own memory, and cannot run as two instances');
+        this.results.skip(
+          route,
+          'the service serializes it in its own memory, and cannot run as two instances',
+        );
     return [
       // They need worlds of their own, so they run together.
       ...(wantsTwo && allowsTwoInstances
         ? [{ key: `${key} twice`, probe: { ...probe, instances: 2 }, priority: PRIORITY.twoInstances }]
         : []),
       ...(hasRest
-        ? [{ key: `${key} rest`, probe: { ...probe, part: 'rest' as const }, priority: priority - 2 * PER_VARIANT }]
+        ? [
+            {
+              key: `${key} rest`,
+              probe: { ...probe, part: 'rest' as const },
+              priority: priority - 2 * PER_VARIANT,
+            },
+          ]
         : []),
     ];
   }
@@ -211,8 +227,9 @@ function whyUncheckable(example: Example, survey: Survey, background: readonly s
   if (crash !== null) return `its replay ends the service: ${crash}`;
   if (status === example.status) {
     if (changed.some((table) => !background.includes(table))) return undefined;
-    if (changed.length > 0 && writes.length > 0) return `it changes only ${changed.join(', ')}, which also changes without requests`;
-    if ((example.changed.length === 0 && writes.length === 0)) return undefined;
+    if (changed.length > 0 && writes.length > 0)
+      return `it changes only ${changed.join(', ')}, which also changes without requests`;
+    if (example.changed.length === 0 && writes.length === 0) return undefined;
     return 'its replay changes nothing, or only what is not compared';
   }
   const now = `${formatStatus(status)} ${body.replace(/\s+/g, ' ')}`.trim();

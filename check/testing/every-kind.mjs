@@ -35,7 +35,10 @@ serve({
     return 201;
   },
   // An error gets no response.
-  'POST /hanging': () => new Promise((resolve) => void db.query('insert into hanging values (1)').then(() => resolve(201), ignore)),
+  'POST /hanging': () =>
+    new Promise(
+      (resolve) => void db.query('insert into hanging values (1)').then(() => resolve(201), ignore),
+    ),
   // A failed query on another connection skips the rollback.
   async 'POST /unfinished'() {
     const client = await db.connect();

@@ -53,7 +53,10 @@ incomplete and check.yaml has requireComplete: true.
         : own['experiments'] === undefined
           ? DEFAULT_MS
           : Infinity,
-    maxExperiments: typeof own['experiments'] === 'string' ? integerValue('--experiments', own['experiments'], 1, 1e9) : null,
+    maxExperiments:
+      typeof own['experiments'] === 'string'
+        ? integerValue('--experiments', own['experiments'], 1, 1e9)
+        : null,
     jobs: jobsOf(raw),
     shard: raw.shard === undefined ? null : parseShardNumber('--shard', raw.shard),
     out: outOf(raw),

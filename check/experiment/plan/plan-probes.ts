@@ -193,7 +193,8 @@ function refusedAfter({ examples }: RequestKind, all: readonly Example[]): reado
   for (const example of examples) {
     for (const next of all.slice(example.index + 1, example.index + 1 + MAX_REFUSALS)) {
       if (isSuccess(next.status) && next.changed.length > 0) break;
-      const isRefusal = !isSuccess(next.status) && ![401, 404].includes(next.status) && !READ.test(next.route);
+      const isRefusal =
+        !isSuccess(next.status) && ![401, 404].includes(next.status) && !READ.test(next.route);
       const key = `${next.route} ${next.status}`;
       if (isRefusal && !byRoute.has(key)) byRoute.set(key, { state: example, subjects: [example, next] });
     }

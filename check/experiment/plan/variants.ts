@@ -63,11 +63,17 @@ function parametersOf({
 export function invalidVariants({ route, request }: Subject): readonly StepRequest[] {
   const segments = segmentsOf(request.path);
   const parameter = parametersOf({ route, request }).at(-1);
-  const unknown = (value: string): string => (/^\d+$/.test(value) ? '987654' : value.replace(/[\da-z]/gi, '0'));
+  const unknown = (value: string): string =>
+    /^\d+$/.test(value) ? '987654' : value.replace(/[\da-z]/gi, '0');
   return [
     ...(parameter === undefined
       ? []
-      : [{ ...request, path: segments.map((each, at) => (at === parameter.at ? unknown(each) : each)).join('/') }]),
+      : [
+          {
+            ...request,
+            path: segments.map((each, at) => (at === parameter.at ? unknown(each) : each)).join('/'),
+          },
+        ]),
     ...(/^\s*\{\s*"/.test(request.body) ? [{ ...request, body: '{}' }] : []),
   ];
 }

@@ -32,7 +32,9 @@ export function conflicts(one: Footprint, other: Footprint): readonly string[] {
   const writesUsedBy = (a: Footprint, b: Footprint): string[] =>
     a.writes.filter((name) => b.reads.includes(name) || b.writes.includes(name));
   const bothAppend = (name: string): boolean => [one, other].every(({ appends }) => appends?.includes(name));
-  return [...new Set([...writesUsedBy(one, other), ...writesUsedBy(other, one)])].filter((name) => !bothAppend(name));
+  return [...new Set([...writesUsedBy(one, other), ...writesUsedBy(other, one)])].filter(
+    (name) => !bothAppend(name),
+  );
 }
 
 /** Whether a call makes a change lasting. */

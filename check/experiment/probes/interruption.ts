@@ -1,5 +1,6 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { endsTransaction } from '../../../programs/databases/postgres/statements.ts';
 import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
@@ -41,10 +42,14 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     judgeInterruption(evidence, interrupted, undisturbed);
 
   let knowsStart = false;
+  let gap: string | undefined;
   const { part, hasRest } = run.partOf(faultsOf(run, once.calls));
   for (const planned of part) {
     // A restart is slow, and a service that crashes when a transaction loses its connection does so at each of its statements.
-    if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) continue;
+    if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) {
+      gap = 'its transactions were not interrupted, because the service has a crash to fix first';
+      continue;
+    }
     const attempt = (aftermath?: Micros): Promise<Interrupted | null> =>
       run.withinRateLimit(
         () => interrupt(run, planned, aftermath),
@@ -67,13 +72,13 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     for (const finding of findings)
       if (ids.includes(finding.id) && !run.report(finding)) return { skipped: null };
   }
-  return { skipped: null, hasRest };
+  return { skipped: null, hasRest, ...(gap !== undefined && { gap }) };
 }
 
 function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly PlannedFault[] {
   const firstOpen = calls.findIndex(({ isInTransaction }) => isInTransaction);
   const all = calls.flatMap((call, at): PlannedFault[] => {
-    const isInTransaction = call.isInTransaction || calls[at - 1]?.isInTransaction === true;
+    const isInTransaction = call.isInTransaction || endsTransaction(call.text);
     const plan = (kind: CallFault['kind'], times = 1): PlannedFault => ({
       fault: { kind, at: { shape: call.shape, occurrence: call.occurrence } },
       times,

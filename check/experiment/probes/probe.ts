@@ -149,7 +149,10 @@ export class ProbeRun {
    * Runs an experiment, and runs it again if a rate limit has interfered. Returns null if it keeps interfering: the
    * experiments have caused that themselves, so it says nothing about the service.
    */
-  async withinRateLimit<T>(experiment: () => Promise<T>, outcomeOf: (result: T) => Outcome): Promise<T | null> {
+  async withinRateLimit<T>(
+    experiment: () => Promise<T>,
+    outcomeOf: (result: T) => Outcome,
+  ): Promise<T | null> {
     for (let escapes = 0; ; escapes += 1) {
       const result = await experiment();
       const outcome = outcomeOf(result);
@@ -197,7 +200,10 @@ export class ProbeRun {
       if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
       this.learn(last, next);
       const isStable = (): boolean =>
-        filterSignificant(differencesOf(this.effects(next), this.effects(last)), this.tableRoles.roles(new Set())).length === 0;
+        filterSignificant(
+          differencesOf(this.effects(next), this.effects(last)),
+          this.tableRoles.roles(new Set()),
+        ).length === 0;
       if (isStable() || ((await this.learnRoles()) && isStable())) return next;
       last = next;
     }
@@ -217,11 +223,20 @@ export class ProbeRun {
     if (this.hasLearntRoles) return false;
     this.hasLearntRoles = true;
     for (const subject of new Set([this.subject('A'), this.subject('B')])) {
-      const twice = (): Promise<Outcome> => this.inSequence([['A', subject], ['B', subject]]);
+      const twice = (): Promise<Outcome> =>
+        this.inSequence([
+          ['A', subject],
+          ['B', subject],
+        ]);
       const once = await this.inSequence([['A', subject]]);
       const [first, second] = [await twice(), await this.repeat(twice)];
       this.learn(first, second);
-      this.tableRoles.observeRepetition(this.effects(once), this.effects(second), second, hasRepeatKey(subject.request));
+      this.tableRoles.observeRepetition(
+        this.effects(once),
+        this.effects(second),
+        second,
+        hasRepeatKey(subject.request),
+      );
       for (const request of invalidVariants(subject)) {
         const trial = await this.trial(`an invalid ${subject.route}`);
         trial.send('A', request);
@@ -250,7 +265,9 @@ export class ProbeRun {
     const findings = findingsIf(assumed);
     const alternatives = assumed.size === 0 ? [] : findingsIf(null);
     return findings.map((finding) => {
-      const worse = alternatives.find(({ kind, harm }) => kind === finding.kind && harm > 0 && finding.harm === 0);
+      const worse = alternatives.find(
+        ({ kind, harm }) => kind === finding.kind && harm > 0 && finding.harm === 0,
+      );
       return worse === undefined ? finding : { ...finding, ifRead: { tables: [...assumed], finding: worse } };
     });
   }
@@ -266,7 +283,9 @@ export class ProbeRun {
 
   /** Whether a finding would add nothing. */
   isKnown(finding: CheckFinding): boolean {
-    return this.listener.known.includes(finding.id) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding);
+    return (
+      this.listener.known.includes(finding.id) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding)
+    );
   }
 
   /** Whether the service is known to crash. */
@@ -283,7 +302,8 @@ export class ProbeRun {
 
   private observe(outcome: Outcome): void {
     this.tableRoles.observe(outcome);
-    for (const { reads, writes } of outcome.calls) for (const name of [...reads, ...writes]) this.used.add(name);
+    for (const { reads, writes } of outcome.calls)
+      for (const name of [...reads, ...writes]) this.used.add(name);
     for (const change of outcome.changes) this.used.add(resourceOf(change));
   }
 

@@ -26,7 +26,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const A = await run.sendAlone('A');
   if (!isSuccess(A.statuses.A)) return skipAsFailingAlone(run.subject('A'), A.statuses.A);
   const B = isSelf ? swapActors(A) : await run.sendAlone('B');
-  if (!isSuccess(B.statuses.B)) return { ...skipAsFailingAlone(run.subject('B'), B.statuses.B), isInapplicable: true };
+  if (!isSuccess(B.statuses.B))
+    return { ...skipAsFailingAlone(run.subject('B'), B.statuses.B), isInapplicable: true };
   const AB = await run.sequence('A', 'B');
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? swapActors(AB) : await run.sequence('B', 'A') };
 
@@ -57,7 +58,12 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
       }
     }
     const candidate = judge(outcome);
-    if (candidate !== undefined && candidate.harm > 0 && run.isKnown(candidate) && run.probe.first === undefined)
+    if (
+      candidate !== undefined &&
+      candidate.harm > 0 &&
+      run.isKnown(candidate) &&
+      run.probe.first === undefined
+    )
       left = Math.min(left, SCHEDULES_AFTER_FINDING);
     if (candidate === undefined || run.isKnown(candidate)) continue;
     // A request that was refused in both orders has values that are not learnt yet.
@@ -66,7 +72,9 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     const again = await run.repeat(attempt, true);
     if (again === null) continue;
     run.learn(outcome, again);
-    const [finding] = await run.judgeFully((evidence) => [judgeRace(evidence, { outcome: again, serial, schedule })]);
+    const [finding] = await run.judgeFully((evidence) => [
+      judgeRace(evidence, { outcome: again, serial, schedule }),
+    ]);
     if (finding !== undefined && finding.id === judge(outcome)?.id && !run.report(finding)) break;
   }
   return { skipped: null, needsTwoInstances, hasRest: hasRest && left === Infinity };
@@ -113,10 +121,7 @@ function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
   return pauses.sort((a, b) => Number(b.precedesWrite) - Number(a.precedesWrite)).map(({ call }) => call);
 }
 
-async function interleave(
-  run: ProbeRun,
-  { first, pauseAfter }: Schedule,
-): Promise<Interleaved> {
+async function interleave(run: ProbeRun, { first, pauseAfter }: Schedule): Promise<Interleaved> {
   const trial = await run.trial(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
   const paused = run.send(trial, first);
   if (pauseAfter === null) {

@@ -75,9 +75,7 @@ async function replay(
   const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
   const changes = outcome.changes.filter(counts);
   // A job that a queue runs is not attributed to the request, and shows only in the data.
-  const isDelayed = lab
-    .changes(early, trial.state)
-    .some((change) => counts(change));
+  const isDelayed = lab.changes(early, trial.state).some((change) => counts(change));
   const { reads, writes, appends = [] } = footprintOf(outcome.calls, changes);
   return {
     status: actor.status ?? 0,

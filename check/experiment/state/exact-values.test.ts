@@ -5,14 +5,9 @@ import { exactNumber, expandJson, parseExactJson, parsePostgresArray } from './e
 const SEEDED = { seed: 1, numRuns: 200 };
 
 it('keeps the digits that a double would lose', () => {
-  expect(['10.50', '100', '0.0', '9007199254740993', '0.1000000000000000000001', 'NaN'].map(exactNumber)).toEqual([
-    10.5,
-    100,
-    0,
-    '9007199254740993',
-    '0.1000000000000000000001',
-    'NaN',
-  ]);
+  expect(
+    ['10.50', '100', '0.0', '9007199254740993', '0.1000000000000000000001', 'NaN'].map(exactNumber),
+  ).toEqual([10.5, 100, 0, '9007199254740993', '0.1000000000000000000001', 'NaN']);
   expect(parseExactJson('{"a":9007199254740993,"b":"9007199254740993 \\" 1","c":1.5}')).toEqual({
     a: '9007199254740993',
     b: '9007199254740993 " 1',

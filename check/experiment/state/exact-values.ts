@@ -19,7 +19,9 @@ export function parseExactJson(text: string): unknown {
   const parsed: unknown = JSON.parse(text);
   if (!/\d[\d.]{15}|\d[eE]/.test(text)) return parsed;
   return JSON.parse(
-    text.replace(STRING_OR_NUMBER, (token) => (token.startsWith('"') ? token : JSON.stringify(exactNumber(token)))),
+    text.replace(STRING_OR_NUMBER, (token) =>
+      token.startsWith('"') ? token : JSON.stringify(exactNumber(token)),
+    ),
   );
 }
 

@@ -52,7 +52,10 @@ export class MariadbStore implements Store {
     for (const [at, [table, columns]] of [...this.tables].entries()) {
       const checksum = checksums[at]?.['Checksum'];
       if (this.known.get(table)?.checksum === checksum) continue;
-      this.known.set(table, { checksum, rows: await readMariadbRows((text) => this.query(text), table, columns) });
+      this.known.set(table, {
+        checksum,
+        rows: await readMariadbRows((text) => this.query(text), table, columns),
+      });
     }
     return Object.fromEntries(names.map((table) => [table, this.known.get(table)?.rows ?? '[]']));
   }
@@ -104,7 +107,10 @@ export class MariadbStore implements Store {
       (await texts(query)).map(([one = '', other = '']) => [one, other]);
     const tables = new Map<string, Column[]>();
     for (const [owner = '', name = '', type = '', extra = ''] of await texts(COLUMNS))
-      tables.set(owner, [...(tables.get(owner) ?? []), { name, type, isSerial: extra.includes('auto_increment') }]);
+      tables.set(owner, [
+        ...(tables.get(owner) ?? []),
+        { name, type, isSerial: extra.includes('auto_increment') },
+      ]);
     this.tables = tables;
     this.triggers = (await texts(TRIGGERS)).flat();
     this.schema = new Schema({

@@ -25,7 +25,8 @@ export const OF_USERS = `c.relpersistence <> 't' and c.relnamespace::regnamespac
 /** An expression that changes with each table, view and column that is created or dropped. */
 export const CATALOG_VERSION = `(select count(*) || ' ' || max(xmin::text::bigint) from pg_class where relkind in ('r', 'v') and relpersistence <> 't')`;
 
-const list = (query: string): string => `(select coalesce(json_agg(item order by item::text), '[]') from (${query}) items (item))`;
+const list = (query: string): string =>
+  `(select coalesce(json_agg(item order by item::text), '[]') from (${query}) items (item))`;
 
 const COLUMN = `json_build_object('name', attname,
   'kind', case when t.typcategory = 'B' then 'boolean' when t.typcategory = 'N' then 'number' when t.typcategory = 'A' then 'array'

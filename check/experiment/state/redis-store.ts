@@ -53,7 +53,14 @@ for _, database in ipairs(cjson.decode(ARGV[1])) do
 end
 return #found == 0 and '[]' or cjson.encode(found)`;
 
-type ReadKey = [database: number, key: string, dump: string, ttl: number, expiry: number | false, value: unknown];
+type ReadKey = [
+  database: number,
+  key: string,
+  dump: string,
+  ttl: number,
+  expiry: number | false,
+  value: unknown,
+];
 
 /** Takes `[database, key, dump, expiry time]` for each key. An empty dump deletes it. */
 const WRITE = `
@@ -103,7 +110,12 @@ export class RedisStore implements Store {
       const [{ dump = '', expiresAt = null } = {}] = JSON.parse(target[table] ?? '[]') as RedisRow[];
       const expiry = expiresAt === null ? 0 : Math.max(expiresAt, Math.ceil(this.clock()) + MIN_TTL);
       const key = Buffer.from(table.slice(table.indexOf(':') + 1), 'latin1').toString('hex');
-      return [String(Number.parseInt(table)), key, Buffer.from(dump, 'base64').toString('hex'), String(expiry)];
+      return [
+        String(Number.parseInt(table)),
+        key,
+        Buffer.from(dump, 'base64').toString('hex'),
+        String(expiry),
+      ];
     });
     if (keys.length > 0) await this.admin.evaluate(WRITE, JSON.stringify(keys));
   }

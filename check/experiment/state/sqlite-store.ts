@@ -78,7 +78,12 @@ export class SqliteStore implements Store {
   }
 
   view(name: string, text: string): TableView {
-    return { name, rows: JSON.parse(text) as Row[], serial: [this.rowIds.get(name) ?? []].flat(), reusesIds: true };
+    return {
+      name,
+      rows: JSON.parse(text) as Row[],
+      serial: [this.rowIds.get(name) ?? []].flat(),
+      reusesIds: true,
+    };
   }
 
   private readSchema(connection: Connection, tables: readonly string[]): void {

@@ -86,7 +86,10 @@ it('leaves out what is ignored', () => {
   const counted = change('shop.catalog', [{ id: 1, n: 1 }], [{ id: 1, n: 2 }]);
   for (const name of ['shop.catalog', 'catalog', 'catalog.n'])
     expect(compared(counted, UNCHANGED, undefined, [name])).toEqual([]);
-  expect(compared(counted, UNCHANGED, undefined, ['log'])).toEqual(['shop.catalog.n is 2', 'shop.catalog.n is 1']);
+  expect(compared(counted, UNCHANGED, undefined, ['log'])).toEqual([
+    'shop.catalog.n is 2',
+    'shop.catalog.n is 1',
+  ]);
 });
 
 const DAY = 86_400_000;
@@ -117,7 +120,11 @@ it('compares a time that follows the clock by its distance from the clock', () =
 
 it('sees that one of two entries with generated keys is lost', () => {
   const entries = (...keys: string[]): TimedChanges =>
-    change('carts', [{ id: 1, items: {} }], [{ id: 1, items: Object.fromEntries(keys.map((key) => [key, 1])) }]);
+    change(
+      'carts',
+      [{ id: 1, items: {} }],
+      [{ id: 1, items: Object.fromEntries(keys.map((key) => [key, 1])) }],
+    );
   const generated = new GeneratedValues();
   generated.learn(entries('k1', 'k2'), entries('k3', 'k4'));
   expect(compared(entries('k1', 'k2'), entries('k5', 'k6'), generated)).toEqual([]);
@@ -126,12 +133,16 @@ it('sees that one of two entries with generated keys is lost', () => {
 
 it('shows the part of a long value that differs', () => {
   const about = 'the scores of the evening league, which meets on Mondays';
-  const set = (value: unknown): TimedChanges => change('boards', [{ id: 1, value: null }], [{ id: 1, value }]);
+  const set = (value: unknown): TimedChanges =>
+    change('boards', [{ id: 1, value: null }], [{ id: 1, value }]);
   expect(compared(set({ about, teams: [{ goals: 2 }] }), set({ about, teams: [{ goals: 1 }] }))).toEqual([
     'boards.value.teams is [{"goals":2}]',
     'boards.value.teams is [{"goals":1}]',
   ]);
-  expect(compared(set([about, about]), set([about]))).toEqual(['boards.value is a list of 2', 'boards.value is a list of 1']);
+  expect(compared(set([about, about]), set([about]))).toEqual([
+    'boards.value is a list of 2',
+    'boards.value is a list of 1',
+  ]);
   expect(compared(set(`${about}: 2`), set(`${about}: 1`))).toEqual([
     "boards.value is …ening league, which meets on Mondays: 2'",
     "boards.value is …ening league, which meets on Mondays: 1'",

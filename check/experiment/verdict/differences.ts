@@ -50,7 +50,15 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
         data === 'redis' ? `key ${formatValue(effect.row)}` : `row ${formatValue(effect.row)} of ${table}`;
       const describe = (effects: Effects): string => `${row} ${effects.has(key) ? 'is deleted' : 'exists'}`;
       return [
-        { kind: seen.has(key) ? 'deleted' : 'not deleted', table, data, expires, columns: [], isOnlyOrder: false, describe },
+        {
+          kind: seen.has(key) ? 'deleted' : 'not deleted',
+          table,
+          data,
+          expires,
+          columns: [],
+          isOnlyOrder: false,
+          describe,
+        },
       ];
     }
     if (deleted.has(table + effect.row)) return [];
@@ -63,7 +71,9 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
     );
     const column = `${table}.${effect.column}${hasSiblings ? ` of ${formatValue(effect.row)}` : ''}`;
     const subject =
-      data === 'redis' ? `${effect.column === 'expires' ? 'the expiry of ' : ''}key ${formatValue(effect.row)}` : column;
+      data === 'redis'
+        ? `${effect.column === 'expires' ? 'the expiry of ' : ''}key ${formatValue(effect.row)}`
+        : column;
     const valueIn = (effects: Effects): string => {
       const now = effects.get(key);
       return now?.kind === 'update' ? now.value : effect.old;
@@ -75,7 +85,8 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
     };
     // A request that has set a list back to its old order has lost an update.
     const isOnlyOrder =
-      sortedItems(valueIn(seen)) === sortedItems(valueIn(expected)) && sortedItems(valueIn(seen)) !== sortedItems(effect.old);
+      sortedItems(valueIn(seen)) === sortedItems(valueIn(expected)) &&
+      sortedItems(valueIn(seen)) !== sortedItems(effect.old);
     return [{ kind: 'value', table, data, expires, columns: [effect.column], isOnlyOrder, describe }];
   });
   const all = [
@@ -101,7 +112,15 @@ function insertDifference(
   const surplus = rowsIn(seen).length - rowsIn(expected).length;
   if (surplus !== 0) {
     const describe = (effects: Effects): string => formatNewRows(rowsIn(effects).length, table, data);
-    return { kind: surplus > 0 ? 'extra rows' : 'missing rows', table, data, expires, columns: [], isOnlyOrder: false, describe };
+    return {
+      kind: surplus > 0 ? 'extra rows' : 'missing rows',
+      table,
+      data,
+      expires,
+      columns: [],
+      isOnlyOrder: false,
+      describe,
+    };
   }
   const valuesIn = (effects: Effects, column: string): string[] =>
     rowsIn(effects)
@@ -115,7 +134,9 @@ function insertDifference(
   const without = (effects: Effects, omitted: string | null): string =>
     String(
       rowsIn(effects)
-        .map((row) => Object.keys(fields).map((each) => (each === omitted ? '' : sortedItems(row[each] ?? 'null'))))
+        .map((row) =>
+          Object.keys(fields).map((each) => (each === omitted ? '' : sortedItems(row[each] ?? 'null'))),
+        )
         .map(String)
         .sort(),
     );
@@ -125,7 +146,8 @@ function insertDifference(
       ? Object.keys(fields).filter((each) => without(seen, each) === without(expected, each))
       : [];
   const isOnlyOrder =
-    without(seen, null) === without(expected, null) || swapped.some((each) => isNumber(each) && isRun(valuesIn(seen, each)));
+    without(seen, null) === without(expected, null) ||
+    swapped.some((each) => isNumber(each) && isRun(valuesIn(seen, each)));
   const difference = { kind: 'content', table, data, expires, isOnlyOrder } as const;
   if (column === undefined) {
     const describe = (effects: Effects): string =>
@@ -137,7 +159,11 @@ function insertDifference(
   const { path, format } = focusOn(ones[at] ?? 'null', others[at] ?? 'null');
   const key = `key ${formatValue(fields['key'] ?? '')}`;
   const subject =
-    data !== 'redis' || column === 'key' ? `new ${table}.${column}` : column === 'value' ? key : `the expiry of ${key}`;
+    data !== 'redis' || column === 'key'
+      ? `new ${table}.${column}`
+      : column === 'value'
+        ? key
+        : `the expiry of ${key}`;
   const describe = (effects: Effects): string =>
     `${subject}${path} is ${valuesIn(effects, column).map(format).join(' and ') || 'absent'}`;
   return { ...difference, columns, describe };

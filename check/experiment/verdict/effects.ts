@@ -27,7 +27,11 @@ export function isIgnored(ignored: readonly string[], table: string, column?: st
 }
 
 /** The effects of an experiment. An update that only sets times to the current time is none. */
-export function effectsOf(outcome: TimedChanges, generated: GeneratedValues, ignored: readonly string[]): Effects {
+export function effectsOf(
+  outcome: TimedChanges,
+  generated: GeneratedValues,
+  ignored: readonly string[],
+): Effects {
   const effects = new Map<string, Effect>();
   const changes = outcome.changes
     .filter(({ table }) => !isIgnored(ignored, table))
@@ -50,7 +54,9 @@ export function effectsOf(outcome: TimedChanges, generated: GeneratedValues, ign
     const about = (row: Row) => ({ table, data, expires: data === 'redis' && row['expires'] !== null });
     for (const [before, after] of updated) {
       for (const column of columnsOf(after)) {
-        const [old = '', now] = [before, after].map((row) => JSON.stringify(mapLeaves(row[column], '', (leaf) => leaf)));
+        const [old = '', now] = [before, after].map((row) =>
+          JSON.stringify(mapLeaves(row[column], '', (leaf) => leaf)),
+        );
         if (old === now) continue;
         const value = maskColumn(after, column);
         if (isOnlyTouched(JSON.parse(old), JSON.parse(value))) continue;
@@ -78,10 +84,12 @@ export function effectsOf(outcome: TimedChanges, generated: GeneratedValues, ign
 /** Whether a masked value differs from the old one only where a time has become the current time. */
 function isOnlyTouched(old: unknown, masked: unknown): boolean {
   if (masked === TIME) return parseTime(old) !== null;
-  if (typeof old !== 'object' || old === null || typeof masked !== 'object' || masked === null) return old === masked;
+  if (typeof old !== 'object' || old === null || typeof masked !== 'object' || masked === null)
+    return old === masked;
   const fields = Object.entries(masked);
   return (
-    fields.length === Object.keys(old).length && fields.every(([key, field]) => isOnlyTouched((old as Row)[key], field))
+    fields.length === Object.keys(old).length &&
+    fields.every(([key, field]) => isOnlyTouched((old as Row)[key], field))
   );
 }
 

@@ -87,7 +87,10 @@ const MAX_ERROR_LENGTH = 100;
 export function selectReportedCalls(
   calls: readonly Call[],
   isWanted: (call: Call) => boolean,
-  { others = [], remarks }: { readonly others?: readonly Call[]; readonly remarks?: ReadonlyMap<Call, string> } = {},
+  {
+    others = [],
+    remarks,
+  }: { readonly others?: readonly Call[]; readonly remarks?: ReadonlyMap<Call, string> } = {},
 ): readonly ReportedCall[] {
   const remarkOn = (call: Call): string => {
     const { fault, wasBlocked, isError, result } = call;

@@ -48,12 +48,15 @@ export function focusOn(oneJson: string, otherJson: string): Focus {
   const keys: string[] = [];
   let path = '';
   let [one, other] = [JSON.parse(oneJson) as unknown, JSON.parse(otherJson) as unknown];
-  const isLong = (): boolean => [one, other].some((each) => (JSON.stringify(each) ?? '').length > MAX_VALUE_LENGTH);
+  const isLong = (): boolean =>
+    [one, other].some((each) => (JSON.stringify(each) ?? '').length > MAX_VALUE_LENGTH);
   let countsItems = false;
   while (isLong() && isContainer(one) && isContainer(other)) {
     const [a, b] = [one, other];
     countsItems = Array.isArray(a) && Array.isArray(b) && a.length !== b.length;
-    const key = Object.keys({ ...a, ...b }).find((each) => JSON.stringify(a[each]) !== JSON.stringify(b[each]));
+    const key = Object.keys({ ...a, ...b }).find(
+      (each) => JSON.stringify(a[each]) !== JSON.stringify(b[each]),
+    );
     if (countsItems || key === undefined) break;
     keys.push(key);
     path += Array.isArray(a) ? `[${key}]` : `.${key}`;
@@ -63,7 +66,10 @@ export function focusOn(oneJson: string, otherJson: string): Focus {
   return {
     path,
     format(json) {
-      const part = keys.reduce<unknown>((value, key) => (isContainer(value) ? value[key] : undefined), JSON.parse(json));
+      const part = keys.reduce<unknown>(
+        (value, key) => (isContainer(value) ? value[key] : undefined),
+        JSON.parse(json),
+      );
       if (part === undefined) return 'absent';
       if (countsItems && Array.isArray(part)) return `a list of ${part.length}`;
       return formatValue(JSON.stringify(part), from);

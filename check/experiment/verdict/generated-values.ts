@@ -101,7 +101,10 @@ function leavesOf({ changes, startedAt, endedAt }: TimedChanges): ReadonlyMap<st
   const leaves = new Map<string, Leaf>();
   const add: Replace = (leaf, path) => {
     const time = parseTime(leaf);
-    leaves.set(JSON.stringify([path, leaf]), { path, time: time === null ? null : { time, startedAt, endedAt } });
+    leaves.set(JSON.stringify([path, leaf]), {
+      path,
+      time: time === null ? null : { time, startedAt, endedAt },
+    });
     return leaf;
   };
   for (const { table, added } of changes)

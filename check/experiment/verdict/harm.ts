@@ -21,7 +21,11 @@ export function filterSignificant(differences: readonly Difference[], roles: Rol
  * Whether all that is wrong is mails that a failed request has sent, or rows that show its failure, such as an order
  * that stays pending. A row that looks like that of a successful request in `done` is not harmless.
  */
-export function areHarmlessLeftovers(differences: readonly Difference[], seen: Effects, done: readonly Effects[]): boolean {
+export function areHarmlessLeftovers(
+  differences: readonly Difference[],
+  seen: Effects,
+  done: readonly Effects[],
+): boolean {
   const countIn = (effects: Effects, key: string): number => {
     const effect = effects.get(key);
     return effect?.kind === 'insert' ? effect.count : 0;
@@ -34,7 +38,8 @@ export function areHarmlessLeftovers(differences: readonly Difference[], seen: E
         countIn(seen, key) > countIn(done[0] ?? new Map(), key),
     );
   return differences.every(
-    ({ kind, data, table }) => kind === 'extra rows' && data !== 'mock' && (data === 'mail' || !looksSuccessful(table)),
+    ({ kind, data, table }) =>
+      kind === 'extra rows' && data !== 'mock' && (data === 'mail' || !looksSuccessful(table)),
   );
 }
 

@@ -6,7 +6,17 @@ import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
 import { judgeInterruption, judgeRepetition } from './judge-interruption.ts';
 import { TableRoles } from './table-roles.ts';
-import { call, counted, effects, evidence, inKind, inserted, outcome, subject, updated } from './testing/outcomes.ts';
+import {
+  call,
+  counted,
+  effects,
+  evidence,
+  inKind,
+  inserted,
+  outcome,
+  subject,
+  updated,
+} from './testing/outcomes.ts';
 
 interface Case {
   readonly once: TableChange[];
@@ -22,52 +32,105 @@ interface Case {
 const format = (finding: CheckFinding | null): string | null =>
   finding && `${finding.harm > 0 ? 'major' : 'minor'} ${finding.kind}`;
 
-function judge({ once, twice, seen, retried, refused = [], read = [], fault = 'break-before', times = 1 }: Case): unknown[] {
+function judge({
+  once,
+  twice,
+  seen,
+  retried,
+  refused = [],
+  read = [],
+  fault = 'break-before',
+  times = 1,
+}: Case): unknown[] {
   const undisturbed = { once: outcome({ A: 200 }, once), twice: outcome({ A: 200, B: 200 }, twice) };
   const roles = new TableRoles(read);
   roles.observeRepetition(effects(undisturbed.once), effects(undisturbed.twice), undisturbed.twice, false);
   roles.observeRefusal(effects(outcome({ A: 400 }, refused)));
-  const interrupted = { fault: { kind: fault, at: { shape: '', occurrence: 0 } }, times, outcome: seen, retried: retried ?? null };
-  return judgeInterruption(evidence(subject('POST /r'), undefined, roles), interrupted, undisturbed).map(format);
+  const interrupted = {
+    fault: { kind: fault, at: { shape: '', occurrence: 0 } },
+    times,
+    outcome: seen,
+    retried: retried ?? null,
+  };
+  return judgeInterruption(evidence(subject('POST /r'), undefined, roles), interrupted, undisturbed).map(
+    format,
+  );
 }
 
 const moved = (table: string, amount: number) => updated(table, { balance: 0 }, { balance: amount });
-const rows = (table: string, count: number, value = 'done') => inserted(table, ...Array.from({ length: count }, () => ({ value })));
+const rows = (table: string, count: number, value = 'done') =>
+  inserted(table, ...Array.from({ length: count }, () => ({ value })));
 const failed = (changes: TableChange[], rest: Partial<Outcome> = {}) => outcome({ A: 500 }, changes, rest);
 const retry = (status: number, changes: TableChange[]) => outcome({ A: 500, B: status }, changes);
 const transfer = { once: [moved('from', -5), moved('to', 5)], twice: [moved('from', -10), moved('to', 10)] };
 const notDone = { ...transfer, seen: failed([]), retried: retry(200, transfer.once) };
 const order = { once: [rows('orders', 1), rows('lines', 1)], twice: [rows('orders', 2), rows('lines', 2)] };
-const recorded = { once: [moved('from', -5), rows('notes', 1)], twice: [moved('from', -10), rows('notes', 2)] };
+const recorded = {
+  once: [moved('from', -5), rows('notes', 1)],
+  twice: [moved('from', -10), rows('notes', 2)],
+};
 const mail = (count: number) => inKind('mail', rows('mail.messages', count));
 const token = { table: 'tokens', kind: 'sql', removed: [{ id: 1 }], added: [] } as const;
 
 it.each<[string, Case, string[]]>([
   ['a request that is not done', notDone, []],
-  ['a request that is done', { ...transfer, seen: failed(transfer.once), retried: retry(200, transfer.twice) }, []],
+  [
+    'a request that is done',
+    { ...transfer, seen: failed(transfer.once), retried: retry(200, transfer.twice) },
+    [],
+  ],
   [
     'half of a transfer',
-    { ...transfer, seen: failed([moved('from', -5)]), retried: retry(200, [moved('from', -10), moved('to', 5)]) },
+    {
+      ...transfer,
+      seen: failed([moved('from', -5)]),
+      retried: retry(200, [moved('from', -10), moved('to', 5)]),
+    },
     ['major half-done'],
   ],
-  ['half of a transfer that the retry completes', { ...notDone, seen: failed([moved('from', -5)]) }, ['minor half-done']],
-  ['a confirmed half of a transfer', { ...transfer, seen: outcome({ A: 200 }, [moved('from', -5)]) }, ['major half-done']],
+  [
+    'half of a transfer that the retry completes',
+    { ...notDone, seen: failed([moved('from', -5)]) },
+    ['minor half-done'],
+  ],
+  [
+    'a confirmed half of a transfer',
+    { ...transfer, seen: outcome({ A: 200 }, [moved('from', -5)]) },
+    ['major half-done'],
+  ],
   [
     'an order without its lines',
-    { ...order, seen: failed([rows('orders', 1)]), retried: retry(200, [rows('orders', 2), rows('lines', 1)]) },
+    {
+      ...order,
+      seen: failed([rows('orders', 1)]),
+      retried: retry(200, [rows('orders', 2), rows('lines', 1)]),
+    },
     ['major half-done'],
   ],
   [
     'an order that stays pending',
-    { ...order, seen: failed([rows('orders', 1, 'pending')]), retried: retry(200, [rows('orders', 1, 'pending'), ...order.once]) },
+    {
+      ...order,
+      seen: failed([rows('orders', 1, 'pending')]),
+      retried: retry(200, [rows('orders', 1, 'pending'), ...order.once]),
+    },
     ['minor half-done'],
   ],
   [
     'a token that is used up in vain',
-    { once: [token, moved('to', 5)], twice: [token, moved('to', 5)], seen: failed([token]), retried: retry(400, [token]) },
+    {
+      once: [token, moved('to', 5)],
+      twice: [token, moved('to', 5)],
+      seen: failed([token]),
+      retried: retry(400, [token]),
+    },
     ['major half-done'],
   ],
-  ['a success without a record that nothing reads', { ...recorded, seen: outcome({ A: 200 }, [moved('from', -5)]) }, ['minor half-done']],
+  [
+    'a success without a record that nothing reads',
+    { ...recorded, seen: outcome({ A: 200 }, [moved('from', -5)]) },
+    ['minor half-done'],
+  ],
   [
     'a success without a record that is read',
     { ...recorded, seen: outcome({ A: 200 }, [moved('from', -5)]), read: ['notes'] },
@@ -86,13 +149,26 @@ it.each<[string, Case, string[]]>([
   ],
   [
     'a mail that is sent again',
-    { once: [mail(1), moved('to', 5)], twice: [mail(2), moved('to', 10)], seen: failed([mail(1)]), retried: retry(200, [mail(2), moved('to', 5)]) },
+    {
+      once: [mail(1), moved('to', 5)],
+      twice: [mail(2), moved('to', 10)],
+      seen: failed([mail(1)]),
+      retried: retry(200, [mail(2), moved('to', 5)]),
+    },
     ['minor half-done'],
   ],
   ['a crash', { ...notDone, seen: failed([], { crash: 'Error: boom' }) }, ['major crash']],
   ['a hang', { ...notDone, seen: outcome({ A: NO_RESPONSE }) }, ['major hang']],
-  ['a hang after many faults', { ...notDone, seen: outcome({ A: NO_RESPONSE }), times: 11 }, ['major no-recovery']],
-  ['an open transaction', { ...notDone, seen: failed([], { hasOpenTransaction: true }) }, ['major open-transaction']],
+  [
+    'a hang after many faults',
+    { ...notDone, seen: outcome({ A: NO_RESPONSE }), times: 11 },
+    ['major no-recovery'],
+  ],
+  [
+    'an open transaction',
+    { ...notDone, seen: failed([], { hasOpenTransaction: true }) },
+    ['major open-transaction'],
+  ],
   ['a retry that fails on unchanged data', { ...notDone, retried: retry(500, []) }, ['major no-recovery']],
 ])('judges %s', (_name, given, expected) => {
   expect(judge(given)).toEqual(expected);
@@ -105,13 +181,30 @@ const SAME_WRITES = [update('A'), insert('A'), update('B'), insert('B')];
 
 it.each<[string, string, TableChange[], Outcome['calls'], string | null]>([
   ['the same effects', 'PUT', [set, rows('notes', 1)], SAME_WRITES, null],
-  ['a value that is added again', 'PUT', [updated('limits', { daily: 0 }, { daily: 10 }), rows('notes', 1)], SAME_WRITES, 'major repeat'],
+  [
+    'a value that is added again',
+    'PUT',
+    [updated('limits', { daily: 0 }, { daily: 10 }), rows('notes', 1)],
+    SAME_WRITES,
+    'major repeat',
+  ],
   ['a second line in a log', 'PUT', [set, rows('notes', 2)], SAME_WRITES, 'minor repeat'],
   ['a second row from a webhook', 'POST', [set, rows('notes', 2)], SAME_WRITES, 'major repeat'],
-  ['a log of a webhook that is recognised', 'POST', [set, rows('notes', 2)], [update('A'), insert('A'), insert('B')], 'minor repeat'],
+  [
+    'a log of a webhook that is recognised',
+    'POST',
+    [set, rows('notes', 2)],
+    [update('A'), insert('A'), insert('B')],
+    'minor repeat',
+  ],
 ])('judges a repeated request with %s', (_name, method, changes, calls, expected) => {
-  const [once, twice] = [outcome({ A: 200 }, [set, rows('notes', 1)]), outcome({ A: 200, B: 200 }, changes, { calls })];
+  const [once, twice] = [
+    outcome({ A: 200 }, [set, rows('notes', 1)]),
+    outcome({ A: 200, B: 200 }, changes, { calls }),
+  ];
   const roles = new TableRoles([]);
   roles.observeRepetition(effects(once), effects(twice), twice, method === 'POST');
-  expect(format(judgeRepetition(evidence(subject(`${method} /r`), undefined, roles), { once, twice }))).toBe(expected);
+  expect(format(judgeRepetition(evidence(subject(`${method} /r`), undefined, roles), { once, twice }))).toBe(
+    expected,
+  );
 });

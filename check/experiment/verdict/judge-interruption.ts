@@ -94,7 +94,9 @@ export function judgeInterruption(
   const isFailed = retried !== null;
   const significant = (differences: readonly Difference[]): readonly Difference[] =>
     filterSignificant(differences, roles).filter((each) => !(isFailed && roles.isCounter(each)));
-  const all = differencesOf(isHealed ? seen : after, done).filter((each) => !(isFailed && roles.isCounter(each)));
+  const all = differencesOf(isHealed ? seen : after, done).filter(
+    (each) => !(isFailed && roles.isCounter(each)),
+  );
   if (all.length === 0) return found;
   // A cache that is stale after its server has failed expires.
   const major = significant(all).filter(({ expires }) => !expires);
@@ -130,7 +132,10 @@ export function judgeInterruption(
 }
 
 /** An idempotent request must have the same effects twice as once. Returns null if it has. */
-export function judgeRepetition({ subjects, roles, effects }: Evidence, { once, twice }: Undisturbed): CheckFinding | null {
+export function judgeRepetition(
+  { subjects, roles, effects }: Evidence,
+  { once, twice }: Undisturbed,
+): CheckFinding | null {
   const [done, again] = [effects(once), effects(twice)];
   if (areSame(done, again)) return null;
   const { route } = subjects.A;

@@ -5,7 +5,17 @@ import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
 import { judgeRace } from './judge-race.ts';
 import { TableRoles } from './table-roles.ts';
-import { call, counted, effects, evidence, inKind, inserted, outcome, subject, updated } from './testing/outcomes.ts';
+import {
+  call,
+  counted,
+  effects,
+  evidence,
+  inKind,
+  inserted,
+  outcome,
+  subject,
+  updated,
+} from './testing/outcomes.ts';
 
 interface Case {
   readonly requests?: readonly [string, string?];
@@ -18,11 +28,22 @@ interface Case {
   readonly read?: string[];
 }
 
-function judge({ requests = ['POST /r as ann'], once, twice, seen, refused = [], read = [] }: Case): CheckFinding | null {
+function judge({
+  requests = ['POST /r as ann'],
+  once,
+  twice,
+  seen,
+  refused = [],
+  read = [],
+}: Case): CheckFinding | null {
   const [a, b] = requests.map((line) => (line === undefined ? undefined : subject(line)));
   const swap = <T>({ A, B }: { A?: T; B?: T }): { A?: T; B?: T } => ({ A: B as T, B: A as T });
-  const calls = twice.calls.map((each) => ({ ...each, by: each.by === 'A' ? ('B' as const) : ('A' as const) }));
-  const own = (by: 'A' | 'B') => twice.calls.filter((each) => each.by === 'A').map((each) => ({ ...each, by }));
+  const calls = twice.calls.map((each) => ({
+    ...each,
+    by: each.by === 'A' ? ('B' as const) : ('A' as const),
+  }));
+  const own = (by: 'A' | 'B') =>
+    twice.calls.filter((each) => each.by === 'A').map((each) => ({ ...each, by }));
   const serial = {
     A: outcome({ A: twice.statuses.A ?? 0 }, once, { calls: own('A') }),
     B: outcome({ B: twice.statuses.A ?? 0 }, once, { calls: own('B') }),
@@ -42,7 +63,9 @@ function judge({ requests = ['POST /r as ann'], once, twice, seen, refused = [],
 
 const BOTH = { A: 200, B: 200 };
 const FIRST = { A: 200, B: 409 };
-const count = (table: string, column: string, value: unknown) => [updated(table, { [column]: 0 }, { [column]: value })];
+const count = (table: string, column: string, value: unknown) => [
+  updated(table, { [column]: 0 }, { [column]: value }),
+];
 const lostUpdate = (table: string, column: string): Case => ({
   once: count(table, column, 1),
   twice: outcome(BOTH, count(table, column, 2)),
@@ -64,23 +87,42 @@ const conflict = (counter: (value: number) => TableChange, calls: Outcome['calls
 const hits = (value: number) => updated('quotas', { used: 0 }, { used: value });
 const numbered = (status: number): Case => ({
   once: count('tickets', 'drawn', 1),
-  twice: outcome({ A: status, B: status }, count('tickets', 'drawn', 2), { bodies: { A: '{"n":1}', B: '{"n":2}' } }),
-  seen: outcome({ A: status, B: status }, count('tickets', 'drawn', 2), { bodies: { A: '{"n":2}', B: '{"n":2}' } }),
+  twice: outcome({ A: status, B: status }, count('tickets', 'drawn', 2), {
+    bodies: { A: '{"n":1}', B: '{"n":2}' },
+  }),
+  seen: outcome({ A: status, B: status }, count('tickets', 'drawn', 2), {
+    bodies: { A: '{"n":2}', B: '{"n":2}' },
+  }),
 });
 const leftBehind = (status: string): Case => ({
   once: [paid, rows('payments', 'done')],
   twice: outcome(FIRST, [paid, rows('payments', 'done')]),
   seen: outcome(FIRST, [paid, rows('payments', 'done', status)]),
 });
-const failing = (rest: Partial<Outcome>, B = 500): Case => ({ ...claimed, seen: outcome({ A: 200, B }, [paid], rest) });
+const failing = (rest: Partial<Outcome>, B = 500): Case => ({
+  ...claimed,
+  seen: outcome({ A: 200, B }, [paid], rest),
+});
 const list = (...items: string[]) => [updated('carts', { items: [] }, { items })];
 
 it.each<[string, Case, string | null]>([
   ['a serial result', { ...claimed, seen: claimed.twice }, null],
-  ['a refused request that changed nothing', { ...lostUpdate('items', 'n'), seen: outcome(FIRST, count('items', 'n', 1)) }, null],
+  [
+    'a refused request that changed nothing',
+    { ...lostUpdate('items', 'n'), seen: outcome(FIRST, count('items', 'n', 1)) },
+    null,
+  ],
   ['a lost update', lostUpdate('items', 'stock'), 'major race POST /r (items)'],
-  ['a lost update in a table named like a log', lostUpdate('events', 'seats_left'), 'major race POST /r (events)'],
-  ['a lost update in a column named like bookkeeping', lostUpdate('lots', 'last_bid'), 'major race POST /r (lots)'],
+  [
+    'a lost update in a table named like a log',
+    lostUpdate('events', 'seats_left'),
+    'major race POST /r (events)',
+  ],
+  [
+    'a lost update in a column named like bookkeeping',
+    lostUpdate('lots', 'last_bid'),
+    'major race POST /r (lots)',
+  ],
   [
     'a second row that no sequence produces',
     { ...leftBehind('done'), seen: outcome(BOTH, [paid, rows('payments', 'done', 'done')]) },
@@ -88,10 +130,22 @@ it.each<[string, Case, string | null]>([
   ],
   ['a log that also grows on a repeated request', audited, 'minor race POST /r (notes)'],
   ['the same table, if a request reads it', { ...audited, read: ['notes'] }, 'major race POST /r (notes)'],
-  ['two users who both get one seat', { ...claimed, requests: ['POST /r as ann', 'POST /r as bob'] }, 'major race POST /r (status)'],
-  ['two routes that exclude each other', { ...claimed, requests: ['POST /r as ann', 'POST /s as ann'] }, 'major race POST /r (status)'],
+  [
+    'two users who both get one seat',
+    { ...claimed, requests: ['POST /r as ann', 'POST /r as bob'] },
+    'major race POST /r (status)',
+  ],
+  [
+    'two routes that exclude each other',
+    { ...claimed, requests: ['POST /r as ann', 'POST /s as ann'] },
+    'major race POST /r (status)',
+  ],
   ['a double click', claimed, 'minor race POST /r (status)'],
-  ['two users who delete one row', { ...claimed, requests: ['DELETE /r as ann', 'DELETE /r as bob'] }, 'minor race DELETE /r (status)'],
+  [
+    'two users who delete one row',
+    { ...claimed, requests: ['DELETE /r as ann', 'DELETE /r as bob'] },
+    'minor race DELETE /r (status)',
+  ],
   ['a rate limit that counts first', conflict(counted, [call('B', 'INCR', { writes: ['cache'] })]), null],
   ['a key that a refused request writes later', conflict(counted), 'major race POST /r (cache.hits)'],
   ['a table that counts invalid requests too', { ...conflict(hits), refused: [hits(1)] }, null],
@@ -102,7 +156,11 @@ it.each<[string, Case, string | null]>([
   ['two clients who see the same count', numbered(200), 'minor race POST /r (response)'],
   [
     'items in another order',
-    { once: list('a', 'b'), twice: outcome(BOTH, list('a', 'b', 'a', 'b')), seen: outcome(BOTH, list('a', 'a', 'b', 'b')) },
+    {
+      once: list('a', 'b'),
+      twice: outcome(BOTH, list('a', 'b', 'a', 'b')),
+      seen: outcome(BOTH, list('a', 'a', 'b', 'b')),
+    },
     'minor race POST /r (carts)',
   ],
   [
@@ -115,7 +173,11 @@ it.each<[string, Case, string | null]>([
     'major race POST /r (stripe.charges)',
   ],
   ['a 500 for the loser', failing({}), 'minor race POST /r (500)'],
-  ['a deadlock', failing({ calls: [call('B', 'commit', { isError: true, result: 'deadlock detected' })] }), 'major race POST /r (500)'],
+  [
+    'a deadlock',
+    failing({ calls: [call('B', 'commit', { isError: true, result: 'deadlock detected' })] }),
+    'major race POST /r (500)',
+  ],
   ['a crash', failing({ crash: 'Error: boom' }), 'major crash (Error: boom)'],
   ['a hang', failing({}, NO_RESPONSE), 'major hang POST /r'],
   ['an open transaction', failing({ hasOpenTransaction: true }), 'major open-transaction POST /r'],
@@ -133,15 +195,24 @@ it('shows the read that would have returned something else in sequence, and not 
     call(by, 'select spent from vouchers', { result: spent }),
     call(by, 'select name from users', { result: 'ann' }),
   ];
-  const writes = (by: 'A' | 'B') => [call(by, 'update vouchers set spent = true'), call(by, 'insert into seats values (1)')];
+  const writes = (by: 'A' | 'B') => [
+    call(by, 'update vouchers set spent = true'),
+    call(by, 'insert into seats values (1)'),
+  ];
   const finding = judge({
     once: [rows('seats', 1)],
-    twice: outcome(FIRST, [rows('seats', 1)], { calls: [...reads('A', 'f'), ...writes('A'), ...reads('B', 't')] }),
+    twice: outcome(FIRST, [rows('seats', 1)], {
+      calls: [...reads('A', 'f'), ...writes('A'), ...reads('B', 't')],
+    }),
     seen: outcome(BOTH, [rows('seats', 1, 1)], {
       calls: [...reads('A', 'f'), ...reads('B', 'f'), ...writes('B'), ...writes('A')],
     }),
   });
-  expect(finding?.calls.filter(({ text }) => text.startsWith('select')).map(({ by, text, remark }) => [by, text, remark])).toEqual([
+  expect(
+    finding?.calls
+      .filter(({ text }) => text.startsWith('select'))
+      .map(({ by, text, remark }) => [by, text, remark]),
+  ).toEqual([
     ['A', 'select spent from vouchers', 'returns f, but would return t after B'],
     ['B', 'select spent from vouchers', ''],
   ]);

@@ -44,7 +44,12 @@ export function judgeRace(evidence: Evidence, race: Race): CheckFinding | null {
   if (Object.values(outcome.statuses).includes(NO_RESPONSE))
     return failure(`hang ${route}`, 'hang', HARM.unavailable);
   if (outcome.hasOpenTransaction && !orders.some(({ hasOpenTransaction }) => hasOpenTransaction))
-    return failure(`open-transaction ${route}`, 'open-transaction', HARM.unavailable, 'a transaction stays open');
+    return failure(
+      `open-transaction ${route}`,
+      'open-transaction',
+      HARM.unavailable,
+      'a transaction stays open',
+    );
   return judgeData(evidence, race);
 }
 
@@ -63,7 +68,8 @@ function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
   ];
   const agrees = ({ statuses }: Allowed): boolean =>
     BOTH.every((name) => isSuccess(statuses[name]) === isSuccess(outcome.statuses[name]));
-  if (allowed.some((each) => agrees(each) && areSame(each.effects, seen))) return judgeResponses(evidence, race);
+  if (allowed.some((each) => agrees(each) && areSame(each.effects, seen)))
+    return judgeResponses(evidence, race);
 
   const isExcused = (difference: Difference): boolean =>
     refused.length > 0 && (roles.isCounter(difference) || isCountedFirst(evidence, race, difference));
@@ -86,9 +92,14 @@ function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
   if (all.length === 0 || (ofResponses?.harm ?? 0) > 0) return ofResponses;
   const differences = major.length > 0 ? major : all;
   const isHarmless =
-    refused.length > 0 && areHarmlessLeftovers(major, seen, [nearest.effects, effects(serial.A), effects(serial.B)]);
+    refused.length > 0 &&
+    areHarmlessLeftovers(major, seen, [nearest.effects, effects(serial.A), effects(serial.B)]);
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
-  const defaultHarm = !hasOnlyExtraRows ? HARM.lostUpdate : refused.length > 0 ? HARM.leftover : HARM.duplicate;
+  const defaultHarm = !hasOnlyExtraRows
+    ? HARM.lostUpdate
+    : refused.length > 0
+      ? HARM.leftover
+      : HARM.duplicate;
   return raceFinding(evidence, race, {
     id: `race ${route} (${differences[0]?.table})`,
     kind: 'race',
@@ -113,8 +124,11 @@ function judgeResponses(evidence: Evidence, race: Race): CheckFinding | null {
     const harm = isDeadlock ? HARM.deadlock : HARM.minor;
     return raceFinding(evidence, race, { id: `race ${subjects[failed].route} (500)`, kind: 'race', harm });
   }
-  const areServed = [outcome, ...orders].every((each) => BOTH.every((name) => isSuccess(each.statuses[name])));
-  const field = areServed && subjects.A.route === subjects.B.route ? findSharedField(outcome, orders) : undefined;
+  const areServed = [outcome, ...orders].every((each) =>
+    BOTH.every((name) => isSuccess(each.statuses[name])),
+  );
+  const field =
+    areServed && subjects.A.route === subjects.B.route ? findSharedField(outcome, orders) : undefined;
   if (field === undefined) return null;
   return raceFinding(evidence, race, {
     id: `race ${subjects[schedule.first].route} (response)`,
@@ -143,7 +157,11 @@ function promisesBoth({ subjects: { A, B } }: Evidence): boolean {
  * Whether a difference is in a key with an expiry that a refused request has written with its first call, and that is
  * as after both requests in sequence. That is how a rate limit counts, before anything is decided.
  */
-function isCountedFirst({ effects }: Evidence, { outcome, serial }: Race, { table, data, expires }: Difference): boolean {
+function isCountedFirst(
+  { effects }: Evidence,
+  { outcome, serial }: Race,
+  { table, data, expires }: Difference,
+): boolean {
   const resource = resourceOf({ table, kind: data });
   const startsThere = (name: ActorName): boolean =>
     outcome.calls.find(({ by }) => by === name)?.writes.includes(resource) === true;

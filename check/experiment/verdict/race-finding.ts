@@ -27,7 +27,11 @@ interface RaceVerdict extends Pick<CheckFinding, 'id' | 'kind' | 'harm'> {
 }
 
 /** Builds the finding for a verdict, with the calls that show its cause. */
-export function raceFinding({ subjects, instances }: Evidence, race: Race, verdict: RaceVerdict): CheckFinding {
+export function raceFinding(
+  { subjects, instances }: Evidence,
+  race: Race,
+  verdict: RaceVerdict,
+): CheckFinding {
   const { outcome, serial, schedule } = race;
   const { id, kind, harm, describe = () => '', alone } = verdict;
   const line = (label: string, of: Outcome): ComparedOutcome => ({
@@ -41,7 +45,9 @@ export function raceFinding({ subjects, instances }: Evidence, race: Race, verdi
   const needsAlone = alone !== undefined && [ab.state, ba.state].includes(seen.state);
 
   const written = outcome.calls.flatMap(({ writes }) => writes);
-  const paused = outcome.calls.find((call) => call.by === schedule.first && isNamed(call, schedule.pauseAfter));
+  const paused = outcome.calls.find(
+    (call) => call.by === schedule.first && isNamed(call, schedule.pauseAfter),
+  );
   const stale = staleReads(race);
   const decisive = [...stale.keys(), ...(paused === undefined ? [] : [paused])].flatMap(({ reads }) => reads);
   const tables = [...(verdict.tables ?? written), ...decisive.filter((name) => written.includes(name))];
@@ -55,7 +61,9 @@ export function raceFinding({ subjects, instances }: Evidence, race: Race, verdi
       ...(needsAlone ? [line(`only ${alone}`, serial[alone])] : []),
     ],
     seen: [seen],
-    calls: selectReportedCalls(outcome.calls, isWanted, { remarks: new Map([...stale].filter(([{ by }]) => by === schedule.first)) }),
+    calls: selectReportedCalls(outcome.calls, isWanted, {
+      remarks: new Map([...stale].filter(([{ by }]) => by === schedule.first)),
+    }),
     trigger: { schedule },
   };
 }

@@ -41,7 +41,8 @@ export class TableRoles {
     for (const { table, kind, expires } of differencesOf(effects, before)) {
       if (kind === 'extra rows') this.growsWithoutEffect.add(table);
       const own = [...effects].filter(([, effect]) => effect.table === table);
-      if (expires || own.every(([key, effect]) => countsOne(effect, before.get(key)))) this.counters.add(table);
+      if (expires || own.every(([key, effect]) => countsOne(effect, before.get(key))))
+        this.counters.add(table);
     }
   }
 

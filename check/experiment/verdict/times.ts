@@ -25,7 +25,9 @@ export function parseTime(value: unknown): number | null {
 
 /** Whether the clock showed this time during an experiment. It may have been truncated to the minute. */
 export function isDuring(time: number, { startedAt, endedAt }: TimeSpan): boolean {
-  return time >= startedAt - (time % MINUTE_MS === 0 ? MINUTE_MS : TOLERANCE_MS) && time <= endedAt + TOLERANCE_MS;
+  return (
+    time >= startedAt - (time % MINUTE_MS === 0 ? MINUTE_MS : TOLERANCE_MS) && time <= endedAt + TOLERANCE_MS
+  );
 }
 
 /** A time that was found after an experiment. */

@@ -106,7 +106,8 @@ export class DatabaseMachine {
         }),
       otherDatabases: () =>
         onServer(
-          async (server) => JSON.parse(String(await server.query(otherDatabasesQuery(server.database)))) as string[],
+          async (server) =>
+            JSON.parse(String(await server.query(otherDatabasesQuery(server.database)))) as string[],
         ),
     };
   }

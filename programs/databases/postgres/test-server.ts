@@ -11,7 +11,14 @@ import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { Backend } from './backend.ts';
 import { encodeStartupMessage } from './messages.ts';
-import { ADMIN_DATABASE, DEFAULT_DATABASE, otherDatabasesQuery, quoteIdentifier, isReady, quoteLiteral } from './server.ts';
+import {
+  ADMIN_DATABASE,
+  DEFAULT_DATABASE,
+  otherDatabasesQuery,
+  quoteIdentifier,
+  isReady,
+  quoteLiteral,
+} from './server.ts';
 import type { DataDirectory } from './server.ts';
 import { onStartup } from './startup.ts';
 
@@ -62,7 +69,9 @@ export class PostgresTestServer implements TestServer {
     const server = new PostgresTestServer(new ServerSupervisor({ ...kind, libraries: [], prepare }));
     await startServer(server.supervisor, data.folder, () => isReady(server.folder));
     await server.inSession(ADMIN_DATABASE, async (own) => {
-      server.others = JSON.parse(String(await own.query(otherDatabasesQuery(data.database, DEFAULT_DATABASE)))) as string[];
+      server.others = JSON.parse(
+        String(await own.query(otherDatabasesQuery(data.database, DEFAULT_DATABASE))),
+      ) as string[];
       await own.query(`create database ${INITIAL} template ${quoteIdentifier(data.database)}`);
     });
     for (const name of server.others) server.stale.add(name);
@@ -155,8 +164,7 @@ export class PostgresTestServer implements TestServer {
     await session.query('begin isolation level repeatable read');
     const catalog = String(await session.query(CATALOG));
     const selects = (JSON.parse(catalog) as readonly (readonly [string, string[]])[]).map(
-      ([name, columns]) =>
-        `select ${quoteLiteral(name)}, ${postgresRowsExpression(name, columns)}`,
+      ([name, columns]) => `select ${quoteLiteral(name)}, ${postgresRowsExpression(name, columns)}`,
     );
     const all = `select json_object_agg(name, rows) from (${selects.join(' union all ')}) tables (name, rows)`;
     const tables = JSON.parse(selects.length === 0 ? '{}' : String(await session.query(all))) as Record<

@@ -3,7 +3,10 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import fc from 'fast-check';
 import { expect, onTestFinished } from 'vitest';
-import type { HasTestServer, TestServer } from '../../../../programs/databases/shared/contents/test-server.ts';
+import type {
+  HasTestServer,
+  TestServer,
+} from '../../../../programs/databases/shared/contents/test-server.ts';
 import type { Store } from '../store.ts';
 import { Stores } from '../stores.ts';
 
@@ -47,7 +50,12 @@ export const TEXT = fc.string({ unit: 'grapheme', maxLength: 8 }).map((text) => 
 export const HEX = fc.uint8Array({ maxLength: 8 }).map((bytes) => Buffer.from(bytes).toString('hex'));
 export const integer = (bits: number): fc.Arbitrary<string> =>
   fc.bigInt({ min: -(2n ** BigInt(bits - 1)), max: 2n ** BigInt(bits - 1) - 1n }).map(String);
-export const DECIMAL = fc.tuple(integer(100), fc.bigInt({ min: 0n, max: 10n ** 20n })).map((parts) => parts.join('.'));
+export const DECIMAL = fc
+  .tuple(integer(100), fc.bigInt({ min: 0n, max: 10n ** 20n }))
+  .map((parts) => parts.join('.'));
 export const TIMESTAMP = fc
-  .tuple(fc.date({ min: new Date('1971-01-01'), max: new Date('2037-01-01'), noInvalidDate: true }), fc.nat(999))
+  .tuple(
+    fc.date({ min: new Date('1971-01-01'), max: new Date('2037-01-01'), noInvalidDate: true }),
+    fc.nat(999),
+  )
   .map(([date, micros]) => `${date.toISOString().replace('T', ' ').slice(0, -1)}${micros}`);

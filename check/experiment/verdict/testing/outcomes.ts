@@ -11,7 +11,12 @@ import { TableRoles } from '../table-roles.ts';
 
 export const NOW = Date.parse('2026-01-01T12:00:00Z');
 
-export const inserted = (table: string, ...added: Row[]): TableChange => ({ table, kind: 'sql', removed: [], added });
+export const inserted = (table: string, ...added: Row[]): TableChange => ({
+  table,
+  kind: 'sql',
+  removed: [],
+  added,
+});
 
 export const updated = (table: string, before: Row, after: Row): TableChange => ({
   table,
@@ -35,7 +40,11 @@ export function call(by: ActorName, text: string, rest: Partial<Call> = {}): Cal
   };
 }
 
-export function outcome(statuses: Outcome['statuses'], changes: TableChange[] = [], rest: Partial<Outcome> = {}): Outcome {
+export function outcome(
+  statuses: Outcome['statuses'],
+  changes: TableChange[] = [],
+  rest: Partial<Outcome> = {},
+): Outcome {
   return {
     ...{ statuses, changes, bodies: {}, calls: [], startedAt: NOW, endedAt: NOW + 100 },
     ...{ crash: null, hasOpenTransaction: false, wasRestarted: false },
