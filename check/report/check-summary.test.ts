@@ -16,7 +16,7 @@ const RAN: ProbeEnd = { skipped: null };
 const plannedFor = (routes: string): PlannedProbe => ({
   key: routes,
   priority: 0,
-  probe: { subjects: routes.split(' and ').map(subject) } as unknown as Probe,
+  probe: { subjects: routes.split(' and ').map(subject) } as Partial<Record<keyof Probe, unknown>> as Probe,
 });
 const newResults = (requiresComplete = false): Results =>
   new Results({ accept: [], ignore: [], prefix: null, requiresComplete });

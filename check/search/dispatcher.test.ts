@@ -17,9 +17,9 @@ async function answered(size: number, delays: readonly number[]): Promise<readon
   };
   const dispatcher = new Dispatcher(
     {
-      workers: { size, run } as unknown as CheckWorkers,
+      workers: { size, run } as Partial<CheckWorkers> as CheckWorkers,
       host: { clock: () => 0 } as Host,
-      progress: { update() {} } as unknown as Progress,
+      progress: { update() {} } as Partial<Progress> as Progress,
       ...{ forMs: Infinity, maxExperiments: 100, isStopped: () => false },
     },
     () => 0,

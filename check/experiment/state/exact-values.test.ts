@@ -2,8 +2,6 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { exactNumber, expandJson, parseExactJson, parsePostgresArray } from './exact-values.ts';
 
-const SEEDED = { seed: 1, numRuns: 200 };
-
 it('keeps the digits that a double would lose', () => {
   expect(
     ['10.50', '100', '0.0', '9007199254740993', '0.1000000000000000000001', 'NaN'].map(exactNumber),
@@ -18,7 +16,7 @@ it('keeps the digits that a double would lose', () => {
 it('parses what JSON.stringify writes as JSON.parse does', () => {
   fc.assert(
     fc.property(fc.json(), (text) => void expect(parseExactJson(text)).toEqual(JSON.parse(text))),
-    SEEDED,
+    { seed: 1, numRuns: 200 },
   );
 });
 
@@ -34,7 +32,7 @@ it('parses the arrays that PostgreSQL writes, and never throws', () => {
       expect(parsePostgresArray(`{${items.map(write).join(',')}}`)).toEqual(items);
       parsePostgresArray(junk);
     }),
-    SEEDED,
+    { seed: 1, numRuns: 200 },
   );
   expect(['{{1},{2}}', '[0:0]={1}'].map(parsePostgresArray)).toEqual(['{{1},{2}}', '[0:0]={1}']);
 });

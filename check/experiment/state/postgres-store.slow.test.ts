@@ -6,26 +6,22 @@ import { PostgresStore } from './postgres-store.ts';
 import { Stores } from './stores.ts';
 import { DECIMAL, HEX, TEXT, TIMESTAMP, expectRoundTrips, integer, serve } from './testing/round-trip.ts';
 
+/** The part of the driver that this test uses. It has no types of its own. */
+interface Client {
+  on(event: 'error', listener: () => void): Client;
+  connect(): Promise<void>;
+  end(): Promise<void>;
+  query(config: object): Promise<{ rows: unknown[][] } | { rows: unknown[][] }[]>;
+}
+
 async function connect() {
-  const client = new pg.Client({
-    host: '127.0.0.1',
-    port: await serve(postgres()),
-    user: 'app',
-    database: 'app',
-  });
+  const { Client } = pg as { Client: new (options: object) => Client };
+  const client = new Client({ host: '127.0.0.1', port: await serve(postgres()), user: 'app', database: 'app' });
   await client.on('error', () => {}).connect();
   onTestFinished(() => client.end());
+  const asText = { rowMode: 'array', types: { getTypeParser: () => String } };
   const rows = async (text: string, values?: unknown[]): Promise<unknown[][]> =>
-    [
-      await client.query({
-        text,
-        values,
-        rowMode: 'array',
-        types: { getTypeParser: () => String },
-      } as pg.QueryArrayConfig),
-    ]
-      .flat()
-      .at(-1)?.rows ?? [];
+    [await client.query({ text, values, ...asText })].flat().at(-1)?.rows ?? [];
   const store = new PostgresStore({
     kind: 'postgres',
     query: async (text) => [{ value: (await rows(text))[0]?.[0] }],
