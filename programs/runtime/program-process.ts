@@ -24,6 +24,7 @@ import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-proces
 import type { Code } from './modules/code.ts';
 import { programOf, programsByState } from './program-states.ts';
 import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
+import { taps } from './tap.ts';
 import { RunningProgram } from './running-program.ts';
 import { CONNECTION_FAULTS, RESTART_CONTROLS, SIGNALS } from './signals.ts';
 import type { Invocation } from './simulated-process.ts';
@@ -109,6 +110,7 @@ export function createProgramProcess(
     const files = new Files(disk, resolveMounts(mounts, kernel, statedAt));
     files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
+    const added = own.project === undefined ? undefined : taps.get(kernel.out.nodes)?.variables;
     const program = new RunningProgram(
       kernel,
       files,
@@ -119,6 +121,7 @@ export function createProgramProcess(
           env: { ...own.command.env, ...invocation.env },
           envFiles: [...(invocation.envFiles ?? []), ...own.command.envFiles],
         }),
+        ...(added !== undefined && { env: { ...own.command?.env, ...invocation.env, ...added } }),
         file: own.file ?? invocation.file,
         pid: kernel.host.nextPid(kernel.self),
       },

@@ -7,6 +7,8 @@ import type { RunningProgram } from './running-program.ts';
  * `lockstep check` have them.
  */
 export interface Tap {
+  /** Environment variables for the user's programs, which take precedence over the system's. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** Returns the callback to store for a timer that is being set. */
   timerSet(callback: () => void): () => void;
   sent(segment: Segment): void;

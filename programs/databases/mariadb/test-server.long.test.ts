@@ -55,10 +55,9 @@ it('accepts any password and database name, and takes snapshots that can be rest
   ]);
 
   await send(encodeQuery('begin'));
-  expect(server.isInTransaction).toBe(true);
   await send(encodeQuery('delete from `it``s` where id = 2'));
-  await send(encodeQuery('commit'));
   expect((await server.snapshot())()).not.toEqual(contents);
+  await send(encodeQuery('commit'));
   for (const statement of refillStatements(contents)) await send(encodeQuery(statement));
   expect((await server.snapshot())()).toEqual(contents);
 });

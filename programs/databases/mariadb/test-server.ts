@@ -33,8 +33,6 @@ const COLUMNS = `
   where table_schema = database() and is_generated = 'NEVER'
     and table_name in (select table_name from information_schema.tables where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED'))
   order by table_name, ordinal_position`;
-/** The length of an OK packet with small numbers and no message, as after BEGIN and COMMIT. */
-const PLAIN_OK_BYTES = 11;
 
 /**
  * A real MariaDB server for a project's own tests. Every database name in a login is redirected to the node's
@@ -42,10 +40,10 @@ const PLAIN_OK_BYTES = 11;
  */
 export class MariadbTestServer implements TestServer {
   readonly kind = 'mariadb';
+  readonly isInTransaction = false;
   private readonly supervisor: ServerSupervisor;
   private readonly socket: string;
   private readonly database: string;
-  private readonly inTransaction = new Set<Socket>();
   /** Caches the schema's SQL, keyed by the result of {@link COLUMNS}. */
   private readonly schemas = new Map<string, string>();
   private contents: DatabaseContents | undefined;
@@ -64,17 +62,8 @@ export class MariadbTestServer implements TestServer {
     return server;
   }
 
-  get isInTransaction(): boolean {
-    return this.inTransaction.size > 0;
-  }
-
   accept(client: Socket): void {
-    const backend = backendFor(client, this.socket, (bytes) => {
-      this.isStale = true;
-      const response = bytes.length === PLAIN_OK_BYTES ? parseResponse(parsePackets(bytes).packets) : null;
-      if (response?.kind === 'done') this.inTransaction[response.isInTransaction ? 'add' : 'delete'](client);
-    });
-    backend.on('close', () => this.inTransaction.delete(client));
+    const backend = backendFor(client, this.socket, () => (this.isStale = true));
     let unread: Buffer = Buffer.alloc(0);
     const readLogin = (data: Buffer): void => {
       unread = Buffer.concat([unread, data]);
@@ -122,7 +111,8 @@ export class MariadbTestServer implements TestServer {
     for (const statement of [
       `use ${quoteIdentifier(database)}`,
       'set lock_wait_timeout = 1',
-      'start transaction with consistent snapshot',
+      // The rows of a transaction that a test keeps open are what its requests see.
+      'set session transaction isolation level read uncommitted',
     ])
       await send(encodeQuery(statement));
     const columns = await send(encodeQuery(COLUMNS));

@@ -13,6 +13,8 @@ import { dataAccess } from './data-access.ts';
 import { MongoMemberProtocol } from './member-protocol.ts';
 import { PORT } from './protocol.ts';
 import type { MongodbQuery } from './query.ts';
+import type { HasTestServer } from '../shared/contents/test-server.ts';
+import { MongodbTestServer } from './test-server.ts';
 import { buildTemplate, mongoLauncher } from './template.ts';
 
 /** Options of {@link mongodb}. */
@@ -120,7 +122,9 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
     return Promise.resolve({ digest: '', hasAssertions: false, start: () => loaded.start() });
   };
   const invocation = { file: '/mongodb', args: [], env: {}, files: {} };
+  const forTests: HasTestServer = { testServer: () => MongodbTestServer.start({ replicaSet, database, users }) };
   return {
+    ...(members === undefined && forTests),
     ...createProgramProcess(
       load,
       invocation,

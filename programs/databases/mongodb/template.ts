@@ -35,16 +35,25 @@ export interface ReplicaSet {
 }
 
 /**
+ * Returns the path of the server's executable.
+ *
+ * @throws {ProgramError} if it is not installed
+ */
+export function findMongod(): string {
+  const howToInstall =
+    "Install MongoDB 8 from its makers, or from conda-forge: micromamba create -p /opt/mongodb -c conda-forge 'mongodb=8.0', and add /opt/mongodb/bin to PATH.";
+  return findExecutable('mongod', 'mongodb()', howToInstall);
+}
+
+/**
  * Creates the launcher for MongoDB servers.
  *
  * @throws {ProgramError} if no server is installed, or its runs would not be reproducible on this machine
  */
 export function mongoLauncher(replicaSet: string): Launcher {
-  const howToInstall =
-    "Install MongoDB 8 from its makers, or from conda-forge: micromamba create -p /opt/mongodb -c conda-forge 'mongodb=8.0', and add /opt/mongodb/bin to PATH.";
   return new Launcher({
     name: 'mongodb',
-    executable: findExecutable('mongod', 'mongodb()', howToInstall),
+    executable: findMongod(),
     args: [...ARGUMENTS, '--replSet', replicaSet],
     env: { LOCKSTEP_SPINS: '1', LOCKSTEP_COUNTER: '1' },
     needsFixedAddresses: true,

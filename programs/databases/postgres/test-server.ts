@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { POSTGRES_SEQUENCES } from '../shared/contents/contents.ts';
 import { postgresRowsExpression } from '../shared/contents/refill.ts';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
-import { TEST_SERVER, backendFor, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
+import { TEST_SERVER, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
@@ -20,6 +20,8 @@ import {
   quoteLiteral,
 } from './server.ts';
 import type { DataDirectory } from './server.ts';
+import { TestConnection } from './test-connection.ts';
+import type { Query } from './test-connection.ts';
 import { onStartup } from './startup.ts';
 
 /**
@@ -38,10 +40,6 @@ const CATALOG = `
       and not exists (select from pg_depend where objid = c.oid and deptype = 'e')
     group by 1) tables`;
 
-/** ReadyForQuery, without its status byte. */
-const READY = Buffer.from('Z\0\0\0\x05', 'latin1');
-const IDLE = 0x49;
-
 /** A real PostgreSQL server for a project's own tests. Users and databases are created on demand. */
 export class PostgresTestServer implements TestServer {
   readonly kind = 'postgres';
@@ -50,7 +48,7 @@ export class PostgresTestServer implements TestServer {
   private readonly contents = new Map<string, DatabaseContents>();
   /** The databases that have served a client since their last snapshot. */
   private readonly stale = new Set([INITIAL]);
-  private readonly inTransaction = new Set<Socket>();
+  private readonly connections = new Set<TestConnection>();
   /** Schema dumps, by the result of {@link CATALOG}. */
   private readonly schemas = new Map<string, string>();
   private lastUsed = INITIAL;
@@ -81,7 +79,7 @@ export class PostgresTestServer implements TestServer {
   }
 
   get isInTransaction(): boolean {
-    return this.inTransaction.size > 0;
+    return [...this.connections].some((each) => each.isInTransaction && each !== this.borrowable(each.database));
   }
 
   accept(client: Socket): void {
@@ -94,7 +92,11 @@ export class PostgresTestServer implements TestServer {
     for (const database of [...this.stale]) {
       this.stale.delete(database);
       try {
-        const now = await this.inSession(database, (session) => this.read(session, database));
+        const now = await (this.borrowable(database)?.borrow((query) => this.read(query, database)) ??
+          this.inSession(database, async (session) => {
+            await session.query('begin isolation level repeatable read');
+            return this.read((statement) => session.query(statement), database);
+          }));
         this.contents.set(database, shareUnchanged(this.contents.get(database), now));
       } catch (error) {
         if (
@@ -121,6 +123,12 @@ export class PostgresTestServer implements TestServer {
     return join(this.folder, '.s.PGSQL.5432');
   }
 
+  /** The connection with the only open transaction of a database. A test that rolls back keeps its rows there. */
+  private borrowable(database: string): TestConnection | undefined {
+    const [only, other] = [...this.connections].filter((each) => each.database === database && each.isInTransaction);
+    return other === undefined && only?.canBeBorrowed === true ? only : undefined;
+  }
+
   private async logIn(client: Socket, settings: Readonly<Record<string, string>>): Promise<void> {
     // Without the variable USER, as in containers, pg sends empty names.
     const user = settings['user'] || 'postgres';
@@ -132,16 +140,16 @@ export class PostgresTestServer implements TestServer {
         await own.query(`create database ${quoteIdentifier(database)} template ${INITIAL}`);
     });
     if (client.destroyed) return;
-    const backend = backendFor(client, this.socket, (bytes) => {
+    const startup = encodeStartupMessage({ ...settings, user, database });
+    const connection = new TestConnection(client, this.socket, startup, database, () => {
       this.stale.add(database);
       if (!this.others.includes(database)) this.lastUsed = database;
-      if (bytes.subarray(-6, -1).equals(READY))
-        this.inTransaction[bytes.at(-1) === IDLE ? 'delete' : 'add'](client);
     });
-    backend
-      .on('close', () => this.inTransaction.delete(client))
-      .write(encodeStartupMessage({ ...settings, user, database }));
-    client.pipe(backend);
+    this.connections.add(connection);
+    client.on('close', () => {
+      this.connections.delete(connection);
+      this.stale.add(database);
+    });
   }
 
   /**
@@ -160,18 +168,17 @@ export class PostgresTestServer implements TestServer {
     }
   }
 
-  private async read(session: Backend, database: string): Promise<DatabaseContents> {
-    await session.query('begin isolation level repeatable read');
-    const catalog = String(await session.query(CATALOG));
+  private async read(query: Query, database: string): Promise<DatabaseContents> {
+    const catalog = String(await query(CATALOG));
     const selects = (JSON.parse(catalog) as readonly (readonly [string, string[]])[]).map(
       ([name, columns]) => `select ${quoteLiteral(name)}, ${postgresRowsExpression(name, columns)}`,
     );
     const all = `select json_object_agg(name, rows) from (${selects.join(' union all ')}) tables (name, rows)`;
-    const tables = JSON.parse(selects.length === 0 ? '{}' : String(await session.query(all))) as Record<
+    const tables = JSON.parse(selects.length === 0 ? '{}' : String(await query(all))) as Record<
       string,
       string
     >;
-    const sequences = JSON.parse(String(await session.query(POSTGRES_SEQUENCES))) as Record<string, string>;
+    const sequences = JSON.parse(String(await query(POSTGRES_SEQUENCES))) as Record<string, string>;
     const schema = this.schemas.get(catalog) ?? (selects.length === 0 ? '' : await this.dumpSchema(database));
     this.schemas.set(catalog, schema);
     return { kind: this.kind, database: database === INITIAL ? '' : database, schema, tables, sequences };

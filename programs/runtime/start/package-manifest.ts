@@ -10,6 +10,7 @@ export interface Manifest {
   readonly main?: string;
   readonly bin?: string | Readonly<Record<string, string>>;
   readonly scripts?: Readonly<Record<string, string>>;
+  readonly nodemonConfig?: object;
   readonly dependencies?: object;
   readonly devDependencies?: object;
 }

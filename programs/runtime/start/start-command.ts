@@ -185,9 +185,10 @@ function resolveNodemon(argv: readonly string[], context: CommandContext): Resol
   const { options, rest } = parseOptions(argv, [...NODEMON_OPTIONS_WITH_VALUE, ...NODE_OPTIONS_WITH_VALUE]);
   const valueOf = (...names: string[]): string | undefined =>
     options.find(({ name }) => names.includes(name))?.value;
-  const config = readJson(resolve(context.cwd, valueOf('--config') ?? 'nodemon.json')) as {
-    readonly exec?: string;
-  };
+  const file = resolve(context.cwd, valueOf('--config') ?? 'nodemon.json');
+  const config: { readonly exec?: string } = isFile(file)
+    ? readJson(file)
+    : (manifestIn(context.cwd).nodemonConfig ?? {});
   const forNode = options.filter(
     ({ name }) => NODE_OPTIONS_WITH_VALUE.includes(name) && !NODEMON_OPTIONS_WITH_VALUE.includes(name),
   );

@@ -4,7 +4,7 @@
  *
  * Invariants:
  * - A migration's database connections go to the gateway of Lockstep's temporary database, whatever
- *   address they name.
+ *   address they name. The usual ports of Redis, MongoDB and SMTP have gateways of their own.
  * - A migration sees the same time of day and the same random numbers each time it runs.
  * - A test command is confined too, but keeps the real clock and random numbers, and can reach the servers
  *   that it starts itself.
@@ -57,7 +57,7 @@ static struct {
   char socket[PATH_BYTES];
   /* The command's TMPDIR, with a trailing slash. */
   char temporary[PATH_BYTES];
-  /* Whether the command is a test command. The two tables below matter only in that case. */
+  /* Whether the command is a test command. The table of ports matters only in that case. */
   int32_t runs_tests;
   /* For each port, the flags LISTENS_V4, LISTENS_V6 and WAS_REFUSED, set by this library. */
   volatile uint8_t ports[PORTS];
@@ -78,7 +78,7 @@ static int runs_tests(void) { return shared && shared->runs_tests; }
 static int is_repeatable(void) { return shared && !shared->runs_tests; }
 
 /*
- * Restricts TCP connections to the gateway's port with Landlock (Linux 6.7 or later), and returns whether
+ * Restricts TCP connections to the gateways' ports with Landlock (Linux 6.7 or later), and returns whether
  * that succeeded. The kernel has to enforce this, because statically linked programs ignore preloaded
  * libraries.
  */
@@ -87,7 +87,10 @@ static int confine_by_landlock(void) {
   uint64_t handled[2] = {0, CONNECT_TCP}, rule[2] = {CONNECT_TCP, (uint64_t)shared->port};
   int rules = (int)syscall(CREATE_RULESET, handled, sizeof handled, 0);
   if (rules < 0) return 0;
-  int done = syscall(ADD_RULE, rules, RULE_NET_PORT, rule, 0) == 0 && syscall(RESTRICT_SELF, rules, 0) == 0;
+  int done = syscall(ADD_RULE, rules, RULE_NET_PORT, rule, 0) == 0;
+  for (int port = 0; done && port < PORTS; port += 1)
+    if ((rule[1] = shared->routes[port]) != 0) done = syscall(ADD_RULE, rules, RULE_NET_PORT, rule, 0) == 0;
+  done = done && syscall(RESTRICT_SELF, rules, 0) == 0;
   close(rules);
   return done;
 }
@@ -331,7 +334,7 @@ int sched_getaffinity(pid_t process, size_t size, cpu_set_t *set) {
  * refused.
  */
 static int destination_of(int port) {
-  if (!runs_tests()) return is_other_service(port) ? 0 : shared->port;
+  if (!runs_tests()) return shared->routes[port] ? shared->routes[port] : is_other_service(port) ? 0 : shared->port;
   return shared->ports[port] & (LISTENS_V4 | LISTENS_V6) ? port : shared->routes[port];
 }
 

@@ -1,6 +1,6 @@
 /** The committed data of one database at one moment. */
 export interface DatabaseContents {
-  readonly kind: 'postgres' | 'mariadb' | 'redis';
+  readonly kind: 'postgres' | 'mariadb' | 'mongodb' | 'redis';
   /** The database name that clients used. Empty for Redis. */
   readonly database: string;
   /** SQL that creates the empty tables; empty for Redis. */
@@ -11,6 +11,7 @@ export interface DatabaseContents {
    * - PostgreSQL: the name is quoted as SQL needs it, and the text is {@link PostgresRows}, or `[]`. Files of
    *   version 1 have an array of objects with the values of `to_json`.
    * - MariaDB: the name is plain, the text is an array of objects, and each value is a string, null, or `{ hex }` for bytes.
+   * - MongoDB: the name is `DATABASE.COLLECTION`, and the text is canonical Extended JSON.
    * - Redis: each key is a table named `DB:KEY` with one {@link RedisRow}.
    */
   readonly tables: Readonly<Record<string, string>>;

@@ -21,7 +21,9 @@ export interface Snapshot {
 /** A temporary server outside the simulation, with the real clock, for a project's own tests. It accepts any user and password. */
 export interface TestServer {
   readonly kind: DatabaseContents['kind'];
-  /** Whether a client has an open transaction. */
+  /** The port that the server tells its clients to connect to, if it does so. */
+  readonly advertisedPort?: number;
+  /** Whether a client has an open transaction whose rows a snapshot lacks. */
   readonly isInTransaction: boolean;
   accept(client: Socket): void;
   /** Takes a snapshot. Unchanged contents keep their object identity. Rejects if a table stays locked. */

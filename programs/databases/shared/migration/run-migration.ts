@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel';
 import { createHash, randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
@@ -5,6 +6,7 @@ import { basename, delimiter, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { ancestorsOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
+import { openCompanions } from './companion-servers.ts';
 import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';
 import type { RunningStatements } from './running-statements.ts';
@@ -25,7 +27,12 @@ export interface MigrationTarget {
   finish(): Promise<boolean>;
 }
 
+/** Gets the output of each migration as it comes. */
+export const MIGRATION_OUTPUT = channel('lockstep:migration-output');
+
 const TIMEOUT_MS = 600_000;
+/** A migration that has sent statements, and has then been idle for this long, has forgotten to close a connection. */
+const MAX_IDLE_MS = 20_000;
 
 const CONCURRENT =
   'ran statements on several connections at once, so its rows can differ in the next process, and a run may not replay. ' +
@@ -35,7 +42,7 @@ const CONCURRENT =
 const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANNELBINDING)|MYSQL_UNIX_PORT)$/;
 
 /**
- * Runs a migration on the real machine, where it can only connect to `target`. For a command, returns a
+ * Runs a migration on the real machine, where it can only connect to `target` and its companions. For a command, returns a
  * digest of its requests, which changes with its migration files wherever they are. For a script, whose code
  * already has a digest, returns ''.
  *
@@ -48,9 +55,12 @@ export async function runMigration(migration: Migration, target: MigrationTarget
     target.accept(client, (bytes) => {
       requests.push(createHash('sha256').update(bytes).digest('base64'));
       sandbox.tick();
+      sandbox.touch();
     }),
   );
+  const companions = await openCompanions(folder);
   const sandbox = new Sandbox(folder, gateway);
+  sandbox.route(companions.routes);
   const env = { ...inheritedEnv(), ...target.variables(gateway.port) };
   const [name, position] =
     migration.kind === 'script'
@@ -60,6 +70,8 @@ export async function runMigration(migration: Migration, target: MigrationTarget
     const { failure, output } = await runInSandbox(migration, sandbox, {
       env,
       timeoutMs: TIMEOUT_MS,
+      maxIdleMs: () => (requests.length > 0 && !target.statements.isRunning ? MAX_IDLE_MS : Infinity),
+      onOutput: (text) => MIGRATION_OUTPUT.publish(text),
     }).finally(() => gateway.close());
     const hasObjects = await target.finish();
     const shown = output === '' ? '' : `\n${stripVTControlCharacters(output)}`;
@@ -77,6 +89,7 @@ export async function runMigration(migration: Migration, target: MigrationTarget
     // Sorted, since the connections of a pool send in any order.
     return createHash('sha256').update(requests.sort().join()).digest('hex').slice(0, 16);
   } finally {
+    companions.close();
     sandbox.close();
     rmSync(folder, { recursive: true, force: true });
   }
@@ -94,7 +107,7 @@ export function inheritedEnv(): NodeJS.ProcessEnv {
 export async function runInSandbox(
   migration: Migration,
   sandbox: Sandbox,
-  { env, ...options }: Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput' | 'signal'>,
+  { env, ...options }: Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput' | 'maxIdleMs' | 'signal'>,
 ): Promise<SandboxResult> {
   if (migration.kind === 'command') {
     const { command, cwd } = migration;

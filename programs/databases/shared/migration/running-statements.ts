@@ -7,6 +7,10 @@ export class RunningStatements {
     return this.hasOverlap;
   }
 
+  get isRunning(): boolean {
+    return this.clients.size > 0;
+  }
+
   start(client: object): void {
     this.clients.add(client);
     this.hasOverlap ||= this.clients.size > 1;

@@ -111,6 +111,7 @@ it('ends a busy wait, a command that hangs, and the processes that a command lea
     ).toBe('done');
     expect(await run(sandbox, ['sleep', '600'], 200)).toEqual({
       failure: 'no exit within 0.2 s',
+      wasIdle: false,
       exitCode: null,
       output: '',
     });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { inflateRawSync } from 'node:zlib';
 import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
+import { watchForIdleness } from './idle-processes.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { MIGRATION_PROCESS } from '../clock/migration-process.generated.ts';
 
@@ -56,6 +57,8 @@ export interface SandboxLaunch {
   readonly serve?: (channel: Duplex) => void;
   /** Receives the process's standard output and standard error. */
   readonly onOutput?: (text: string) => void;
+  /** Ends the command once it has neither printed nor computed anything for this long. Default: never. */
+  readonly maxIdleMs?: () => number;
   /** Kills the process when aborted. */
   readonly signal?: AbortSignal;
 }
@@ -66,6 +69,8 @@ export interface SandboxResult {
   readonly failure: string | null;
   /** The exit code, or null if a signal ended the process. */
   readonly exitCode: number | null;
+  /** Whether it was ended because it was idle, which is no failure. */
+  readonly wasIdle: boolean;
   /** The last part of the process's standard output and standard error. */
   readonly output: string;
 }
@@ -76,6 +81,8 @@ export class Sandbox {
   private readonly file: number;
   private readonly env: Readonly<Record<string, string>>;
   private now = START_MICROS;
+  /** Notes that the command which was started last is not idle. */
+  touch: () => void = () => {};
 
   /**
    * Creates a sandbox in a private `folder`. With `useLandlock` false, it behaves as on a kernel without
@@ -116,16 +123,23 @@ export class Sandbox {
     return this.read(REFUSED_PORT);
   }
 
+  /** Sends the connections to each of these ports to a gateway's port. */
+  route(routes: ReadonlyMap<number, number>): void {
+    const bytes = Buffer.alloc(SIZE - ROUTES);
+    for (const [port, gateway] of routes) bytes.writeUInt16LE(gateway, 2 * port);
+    writeSync(this.file, bytes, 0, bytes.length, ROUTES);
+  }
+
   /**
    * Configures the sandbox for a project's tests: the clock and random numbers are real, and its processes
    * can reach each other's servers. `routes` maps the ports that clients use to gateway ports. All other
    * connections are refused.
    */
   routeTests(routes: ReadonlyMap<number, number>): void {
-    const bytes = Buffer.alloc(SIZE - RUNS_TESTS);
+    const bytes = Buffer.alloc(ROUTES - RUNS_TESTS);
     bytes.writeInt32LE(1);
-    for (const [port, gateway] of routes) bytes.writeUInt16LE(gateway, ROUTES - RUNS_TESTS + 2 * port);
     writeSync(this.file, bytes, 0, bytes.length, RUNS_TESTS);
+    this.route(routes);
     // Landlock needs all ports in advance, and tests choose theirs as they run.
     writeSync(this.file, Buffer.alloc(4), 0, 4, USE_LANDLOCK);
   }
@@ -165,6 +179,7 @@ export class Sandbox {
     timeoutMs,
     serve,
     onOutput,
+    maxIdleMs = () => Infinity,
     signal: abort,
   }: SandboxLaunch): Promise<SandboxResult> {
     // The library confines the first process that finds this unset.
@@ -175,10 +190,16 @@ export class Sandbox {
       detached: true,
       stdio: Array.from({ length: serve === undefined ? 3 : 5 }, () => 'pipe' as const),
     });
-    let output = '';
+    let [output, wasIdle] = ['', false];
+    const idleness = watchForIdleness(child.pid ?? 0, maxIdleMs, () => {
+      wasIdle = true;
+      child.stdin.destroy();
+    });
+    this.touch = idleness.touch;
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => {
         output = (output + text).slice(-MAX_OUTPUT_CHARS);
+        idleness.touch();
         onOutput?.(text);
       });
     for (const channel of child.stdio.slice(3)) serve?.(channel as Duplex);
@@ -189,20 +210,21 @@ export class Sandbox {
     }, timeoutMs);
     abort?.addEventListener('abort', () => child.stdin.destroy());
     child.once('exit', (code, signal) => {
-      if (code !== 0) failure ??= code === null ? `killed by ${signal}` : `exit code ${code}`;
+      if (code !== 0 && !wasIdle) failure ??= code === null ? `killed by ${signal}` : `exit code ${code}`;
       child.stdin.destroy();
       // A daemon that has left the process group may hold the pipes open.
       setTimeout(() => child.stdio.forEach((stream) => stream?.destroy()), 1000).unref();
     });
-    await new Promise((resolve, reject) => child.once('close', resolve).once('error', reject)).finally(() =>
-      clearTimeout(timer),
-    );
+    await new Promise((resolve, reject) => child.once('close', resolve).once('error', reject)).finally(() => {
+      clearTimeout(timer);
+      idleness.stop();
+    });
     if (this.confinement === null)
       throw new ProgramError(
         `the command was not run: the library that keeps it from other databases cannot be loaded from ${this.env['LD_PRELOAD']}. Set TMPDIR to a folder that allows executables. ${output.trim()}`,
         null,
       );
-    return { failure, exitCode: child.exitCode, output: output.trim() };
+    return { failure, exitCode: child.exitCode, wasIdle, output: output.trim() };
   }
 
   close(): void {

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { SmtpSession } from '../../programs/services/smtp/smtp-session.ts';
+import { SmtpSession } from './smtp-session.ts';
 
 /** Accepts the mail of a real SMTP client, and discards it. It offers no TLS. */
 export function discardMail(client: Socket): void {
