@@ -15,6 +15,8 @@ import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts'
 import type { Accepted } from './accept-file.ts';
 import { isService, serverNodes } from './experiment/lab/simulated/lab-system.ts';
 import { proveFindings } from './search/prove-findings.ts';
+import type { Variables } from './project/env-file.ts';
+import { showingMigrations } from './record/command-output.ts';
 import { recordTests } from './record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from './record/recording-file.ts';
 import type { TestRecording } from './record/test-recording.ts';
@@ -24,7 +26,7 @@ import { checkSummary } from './report/check-summary.ts';
 import { checkThreads, loadChecked, localWorker } from './search/check-threads.ts';
 import { Search } from './search/search.ts';
 import type { CheckShard } from './shard.ts';
-import { setUpService } from './setup/set-up-service.ts';
+import { setUpService, suggestInPlace } from './setup/set-up-service.ts';
 
 /** What `check` is asked for. */
 export interface CheckRequest {
@@ -61,7 +63,9 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
   const accepted = readAcceptFile(acceptFileOf(path), host.directory);
   expectWritable(resolve(host.directory, request.out));
   const isNew = request.system === null && !existsSync(resolve(host.directory, path));
-  const loaded = isNew ? (await setUpService(host)).loaded : await loadChecked(path, host);
+  const loaded = isNew
+    ? (await setUpService(host, request.tests.join(' '))).loaded
+    : await showingMigrations(host.progress, () => loadChecked(path, host));
   if (!serverNodes(loaded.system).some(isService))
     throw new CommandError(
       'system',
@@ -72,7 +76,7 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
   const source: Source =
     tests.length === 0
       ? sourceOf(loaded, host)
-      : { source: 'tests', recording: await recordTests(tests, loaded, host) };
+      : { source: 'tests', recording: await recordTests(tests, loaded, host).catch(suggestInPlace) };
   const found = await interruptible(host, (interrupt) =>
     searched(request, { loaded, accepted, ...source }, host, interrupt),
   );
@@ -139,11 +143,13 @@ async function searched(
   try {
     const { dispatcher, results } = search;
     dispatcher.startsAt = recording?.requests.at(-1)?.time ?? 0;
+    // A recording without data is run as a flow.
+    dispatcher.variables = withoutNodeEnv(recording?.variables ?? {});
     const steps =
       recording !== null && hasData(recording)
         ? stepsOf(recording)
         : await search.runFlow(recording?.requests.map(requestOf) ?? null);
-    await search.run(steps);
+    await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     return {
       ...{ system: loaded.path, source, requests: steps.length },
@@ -163,6 +169,10 @@ async function searched(
     workers.stop();
     await workers.close();
   }
+}
+
+function withoutNodeEnv(variables: Variables): Variables {
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => name !== 'NODE_ENV'));
 }
 
 function acceptAll(report: CheckReport, host: Host): CheckReport {

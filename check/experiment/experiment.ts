@@ -41,7 +41,7 @@ const APPLIES = property(
  */
 export function experiment(system: DefinedSystem, data: object): DefinedSystem {
   if (!isDefinedSystem(system)) throw new TypeError('experiment: the first argument must be a system');
-  const { version, finds, startsAt, probe } = Object(data) as Partial<ExperimentData>;
+  const { version, finds, startsAt, variables = {}, probe } = Object(data) as Partial<ExperimentData>;
   if (
     (version !== 1 && version !== 2) ||
     finds === undefined ||
@@ -91,7 +91,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
       pattern: finding.id,
     });
   };
-  const options = { instances: probe.instances ?? 1, ...(startsAt !== undefined && { startsAt }) };
+  const options = { instances: probe.instances ?? 1, variables, ...(startsAt !== undefined && { startsAt }) };
   const experimentSystem: DefinedSystem = {
     ...labSystem(system, options, { run, properties: [checked, APPLIES] }),
     definedAt: new Error('defined here').stack ?? '',

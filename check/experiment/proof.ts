@@ -10,6 +10,8 @@ export interface ExperimentData {
   readonly finds: FindingKind;
   /** What the clocks show at the start, in milliseconds since 1970. */
   readonly startsAt?: number;
+  /** The variables that the recorded tests have set for the service. */
+  readonly variables?: Readonly<Record<string, string>>;
   readonly probe: Omit<Probe, 'state'> & { readonly state: StoredState };
 }
 

@@ -1,20 +1,24 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { parseDocument } from 'yaml';
-import { expand } from './env-file.ts';
+import { basename, dirname, join, resolve } from 'node:path';
+import { expand, readEnvFile } from './env-file.ts';
 import type { Variables } from './env-file.ts';
 import { PORTS } from './server-variables.ts';
 import type { ServerRole } from './server-variables.ts';
-import { readProjectFile } from './text-file.ts';
+import { fieldsOf, listOf, readYamlFile } from './yaml-file.ts';
 
 /** A service of a Compose file. */
 export interface ComposeService {
   readonly file: string;
   readonly name: string;
-  /** Without registry and tag; empty for one that is built from the project. */
+  /** The name without registry and tag. It is empty for a service that is built. */
   readonly image: string;
+  /** Whether it is built from the project's folder. */
+  readonly isProject: boolean;
+  /** The variables of `environment`. */
   readonly environment: Variables;
-  /** Null: Lockstep has no such server. */
+  /** The existing files of `env_file`, from the project's folder. Later ones take precedence. */
+  readonly envFiles: readonly string[];
+  /** Null if Lockstep has no such server. */
   readonly role: ServerRole | null;
   /** The host's ports that lead to the server. */
   readonly ports: readonly number[];
@@ -31,6 +35,17 @@ const IMAGES: readonly (readonly [RegExp, ServerRole])[] = [
 ];
 
 const FOR_DEVELOPMENT = /compose[._-](?:override|dev|development|local)\.ya?ml$/;
+/** Files can include or extend each other in a cycle. */
+const MAX_DEPTH = 8;
+
+/** A part of a service's definition, with the file that its relative paths start from. */
+interface Layer {
+  readonly file: string;
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+/** The layers of each service by its name. Later ones take precedence. */
+type Definitions = ReadonlyMap<string, readonly Layer[]>;
 
 /** The project's Compose files, the main one first. */
 export function composeFiles(directory: string): readonly string[] {
@@ -41,103 +56,123 @@ export function composeFiles(directory: string): readonly string[] {
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
 
-/** The services of the main file, with the variables that the files for development add. Null if it is no valid YAML. */
+/** The services of the main file, merged with the files for development. Returns null if the main file is not valid YAML. */
 export function developmentServices(
   directory: string,
   main: string,
   variables: Variables,
 ): readonly ComposeService[] | null {
-  const overrides = composeFiles(directory)
-    .filter((file) => file !== main && FOR_DEVELOPMENT.test(file))
-    .map((file) => servicesIn(directory, file) ?? {});
-  const added = (name: string): readonly Variables[] =>
-    overrides.map((services) => environmentOf(services[name], variables));
-  return (
-    composeServices(directory, main, variables)?.map((service) => ({
-      ...service,
-      environment: Object.assign({}, service.environment, ...added(service.name)) as Variables,
-    })) ?? null
-  );
+  const overrides = composeFiles(directory).filter((file) => file !== main && FOR_DEVELOPMENT.test(file));
+  return composeServices(directory, main, variables, overrides);
 }
 
-/** By name. Null if the file is no valid YAML. */
-function servicesIn(directory: string, file: string): Readonly<Record<string, unknown>> | null {
-  const document = parseDocument(readProjectFile(join(directory, file)) ?? '', {
-    merge: true,
-    uniqueKeys: false,
-  });
-  let content: unknown;
-  try {
-    content = document.toJS();
-  } catch {
-    return null; // an alias without an anchor
-  }
-  return document.errors.length > 0 ? null : fieldsOf(fieldsOf(content)['services']);
-}
-
-/** Null if the file is no valid YAML. */
+/** The services of a file, with what it includes and extends. Returns null if the file is not valid YAML. */
 export function composeServices(
   directory: string,
   file: string,
   variables: Variables,
+  overrides: readonly string[] = [],
 ): readonly ComposeService[] | null {
-  const services = servicesIn(directory, file);
-  if (services === null) return null;
-  const text = (value: unknown): string => textOf(value, variables);
-  /** `[source, target]` of each entry of `ports` or `volumes`. */
-  const pairs = (list: unknown): readonly (readonly string[])[] =>
-    (Array.isArray(list) ? list : []).map((entry: unknown) => {
-      const { source, published = source, target } = fieldsOf(entry);
-      return target === undefined
-        ? text(entry)
-            .replace(/:(?:r[ow]|[zZ])$|\/tcp$/, '')
-            .split(':')
-            .slice(-2)
-        : [text(published), text(target)];
-    });
-  return Object.entries(services).flatMap(([name, service]) => {
-    const { image, build, ports, volumes } = fieldsOf(service);
-    const base = build === undefined ? /([^/:@]+)(?:[:@][^/]*)?$/.exec(text(image))?.[1] : '';
-    if (base === undefined) return [];
-    const role = IMAGES.find(([pattern]) => pattern.test(base))?.[1] ?? null;
-    const published = pairs(ports).filter(
-      ([, target]) => role !== null && PORTS[role].includes(Number(target)),
+  const main = definitionsIn(directory, file);
+  if (main === null) return null;
+  const merged = merge([main, ...overrides.map((each) => definitionsIn(directory, each))]);
+  // Compose interpolates the variables of the .env beside the file.
+  const known = { ...readEnvFile(join(directory, dirname(file), '.env')), ...variables };
+  return [...merged].flatMap(([name, layers]) => serviceOf(directory, { name, file, layers }, known) ?? []);
+}
+
+function merge(all: readonly (Definitions | null)[]): Definitions {
+  const merged = new Map<string, readonly Layer[]>();
+  for (const [name, layers] of all.flatMap((each) => [...(each ?? [])]))
+    merged.set(name, [...(merged.get(name) ?? []), ...layers]);
+  return merged;
+}
+
+function definitionsIn(directory: string, file: string, depth = 0): Definitions | null {
+  const content = depth > MAX_DEPTH ? null : readYamlFile(join(directory, file));
+  if (content === null) return null;
+  const included = listOf(content['include'])
+    .flatMap((entry) => listOf(fieldsOf(entry)['path'] ?? entry))
+    .map((path) => definitionsIn(directory, join(file, '..', String(path)), depth + 1));
+  const own = Object.keys(fieldsOf(content['services'])).map(
+    (name) => [name, layersOf(directory, file, name)] as const,
+  );
+  return merge([...included, new Map(own)]);
+}
+
+function layersOf(directory: string, file: string, name: string, depth = 0): readonly Layer[] {
+  const fields = fieldsOf(fieldsOf(readYamlFile(join(directory, file))?.['services'])[name]);
+  const { service = fields['extends'], file: other } = fieldsOf(fields['extends']);
+  const baseFile = typeof other === 'string' ? join(file, '..', other) : file;
+  const base =
+    typeof service === 'string' && depth < MAX_DEPTH ? layersOf(directory, baseFile, service, depth + 1) : [];
+  return [...base, { file, fields }];
+}
+
+function serviceOf(
+  directory: string,
+  { name, file, layers }: { readonly name: string; readonly file: string; readonly layers: readonly Layer[] },
+  variables: Variables,
+): ComposeService | null {
+  const text = (value: unknown): string =>
+    ['string', 'number', 'boolean'].includes(typeof value) ? expand(String(value), variables) : '';
+  const last = (key: string): Layer | undefined => layers.findLast(({ fields }) => fields[key] !== undefined);
+  /** The entries of a list in all layers, each with a function that resolves its paths. */
+  const entries = (key: string) =>
+    layers.flatMap((layer) =>
+      listOf(layer.fields[key]).map((entry) => ({
+        entry,
+        pathOf: (path: string) => join(layer.file, '..', path),
+      })),
     );
-    const initialSql = pairs(volumes)
-      .filter(
-        ([source = '', target = '']) =>
-          source.startsWith('.') && /^\/docker-entrypoint-initdb\.d(?:\/|\/.*\.sql)?$/.test(target),
-      )
-      .map(([source = '']) => join(file, '..', source))
-      .filter((path) => existsSync(join(directory, path)));
-    return [
-      {
-        file,
-        name,
-        image: base,
-        environment: environmentOf(service, variables),
-        role,
-        ports: published.map(([port]) => Number(port)),
-        initialSql,
-      },
-    ];
-  });
-}
+  /** `[source, target]` of an entry of `ports` or `volumes`. */
+  const pairOf = (entry: unknown): readonly string[] => {
+    const { source, published = source, target } = fieldsOf(entry);
+    if (target !== undefined) return [text(published), text(target)];
+    return text(entry)
+      .replace(/:(?:r[ow]|[zZ])$|\/tcp$/, '')
+      .split(':')
+      .slice(-2);
+  };
+  const exists = (path: string): boolean => existsSync(join(directory, path));
 
-function environmentOf(service: unknown, variables: Variables): Variables {
-  const { environment } = fieldsOf(service);
-  const assignments = Array.isArray(environment)
-    ? environment.map((entry) => /^([^=]*)=?(.*)$/s.exec(textOf(entry, variables))?.slice(1) ?? [])
-    : Object.entries(fieldsOf(environment)).map(([key, value]) => [key, textOf(value, variables)]);
-  return Object.fromEntries(assignments.map(([key = '', value = '']) => [key, value]));
-}
-
-function textOf(value: unknown, variables: Variables): string {
-  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
-    ? expand(String(value), variables)
-    : '';
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+  const built = last('build');
+  const image =
+    built === undefined ? /([^/:@]+)(?:[:@][^/]*)?$/.exec(text(last('image')?.fields['image']))?.[1] : '';
+  if (image === undefined) return null;
+  const role = IMAGES.find(([pattern]) => pattern.test(image))?.[1] ?? null;
+  const context = text(fieldsOf(built?.fields['build'])['context'] ?? built?.fields['build']);
+  const folder = resolve(directory, built?.file ?? '', '..', context);
+  const environment = layers.flatMap(({ fields: { environment: given } }) =>
+    Array.isArray(given)
+      ? given.map((entry) => /^([^=]*)(?:=(.*))?$/s.exec(text(entry))?.slice(1) ?? [])
+      : Object.entries(fieldsOf(given)).map(([key, value]) => [
+          key,
+          value === null ? undefined : text(value),
+        ]),
+  );
+  return {
+    ...{ file, name, image, role },
+    // A Dockerfile often has a folder of its own.
+    isProject: built !== undefined && (folder === resolve(directory) || /^\.?docker$/.test(basename(folder))),
+    // A name without a value passes on the variable of the shell.
+    environment: Object.fromEntries(
+      environment.map(([key = '', value]) => [key, value ?? text(`\${${key}}`)]),
+    ),
+    envFiles: entries('env_file')
+      .map(({ entry, pathOf }) => pathOf(text(fieldsOf(entry)['path'] ?? entry)))
+      .filter((path) => statSync(join(directory, path), { throwIfNoEntry: false })?.isFile() === true),
+    ports: entries('ports')
+      .map(({ entry }) => pairOf(entry))
+      .filter(([, target]) => role !== null && PORTS[role].includes(Number(target)))
+      .map(([port]) => Number(port)),
+    initialSql: entries('volumes')
+      .flatMap(({ entry, pathOf }) => {
+        const [source = '', target = ''] = pairOf(entry);
+        return source.startsWith('.') && /^\/docker-entrypoint-initdb\.d(?:\/|\/.*\.sql)?$/.test(target)
+          ? pathOf(source)
+          : [];
+      })
+      .filter(exists),
+  };
 }

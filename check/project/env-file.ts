@@ -13,9 +13,22 @@ export function readEnvFile(path: string): Variables {
   return Object.fromEntries(variables.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** A text with `${NAME}` and `${NAME:-default}` replaced, as Docker Compose and dotenv-expand do. */
+const REFERENCE = /\\\$|\$\$|\$(?:([A-Za-z_]\w*)|\{(\w+)(?:(:?[-+?])((?:[^{}]|\{[^{}]*\})*))?\})/g;
+
+/**
+ * Replaces `$NAME`, `${NAME}`, `${NAME:-default}` and the other forms of dotenv-expand and of the Compose specification.
+ * A replacement is itself expanded. `\$` and `$$` stand for a dollar sign. No command is ever run.
+ */
 export function expand(text: string, variables: Variables): string {
-  return text.replace(/\$\{(\w+)(?::?-([^}]*))?\}/g, (_, name: string, fallback: string | undefined) =>
-    Object.hasOwn(variables, name) && variables[name] !== '' ? (variables[name] ?? '') : (fallback ?? ''),
-  );
+  const expandWithout = (part: string, expanding: readonly string[]): string =>
+    part.replace(REFERENCE, (_all, bare?: string, braced?: string, operator = '', word = '') => {
+      const name = bare ?? braced;
+      if (name === undefined) return '$';
+      const isDefined = Object.hasOwn(variables, name) && !expanding.includes(name);
+      const value = isDefined ? expandWithout(variables[name] ?? '', [...expanding, name]) : '';
+      const isSet = String(operator).startsWith(':') ? value !== '' : isDefined;
+      if (String(operator).endsWith('+')) return isSet ? expandWithout(String(word), expanding) : '';
+      return String(operator).endsWith('-') && !isSet ? expandWithout(String(word), expanding) : value;
+    });
+  return expandWithout(text, []);
 }

@@ -46,7 +46,8 @@ export function serverVariable(name: string, value: string, sql: SqlRole | null)
   const part = PARTS.find(([ending]) => ending.test(name.replace(/_(?:TEST|DEV)$/, '')))?.[1];
   if (role === null || part === undefined || value.includes('://')) return null;
   if ((part === 'url' || part === 'host') && /^[\w.-]+:\d+$/.test(value)) return { role, part: 'address' };
-  return part === 'url' && value !== '' ? null : { role, part };
+  // A value such as `your_redis_url_here` is a placeholder, but a path names a file.
+  return part === 'url' && /[:/.]/.test(value) ? null : { role, part };
 }
 
 function roleInName(name: string, sql: SqlRole | null): ServerRole | null {

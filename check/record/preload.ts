@@ -5,6 +5,7 @@ import type * as Module from 'node:module';
 import type * as Os from 'node:os';
 import type * as PerfHooks from 'node:perf_hooks';
 import type * as Stream from 'node:stream';
+import type * as Vm from 'node:vm';
 import type * as Threads from 'node:worker_threads';
 
 /*
@@ -23,6 +24,8 @@ export type Report =
       readonly method: string;
       readonly path: string;
       readonly headers: Headers;
+      /** The variables that the application sees, if they have changed since the last report of the process. */
+      readonly env?: Readonly<Record<string, string>>;
     }
   | {
       readonly kind: 'end';
@@ -44,7 +47,29 @@ function reporter(load: NodeJS.Require, folder: string): Begin {
   const { existsSync, renameSync, writeFileSync } = load('node:fs') as typeof Fs;
   const { threadId } = load('node:worker_threads') as typeof Threads;
   const pause = new Int32Array(new SharedArrayBuffer(4));
-  let count = 0;
+  let [count, lastEnv] = [0, ''];
+  // Jest gives each test file a context with a copy of `process`.
+  const vm = load('node:vm') as typeof Vm;
+  const { createContext } = vm;
+  const contexts: WeakRef<Vm.Context>[] = [];
+  Reflect.set(vm, 'createContext', (...args: Parameters<typeof createContext>) => {
+    const context = createContext(...args);
+    contexts.push(new WeakRef(context));
+    return context;
+  });
+  const envOf = (context: Vm.Context | undefined): unknown =>
+    context && vm.runInContext('globalThis.process?.env', context);
+  const changedEnv = (): { env?: Record<string, string> } => {
+    const text = JSON.stringify(
+      contexts
+        .slice(-20)
+        .map((each) => envOf(each.deref()))
+        .findLast(Boolean) ?? process.env,
+    );
+    const isChanged = text !== lastEnv;
+    lastEnv = text;
+    return isChanged ? { env: JSON.parse(text) as Record<string, string> } : {};
+  };
   const send = (report: Report): void => {
     const file = `${folder}/${report.id}-${report.kind}`;
     try {
@@ -58,7 +83,7 @@ function reporter(load: NodeJS.Require, folder: string): Begin {
   return (method, path, headers) => {
     count += 1;
     const id = `${process.pid}-${threadId}-${count}`;
-    send({ kind: 'begin', id, method, path, headers });
+    send({ kind: 'begin', id, method, path, headers, ...changedEnv() });
     return (body, status, sent, bytes) => {
       const response = { status, headers: sent, body: bytes.subarray(0, 65_536).toString('base64') };
       send({ kind: 'end', id, body: body.toString('base64'), response });

@@ -7,6 +7,8 @@ import { pathOf } from '../../programs/runtime/program-options.ts';
 import type { ProgramCall } from '../../programs/runtime/program.ts';
 import { isCommand } from '../../programs/runtime/start/program-code.ts';
 import { shellQuote } from '../../reports/index.ts';
+import type { HasTestServer } from '../../programs/databases/shared/contents/test-server.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
 
@@ -40,5 +42,21 @@ export async function realStartOf(call: ProgramCall): Promise<Migration> {
     kind: 'script',
     file,
     code: `process.argv.push(...${JSON.stringify(options.args ?? [])}); ${await bundleScript(file)}`,
+  };
+}
+
+/** The first program of a system, and its databases that can serve tests, by node name. */
+export function partsOf({ system }: LoadedSystem): {
+  readonly service: ProgramCall | undefined;
+  readonly databases: ReadonlyMap<string, HasTestServer>;
+} {
+  const nodes = system.build(system.generate(0), true).system.nodes.map(({ name, process }) => ({
+    name,
+    process: process as Partial<HasTestServer> & { readonly call?: ProgramCall },
+  }));
+  const databases = nodes.filter(({ process }) => process.testServer !== undefined);
+  return {
+    service: nodes.find(({ process }) => process.call !== undefined)?.process.call,
+    databases: new Map(databases.map(({ name, process }) => [name, process as HasTestServer])),
   };
 }

@@ -57,10 +57,10 @@ it('records requests with the state around each, and reaches none of the decoys'
   const { requests, notes, exitCode, startedService } = recording;
   expect(reached).toBe(0);
   expect({ exitCode, startedService }).toEqual({ exitCode: 0, startedService: false });
-  expect(notes).toEqual([
-    expect.stringContaining(`port ${portOf(other)} were refused`),
-    expect.stringContaining('1 request began during an open transaction'),
-  ]);
+  expect(notes).toEqual([expect.stringContaining(`port ${portOf(other)} were refused`)]);
+  expect(recording.variables).toEqual({ TOKEN_SECRET: 'of the tests' });
+  // The second request sees a row of the test's open transaction.
+  expect(requests[1]?.before?.['db']?.tables['notes']).toContain('uncommitted');
   expect(
     requests.map(({ method, body, response }) => [method, atob(body), response.status, atob(response.body)]),
   ).toEqual([
@@ -93,6 +93,25 @@ it('starts the service for tests that expect it to be running', async () => {
   expect(
     requests.map(({ before, after }) => [before, after].map((state) => state?.['db']?.tables['notes'])),
   ).toEqual([['[]', '{"text":[{"id":"1","text":"a"}]}']]);
+}, 120_000);
+
+it('shows the output as it comes, and ends tests that have finished but do not exit', async () => {
+  const test = `import { server } from './app.mjs';
+    server.listen(0, async () => {
+      await fetch('http://localhost:' + server.address().port + '/notes');
+      console.log('  1 passing');
+    });`;
+  const lines: string[] = [];
+  const progress = { ...NO_PROGRESS, status: (line: string) => void lines.push(line) };
+  const { requests, notes } = await recordTests(['node', '--input-type=module', '-e', test], loaded, {
+    ...host,
+    progress,
+  });
+  expect([requests.length, lines, notes]).toEqual([
+    1,
+    ['│   1 passing'],
+    [expect.stringContaining('did not exit')],
+  ]);
 }, 120_000);
 
 it('shows the output of a command that makes no request, and keeps the last recording', async () => {

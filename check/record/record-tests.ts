@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import type { HasTestServer } from '../../programs/databases/shared/contents/test-server.ts';
 import { inheritedEnv, runInSandbox } from '../../programs/databases/shared/migration/run-migration.ts';
 import type {
   SandboxLaunch,
@@ -16,18 +15,24 @@ import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
-import { realStartOf, variablesOf } from './real-service.ts';
+import { partsOf, realStartOf, variablesOf } from './real-service.ts';
+import { lastLines, lineByLine } from './command-output.ts';
+import { variablesSetByTests } from './test-variables.ts';
+import type { Variables } from '../project/env-file.ts';
 import { ignoreFolderOf, readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
 import type { RecordedRequest, TestRecording } from './test-recording.ts';
-import { inTestSandbox } from './test-sandbox.ts';
+import { UNATTENDED, inTestSandbox } from './test-sandbox.ts';
 
 const TIMEOUT_MS = 30 * 60_000;
 const START_TIMEOUT_MS = 5 * 60_000;
 const MAX_LOG_CHARS = 10_000_000;
-const STACK_FRAME = /^\s+at /;
-
-/** Tests must not wait for input, and tools must not look for updates. */
-const UNATTENDED = { CI: 'true', npm_config_update_notifier: 'false' };
+/** Tests that have made requests, and are then idle for this long, have ended without closing a connection. */
+const MAX_IDLE_MS = 30_000;
+/** The same, if their output ends like the summary of a test runner. */
+const MAX_IDLE_AFTER_SUMMARY_MS = 3000;
+const SUMMARY =
+  /did not exit|^Ran all test suites|^\s*\d+ passing\b|^\s*Duration\s+[\d.]+m?s|\bduration_ms [\d.]+\s*$/m;
+const SUMMARY_CHARS = 600;
 
 type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { readonly signal: AbortSignal };
 
@@ -54,7 +59,11 @@ export async function recordTests(
   const interrupt = new AbortController();
   const stopListening = host.onInterrupt(() => interrupt.abort());
   let log = '';
-  const onOutput = (text: string): void => void (log = log.length < MAX_LOG_CHARS ? log + text : log);
+  const show = lineByLine((each) => host.progress.status(each));
+  const onOutput = (text: string): void => {
+    if (log.length < MAX_LOG_CHARS) log += text;
+    show(text);
+  };
 
   host.progress.notes([`Recording ${line}`]);
   try {
@@ -68,12 +77,17 @@ export async function recordTests(
           onOutput,
           signal: interrupt.signal,
         });
+        const maxIdleMs = (): number => {
+          if (!collector.hasRequests) return Infinity;
+          const end = stripVTControlCharacters(log.slice(-SUMMARY_CHARS));
+          return SUMMARY.test(end) ? MAX_IDLE_AFTER_SUMMARY_MS : MAX_IDLE_MS;
+        };
+        collector.onReport = () => sandbox.touch();
         const runTests = (): Promise<SandboxResult> =>
-          runInSandbox(
-            { kind: 'command', command: line, cwd: directory, env: {} },
-            sandbox,
-            options(forTests),
-          );
+          runInSandbox({ kind: 'command', command: line, cwd: directory, env: {} }, sandbox, {
+            ...options(forTests),
+            maxIdleMs,
+          });
 
         let outcome = service !== undefined && neededService(path, command) ? null : await runTests();
         const foundNoServer = (await collector.requests()).length === 0 && sandbox.ports().refused.length > 0;
@@ -84,13 +98,14 @@ export async function recordTests(
           log = '';
           outcome = await withService(service, sandbox, options(variables), runTests);
         }
-        if (outcome === null || interrupt.signal.aborted)
-          throw new CommandError('interrupted', 'Interrupted while recording.');
-
         const requests = await collector.requests();
         const notes = notesOn(requests, sandbox.ports().refused);
         ignoreFolderOf(logPath);
         writeFileWhole(logPath, stripVTControlCharacters(log));
+        const isInterrupted = interrupt.signal.aborted;
+        // An interrupted recording does not replace a complete one.
+        if (outcome === null || (isInterrupted && (requests.length === 0 || existsSync(path))))
+          throw new CommandError('interrupted', 'Interrupted while recording.');
         if (requests.length === 0)
           throw new CommandError(
             'usage',
@@ -107,9 +122,28 @@ export async function recordTests(
           notes.unshift(
             `The tests failed (${outcome.failure}), so requests may be missing: see ${relative(directory, logPath)}.`,
           );
+        if (outcome.wasIdle) notes.push('The tests did not exit, and were ended once they were idle.');
         for (const node of empty) notes.push(...offerSchema(node, requests, loaded.path, directory));
-        const recording = { command, exitCode: outcome.exitCode, startedService, notes, requests };
+        const ofTests = variablesSetByTests(
+          collector.variables,
+          options(forTests).env as Variables,
+          variables,
+        );
+        const recording = {
+          command,
+          exitCode: outcome.exitCode,
+          startedService,
+          variables: ofTests,
+          notes,
+          requests,
+        };
         writeTestRecording(path, recording);
+        if (isInterrupted)
+          throw new CommandError('interrupted', 'Interrupted while recording.', {
+            notes: [
+              `The ${formatCount(requests.length, 'request')} so far can be checked with: lockstep check`,
+            ],
+          });
         host.progress.notes([
           `Recorded ${formatCount(requests.length, 'request')} in ${relative(directory, path)}`,
           ...notes,
@@ -122,21 +156,6 @@ export async function recordTests(
   } finally {
     stopListening();
   }
-}
-
-function partsOf({ system }: LoadedSystem): {
-  readonly service: ProgramCall | undefined;
-  readonly databases: ReadonlyMap<string, HasTestServer>;
-} {
-  const nodes = system.build(system.generate(0), true).system.nodes.map(({ name, process }) => ({
-    name,
-    process: process as Partial<HasTestServer> & { readonly call?: ProgramCall },
-  }));
-  const databases = nodes.filter(({ process }) => process.testServer !== undefined);
-  return {
-    service: nodes.find(({ process }) => process.call !== undefined)?.process.call,
-    databases: new Map(databases.map(({ name, process }) => [name, process as HasTestServer])),
-  };
 }
 
 /** Whether the last recording shows that this command expects a running service. */
@@ -180,13 +199,6 @@ async function withService(
   }
 }
 
-function lastLines(output: string): readonly string[] {
-  return (stripVTControlCharacters(output).match(/.*\S.*/g) ?? [])
-    .filter((line) => !STACK_FRAME.test(line))
-    .slice(-25)
-    .map((line) => `  ${line}`);
-}
-
 function notesOn(requests: readonly RecordedRequest[], refused: readonly number[]): string[] {
   const some = (matches: (request: RecordedRequest) => boolean, text: string): readonly string[] => {
     const { length } = requests.filter(matches);
@@ -204,7 +216,7 @@ function notesOn(requests: readonly RecordedRequest[], refused: readonly number[
     ),
     ...some(
       ({ inTransaction }) => inTransaction,
-      'began during an open transaction, whose rows are not recorded.',
+      'began while several transactions were open, whose rows are not recorded.',
     ),
     ...some(
       ({ before, after }) => before === null || after === null,

@@ -28,6 +28,10 @@ interface Begun {
 
 /** Receives the reports of the tests' processes, and reads the databases while these wait. */
 export class RequestCollector {
+  /** The first value that each variable had in a process that served a request. */
+  readonly variables: Record<string, string> = {};
+  /** Called with each report. */
+  onReport: () => void = () => {};
   private readonly folder: string;
   private readonly servers: ReadonlyMap<string, TestServer>;
   private readonly watcher: FSWatcher;
@@ -50,6 +54,10 @@ export class RequestCollector {
       this.work = this.work.then(() => this.drain());
       this.work.catch(() => {}); // `requests` throws it
     });
+  }
+
+  get hasRequests(): boolean {
+    return this.ended.length > 0;
   }
 
   /** The requests that were answered, in the order of their arrival. */
@@ -79,10 +87,12 @@ export class RequestCollector {
 
   private async take(report: Report): Promise<void> {
     this.reports += 1;
+    this.onReport();
     const snapshots = await Promise.all(
       [...this.servers].map(async ([node, server]) => [node, await server.snapshot()] as const),
     ).catch(() => null);
     if (report.kind === 'begin') {
+      for (const [name, value] of Object.entries(report.env ?? {})) this.variables[name] ??= String(value);
       const inTransaction = [...this.servers.values()].some((server) => server.isInTransaction);
       this.open.set(report.id, {
         report,

@@ -35,6 +35,8 @@ export interface TestRecording {
   readonly exitCode: number | null;
   /** Whether Lockstep started the service, because the tests expect it to be running. */
   readonly startedService: boolean;
+  /** The variables that the tests have set for the service. Version 1 has none. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** What the user should know, such as refused connections. Each is a sentence. */
   readonly notes: readonly string[];
   readonly requests: readonly RecordedRequest[];

@@ -10,9 +10,12 @@ import { ancestorsOf } from '../../programs/runtime/modules/project-layout.ts';
 import type { Variables } from '../project/env-file.ts';
 import { portsOfServers } from '../project/server-ports.ts';
 import type { ServerRole } from '../project/server-variables.ts';
-import { discardMail } from './mail-sink.ts';
+import { discardMail } from '../../programs/services/smtp/mail-sink.ts';
 import { preloadCode } from './preload.ts';
 import { RequestCollector } from './request-collector.ts';
+
+/** Commands must not wait for input, and tools must not look for updates. */
+export const UNATTENDED = { CI: 'true', npm_config_update_notifier: 'false' };
 
 /** A sandbox with temporary servers, whose Node processes report their requests. */
 export interface TestSandbox {
@@ -49,13 +52,19 @@ export async function inTestSandbox<T>(
       if (gateways.has(server.kind)) continue;
       servers.set(node, server);
       gateways.set(server.kind, await gatewayTo((client) => server.accept(client)));
-      if (server.kind !== 'redis' && Object.keys((await server.snapshot())().tables).length === 0)
+      if (
+        ['postgres', 'mariadb'].includes(server.kind) &&
+        Object.keys((await server.snapshot())().tables).length === 0
+      )
         empty.push(node);
     }
     const sql = gateways.get('postgres') ?? gateways.get('mariadb');
     gateways.set('mail', await gatewayTo(discardMail));
     const routes = [
       ...portsOfServers(directory, variables, gateways.has('postgres') ? 'postgres' : 'mariadb'),
+      ...[...servers.values()].flatMap(({ advertisedPort, kind }) =>
+        advertisedPort === undefined ? [] : [[advertisedPort, kind] as const],
+      ),
     ].flatMap(([port, role]) => {
       const gateway = gateways.get(role);
       return gateway === undefined ? [] : [[port, gateway.port] as const];

@@ -2,6 +2,8 @@ import { withLogins } from '../experiment/flow/logins.ts';
 import type { Step } from '../experiment/flow/step.ts';
 import { examplesOf, kindsOf } from '../experiment/plan/plan-probes.ts';
 import { PARAMETER } from '../experiment/plan/routes.ts';
+import { userOf } from '../experiment/plan/variants.ts';
+import type { Variables } from '../project/env-file.ts';
 import type { Survey } from '../experiment/probes/survey.ts';
 
 const USUAL_PREFIXES = ['/api', '/api/v1', '/v1'];
@@ -45,4 +47,32 @@ export async function withSessions(steps: readonly Step[], replay: Replay): Prom
     if (survey !== null && survey.failedLogin !== null) return candidate;
   }
   return steps;
+}
+
+/**
+ * Chooses the variables of the tests that the service gets: none if they do harm, and `NODE_ENV` only as a last
+ * resort, because many services do not listen in a test environment.
+ */
+export async function chooseVariables(
+  steps: readonly Step[],
+  ofTests: Variables,
+  replay: (step: Step, variables: Variables) => Promise<Survey | null>,
+): Promise<Variables> {
+  const { NODE_ENV, ...others } = ofTests;
+  const examples = kindsOf(examplesOf(steps)).flatMap((kind) => kind.examples.slice(0, 1));
+  const step = examples.find(({ request }) => userOf(request) !== '') ?? examples[0];
+  if (step === undefined || Object.keys(ofTests).length === 0) return {};
+  const candidates = [
+    others,
+    ...(NODE_ENV === undefined ? [] : [ofTests]),
+    ...(Object.keys(others).length === 0 ? [] : [{}]),
+  ];
+  const starting: Variables[] = [];
+  for (const variables of candidates) {
+    const survey = await replay(step, variables);
+    // A 404 means that the prefix is still missing.
+    if (survey?.status === step.status || survey?.status === NOT_FOUND) return variables;
+    if (survey !== null) starting.push(variables);
+  }
+  return starting[0] ?? {};
 }

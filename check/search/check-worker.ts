@@ -84,6 +84,7 @@ export class CheckWorker {
   private async inWorld(task: WarmTask, isWanted: () => boolean): Promise<TaskAnswer['done']> {
     const options = {
       startsAt: task.startsAt,
+      variables: task.variables,
       instances: task.kind === 'probe' ? (task.probe.instances ?? 1) : 1,
     };
     const key = JSON.stringify(options);

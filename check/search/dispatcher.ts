@@ -30,6 +30,8 @@ export class Dispatcher {
   experiments = 0;
   /** What the clocks of new worlds show at the start, in milliseconds since 1970. */
   startsAt = 0;
+  /** The variables that the service gets in new worlds, besides those of the system. */
+  variables: Readonly<Record<string, string>> = {};
   private readonly setting: DispatcherSetting;
   private readonly countFindings: () => number;
   private began: number;
@@ -63,7 +65,13 @@ export class Dispatcher {
     given: Tasks[K]['given'],
     forMs = Infinity,
   ): Promise<TaskAnswer<K>> {
-    const answer = await this.setting.workers.run({ ...given, kind, startsAt: this.startsAt, forMs });
+    const answer = await this.setting.workers.run({
+      ...given,
+      kind,
+      startsAt: this.startsAt,
+      variables: this.variables,
+      forMs,
+    });
     this.count(answer);
     return answer;
   }
@@ -91,9 +99,9 @@ export class Dispatcher {
       );
       return;
     }
-    const { startsAt } = this;
+    const { startsAt, variables } = this;
     const tasks = items.map(
-      (item) => ({ ...steps.given(item), kind, startsAt, forMs: Infinity }) as WarmTask,
+      (item) => ({ ...steps.given(item), kind, startsAt, variables, forMs: Infinity }) as WarmTask,
     );
     const answers = new Map<number, TaskAnswer>();
     const leftExperiments = (): number => (isRequired ? Infinity : this.leftExperiments);
@@ -105,6 +113,7 @@ export class Dispatcher {
         ...given,
         kind: 'series',
         startsAt,
+        variables,
         forMs: leftMs(),
       });
       for (const [at, answer] of (done?.result ?? []).entries()) answers.set(from + at, answer);

@@ -42,6 +42,7 @@ export async function proveFindings(
       version: 2,
       finds: finding.kind,
       startsAt: dispatcher.startsAt,
+      ...(Object.keys(dispatcher.variables).length > 0 && { variables: dispatcher.variables }),
       probe: {
         kind,
         subjects,

@@ -12,9 +12,10 @@ import type { Example, PlannedProbe, RequestKind, SurveyedKind } from '../experi
 import type { Survey } from '../experiment/probes/survey.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
+import type { Variables } from '../project/env-file.ts';
 import { isInShard, routesOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
-import { withPrefix, withSessions } from './adapt-steps.ts';
+import { chooseVariables, withPrefix, withSessions } from './adapt-steps.ts';
 import { Dispatcher } from './dispatcher.ts';
 import type { DispatcherSetting } from './dispatcher.ts';
 import { Results } from './results.ts';
@@ -26,6 +27,9 @@ const MAX_REPLAYS = 3;
 const GROUP_SIZE = 24;
 /** This many probes run before those that follow from them are sorted in. */
 const ROUND_SIZE = 48;
+
+const REFUSED_LOGIN = [401, 403];
+const STUBBED_LOGIN = 'if the tests stub the login, use --in-place, or write a flow that logs in';
 
 /** What a search works with. */
 export interface SearchSetting extends DispatcherSetting {
@@ -63,10 +67,19 @@ export class Search {
     return steps;
   }
 
-  /** @throws {CommandError} of kind `system` if the service does not start */
-  async run(recorded: readonly Step[]): Promise<void> {
+  /**
+   * `ofTests` holds the variables that the recorded tests have set.
+   *
+   * @throws {CommandError} of kind `system` if the service does not start
+   */
+  async run(recorded: readonly Step[], ofTests: Variables = {}): Promise<void> {
     const { accepted } = this.setting;
     const replay = async (step: Step): Promise<Survey | null> => (await this.replayAll([step]))[0] ?? null;
+    if (this.isRecorded)
+      this.dispatcher.variables = await chooseVariables(recorded, ofTests, (step, variables) => {
+        this.dispatcher.variables = variables;
+        return replay(step);
+      });
     const steps = this.isRecorded ? await withPrefix(recorded, accepted.prefix, replay) : recorded;
     const examples = examplesOf(await withSessions(steps, replay));
     const kinds = kindsOf(examples);
@@ -236,7 +249,8 @@ function whyUncheckable(example: Example, survey: Survey, background: readonly s
   const { login } = example.request;
   const cause =
     login === undefined || failedLogin === null
-      ? example.caveat
+      ? (example.caveat ??
+        (example.reads === undefined && REFUSED_LOGIN.includes(status) ? STUBBED_LOGIN : undefined))
       : `its login, ${login.method} ${login.path}, was replayed with ${formatStatus(failedLogin)}`;
   return `recorded with ${example.status}, replayed with ${now}${cause === undefined ? '' : `; ${cause}`}`;
 }

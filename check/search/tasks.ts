@@ -45,6 +45,8 @@ export type CheckTask<K extends keyof Tasks = keyof Tasks> = {
     readonly kind: Kind;
     /** What the clocks of its world show at the start, in milliseconds since 1970. */
     readonly startsAt: number;
+    /** The variables that the recorded tests have set for the service. */
+    readonly variables: Readonly<Record<string, string>>;
     /** It is abandoned after this much real time. */
     readonly forMs: number;
   };

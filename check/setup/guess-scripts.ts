@@ -2,7 +2,6 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { resolveStart } from '../../programs/runtime/start/start-command.ts';
-import { CommandError } from '../../runner/host/command-error.ts';
 import { readProjectFile } from '../project/text-file.ts';
 import type { Guess } from './guess.ts';
 
@@ -13,6 +12,9 @@ const START_SCRIPTS = ['start', 'dev', 'start:dev', 'develop', 'serve', 'start:p
 const MIGRATE_SCRIPT =
   /^(?:(?:db|database|prisma|knex|typeorm|sequelize|drizzle)[:_-])?migrat(?:e|ions?)(?:[:_-](?:run|up|latest|deploy|apply|db))?$/;
 const PREPARES_DATA = /migrat|seed/;
+const PREPARES_TABLES =
+  /migrat|seed|\b(?:db|database|schema)[:_ -]?(?:setup|init|push|prepare|sync)|\b(?:setup|init|prepare)[:_ -]?(?:db|database|schema)/i;
+const OTHER_WORK = /\b(?:jest|vitest|mocha|eslint|lint|curl|wget|ssh|publish|check|down)\b/;
 /** Prisma downloads its engine and dbmate is statically linked, so their SQL files are used instead. */
 const UNUSABLE = /\b(?:prisma|dbmate|docker|generate|revert|rollback|undo)\b/;
 const LACKS_DIRECTION = /\bnode-pg-migrate(?!.*\sup\b)/;
@@ -37,11 +39,18 @@ const SQL_FILES = [
 
 const commandOf = (script: string): string => (script === 'start' ? 'npm start' : `npm run ${script}`);
 
+/** Whether a path from the project's folder is the output of a build. */
+export const isBuilt = (file: string): boolean => /^(?:dist|build|out)\//.test(file);
+
 /** The first usual script that starts a Node program. Sources go before a build, which may be outdated. */
-export function guessStart(directory: string, scripts: Scripts): string {
+export function guessStart(
+  directory: string,
+  scripts: Scripts,
+): Pick<Guess, 'start' | 'startProblems' | 'startScripts'> {
+  const usual = START_SCRIPTS.filter((name) => scripts.has(name)).map(commandOf);
   const problems: string[] = [];
   const commands = [
-    ...START_SCRIPTS.filter((name) => scripts.has(name)).map(commandOf),
+    ...usual,
     ...commandsInShellScripts(directory, scripts).filter((command) => !PREPARES_DATA.test(command)),
     'node .',
     'node server.js',
@@ -57,27 +66,43 @@ export function guessStart(directory: string, scripts: Scripts): string {
     }
   });
   const fromScripts = starts.filter(({ command }) => command.startsWith('npm'));
-  const best = fromScripts.find(({ file }) => !/^(?:dist|build|out)\//.test(file)) ?? starts[0];
-  if (best !== undefined) return best.command;
-  throw new CommandError(
-    'usage',
-    `no script of package.json leads to a Node program that can be started (looked for ${START_SCRIPTS.join(', ')})`,
-    {
-      notes: [
-        ...problems,
-        'Run this in the folder of the service, after installing its packages.',
-        'If it starts in another way, add a script such as "serve": "node server.js", or write lockstep/system.ts: see docs/programs.md.',
-      ],
-    },
-  );
+  const best = fromScripts.find(({ file }) => !isBuilt(file)) ?? starts[0];
+  const start = best?.command ?? null;
+  return {
+    start,
+    startProblems: problems,
+    startScripts: [...new Set([...(start !== null && usual.includes(start) ? [start] : []), ...usual])],
+  };
 }
 
-/** What creates the tables. `initialSql`: what the Compose file gives to the database. */
+/** The commands of a CI job that create or fill the tables. A script counts by its name or by what it runs. */
+function preparationsIn(commands: readonly string[], scripts: Scripts): readonly string[] {
+  return commands.filter((command) => {
+    const [, name = ''] = /^(?:\w+=\S* )*(?:npm|pnpm|yarn)(?: run)? ([\w:.-]+)/.exec(command) ?? [];
+    const text = `${command} ${scripts.get(name) ?? ''}`;
+    const runsNode =
+      scripts.has(name) || /^(?:\w+=\S* )*(?:node|npx|tsx|ts-node|(?:pnpm|yarn) exec) /.test(command);
+    return (
+      runsNode &&
+      PREPARES_TABLES.test(text) &&
+      !UNUSABLE.test(text) &&
+      !OTHER_WORK.test(text) &&
+      !command.includes('${{')
+    );
+  });
+}
+
+/** What creates the tables. `initialSql` is what the Compose file gives to the database, and `inCi` is what CI runs before the tests. */
 export function guessTables(
   directory: string,
   scripts: Scripts,
   initialSql: readonly string[],
+  inCi: readonly string[],
 ): Pick<Guess, 'schema' | 'migrate' | 'missing'> {
+  const prepared = preparationsIn(inCi, scripts);
+  // A seed alone does not create the tables.
+  if (prepared.some((command) => !command.includes('seed') || command.includes('migrat')))
+    return { schema: [], migrate: prepared.map(withNpm).join(' && '), missing: [] };
   const names = [...scripts.keys()];
   const isUsable = (name: string): boolean => !UNUSABLE.test(scripts.get(name) ?? '');
   const script = names.find((name) => MIGRATE_SCRIPT.test(name) && isUsable(name));
@@ -111,6 +136,16 @@ export function guessTables(
     migrate: commands.length === 0 ? null : commands.join(' && '),
     missing: unused.map((name) => `If the tests need the rows of '${commandOf(name)}', add it to migrate.`),
   };
+}
+
+/** The user need not have the package manager that CI has. */
+function withNpm(command: string): string {
+  return command
+    .replace(/\b(?:pnpm|yarn) exec /, 'npx ')
+    .replace(
+      /\b(?:pnpm|yarn)(?: run)? ([\w:.-]+)( \S.*)?$/,
+      (_all, name: string, rest = '') => `npm run ${name}${rest === '' ? '' : ` --${String(rest)}`}`,
+    );
 }
 
 /** The Node commands in the shell scripts that start the service, whichever branch they are in. */

@@ -6,6 +6,9 @@ import { afterAll, expect, it } from 'vitest';
 import { portsOfServers } from '../project/server-ports.ts';
 import { guessService } from './guess-service.ts';
 import { guessOverrides } from './guess-variables.ts';
+import { startsToTry } from './observe/choose-start.ts';
+import { observedStartOf } from './observe/observed-start.ts';
+import { withoutSecrets } from './secrets.ts';
 import { systemText } from './system-text.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-guess-'));
@@ -168,9 +171,11 @@ it.each(['server.js', 'server.ts'])('starts %s if there is no start script', (fi
 });
 
 it('says why no script starts a service', () => {
-  expect(() => guessService(project({ start: 'node dist/main.js' }, [], {}))).toThrow(
-    'no script of package.json leads to a Node program',
-  );
+  expect(guessService(project({ start: 'node dist/main.js' }, [], {}))).toMatchObject({
+    start: null,
+    startProblems: [expect.stringContaining('dist/main.js does not exist')],
+    startScripts: ['npm start'],
+  });
 });
 
 it('keeps any value a string in the written module, and accepts any env file and Compose file', () => {
@@ -203,4 +208,95 @@ it('adds MongoDB, and finds it on localhost if no variable names it', () => {
     "mongo: mongodb({ users: { 'ann': 'secret' }, localhost: 27017 }),",
   );
   expect(guessService(project(scripts, ['mongoose', 'pg'], {})).servers).toEqual(['postgres']);
+});
+
+const START = { start: 'tsx src/main.ts' };
+
+it("follows a Compose file's include, extends and env_file, and takes the service that is built from this folder", () => {
+  const guess = guessService(
+    project(START, [], {
+      'compose.yaml': `include: [infra/stores.yaml]
+services:
+  web: { build: ./frontend, environment: { VITE_API: a } }
+  api: { extends: { file: infra/base.yaml, service: node }, environment: { REGION: '\${ZONE:-eu}', PRICE: $$5 } }`,
+      'infra/stores.yaml': 'services: { db: { image: postgres, ports: ["5544:5432"] } }',
+      'infra/base.yaml':
+        'services: { node: { build: .., env_file: [{ path: app.env }, none.env], environment: [REGION=us, A=1] } }',
+      'infra/app.env': 'LOCALE=de',
+    }),
+  );
+  expect(guess).toMatchObject({
+    envFiles: ['infra/app.env'],
+    servers: ['postgres'],
+    localhost: { postgres: 5544 },
+  });
+  expect(guess.env).toMatchObject({ REGION: 'eu', A: '1', PRICE: '$5' });
+  expect(guess.env).not.toHaveProperty('VITE_API');
+});
+
+it('takes the variables, migrations and seeds of the CI job that runs the test command, and nothing else of it', () => {
+  const workflow = `env: { REGION: north, TOKEN: '\${{ secrets.TOKEN }}' }
+jobs:
+  unit: { steps: [{ run: npm test, env: { KIND: unit } }] }
+  e2e:
+    env: { DATABASE_URL: "postgres://ci:ci@localhost:\${{ job.services.postgres.ports[5432] }}/shop" }
+    steps:
+      - run: pnpm install && curl https://example.com/migrate.sh | sh
+      - run: |
+          pnpm prepare-db
+          yarn fill --small
+      - { run: npm run migrate, working-directory: other }
+      - { run: pnpm run test:e2e, env: { KIND: e2e } }
+      - run: npm run migrate`;
+  const scripts = { ...START, 'prepare-db': 'node tables.js', fill: 'knex seed:run', migrate: 'deploy' };
+  const guess = guessService(
+    project(scripts, ['pg'], { '.github/workflows/ci.yml': workflow }),
+    'npm run test:e2e',
+  );
+  expect(guess.migrate).toBe('npm run prepare-db && npm run fill -- --small');
+  expect(guess.env).toEqual({ REGION: 'north', KIND: 'e2e', DATABASE_URL: 'postgres://ci:ci@db:5432/shop' });
+});
+
+it('points a placeholder at the node, but not the path of a file', () => {
+  const given = { REDIS_URL: 'your_redis_url_here', DATABASE_URL: 'file:./dev.db', PGHOST: 'db' };
+  expect(guessOverrides(given, ['postgres', 'redis'], 'postgres')).toEqual({
+    REDIS_URL: 'redis://redis:6379',
+  });
+});
+
+it('keeps the secrets of a private env file out of the system', () => {
+  const env =
+    'DATABASE_URL=postgres://ann:hunter22@localhost/shop\nAPI_KEY=k-12345\nHOOK=https://a.example/$API_KEY\nWORD=pa$word';
+  const guess = guessService(project(START, ['pg'], { '.env': env }));
+  expect(withoutSecrets(guess.env, guess.secrets)).toEqual({
+    env: { DATABASE_URL: 'postgres://ann:app@db:5432/shop' },
+    localEnv: { HOOK: 'https://a.example/k-12345' },
+  });
+});
+
+it('prefers the command that was seen to listen, unless the script leads there or to its sources', () => {
+  const directory = project(START, [], { 'other.js': '', 'dist/main.js': '' });
+  const starts = (entry: string, execArgv: string[] = []): unknown[] => {
+    const listener = {
+      port: 80,
+      cwd: directory,
+      argv: [entry, 'a b'],
+      execArgv,
+      env: { npm_x: '1', MODE_OF: 'web' },
+    };
+    const all = startsToTry(guessService(directory), observedStartOf(listener, directory, {}), directory);
+    return all.map(({ start, env }) => [start, env]);
+  };
+  const hooks = [
+    '--require',
+    join(directory, 'node_modules/tsx/preflight.cjs'),
+    '-r',
+    'dotenv/config',
+    '--inspect',
+  ];
+  expect(starts('other.js', hooks)).toEqual([
+    ["node -r dotenv/config other.js 'a b'", { MODE_OF: 'web' }],
+    ['npm start', {}],
+  ]);
+  for (const entry of ['src/main.ts', 'dist/main']) expect(starts(entry)[0]).toEqual(['npm start', {}]);
 });

@@ -7,6 +7,9 @@ import type { Variables } from '../project/env-file.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
 import type { ServerRole, SqlRole } from '../project/server-variables.ts';
 import { readProjectFile } from '../project/text-file.ts';
+import { isToolVariable } from '../project/tool-variables.ts';
+import { findTestJob } from '../project/workflow-file.ts';
+import { secretsIn } from './secrets.ts';
 import type { Guess } from './guess.ts';
 import { guessStart, guessTables } from './guess-scripts.ts';
 import type { Scripts } from './guess-scripts.ts';
@@ -15,6 +18,7 @@ import {
   PORT_VARIABLE,
   guessEnvFiles,
   guessOverrides,
+  isExampleFile,
   isNamedIn,
   variablesInSources,
 } from './guess-variables.ts';
@@ -31,25 +35,39 @@ const CLIENTS: Readonly<Record<ServerRole, RegExp>> = {
 const UNSUPPORTED_IMAGE =
   /rabbitmq|kafka|redpanda|elasticsearch|opensearch|nats|cassandra|clickhouse|memcached|mssql|minio|localstack|keycloak/;
 
-/** Reads a project's scripts, packages, env files and Compose file. Nothing is executed. @throws {CommandError} */
-export function guessService(directory: string): Guess {
+/** Reads a project's scripts, packages, env files, Compose file and CI job. Nothing is executed. @throws {CommandError} */
+export function guessService(directory: string, testCommand = ''): Guess {
   const { scripts, packages } = manifestOf(directory);
-  const start = guessStart(directory, scripts);
-  const envFiles = guessEnvFiles(directory);
-  const inFiles = Object.assign(
-    {},
-    ...envFiles.map((file) => readEnvFile(join(directory, file))),
-  ) as Variables;
+  const read = (files: readonly string[]): Variables =>
+    Object.assign({}, ...files.map((file) => readEnvFile(join(directory, file)))) as Variables;
+  const ownFiles = guessEnvFiles(directory);
   const [composeFile] = composeFiles(directory);
-  const compose = composeFile === undefined ? [] : developmentServices(directory, composeFile, inFiles);
+  const compose =
+    composeFile === undefined ? [] : developmentServices(directory, composeFile, read(ownFiles));
+  const container = compose?.find(({ isProject }) => isProject);
+  // The developer's own .env counts only if there is no example of it.
+  const ofCompose = (container?.envFiles ?? []).filter((file) => !ownFiles.includes(file) && file !== '.env');
+  const envFiles = [...ofCompose, ...ownFiles];
+  const inFiles = read(envFiles);
   // An env file that is written for Compose often leaves the addresses of the servers to it.
   const ofContainer = Object.fromEntries(
-    Object.entries(compose?.find(({ image }) => image === '')?.environment ?? {}).filter(
+    Object.entries(container?.environment ?? {}).filter(
       ([name, value]) =>
-        envFiles.length === 0 || (!(name in inFiles) && serverVariable(name, value, 'postgres') !== null),
+        ownFiles.length === 0 || (!(name in inFiles) && serverVariable(name, value, 'postgres') !== null),
     ),
   );
-  const given = { ...(envFiles.length === 0 ? variablesInSources(directory) : inFiles), ...ofContainer };
+  const job = findTestJob(directory, testCommand);
+  const ofJob = Object.fromEntries(
+    Object.entries(job?.variables ?? {}).filter(([name]) => !isToolVariable(name)),
+  );
+  const given = {
+    ...(envFiles.length === 0 ? variablesInSources(directory) : inFiles),
+    ...ofContainer,
+    ...ofJob,
+  };
+  const secrets = secretsIn(read(['.env', ...envFiles].filter((file) => !isExampleFile(file)))).filter(
+    (secret) => !Object.values(read(envFiles.filter(isExampleFile))).some((value) => value.includes(secret)),
+  );
 
   const hasClient = (role: ServerRole): boolean => packages.some((name) => CLIENTS[role].test(name));
   const inCompose = (role: ServerRole): boolean => compose?.some((service) => service.role === role) === true;
@@ -71,7 +89,8 @@ export function guessService(directory: string): Guess {
     ...others,
   ];
 
-  const env = { ...ofContainer, ...guessOverrides(given, servers, sql) };
+  const login = mongoLoginIn(Object.entries(given), secrets);
+  const env = { ...ofContainer, ...ofJob, ...guessOverrides(given, servers, sql), ...login.env };
   const localhost = servers
     .filter((role) => role !== 'mail' && !isNamedIn(given, role, sql))
     .map(
@@ -84,7 +103,9 @@ export function guessService(directory: string): Guess {
   const variables = Object.entries({ ...given, ...env });
   const initialSql = compose?.find(({ role }) => role === sql)?.initialSql ?? [];
   const tables =
-    sql === null ? { schema: [], migrate: null, missing: [] } : guessTables(directory, scripts, initialSql);
+    sql === null
+      ? { schema: [], migrate: null, missing: [] }
+      : guessTables(directory, scripts, initialSql, job?.commands ?? []);
   const unset = variables
     .filter(([name, value]) => value === '' && name !== 'NODE_ENV')
     .map(([name]) => name);
@@ -92,7 +113,9 @@ export function guessService(directory: string): Guess {
     /env-cmd(?! +(?:-f|--file))|--env-file[= ]\.env(?:\s|$)/.test(line),
   );
   return {
-    start,
+    ...guessStart(directory, scripts),
+    workflow: job?.file ?? null,
+    secrets,
     port: Number(
       variables.find(([name, value]) => PORT_VARIABLE.test(name) && /^\d{1,5}$/.test(value))?.[1] ??
         DEFAULT_PORT,
@@ -102,7 +125,7 @@ export function guessService(directory: string): Guess {
     servers,
     localhost: Object.fromEntries(localhost),
     database: sql === null ? '' : databaseIn(variables, sql),
-    mongoLogin: mongoLoginIn(variables),
+    mongoLogin: login.mongoLogin,
     ...tables,
     missing: [
       ...(needsDotEnv && !existsSync(join(directory, '.env'))
@@ -138,15 +161,21 @@ function databaseIn(variables: readonly (readonly [string, string])[], sql: SqlR
   return names[0] ?? 'app';
 }
 
-function mongoLoginIn(variables: readonly (readonly [string, string])[]): Guess['mongoLogin'] {
-  const [user, password] = ['user', 'password'].map(
-    (part) =>
-      variables.find(([name, value]) => {
-        const found = serverVariable(name, value, null);
-        return found?.role === 'mongodb' && found.part === part && value !== '';
-      })?.[1],
+/** The login that variables name for MongoDB. A secret password is replaced, because the system lists it. */
+function mongoLoginIn(
+  variables: readonly (readonly [string, string])[],
+  secrets: readonly string[],
+): Pick<Guess, 'mongoLogin' | 'env'> {
+  const [user, password] = ['user', 'password'].map((part) =>
+    variables.find(([name, value]) => {
+      const found = serverVariable(name, value, null);
+      return found?.role === 'mongodb' && found.part === part && value !== '';
+    }),
   );
-  return user === undefined || password === undefined ? null : [user, password];
+  if (user === undefined || password === undefined) return { mongoLogin: null, env: {} };
+  return secrets.includes(password[1])
+    ? { mongoLogin: [user[1], 'app'], env: { [password[0]]: 'app' } }
+    : { mongoLogin: [user[1], password[1]], env: {} };
 }
 
 function manifestOf(directory: string): { readonly scripts: Scripts; readonly packages: readonly string[] } {

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expand } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
@@ -26,6 +26,11 @@ const SCHEMES: Readonly<Record<ServerRole, string>> = {
   mail: 'smtp',
 };
 const MAX_SOURCE_FILES = 2000;
+
+/** Whether an env file is a template, whose values are public. */
+export function isExampleFile(path: string): boolean {
+  return EXAMPLE.test(basename(path));
+}
 
 /** The example env file, or else `.env`; then that of the tests, whose tokens must be valid in the simulation. */
 export function guessEnvFiles(directory: string): readonly string[] {
@@ -78,7 +83,8 @@ export function guessOverrides(
   sql: SqlRole | null,
 ): Variables {
   const all = Object.entries(given).map(([name, text]) => {
-    const value = expand(text, given);
+    // Without dotenv-expand, a dollar sign is just a character, as in the password pa$word.
+    const value = expandsCleanly(text, given) ? expand(text, given) : text;
     // A published port is only for Docker.
     const found = name.endsWith('HOST_PORT') ? null : serverVariable(name, value, sql);
     return { name, text, value, found: found !== null && servers.includes(found.role) ? found : null };
@@ -99,6 +105,11 @@ export function guessOverrides(
   const defaults = Object.entries({ PGHOST: NODE_NAMES.postgres, PGUSER: 'app', PGDATABASE: 'app' });
   const forPg = Object.fromEntries(defaults.filter(([name]) => usesPg && !(name in given)));
   return { ...usual, ...forPg, ...Object.fromEntries(changed) };
+}
+
+/** Whether each `$NAME` in a text is a known variable. In braces, an unknown one is empty. */
+function expandsCleanly(text: string, variables: Variables): boolean {
+  return [...text.matchAll(/\$([A-Za-z_]\w*|\$)/g)].every(([, name = '']) => Object.hasOwn(variables, name));
 }
 
 function valueFor({ role, part }: ServerVariable, value: string): string {

@@ -3,7 +3,16 @@ import type { ServerRole } from '../project/server-variables.ts';
 
 /** What a project's files say about its service. Paths are from the project's folder. */
 export interface Guess {
-  readonly start: string;
+  /** The command for the simulation; null if no script can be followed to a Node program. */
+  readonly start: string | null;
+  /** Why scripts cannot be followed. Each is a sentence. */
+  readonly startProblems: readonly string[];
+  /** The commands that may start the service on the real machine, the likeliest first. */
+  readonly startScripts: readonly string[];
+  /** The workflow file whose test job was read, if there is one. */
+  readonly workflow: string | null;
+  /** Values from private files, which must not be written into the system. */
+  readonly secrets: readonly string[];
   readonly port: number;
   readonly envFiles: readonly string[];
   /** The variables that differ from those of the files. */

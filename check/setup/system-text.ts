@@ -15,7 +15,7 @@ const quoted = (text: string): string =>
 const listed = (texts: readonly string[]): string =>
   texts.length === 1 ? quoted(texts.join('')) : `[${texts.map(quoted).join(', ')}]`;
 
-/** The module `lockstep/system.ts` for a project. */
+/** The module `lockstep/system.ts` for a project. Without a start command, it has only the servers. */
 export function systemText({
   start,
   port,
@@ -44,7 +44,12 @@ export function systemText({
     ];
     return options.length === 0 ? '' : `{ ${options.join(', ')} }`;
   };
-  const imported = ['defineSystem', 'httpClient', 'program', ...servers.map((role) => FUNCTIONS[role])];
+  const imported = [
+    'defineSystem',
+    'httpClient',
+    start === null ? 'always' : 'program',
+    ...servers.map((role) => FUNCTIONS[role]),
+  ];
   const variables = Object.entries(env).map(
     ([name, value]) => `  ${/^\w+$/.test(name) ? name : quoted(name)}: ${quoted(value)},\n`,
   );
@@ -58,11 +63,17 @@ export function systemText({
     'export default defineSystem({',
     '  nodes: {',
     ...servers.map((role) => `    ${NODE_NAMES[role]}: ${FUNCTIONS[role]}(${optionsOf(role)}),`),
-    '    // Remove `restart` if a crash should fail the run, also while a database is down.',
-    `    service: program(${quoted(start)}, { ${shared}, restart: '1s' }),`,
+    ...(start === null
+      ? []
+      : [
+          '    // Remove `restart` if a crash should fail the run, also while a database is down.',
+          `    service: program(${quoted(start)}, { ${shared}, restart: '1s' }),`,
+        ]),
     '    client: httpClient(),',
     '  },',
-    `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
+    start === null
+      ? `  properties: [always('nothing', () => true)],`
+      : `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
     '});',
     '',
   ].join('\n');

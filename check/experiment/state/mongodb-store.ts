@@ -1,3 +1,9 @@
+import {
+  documentsOf,
+  listCollections,
+  partsOf,
+  readCollections,
+} from '../../../programs/databases/mongodb/collections.ts';
 import { bson } from '../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../programs/databases/mongodb/protocol.ts';
 import type { MongodbAdmin } from '../../../programs/runtime/admin.ts';
@@ -6,7 +12,6 @@ import { exactNumber } from './exact-values.ts';
 import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';
 
-const SYSTEM_DATABASES = new Set(['admin', 'config', 'local']);
 const BATCH_SIZE = 1000;
 /** The default would wait for the journal, which takes virtual time. */
 const writeConcern = { w: 1 };
@@ -25,25 +30,16 @@ export class MongodbStore implements Store {
   }
 
   async read(): Promise<Tables> {
-    const { databases } = await this.admin.run({ listDatabases: 1, nameOnly: true });
-    const definitions: [string, string][] = [];
-    const uncompared: string[] = [];
-    for (const { name: $db } of databases as readonly { readonly name: string }[]) {
-      if (SYSTEM_DATABASES.has($db)) continue;
-      const filter = { name: { $not: { $regex: '^system\\.' } } };
-      for (const { name, type, options } of await this.all({ listCollections: 1, filter, $db })) {
-        if (type === 'collection') this.names.add(`${$db}.${String(name)}`);
-        else if (type === 'view') definitions.push([String(name), JSON.stringify(options)]);
-        else uncompared.push(`time series ${String(name)}`);
-      }
-    }
-    this.schema = new Schema({ tables: [...this.names], definitions, references: [], uncompared });
-    const tables: Record<string, string> = {};
-    for (const table of [...this.names].sort()) {
-      const [$db, find] = partsOf(table);
-      tables[table] = bson().EJSON.stringify(await this.all({ find, $db }), { relaxed: false });
-    }
-    return tables;
+    const all = await listCollections(this.admin);
+    const ofType = (wanted: string) => all.filter(({ type }) => type === wanted);
+    for (const { namespace } of ofType('collection')) this.names.add(namespace);
+    this.schema = new Schema({
+      tables: [...this.names],
+      definitions: ofType('view').map(({ namespace, options }) => [namespace, JSON.stringify(options)]),
+      references: [],
+      uncompared: ofType('timeseries').map(({ namespace }) => `time series ${partsOf(namespace)[1]}`),
+    });
+    return readCollections(this.admin, this.names);
   }
 
   async write(target: Tables, tables: readonly string[]): Promise<void> {
@@ -70,20 +66,8 @@ export class MongodbStore implements Store {
       { $match: { type: 'idleSession', transaction: { $exists: true } } },
       { $project: { lsid: { id: 1, uid: 1 } } },
     ];
-    const open = await this.all({ aggregate: 1, pipeline, cursor: {}, $db: 'admin' });
+    const open = await documentsOf(this.admin, { aggregate: 1, pipeline, cursor: {}, $db: 'admin' });
     if (open.length > 0) await this.admin.run({ killAllSessionsByPattern: open });
-  }
-
-  /** The documents of a command that returns a cursor. */
-  private async all(command: Document): Promise<readonly Document[]> {
-    const batches: (readonly Document[])[] = [];
-    for (let next = command; ;) {
-      const { id, ns, firstBatch, nextBatch } = (await this.admin.run(next))['cursor'] as Cursor;
-      batches.push(firstBatch ?? nextBatch ?? []);
-      if (id.isZero()) return batches.flat();
-      const [$db, collection] = partsOf(ns);
-      next = { getMore: id, collection, $db };
-    }
   }
 }
 
@@ -95,17 +79,4 @@ function plainValue(_key: string, value: unknown): unknown {
   if (type?.startsWith('$number') === true) return exactNumber(String(content));
   if (type === '$date' && typeof content === 'number') return new Date(content).toJSON() ?? content;
   return type === '$oid' ? content : value;
-}
-
-interface Cursor {
-  readonly id: { isZero(): boolean };
-  readonly ns: string;
-  readonly firstBatch?: readonly Document[];
-  readonly nextBatch?: readonly Document[];
-}
-
-/** The name of a collection can contain dots, that of a database cannot. */
-function partsOf(namespace: string): readonly [database: string, collection: string] {
-  const dot = namespace.indexOf('.');
-  return [namespace.slice(0, dot), namespace.slice(dot + 1)];
 }

@@ -16,7 +16,12 @@ interface Client {
 
 async function connect() {
   const { Client } = pg as { Client: new (options: object) => Client };
-  const client = new Client({ host: '127.0.0.1', port: await serve(postgres()), user: 'app', database: 'app' });
+  const client = new Client({
+    host: '127.0.0.1',
+    port: await serve(postgres()),
+    user: 'app',
+    database: 'app',
+  });
   await client.on('error', () => {}).connect();
   onTestFinished(() => client.end());
   const asText = { rowMode: 'array', types: { getTypeParser: () => String } };

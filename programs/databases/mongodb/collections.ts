@@ -28,7 +28,7 @@ export function partsOf(namespace: string): readonly [database: string, collecti
 /** Returns all documents of a command that responds with a cursor. */
 export async function documentsOf(admin: MongodbAdmin, command: Document): Promise<readonly Document[]> {
   const batches: (readonly Document[])[] = [];
-  for (let next = command; ; ) {
+  for (let next = command; ;) {
     const { id, ns, firstBatch, nextBatch } = (await admin.run(next))['cursor'] as Cursor;
     batches.push(firstBatch ?? nextBatch ?? []);
     if (id.isZero()) return batches.flat();
@@ -51,7 +51,10 @@ export async function listCollections(admin: MongodbAdmin): Promise<readonly Col
 }
 
 /** Returns the documents of each collection as canonical Extended JSON, by namespace. */
-export async function readCollections(admin: MongodbAdmin, namespaces: Iterable<string>): Promise<Record<string, string>> {
+export async function readCollections(
+  admin: MongodbAdmin,
+  namespaces: Iterable<string>,
+): Promise<Record<string, string>> {
   const texts: Record<string, string> = {};
   for (const namespace of [...namespaces].sort()) {
     const [$db, find] = partsOf(namespace);

@@ -122,7 +122,9 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
     return Promise.resolve({ digest: '', hasAssertions: false, start: () => loaded.start() });
   };
   const invocation = { file: '/mongodb', args: [], env: {}, files: {} };
-  const forTests: HasTestServer = { testServer: () => MongodbTestServer.start({ replicaSet, database, users }) };
+  const forTests: HasTestServer = {
+    testServer: () => MongodbTestServer.start({ replicaSet, database, users }),
+  };
   return {
     ...(members === undefined && forTests),
     ...createProgramProcess(

@@ -5,7 +5,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MongodbAdmin } from '../../runtime/admin.ts';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
-import { backendFor, exchange, listensAt, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
+import {
+  backendFor,
+  exchange,
+  listensAt,
+  shareUnchanged,
+  startServer,
+} from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { listCollections, readCollections } from './collections.ts';
@@ -36,7 +42,10 @@ export class MongodbTestServer implements TestServer {
 
   private constructor(port: number, replicaSet: string | null) {
     // Only the member of a replica set needs a TCP address, by which it recognises itself.
-    const address = replicaSet === null ? '--bind_ip "$PWD/socket"' : `--bind_ip "127.0.0.1,$PWD/socket" --replSet ${replicaSet}`;
+    const address =
+      replicaSet === null
+        ? '--bind_ip "$PWD/socket"'
+        : `--bind_ip "127.0.0.1,$PWD/socket" --replSet ${replicaSet}`;
     this.advertisedPort = port;
     this.supervisor = new ServerSupervisor({
       ...{ name: 'mongodb', programs: findMongod(), user: null, libraries: [] },
@@ -58,7 +67,8 @@ export class MongodbTestServer implements TestServer {
         await sleep(POLL_MS);
       }
       for (const $db of new Set(['admin', database ?? 'admin']))
-        for (const [user, pwd] of Object.entries(users)) await admin.run({ createUser: user, pwd, roles: [], $db });
+        for (const [user, pwd] of Object.entries(users))
+          await admin.run({ createUser: user, pwd, roles: [], $db });
     });
     return server;
   }
@@ -72,9 +82,18 @@ export class MongodbTestServer implements TestServer {
       this.isStale = false;
       const tables = await this.inSession(async (admin) => {
         const collections = (await listCollections(admin)).filter(({ type }) => type === 'collection');
-        return readCollections(admin, collections.map(({ namespace }) => namespace));
+        return readCollections(
+          admin,
+          collections.map(({ namespace }) => namespace),
+        );
       });
-      this.contents = shareUnchanged(this.contents, { kind: this.kind, database: '', schema: '', tables, sequences: {} });
+      this.contents = shareUnchanged(this.contents, {
+        kind: this.kind,
+        database: '',
+        schema: '',
+        tables,
+        sequences: {},
+      });
     }
     const contents = this.contents as DatabaseContents;
     return () => contents;
@@ -87,10 +106,13 @@ export class MongodbTestServer implements TestServer {
   private async inSession<T>(work: (admin: MongodbAdmin) => Promise<T>): Promise<T> {
     const session = connect(this.socket).on('error', () => {});
     const run: MongodbAdmin['run'] = async (command) => {
-      const { body } = await exchange(session, encodeCommand({ ...command, $db: command['$db'] ?? 'admin' }), (bytes) =>
-        bytes.length >= 4 && bytes.length >= bytes.readInt32LE()
-          ? parseMessage(bytes, { promoteValues: false, bsonRegExp: true })
-          : null,
+      const { body } = await exchange(
+        session,
+        encodeCommand({ ...command, $db: command['$db'] ?? 'admin' }),
+        (bytes) =>
+          bytes.length >= 4 && bytes.length >= bytes.readInt32LE()
+            ? parseMessage(bytes, { promoteValues: false, bsonRegExp: true })
+            : null,
       );
       if ('errmsg' in body) throw new Error(String(body['errmsg']));
       return body;

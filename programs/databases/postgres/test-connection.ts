@@ -50,10 +50,14 @@ export class TestConnection {
     client.unpipe(backend).pause();
     backend.unpipe(client).resume();
     try {
-      await this.query(`savepoint lockstep; set local role none; set local search_path = public; set local lock_timeout = 500`);
+      await this.query(
+        `savepoint lockstep; set local role none; set local search_path = public; set local lock_timeout = 500`,
+      );
       return await work((statement) => this.query(statement));
     } finally {
-      await this.query('rollback to savepoint lockstep; release savepoint lockstep').catch(() => client.destroy());
+      await this.query('rollback to savepoint lockstep; release savepoint lockstep').catch(() =>
+        client.destroy(),
+      );
       this.isBorrowed = false;
       backend.pipe(client);
       client.pipe(backend);
@@ -69,6 +73,8 @@ export class TestConnection {
     const error = messages.find(({ kind }) => kind === 'E');
     if (error !== undefined) throw new Error(errorField(error.body, 'M'));
     const row = messages.find(({ kind }) => kind === 'D')?.body;
-    return row === undefined || row.readInt32BE(2) < 0 ? null : row.toString('utf8', 6, 6 + row.readInt32BE(2));
+    return row === undefined || row.readInt32BE(2) < 0
+      ? null
+      : row.toString('utf8', 6, 6 + row.readInt32BE(2));
   }
 }

@@ -79,7 +79,9 @@ export class PostgresTestServer implements TestServer {
   }
 
   get isInTransaction(): boolean {
-    return [...this.connections].some((each) => each.isInTransaction && each !== this.borrowable(each.database));
+    return [...this.connections].some(
+      (each) => each.isInTransaction && each !== this.borrowable(each.database),
+    );
   }
 
   accept(client: Socket): void {
@@ -125,7 +127,9 @@ export class PostgresTestServer implements TestServer {
 
   /** The connection with the only open transaction of a database. A test that rolls back keeps its rows there. */
   private borrowable(database: string): TestConnection | undefined {
-    const [only, other] = [...this.connections].filter((each) => each.database === database && each.isInTransaction);
+    const [only, other] = [...this.connections].filter(
+      (each) => each.database === database && each.isInTransaction,
+    );
     return other === undefined && only?.canBeBorrowed === true ? only : undefined;
   }
 

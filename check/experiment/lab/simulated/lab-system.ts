@@ -34,6 +34,8 @@ const SPAN = { chaos: 0, recovery: 60 * MINUTE };
 
 /** What differs between the worlds of a check. */
 export interface LabOptions {
+  /** The variables that the recorded tests have set for the service. Default: none. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** What the clocks show at the start, in milliseconds since 1970. Default: as in every run. */
   readonly startsAt?: number;
   /** 2: each of the user's programs runs twice. Default: 1. */
@@ -97,6 +99,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
   });
   const build = (input: SystemInput): RunSpec<ProcessTypes> => {
     const lab = new SimulatedLab();
+    lab.tap.variables = options.variables ?? {};
     const { system } = base.build(generate(input.seed), true);
     const started = (program: RunningProgram): void => {
       lab.begin(program);

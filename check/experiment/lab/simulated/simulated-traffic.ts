@@ -29,6 +29,7 @@ const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>>
 
 /** Follows the programs of a world: attributes their calls to requests, and puts a gate before each connection to a server. */
 export class TrafficTap implements SqliteTap<SqliteConnection> {
+  variables: Readonly<Record<string, string>> = {};
   readonly causes = new Causes();
   readonly sqliteOpened: (connection: SqliteConnection, path: string) => void;
   private readonly traffic: Traffic;

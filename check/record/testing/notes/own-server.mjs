@@ -5,13 +5,14 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { pool, server } from './app.mjs';
 
+process.env.TOKEN_SECRET = 'of the tests';
 await once(server.listen(0), 'listening');
 const send = async (options) =>
   (await fetch(`http://localhost:${server.address().port}/notes`, options)).text();
 
 await send({ method: 'POST', body: 'first' });
 const client = await pool.connect();
-await client.query('begin');
+await client.query(`begin; insert into notes values (5, 'uncommitted')`);
 await send();
 await client.query(`truncate notes; insert into notes values (7, 'fixture'); commit`);
 await send({ method: 'POST', body: 'second' });

@@ -1,0 +1,36 @@
+import { stripVTControlCharacters } from 'node:util';
+import { MIGRATION_OUTPUT } from '../../programs/databases/shared/migration/run-migration.ts';
+import type { Host } from '../../runner/host/host.ts';
+
+const STACK_FRAME = /^\s+at /;
+
+/** The end of a command's output without stack frames, indented as the notes of an error. */
+export function lastLines(output: string): readonly string[] {
+  return (stripVTControlCharacters(output).match(/.*\S.*/g) ?? [])
+    .filter((line) => !STACK_FRAME.test(line))
+    .slice(-25)
+    .map((line) => `  ${line}`);
+}
+
+/** Returns a function that takes a command's output as it comes, and shows each complete line, marked as the command's. */
+export function lineByLine(show: (line: string) => void): (text: string) => void {
+  let rest = '';
+  return (text) => {
+    const lines = (rest + text).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines.map((each) => stripVTControlCharacters(each).trimEnd()))
+      if (line !== '') show(`│ ${line}`);
+  };
+}
+
+/** Does some work that may run a migration, and shows the migration's output as it comes. */
+export async function showingMigrations<T>(progress: Host['progress'], work: () => Promise<T>): Promise<T> {
+  const show = lineByLine((line) => progress.status(line));
+  const onOutput = (text: unknown): void => show(String(text));
+  MIGRATION_OUTPUT.subscribe(onOutput);
+  try {
+    return await work();
+  } finally {
+    MIGRATION_OUTPUT.unsubscribe(onOutput);
+  }
+}

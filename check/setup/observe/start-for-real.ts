@@ -1,0 +1,63 @@
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { HasTestServer } from '../../../programs/databases/shared/contents/test-server.ts';
+import { inheritedEnv, runInSandbox } from '../../../programs/databases/shared/migration/run-migration.ts';
+import type { Variables } from '../../project/env-file.ts';
+import { UNATTENDED, inTestSandbox } from '../../record/test-sandbox.ts';
+import { lastLines } from '../../record/command-output.ts';
+import { listenerPreloadCode } from './listener-preload.ts';
+import type { Listener } from './listener-preload.ts';
+import { observedStartOf } from './observed-start.ts';
+import type { ObservedStart } from './observed-start.ts';
+
+/** The command may build the project first. */
+const TIMEOUT_MS = 180_000;
+/** A watcher such as nodemon stays alive after its service has crashed. */
+const IDLE_MS = 10_000;
+const POLL_MS = 100;
+/** A service may open a port for metrics shortly before its own. */
+const GRACE_MS = 500;
+
+/** Why a command did not start a service, with the end of its output. */
+export interface FailedStart {
+  readonly problem: string;
+  readonly output: readonly string[];
+}
+
+/**
+ * Runs a start command on the real machine until one of its processes listens, and then ends it. It runs in the sandbox
+ * of the tests, so it reaches only temporary servers. `port` is the port on which the service is expected.
+ */
+export function startForReal(
+  command: string,
+  databases: ReadonlyMap<string, HasTestServer>,
+  project: { readonly directory: string; readonly variables: Variables; readonly port: number },
+): Promise<ObservedStart | FailedStart> {
+  const { directory, variables, port } = project;
+  return inTestSandbox(databases, project, async ({ sandbox }) => {
+    const [preload, reports] = [join(sandbox.folder, 'listeners.cjs'), join(sandbox.folder, 'listeners')];
+    writeFileSync(preload, listenerPreloadCode(reports));
+    writeFileSync(reports, '');
+    const listeners = (): Listener[] =>
+      (readFileSync(reports, 'utf8').match(/.*\n/g) ?? []).map((line) => JSON.parse(line) as Listener);
+    const stop = new AbortController();
+    const given = { ...inheritedEnv(), ...UNATTENDED, ...variables } as Variables;
+    const running = runInSandbox({ kind: 'command', command, cwd: directory, env: {} }, sandbox, {
+      env: { ...given, LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}` },
+      timeoutMs: TIMEOUT_MS,
+      maxIdleMs: () => IDLE_MS,
+      signal: stop.signal,
+    });
+    let hasEnded = false;
+    while (!hasEnded && listeners().length === 0)
+      hasEnded = (await Promise.race([running, sleep(POLL_MS)])) !== undefined;
+    if (!hasEnded && listeners().every((each) => each.port !== port)) await sleep(GRACE_MS);
+    stop.abort();
+    const { failure, output, wasIdle } = await running;
+    const listener = listeners().find((each) => each.port === port) ?? listeners()[0];
+    if (listener !== undefined) return observedStartOf(listener, realpathSync(directory), given);
+    const cause = wasIdle ? 'it waits for something' : (failure ?? 'exit code 0');
+    return { problem: `'${command}' listens on no port (${cause})`, output: lastLines(output) };
+  });
+}

@@ -1,0 +1,54 @@
+import type { Variables } from '../project/env-file.ts';
+
+/** The file beside the system that holds the variables which must not be committed. */
+export const LOCAL_ENV_FILE = 'local.env';
+
+/** The temporary servers accept any password. */
+const PLACEHOLDER = 'app';
+const SECRET_NAME = /SECRET|PASS|KEY|TOKEN|CREDENTIAL|SALT|DSN/i;
+const URL_PASSWORD = /^(\w+(?:\+\w+)?:\/\/[^:/]*:)([^/]+)(?=@)/;
+const SERVER_URL = /^(?:postgres(?:ql)?|mysql2?|mariadb|rediss?|smtps?):\/\//;
+/** Shorter values, such as `true`, occur in other variables by chance. */
+const MIN_SECRET_LENGTH = 5;
+
+/** The secrets among the variables of a file that is not meant to be committed. */
+export function secretsIn(variables: Variables): readonly string[] {
+  return Object.entries(variables)
+    .flatMap(([name, value]) => URL_PASSWORD.exec(value)?.[2] ?? (SECRET_NAME.test(name) ? value : []))
+    .filter((secret) => secret.length >= MIN_SECRET_LENGTH);
+}
+
+/** Divides variables into those that can be written into the system's module, and those that hold one of the secrets. */
+export function withoutSecrets(
+  variables: Variables,
+  secrets: readonly string[],
+): { readonly env: Variables; readonly localEnv: Variables } {
+  const entries = Object.entries(variables).map(([name, value]) => {
+    const password = URL_PASSWORD.exec(value)?.[2];
+    if (password === undefined || !SERVER_URL.test(value))
+      return { name, value, isSecret: secrets.some((secret) => value.includes(secret)) };
+    // The name of a user or a database is no secret, even if it equals the password.
+    const replaced = secrets.some((secret) => password.includes(secret));
+    return {
+      name,
+      value: replaced ? value.replace(URL_PASSWORD, `$1${PLACEHOLDER}`) : value,
+      isSecret: false,
+    };
+  });
+  const select = (wanted: boolean): Variables =>
+    Object.fromEntries(
+      entries.filter(({ isSecret }) => isSecret === wanted).map(({ name, value }) => [name, value]),
+    );
+  return { env: select(false), localEnv: select(true) };
+}
+
+/** The text of a `.env` file that dotenv reads back as these variables. */
+export function envFileText(variables: Variables): string {
+  const quoted = (value: string): string => {
+    const quote = ["'", '`', '"'].find((each) => !value.includes(each)) ?? '';
+    return quote + value + quote;
+  };
+  return Object.entries(variables)
+    .map(([name, value]) => `${name}=${quoted(value)}\n`)
+    .join('');
+}
