@@ -8,24 +8,31 @@ import { readInputText } from '../runner/files/scenario-loader.ts';
 
 const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
-/** What a team has decided about the findings of `check`. */
+/** The settings of `check.yaml`: which findings a team accepts, and which data it ignores. */
 export interface Accepted {
   /** Ids of findings that do not fail the check. */
   readonly accept: readonly string[];
   /** Tables, and columns as `table.column`, that are not compared. */
   readonly ignore: readonly string[];
-  /** What the service has before the paths that the tests use; null: it is guessed. */
+  /**
+   * The prefix that the service's routes have and the tests' paths lack, such as `/api`. Null means that it
+   * is guessed.
+   */
   readonly prefix: string | null;
   /** Whether an incomplete check fails. */
   readonly requiresComplete: boolean;
 }
 
-/** The file lies beside the system's module. */
+/** Returns the path of `check.yaml`, which is in the folder of the system's module. */
 export function acceptFileOf(system: string): string {
   return join(dirname(system), 'check.yaml');
 }
 
-/** @throws {CommandError} of kind `configuration` if the file is there, and wrong */
+/**
+ * Reads `check.yaml`. A missing file gives the defaults.
+ *
+ * @throws {CommandError} of kind `configuration` if the file is invalid
+ */
 export function readAcceptFile(file: string, directory: string): Accepted {
   const values = (documentOf(file, directory).toJS() ?? {}) as Readonly<Record<string, unknown>>;
   const fault = (message: string): CommandError =>

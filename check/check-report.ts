@@ -9,7 +9,7 @@ export interface UncheckedRoute {
   readonly reason: string;
 }
 
-/** The reason of a route for which the budget was too short. */
+/** The reason given for a route that was not checked within the time limit. */
 export const OUT_OF_TIME = 'the time ran out';
 /** Like {@link OUT_OF_TIME}, for a budget in experiments. */
 export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
@@ -19,9 +19,9 @@ export interface ReportedFinding extends CheckFinding {
   readonly subjects: readonly Subject[];
 }
 
-/** A finding that has appeared again in a new world. */
+/** A finding that has been reproduced in a fresh simulation. */
 export interface ProvenFinding extends ReportedFinding {
-  /** `experiment`: the module that reproduces it. */
+  /** The files of the reproduction. `experiment` is the module that runs it again. */
   readonly files: RunFiles & { readonly experiment: string };
 }
 
@@ -35,12 +35,12 @@ export interface CheckReport {
   readonly unchecked: readonly UncheckedRoute[];
   /** Those of `checkedRoutes` for which some planned experiments have not run. */
   readonly partlyChecked: readonly UncheckedRoute[];
-  /** The worst first. */
+  /** The major findings that are not accepted, the most severe first. */
   readonly findings: readonly ProvenFinding[];
   readonly minor: readonly ReportedFinding[];
   /** Ids of findings that the accept file lists. */
   readonly accepted: readonly string[];
-  /** Ids of major findings that did not appear again in a new world. */
+  /** The ids of major findings that could not be reproduced. */
   readonly unproven: readonly string[];
   /** The routes of those findings. */
   readonly unprovenRoutes: readonly string[];
@@ -55,12 +55,15 @@ export interface CheckReport {
   readonly logTables: readonly string[];
   /** Whether the accept file makes an incomplete check fail. */
   readonly requiresComplete: boolean;
-  /** Further limits of this check, each a sentence. */
+  /** Sentences about further limits of this check. */
   readonly notes: readonly string[];
   readonly experiments: number;
   /** The numbers of combinations that have run, that could not run in full, and for which the budget was too short. */
   readonly probes: { readonly done: number; readonly skipped: number; readonly left: number };
-  /** Null without `--shard`. */
+  /**
+   * The shard that this machine has run, and the number of probes left to the others. It is null without
+   * `--shard`.
+   */
   readonly shard: (CheckShard & { readonly probesElsewhere: number }) | null;
   readonly isInterrupted: boolean;
   readonly realMs: number;

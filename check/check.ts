@@ -28,11 +28,11 @@ import { Search } from './search/search.ts';
 import type { CheckShard } from './shard.ts';
 import { setUpService, suggestInPlace } from './setup/set-up-service.ts';
 
-/** What `check` is asked for. */
+/** The arguments of the `check` command. */
 export interface CheckRequest {
-  /** The path of the system's module; null: the usual one. */
+  /** The path of the system's module, or null for `lockstep/system.ts`. */
   readonly system: string | null;
-  /** The command whose requests are recorded; empty: none. */
+  /** The test command whose requests are recorded. It is empty if none was given. */
   readonly tests: readonly string[];
   /** The budget in real time; it may be infinite. */
   readonly forMs: number;
@@ -45,10 +45,10 @@ export interface CheckRequest {
   readonly keeps: boolean;
 }
 
-/** Where `init` writes a system. */
+/** The path at which `init` writes a system. */
 export const USUAL_SYSTEM = 'lockstep/system.ts';
 
-/** Each worker runs its own copy of the service and its databases. */
+/** The memory that one worker needs, because it runs its own copy of the service and its databases. */
 const BYTES_PER_WORKER = 1.5 * 2 ** 30;
 
 /** Where the requests of a check come from. */

@@ -3,12 +3,12 @@ import { SEQUENCES, changedBetween, statusOf } from './experiment/flow/step.ts';
 import type { Snapshot, Step, StepRequest, Tables } from './experiment/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from './record/test-recording.ts';
 
-/** A recorded request as a check sends it. */
+/** Converts a recorded request into the form that experiments send. */
 export function requestOf({ method, path, headers, body }: RecordedRequest): StepRequest {
   return { method, path, headers, body: Buffer.from(body, 'base64').toString('latin1') };
 }
 
-/** The requests of a recording whose data are known. */
+/** Converts a recording into steps. Requests without a snapshot of the data are left out. */
 export function stepsOf({ requests }: TestRecording): readonly Step[] {
   return requests.flatMap((recorded) => {
     const { before, after, response, inTransaction, overlaps } = recorded;
@@ -31,7 +31,7 @@ export function stepsOf({ requests }: TestRecording): readonly Step[] {
   });
 }
 
-/** Whether a recording has the contents of any database. That of a service with SQLite has none. */
+/** Whether a recording has the contents of any database. The recording of a service with SQLite has none. */
 export function hasData({ requests }: TestRecording): boolean {
   return requests.some(({ before }) => Object.keys(before ?? {}).length > 0);
 }

@@ -6,8 +6,8 @@ import type { Shard } from '../runner/backend/shard.ts';
 export type CheckShard = Pick<Shard, 'number' | 'of'>;
 
 /**
- * Whether a probe is this shard's. Only its kind and its routes decide: each machine may have its own recording, with other ids and
- * another order of the requests.
+ * Whether a probe belongs to a shard. Only its kind and its routes decide, because each machine may have its
+ * own recording, with other ids and another order of the requests.
  */
 export function isInShard(probe: Pick<Probe, 'kind' | 'subjects'>, { number, of }: CheckShard): boolean {
   const digest = createHash('sha256')
@@ -16,7 +16,7 @@ export function isInShard(probe: Pick<Probe, 'kind' | 'subjects'>, { number, of 
   return digest.readUInt32BE() % of === number - 1;
 }
 
-/** The distinct routes of a probe's requests, sorted. */
+/** Returns the distinct routes of a probe's requests, sorted. */
 export function routesOf({ subjects }: Pick<Probe, 'subjects'>): readonly string[] {
   return [...new Set(subjects.flatMap((subject) => subject?.route ?? []))].sort();
 }

@@ -8,7 +8,7 @@ export interface ExperimentData {
   readonly version: 1 | 2;
   /** The kind of finding that fails the run. */
   readonly finds: FindingKind;
-  /** What the clocks show at the start, in milliseconds since 1970. */
+  /** The time of day at the start of the run, in milliseconds since 1970. */
   readonly startsAt?: number;
   /** The variables that the recorded tests have set for the service. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -43,5 +43,8 @@ export function snapshotOfStored(state: StoredState): Snapshot {
   return mapTables(state, (table) => (typeof table === 'string' ? table : JSON.stringify(table)));
 }
 
-/** What the last run of each system from `experiment` has found, with the source lines that its trace lacks. */
+/**
+ * The finding of the last run of each system that `experiment` has created. It has the source lines that the
+ * trace lacks.
+ */
 export const proofs = new WeakMap<DefinedSystem, CheckFinding | null>();

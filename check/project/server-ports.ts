@@ -6,7 +6,10 @@ import type { Variables } from './env-file.ts';
 import { PORTS, serverVariable } from './server-variables.ts';
 import type { ServerRole, SqlRole } from './server-variables.ts';
 
-/** The ports on which a project's tests may look for a server: the usual ones, and those in its env files, Compose files and variables. */
+/**
+ * Returns the ports on which a project's tests may look for each server: the usual ones, and those in its env
+ * files, Compose files and variables.
+ */
 export function portsOfServers(
   directory: string,
   variables: Variables,

@@ -4,7 +4,7 @@ export type ServerRole = 'postgres' | 'mariadb' | 'mongodb' | 'redis' | 'mail';
 /** The SQL servers. */
 export type SqlRole = 'postgres' | 'mariadb';
 
-/** The ports on which their nodes listen; the first is the usual one. */
+/** The ports on which the node of each server listens. The first is the usual one. */
 export const PORTS: Readonly<Record<ServerRole, readonly [number, ...number[]]>> = {
   postgres: [5432],
   mariadb: [3306],
@@ -13,10 +13,10 @@ export const PORTS: Readonly<Record<ServerRole, readonly [number, ...number[]]>>
   mail: [1025, 25, 587, 2525],
 };
 
-/** What a variable says about a server. */
+/** The meaning of an environment variable that configures the connection to a server. */
 export interface ServerVariable {
   readonly role: ServerRole;
-  /** `address`: `host:port`. */
+  /** The part of the configuration that the variable holds. An `address` has the form `host:port`. */
   readonly part: 'url' | 'address' | 'host' | 'port' | 'database' | 'user' | 'password' | 'tls';
 }
 
@@ -38,7 +38,10 @@ const PARTS: readonly (readonly [RegExp, ServerVariable['part']])[] = [
   [/(?:DB|DATABASE)_?NAME$|(?:^|(?:SQL|POSTGRES|PG|DB|TYPEORM)_?)(?:DATABASE|DB)$/, 'database'],
 ];
 
-/** Recognizes a variable by its URL scheme, or else by its name. `sql`: what a name such as `DB_HOST` means. */
+/**
+ * Recognises a variable by its URL scheme, or else by its name. `sql` is the server that a name such as
+ * `DB_HOST` refers to.
+ */
 export function serverVariable(name: string, value: string, sql: SqlRole | null): ServerVariable | null {
   const byScheme = SCHEMES.find(([scheme]) => scheme.test(value))?.[1];
   if (byScheme !== undefined) return { role: byScheme, part: 'url' };

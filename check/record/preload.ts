@@ -16,7 +16,10 @@ import type * as Threads from 'node:worker_threads';
 
 type Headers = Readonly<Record<string, unknown>>;
 
-/** What a process reports. `id` is unique among all processes; bodies are in Base64. */
+/**
+ * A message from a test process about the start or the end of a request. `id` is unique among all processes,
+ * and bodies are in Base64.
+ */
 export type Report =
   | {
       readonly kind: 'begin';
@@ -91,7 +94,10 @@ function reporter(load: NodeJS.Require, folder: string): Begin {
   };
 }
 
-/** Real servers, and the `inject` of Fastify and hapi, give each response a socket before the application runs. */
+/**
+ * Reports each request that gets a `ServerResponse`. Real servers, and the `inject` of Fastify and hapi,
+ * assign a socket to it before the application runs.
+ */
 function hookResponses(load: NodeJS.Require, begin: Begin): void {
   const { prototype } = (load('node:http') as typeof Http).ServerResponse;
   const { Readable } = load('node:stream') as typeof Stream;
@@ -130,12 +136,14 @@ function hookResponses(load: NodeJS.Require, begin: Begin): void {
     const send = (chunk: Buffer, isLast: boolean): void => {
       if (length < 65_536) sent.push(chunk);
       length += chunk.length;
-      // With the last byte, the client may go on and reset the database.
+      // The end is reported before the last byte is sent, because the test may reset the database as soon as
+      // it has that.
       if (!isLast && !(length >= Number(response.getHeader('content-length')))) return;
       isOpen = false;
       end(Buffer.concat(received), response.statusCode, response.getHeaders(), Buffer.concat(sent));
     };
-    // On the response itself, since subclasses may bypass these methods. Express replaces its prototype later.
+    // The response object itself is patched, because subclasses may bypass these methods and Express replaces
+    // its prototype.
     for (const name of ['write', 'end'])
       Reflect.set(response, name, (...args: unknown[]) => {
         if (isOpen) send(bytesOf(args), name === 'end');
@@ -187,14 +195,20 @@ function hookHono(load: NodeJS.Require, begin: Begin, patch: typeof patchHono, h
     (load('node:module') as typeof Module).register(`data:text/javascript,${encodeURIComponent(hooks)}`);
 }
 
-/** The sandbox hides the other processors from `availableParallelism`. Older test runners count these. */
+/**
+ * Makes `os.cpus()` report one processor, because older test runners start a worker for each. The sandbox
+ * already does so for `availableParallelism`.
+ */
 function showOneProcessor(load: NodeJS.Require): void {
   const os = load('node:os') as typeof Os;
   const { cpus } = os;
   Reflect.set(os, 'cpus', () => cpus().slice(0, 1));
 }
 
-/** Reports block the event loop, which services that shed load would answer with status 503. */
+/**
+ * Makes the event loop look idle. Reports block it, and a service that sheds load would then respond with
+ * status 503.
+ */
 function hideEventLoopDelay(load: NodeJS.Require): void {
   const hooks = load('node:perf_hooks') as typeof PerfHooks;
   Reflect.set(hooks.performance, 'eventLoopUtilization', () => ({ idle: 1, active: 0, utilization: 0 }));
@@ -205,7 +219,10 @@ function hideEventLoopDelay(load: NodeJS.Require): void {
   });
 }
 
-/** The CommonJS module that each Node process of the tests loads first. `folder`: for its reports. */
+/**
+ * Returns the CommonJS module that each Node process of the tests loads first. It writes its reports into
+ * `folder`.
+ */
 export function preloadCode(folder: string, usesHono: boolean): string {
   const hooks = `export async function load(url, context, next) {
     const loaded = await next(url, context);

@@ -16,7 +16,7 @@ function directoryOf({ options: { cwd }, folder }: ProgramCall): string {
   return cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(cwd, folder);
 }
 
-/** The variables that a node's program has in the simulation. */
+/** Returns the environment variables that a node's program has in the simulation. */
 export function variablesOf(call: ProgramCall): Variables {
   const { env, envFile = [] } = call.options;
   const files = [envFile]
@@ -25,7 +25,7 @@ export function variablesOf(call: ProgramCall): Variables {
   return Object.assign({}, ...files.map(readEnvFile), env) as Variables;
 }
 
-/** How a node's program starts on the real machine. */
+/** Returns the command or script that starts a node's program on the real machine. */
 export async function realStartOf(call: ProgramCall): Promise<Migration> {
   const { entry, options, folder } = call;
   const args = (options.args ?? []).map(shellQuote);

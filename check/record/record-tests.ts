@@ -54,7 +54,7 @@ export async function recordTests(
   const variables = service === undefined ? {} : variablesOf(service);
   // Test runners set NODE_ENV only if it is unset.
   const forTests = Object.fromEntries(Object.entries(variables).filter(([name]) => name !== 'NODE_ENV'));
-  // One word is a line for the shell.
+  // A single argument is taken as a shell command line.
   const line = command.length === 1 ? command.join('') : command.map(shellQuote).join(' ');
   const interrupt = new AbortController();
   const stopListening = host.onInterrupt(() => interrupt.abort());
@@ -169,7 +169,10 @@ function neededService(path: string, command: readonly string[]): boolean {
   }
 }
 
-/** Runs the tests once the service listens, and then ends it. Null: interrupted before. */
+/**
+ * Starts the service, runs the tests once it listens, and then ends it. Returns null if it was interrupted
+ * before the tests.
+ */
 async function withService(
   service: ProgramCall,
   sandbox: Sandbox,
@@ -225,7 +228,10 @@ function notesOn(requests: readonly RecordedRequest[], refused: readonly number[
   ];
 }
 
-/** If the tables came from the tests or the service, writes their definition beside the system, unless there is one. */
+/**
+ * If the tests or the service created the tables, writes their schema to `schema.sql` beside the system,
+ * unless that file exists. Returns the advice to use it.
+ */
 function offerSchema(
   node: string,
   requests: readonly RecordedRequest[],

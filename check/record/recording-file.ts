@@ -20,7 +20,7 @@ type Header = Omit<TestRecording, 'requests'> & {
   readonly requests: number;
 };
 
-/** Null: the table is gone. */
+/** The new rows of each changed table. Null means that the table was dropped. */
 type TableChanges = Readonly<Record<string, string | null>>;
 type Change = Partial<Omit<DatabaseContents, 'tables'>> & { readonly tables: TableChanges };
 type StoredRequest = Omit<RecordedRequest, 'before' | 'after'> & {
@@ -28,12 +28,12 @@ type StoredRequest = Omit<RecordedRequest, 'before' | 'after'> & {
   readonly after: number | null;
 };
 
-/** Where the recording of a system is kept. */
+/** Returns the path of the recording that belongs to a system's module. */
 export function recordingPathOf(systemFile: string): string {
   return join(dirname(systemFile), 'recorded', 'requests.jsonl');
 }
 
-/** Hides the folder of a file from git: requests, rows and the output of tests hold tokens. */
+/** Makes git ignore the folder of a file, because requests, rows and the output of tests contain tokens. */
 export function ignoreFolderOf(path: string): void {
   writeFileWhole(join(dirname(path), '.gitignore'), '*\n');
 }

@@ -14,7 +14,7 @@ const FRAMING = new Set([
   'expect',
 ]);
 
-/** By node name; null: a table was locked. */
+/** The snapshot of each server with its node name, or null if a table was locked. */
 type Snapshots = readonly (readonly [string, Snapshot])[] | null;
 
 interface Begun {
@@ -22,7 +22,7 @@ interface Begun {
   readonly time: number;
   readonly before: Snapshots;
   readonly inTransaction: boolean;
-  /** Its position among all reports. */
+  /** The position of the request's first report among all reports. */
   readonly from: number;
 }
 
@@ -45,7 +45,7 @@ export class RequestCollector {
   private reports = 0;
   private lastState: RecordedState = {};
 
-  /** `folder`: a new one for the reports. `servers`: by node name. */
+  /** Creates `folder` and watches it for reports. `servers` are keyed by node name. */
   constructor(folder: string, servers: ReadonlyMap<string, TestServer>) {
     mkdirSync(folder);
     this.folder = folder;

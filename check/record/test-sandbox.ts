@@ -27,7 +27,10 @@ export interface TestSandbox {
   readonly empty: readonly string[];
 }
 
-/** Starts a server for each database node, calls `work`, and removes all of it. `variables`: those of the service. */
+/**
+ * Starts a temporary server for each database node, calls `work`, and removes the servers again. `variables`
+ * are those of the service.
+ */
 export async function inTestSandbox<T>(
   databases: ReadonlyMap<string, HasTestServer>,
   { directory, variables }: { readonly directory: string; readonly variables: Variables },

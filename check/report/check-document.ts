@@ -1,7 +1,7 @@
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
 
-/** The result of `check --json`. Requests are without their headers, which hold credentials. */
+/** Builds the document of `check --json`. It omits the headers of requests, because they hold credentials. */
 export function checkDocument(report: CheckReport): object {
   const { system, source, requests, experiments, probes, checkedRoutes, unchecked, backgroundTables, notes } =
     report;

@@ -4,7 +4,7 @@ import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { checkSummary, checkVerdictLine, findingLines } from './check-summary.ts';
 
-/** The name of the suite. */
+/** The name of the JUnit test suite. */
 export const CHECK_SUITE = 'check';
 
 /** A case for each finding, and for each route that has none. Only a route that was checked in full passes. */

@@ -24,7 +24,7 @@ const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
   requests: 'of the system',
 };
 
-/** Without `--verbose`. */
+/** The maximum number of reasons for unchecked routes that the summary lists without `--verbose`. */
 const MAX_UNCHECKED = 8;
 const MAX_PATH_LENGTH = 70;
 
@@ -37,7 +37,7 @@ function table(rows: readonly (readonly string[])[], paint: Paint): string[] {
   );
 }
 
-/** One finding: the difference, the requests, the calls that matter, and its files. */
+/** Formats one finding: the difference, the requests, the relevant calls, and its files. */
 export function findingLines(finding: ReportedFinding | ProvenFinding, paint: Paint): string[] {
   const { kind, title, harm, expected, seen, calls, subjects, id } = finding;
   const heading =
@@ -161,7 +161,7 @@ function notComparedLines({ backgroundTables, ignored, uncompared, acceptFile }:
   ];
 }
 
-/** The verdict in one line. */
+/** Formats the heading of the summary. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const { findings } = report;
   const routes = extentOf(report);
@@ -178,7 +178,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   }
 }
 
-/** The findings, then the verdict with what was and was not checked. */
+/** Formats the findings, followed by the heading and by what was and was not checked. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
   const { findings, minor, accepted, unproven, shard, logTables, acceptFile } = report;
   const named = (name: string, texts: readonly string[]): string[][] =>

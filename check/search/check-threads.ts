@@ -5,21 +5,24 @@ import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { startThreadPool } from '../../runner/threads/thread-pool.ts';
 import type { ThreadJob } from '../../runner/threads/thread-pool.ts';
 import { CheckWorker } from './check-worker.ts';
-import type { CheckTask, CheckWorkers, TaskAnswer, Tasks } from './tasks.ts';
+import type { CheckTask, CheckWorkers, TaskResponse, Tasks } from './tasks.ts';
 
-/** Loads a system without the run that adapts seeds to its programs, which a check does not need. */
+/**
+ * Loads a system for a check. It skips the trial run that adapts fault plans to the programs, because a check
+ * generates none.
+ */
 export function loadChecked(path: string, host: Host): Promise<LoadedSystem> {
   return loadSystem(path, host.directory, null, undefined, loadCode);
 }
 
-/** A worker in this thread. */
+/** Creates a single worker that runs in the current thread. */
 export function localWorker(loaded: LoadedSystem, host: Host): CheckWorkers {
   let isStopped = false;
   const worker = new CheckWorker(loaded, host, () => isStopped);
   return {
     size: 1,
     run: <K extends keyof Tasks>(task: CheckTask<K>) =>
-      worker.run(task as CheckTask) as Promise<TaskAnswer<K>>,
+      worker.run(task as CheckTask) as Promise<TaskResponse<K>>,
     stop() {
       isStopped = true;
     },
@@ -28,7 +31,7 @@ export function localWorker(loaded: LoadedSystem, host: Host): CheckWorkers {
 }
 
 /** Runs the tasks of a check in a worker thread. Its setup is the path of the system's module. */
-export const CHECK_JOB: ThreadJob<string, CheckTask, TaskAnswer> = {
+export const CHECK_JOB: ThreadJob<string, CheckTask, TaskResponse> = {
   name: 'check',
   async start(system, { host, isStopped }) {
     const worker = new CheckWorker(await loadChecked(system, host), host, isStopped);
@@ -36,7 +39,7 @@ export const CHECK_JOB: ThreadJob<string, CheckTask, TaskAnswer> = {
   },
 };
 
-/** Starts workers in threads. */
+/** Starts `size` workers, each in a thread of its own. */
 export async function checkThreads(
   size: number,
   system: string,
@@ -47,7 +50,7 @@ export async function checkThreads(
   return {
     size,
     run: <K extends keyof Tasks>(task: CheckTask<K>) =>
-      pool.run(task as CheckTask, 'the check') as Promise<TaskAnswer<K>>,
+      pool.run(task as CheckTask, 'the check') as Promise<TaskResponse<K>>,
     stop: () => pool.stop(),
     close: () => pool.close(),
   };

@@ -11,14 +11,16 @@ import type { Host } from '../../runner/host/host.ts';
 import { withUserErrors } from '../../runner/system/user-errors.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { prove } from './proof.ts';
-import type { CheckTask, SeriesKind, TaskAnswer, Tasks, WarmTask } from './tasks.ts';
+import type { CheckTask, SeriesKind, TaskResponse, Tasks, WarmTask } from './tasks.ts';
 
-/** Virtual time advances between experiments, so recorded tokens would expire in an older world. */
+/**
+ * The virtual age at which a simulation is replaced by a new one, because recorded tokens would expire in it.
+ */
 const MAX_AGE = 10 * MINUTE;
-/** Signatures of webhooks are usually valid for five minutes. */
+/** The same limit for requests that are webhooks, whose signatures are usually valid for five minutes. */
 const MAX_AGE_FOR_WEBHOOKS = 3 * MINUTE;
 
-/** Does one task after the other, in a world that it keeps alive. */
+/** Runs the tasks of a check in sequence, in a simulation that it keeps alive between them. */
 export class CheckWorker {
   private readonly loaded: LoadedSystem;
   private readonly host: Host;
@@ -34,24 +36,28 @@ export class CheckWorker {
     this.isStopped = isStopped;
   }
 
-  /** @throws {CommandError} if the system cannot be simulated */
-  async run(task: CheckTask): Promise<TaskAnswer> {
+  /**
+   * Runs one task.
+   *
+   * @throws {CommandError} if the system cannot be simulated
+   */
+  async run(task: CheckTask): Promise<TaskResponse> {
     const end = this.host.clock() + task.forMs;
     if (task.kind === 'series') return this.runSeries(task, end);
     const isWanted = (): boolean => !this.isStopped() && this.host.clock() < end;
     this.experiments = 0;
     this.findings = [];
-    const answer = (done: TaskAnswer['done'], failure: TaskAnswer['failure'] = null): TaskAnswer => {
+    const response = (done: TaskResponse['done'], failure: TaskResponse['failure'] = null): TaskResponse => {
       if (done === null || task.kind === 'flow') this.close();
       return { done, failure, findings: this.findings, experiments: this.experiments, startMs: this.startMs };
     };
     try {
       if (task.kind !== 'proof')
-        return answer(await withUserErrors(this.loaded, () => this.inWorld(task, isWanted)));
+        return response(await withUserErrors(this.loaded, () => this.inWorld(task, isWanted)));
       this.close();
-      return answer({ result: await prove(task, this.host, isWanted) });
+      return response({ result: await prove(task, this.host, isWanted) });
     } catch (error) {
-      if (error instanceof LabError) return answer(null, { message: error.message, notes: error.notes });
+      if (error instanceof LabError) return response(null, { message: error.message, notes: error.notes });
       this.close();
       throw error;
     }
@@ -62,26 +68,29 @@ export class CheckWorker {
     this.current = null;
   }
 
-  private async runSeries({ tasks, maxExperiments }: CheckTask<'series'>, end: number): Promise<TaskAnswer> {
-    const answers: TaskAnswer<SeriesKind>[] = [];
+  private async runSeries(
+    { tasks, maxExperiments }: CheckTask<'series'>,
+    end: number,
+  ): Promise<TaskResponse> {
+    const responses: TaskResponse<SeriesKind>[] = [];
     let experiments = 0;
     this.close();
     for (const task of tasks) {
       const forMs = end - this.host.clock();
       if (experiments >= maxExperiments || forMs <= 0 || this.isStopped()) break;
-      const crashes = answers.flatMap(({ findings }) =>
+      const crashes = responses.flatMap(({ findings }) =>
         findings.flatMap(({ id, kind }) => (kind === 'crash' ? id : [])),
       );
-      const answer = await this.run(
+      const response = await this.run(
         task.kind === 'probe' ? { ...task, forMs, known: [...task.known, ...crashes] } : { ...task, forMs },
       );
-      answers.push(answer as TaskAnswer<SeriesKind>);
-      experiments += answer.experiments;
+      responses.push(response as TaskResponse<SeriesKind>);
+      experiments += response.experiments;
     }
-    return { done: { result: answers }, failure: null, findings: [], experiments, startMs: this.startMs };
+    return { done: { result: responses }, failure: null, findings: [], experiments, startMs: this.startMs };
   }
 
-  private async inWorld(task: WarmTask, isWanted: () => boolean): Promise<TaskAnswer['done']> {
+  private async inWorld(task: WarmTask, isWanted: () => boolean): Promise<TaskResponse['done']> {
     const options = {
       startsAt: task.startsAt,
       variables: task.variables,

@@ -25,14 +25,14 @@ async function answered(size: number, delays: readonly number[]): Promise<readon
     () => 0,
   );
   const taken: unknown[] = [];
-  await dispatcher.askEach('background', [...Array(60).keys()], {
+  await dispatcher.runEach('background', [...Array(60).keys()], {
     given: () => ({ state: {} }),
     take: (item, { done }) => void taken.push([item, done?.result]),
   });
   return taken;
 }
 
-it('answers the same tasks in the same worlds, however many workers there are and whichever is slow', async () => {
+it('responses the same tasks in the same worlds, however many workers there are and whichever is slow', async () => {
   const expected = await answered(1, [0]);
   expect(expected).toHaveLength(34);
   await fc.assert(

@@ -1,7 +1,7 @@
 import type { Host } from '../../runner/host/host.ts';
 import type { Progress } from '../../runner/host/progress.ts';
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../check-report.ts';
-import type { CheckWorkers, SeriesKind, TaskAnswer, Tasks, WarmTask } from './tasks.ts';
+import type { CheckWorkers, SeriesKind, TaskResponse, Tasks, WarmTask } from './tasks.ts';
 
 /** A proof starts the service, and records a trace. */
 const STARTS_PER_PROOF = 1.5;
@@ -9,7 +9,7 @@ const STARTS_PER_PROOF = 1.5;
 const SERIES_LENGTH = 12;
 
 /** What a dispatcher works with. */
-export interface DispatcherSetting {
+export interface DispatcherSettings {
   readonly workers: CheckWorkers;
   readonly host: Host;
   readonly progress: Progress;
@@ -24,7 +24,7 @@ export interface DispatcherSetting {
  * Hands tasks to the workers until the budget is used up.
  *
  * With a budget in experiments, nothing may depend on which worker is free first. So the tasks are cut into series of
- * a fixed length, each series runs in a new world, and the answers are taken in the order of the tasks.
+ * a fixed length, each series runs in a new world, and the responses are taken in the order of the tasks.
  */
 export class Dispatcher {
   experiments = 0;
@@ -32,16 +32,16 @@ export class Dispatcher {
   startsAt = 0;
   /** The variables that the service gets in new worlds, besides those of the system. */
   variables: Readonly<Record<string, string>> = {};
-  private readonly setting: DispatcherSetting;
+  private readonly settings: DispatcherSettings;
   private readonly countFindings: () => number;
   private began: number;
   private startMs = 0;
 
   /** `countFindings` returns the number of findings that are still to be proven. */
-  constructor(setting: DispatcherSetting, countFindings: () => number) {
-    this.setting = setting;
+  constructor(settings: DispatcherSettings, countFindings: () => number) {
+    this.settings = settings;
     this.countFindings = countFindings;
-    this.began = setting.host.clock();
+    this.began = settings.host.clock();
   }
 
   get hasBudget(): boolean {
@@ -55,46 +55,46 @@ export class Dispatcher {
 
   /** Starts the budget again, because preparing the requests does not count. */
   restartBudget(): void {
-    this.began = this.setting.host.clock();
+    this.began = this.settings.host.clock();
     this.experiments = 0;
   }
 
   /** Runs one task, whatever is left of the budget. */
-  async ask<K extends keyof Tasks>(
+  async run<K extends keyof Tasks>(
     kind: K,
     given: Tasks[K]['given'],
     forMs = Infinity,
-  ): Promise<TaskAnswer<K>> {
-    const answer = await this.setting.workers.run({
+  ): Promise<TaskResponse<K>> {
+    const response = await this.settings.workers.run({
       ...given,
       kind,
       startsAt: this.startsAt,
       variables: this.variables,
       forMs,
     });
-    this.count(answer);
-    return answer;
+    this.count(response);
+    return response;
   }
 
   /**
-   * Runs a task for each item, and passes each answer to `take`. Items for which the budget is too short get no
-   * answer, unless `isRequired`.
+   * Runs a task for each item, and passes each response to `take`. Items for which the budget is too short get no
+   * response, unless `isRequired`.
    */
-  async askEach<K extends SeriesKind, Item>(
+  async runEach<K extends SeriesKind, Item>(
     kind: K,
     items: readonly Item[],
     steps: {
       given(item: Item): Tasks[K]['given'];
-      take(item: Item, answer: TaskAnswer<K>): void;
+      take(item: Item, response: TaskResponse<K>): void;
       readonly isRequired?: boolean;
     },
   ): Promise<void> {
     const isRequired = steps.isRequired === true;
     const leftMs = (): number => (isRequired ? Infinity : this.leftMs);
-    if (this.setting.maxExperiments === null) {
+    if (this.settings.maxExperiments === null) {
       await this.inParallel(
         items.map((item) => async () => {
-          if (leftMs() > 0) steps.take(item, await this.ask(kind, steps.given(item), leftMs()));
+          if (leftMs() > 0) steps.take(item, await this.run(kind, steps.given(item), leftMs()));
         }),
       );
       return;
@@ -103,26 +103,26 @@ export class Dispatcher {
     const tasks = items.map(
       (item) => ({ ...steps.given(item), kind, startsAt, variables, forMs: Infinity }) as WarmTask,
     );
-    const answers = new Map<number, TaskAnswer>();
+    const responses = new Map<number, TaskResponse>();
     const leftExperiments = (): number => (isRequired ? Infinity : this.leftExperiments);
     let taken = 0;
     const runSeries = (from: number) => async (): Promise<void> => {
       if (leftExperiments() <= 0 || leftMs() <= 0) return;
       const given = { tasks: tasks.slice(from, from + SERIES_LENGTH), maxExperiments: leftExperiments() };
-      const { done } = await this.setting.workers.run({
+      const { done } = await this.settings.workers.run({
         ...given,
         kind: 'series',
         startsAt,
         variables,
         forMs: leftMs(),
       });
-      for (const [at, answer] of (done?.result ?? []).entries()) answers.set(from + at, answer);
+      for (const [at, response] of (done?.result ?? []).entries()) responses.set(from + at, response);
       for (
-        let next = answers.get(taken);
+        let next = responses.get(taken);
         next !== undefined && leftExperiments() > 0;
-        next = answers.get(taken)
+        next = responses.get(taken)
       ) {
-        steps.take(items[taken] as Item, next as TaskAnswer<K>);
+        steps.take(items[taken] as Item, next as TaskResponse<K>);
         this.count(next);
         taken += 1;
       }
@@ -138,14 +138,14 @@ export class Dispatcher {
   async inParallel(jobs: readonly (() => Promise<void>)[]): Promise<void> {
     const left = [...jobs];
     const work = async (): Promise<void> => {
-      for (let job = left.shift(); job !== undefined && !this.setting.isStopped(); job = left.shift())
+      for (let job = left.shift(); job !== undefined && !this.settings.isStopped(); job = left.shift())
         await job();
     };
-    await Promise.all(Array.from({ length: this.setting.workers.size }, work));
+    await Promise.all(Array.from({ length: this.settings.workers.size }, work));
   }
 
-  private count({ experiments, startMs }: TaskAnswer): void {
-    const { progress, host } = this.setting;
+  private count({ experiments, startMs }: TaskResponse): void {
+    const { progress, host } = this.settings;
     this.experiments += experiments;
     if (startMs > 0) this.startMs = startMs;
     progress.update({
@@ -156,12 +156,12 @@ export class Dispatcher {
   }
 
   private get leftExperiments(): number {
-    return (this.setting.maxExperiments ?? Infinity) - this.experiments;
+    return (this.settings.maxExperiments ?? Infinity) - this.experiments;
   }
 
   /** The search leaves time for the proofs, but takes at least half of the budget. */
   private get leftMs(): number {
-    const { forMs, host, workers, isStopped } = this.setting;
+    const { forMs, host, workers, isStopped } = this.settings;
     const proofsMs = Math.ceil(this.countFindings() / workers.size) * STARTS_PER_PROOF * this.startMs;
     return isStopped() ? 0 : forMs - Math.min(proofsMs, forMs / 2) - (host.clock() - this.began);
   }

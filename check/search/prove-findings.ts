@@ -12,12 +12,12 @@ import { reported } from './results.ts';
 import type { Candidate } from './results.ts';
 import type { Search } from './search.ts';
 
-/** So many examples of a finding are tried. */
+/** The maximum number of examples of a finding that are tried in a fresh simulation. */
 const MAX_ATTEMPTS = 2;
 const MAX_NAME_LENGTH = 60;
 
-/** Where the files of findings go. */
-export interface ProofPlaces {
+/** The paths that decide where the files of findings are written. */
+export interface ProofPaths {
   /** The path of the system's module. */
   readonly system: string;
   readonly out: string;
@@ -25,10 +25,13 @@ export interface ProofPlaces {
   readonly keeps: boolean;
 }
 
-/** Runs each major finding in a new world. Returns those that appear there, the worst first, and the ids of the others. */
+/**
+ * Reproduces each major finding in a fresh simulation. Returns those that appear again, the most severe
+ * first, and the ids of the others.
+ */
 export async function proveFindings(
   { dispatcher, results }: Search,
-  { system, out, keeps }: ProofPlaces,
+  { system, out, keeps }: ProofPaths,
   host: Host,
 ): Promise<Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'>> {
   const proven = new Map<string, ProvenFinding>();
@@ -55,11 +58,11 @@ export async function proveFindings(
       },
     };
     writeExperiment(file, system, data, host);
-    const answer = await dispatcher.ask('proof', { file, directory }).catch((error: unknown) => {
+    const response = await dispatcher.run('proof', { file, directory }).catch((error: unknown) => {
       if (error instanceof CommandError && error.kind === 'interrupted') return null;
       throw error;
     });
-    const proof = answer?.done?.result ?? null;
+    const proof = response?.done?.result ?? null;
     if (proof === null) return false;
     const experiment = keeps ? join(dirname(system), 'experiments', `${name}.mjs`) : file;
     if (keeps) writeExperiment(experiment, system, data, host);
@@ -99,7 +102,10 @@ function statesOf({ probe: { state }, neededTables }: Candidate): readonly Snaps
   return JSON.stringify(reduced) === JSON.stringify(state) ? [state] : [reduced, state];
 }
 
-/** A file name for an id. The digest tells ids apart that differ only in what is dropped. */
+/**
+ * Returns a file name for a finding's id. A digest distinguishes ids that differ only in the characters that
+ * are dropped.
+ */
 function nameOf(id: string): string {
   const words = id
     .toLowerCase()

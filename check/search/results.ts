@@ -13,7 +13,7 @@ export interface Candidate {
   readonly neededTables?: readonly string[] | undefined;
 }
 
-/** The parts of a report that follow from the answers of probes. */
+/** The parts of a report that follow from the responses of probes. */
 export type ReportedResults = Pick<
   CheckReport,
   | 'checkedRoutes'
@@ -90,7 +90,7 @@ export class Results {
     this.waiting.add(planned);
   }
 
-  /** Takes the answer of a probe. `end` is null if the probe was abandoned, and then it remains planned. */
+  /** Takes the response of a probe. `end` is null if the probe was abandoned, and then it remains planned. */
   record(planned: PlannedProbe, end: ProbeEnd | null, findings: readonly CheckFinding[]): void {
     const { probe } = planned;
     this.found.push(...findings.map((finding) => ({ finding, probe, neededTables: end?.neededTables })));

@@ -17,9 +17,9 @@ import { isInShard, routesOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
 import { chooseVariables, withPrefix, withSessions } from './adapt-steps.ts';
 import { Dispatcher } from './dispatcher.ts';
-import type { DispatcherSetting } from './dispatcher.ts';
+import type { DispatcherSettings } from './dispatcher.ts';
 import { Results } from './results.ts';
-import type { TaskAnswer, Tasks } from './tasks.ts';
+import type { TaskResponse, Tasks } from './tasks.ts';
 
 /** This many examples of a kind are tried until one replays. */
 const MAX_REPLAYS = 3;
@@ -31,10 +31,10 @@ const ROUND_SIZE = 48;
 const REFUSED_LOGIN = [401, 403];
 const STUBBED_LOGIN = 'if the tests stub the login, use --in-place, or write a flow that logs in';
 
-/** What a search works with. */
-export interface SearchSetting extends DispatcherSetting {
+/** The settings of a search. */
+export interface SearchSettings extends DispatcherSettings {
   readonly accepted: Accepted;
-  /** Null: this machine does all of it. */
+  /** The shard of this machine, or null if it runs all probes. */
   readonly shard: CheckShard | null;
   /** Whether the service can run twice. */
   readonly allowsTwoInstances: boolean;
@@ -48,20 +48,24 @@ export class Search {
   background: Tasks['background']['result'] = { tables: [], uncompared: [] };
   /** How many probes are left to the other shards. */
   elsewhere = 0;
-  private readonly setting: SearchSetting;
+  private readonly settings: SearchSettings;
   private readonly plannedKeys = new Set<string>();
   private queue: readonly PlannedProbe[] = [];
   private isRecorded = true;
 
-  constructor(setting: SearchSetting) {
-    this.setting = setting;
-    this.results = new Results(setting.accepted);
-    this.dispatcher = new Dispatcher(setting, () => this.results.major.length);
+  constructor(settings: SearchSettings) {
+    this.settings = settings;
+    this.results = new Results(settings.accepted);
+    this.dispatcher = new Dispatcher(settings, () => this.results.major.length);
   }
 
-  /** @throws {CommandError} of kind `system` if the service does not start, or the flow fails */
+  /**
+   * Runs the system's flow, or the given requests, and returns the steps.
+   *
+   * @throws {CommandError} of kind `system` if the service does not start, or the flow fails
+   */
   async runFlow(requests: Tasks['flow']['given']['requests']): Promise<readonly Step[]> {
-    const { steps = [], endsAt = 0 } = expectDone(await this.dispatcher.ask('flow', { requests })) ?? {};
+    const { steps = [], endsAt = 0 } = expectDone(await this.dispatcher.run('flow', { requests })) ?? {};
     this.dispatcher.startsAt = endsAt;
     this.isRecorded = false;
     return steps;
@@ -73,7 +77,7 @@ export class Search {
    * @throws {CommandError} of kind `system` if the service does not start
    */
   async run(recorded: readonly Step[], ofTests: Variables = {}): Promise<void> {
-    const { accepted } = this.setting;
+    const { accepted } = this.settings;
     const replay = async (step: Step): Promise<Survey | null> => (await this.replayAll([step]))[0] ?? null;
     if (this.isRecorded)
       this.dispatcher.variables = await chooseVariables(recorded, ofTests, (step, variables) => {
@@ -109,12 +113,12 @@ export class Search {
   }
 
   private async findBackground({ before }: Step): Promise<void> {
-    await this.dispatcher.askEach('background', [before], {
+    await this.dispatcher.runEach('background', [before], {
       isRequired: true,
       given: (state) => ({ state }),
-      take: (_state, answer) => {
-        if (answer.startMs === 0) expectDone(answer);
-        this.background = answer.done?.result ?? this.background;
+      take: (_state, response) => {
+        if (response.startMs === 0) expectDone(response);
+        this.background = response.done?.result ?? this.background;
       },
     });
   }
@@ -129,7 +133,7 @@ export class Search {
   /** Replays steps, whatever is left of the budget. */
   private async replayAll(steps: readonly Step[]): Promise<readonly Survey[]> {
     const surveys: Survey[] = [];
-    await this.dispatcher.askEach('survey', steps, {
+    await this.dispatcher.runEach('survey', steps, {
       isRequired: true,
       given: ({ request, before, status }) => ({ step: { request, before, status }, ignore: [] }),
       take: (_step, { done }) => void (done !== null && surveys.push(done.result)),
@@ -139,7 +143,7 @@ export class Search {
 
   /** Returns the kinds that change data when they are replayed. */
   private async survey(kinds: readonly RequestKind[]): Promise<readonly SurveyedKind[]> {
-    const { ignore } = this.setting.accepted;
+    const { ignore } = this.settings.accepted;
     /** Null: it changes no data. */
     const surveyed = new Map<RequestKind, SurveyedKind | null>();
     const reasons = new Map<RequestKind, string>();
@@ -147,7 +151,7 @@ export class Search {
       const open = kinds.flatMap((kind) =>
         surveyed.has(kind) ? [] : kind.examples.slice(at, at + 1).map((example) => ({ kind, example })),
       );
-      await this.dispatcher.askEach('survey', open, {
+      await this.dispatcher.runEach('survey', open, {
         given: ({ example: { request, before, status } }) => ({ step: { request, before, status }, ignore }),
         take: ({ kind, example }, { done, failure }) => {
           const reason =
@@ -168,7 +172,7 @@ export class Search {
   }
 
   private enqueue(probes: readonly PlannedProbe[]): void {
-    const { shard } = this.setting;
+    const { shard } = this.settings;
     const fresh = probes.filter(({ key }) => !this.plannedKeys.has(key));
     const own = fresh.filter(({ probe }) => shard === null || isInShard(probe, shard));
     for (const { key } of fresh) this.plannedKeys.add(key);
@@ -184,13 +188,13 @@ export class Search {
       if (round.length === 0) return;
       const following = new Map<PlannedProbe, readonly PlannedProbe[]>();
       this.queue = this.queue.slice(round.length);
-      await this.dispatcher.askEach('probe', round, {
+      await this.dispatcher.runEach('probe', round, {
         given: ({ probe }) => ({ probe, known: this.results.known }),
-        take: (planned, answer) => {
-          const { done, failure, findings } = answer;
+        take: (planned, response) => {
+          const { done, failure, findings } = response;
           const end = failure === null ? (done?.result ?? null) : { skipped: failure.message };
           this.results.record(planned, end, findings);
-          following.set(planned, this.followUpsOf(planned, answer));
+          following.set(planned, this.followUpsOf(planned, response));
         },
       });
       this.enqueue(round.flatMap((planned) => following.get(planned) ?? []));
@@ -199,12 +203,12 @@ export class Search {
 
   private followUpsOf(
     { key, probe, priority }: PlannedProbe,
-    { done, findings }: TaskAnswer<'probe'>,
+    { done, findings }: TaskResponse<'probe'>,
   ): PlannedProbe[] {
     const { needsTwoInstances = false, hasRest = false } = done?.result ?? {};
     const wantsTwo =
       needsTwoInstances && probe.instances === undefined && findings.every(({ harm }) => harm === 0);
-    const { allowsTwoInstances } = this.setting;
+    const { allowsTwoInstances } = this.settings;
     if (wantsTwo && !allowsTwoInstances)
       for (const route of routesOf(probe))
         this.results.skip(
@@ -212,7 +216,7 @@ export class Search {
           'the service serializes it in its own memory, and cannot run as two instances',
         );
     return [
-      // They need worlds of their own, so they run together.
+      // Probes with two instances need a separate simulation, so they share one priority and run together.
       ...(wantsTwo && allowsTwoInstances
         ? [{ key: `${key} twice`, probe: { ...probe, instances: 2 }, priority: PRIORITY.twoInstances }]
         : []),
@@ -229,7 +233,10 @@ export class Search {
   }
 }
 
-function expectDone<K extends keyof Tasks>({ done, failure }: TaskAnswer<K>): Tasks[K]['result'] | undefined {
+function expectDone<K extends keyof Tasks>({
+  done,
+  failure,
+}: TaskResponse<K>): Tasks[K]['result'] | undefined {
   if (failure !== null) throw new CommandError('system', failure.message, { notes: failure.notes });
   return done?.result;
 }

@@ -4,9 +4,14 @@ import type { Survey } from '../experiment/probes/survey.ts';
 import type { CheckFinding } from '../experiment/verdict/finding.ts';
 import type { RunFiles } from '../../reports/index.ts';
 
-/** What each kind of task is given, and what it returns. All of it is plain data. */
+/**
+ * The input and the result of each kind of task. All of it is plain data, because it is sent between threads.
+ */
 export interface Tasks {
-  /** Runs the system's flow or requests, or else these requests. */
+  /**
+   * Records the steps of the given requests. If `requests` is null, it runs the system's flow or its own
+   * requests.
+   */
   readonly flow: {
     readonly given: { readonly requests: readonly Step['request'][] | null };
     readonly result: { readonly steps: readonly Step[]; readonly endsAt: number };
@@ -30,9 +35,12 @@ export interface Tasks {
   /** Runs tasks one after the other in a new world, until they have made `maxExperiments`. */
   readonly series: {
     readonly given: { readonly tasks: readonly WarmTask[]; readonly maxExperiments: number };
-    readonly result: readonly TaskAnswer<SeriesKind>[];
+    readonly result: readonly TaskResponse<SeriesKind>[];
   };
-  /** Runs a written experiment in a new world. Null: it finds nothing. */
+  /**
+   * Runs the module of an experiment in a fresh simulation. The result is null if the finding does not
+   * appear.
+   */
   readonly proof: {
     readonly given: { readonly file: string; readonly directory: string };
     readonly result: { readonly finding: CheckFinding; readonly files: RunFiles } | null;
@@ -43,11 +51,11 @@ export interface Tasks {
 export type CheckTask<K extends keyof Tasks = keyof Tasks> = {
   readonly [Kind in K]: Tasks[Kind]['given'] & {
     readonly kind: Kind;
-    /** What the clocks of its world show at the start, in milliseconds since 1970. */
+    /** The time of day at the start of the task's simulation, in milliseconds since 1970. */
     readonly startsAt: number;
     /** The variables that the recorded tests have set for the service. */
     readonly variables: Readonly<Record<string, string>>;
-    /** It is abandoned after this much real time. */
+    /** The real time in milliseconds after which the task is abandoned. */
     readonly forMs: number;
   };
 }[K];
@@ -58,24 +66,28 @@ export type SeriesKind = 'background' | 'survey' | 'probe';
 /** A task that runs in a world that is kept alive. */
 export type WarmTask = CheckTask<'flow' | SeriesKind>;
 
-/** What has come of a task. */
-export interface TaskAnswer<K extends keyof Tasks = keyof Tasks> {
-  /** Null: it was abandoned, or has failed. */
+/** A worker's response to a task. */
+export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
+  /** The task's result, or null if it was abandoned or has failed. */
   readonly done: { readonly result: Tasks[K]['result'] } | null;
-  /** Why it has failed, which lies with the system under test. */
+  /** The error of the system under test that made the task fail, if any. */
   readonly failure: { readonly message: string; readonly notes: readonly string[] } | null;
-  /** What a probe has found, also if it did not end. */
+  /** The findings of a probe, including those of one that was abandoned. */
   readonly findings: readonly CheckFinding[];
   readonly experiments: number;
-  /** Real time that the last start of the service took. */
+  /** The real time that the last start of the service took, in milliseconds. */
   readonly startMs: number;
 }
 
-/** Does the tasks of a check, `size` of them at a time. */
+/** A pool that runs the tasks of a check, `size` of them at a time. */
 export interface CheckWorkers {
   readonly size: number;
-  /** @throws {CommandError} */
-  run<K extends keyof Tasks>(task: CheckTask<K>): Promise<TaskAnswer<K>>;
+  /**
+   * Runs a task on the next free worker.
+   *
+   * @throws {CommandError} if the system cannot be simulated
+   */
+  run<K extends keyof Tasks>(task: CheckTask<K>): Promise<TaskResponse<K>>;
   /** Abandons the tasks in progress. */
   stop(): void;
   close(): Promise<void>;

@@ -11,12 +11,15 @@ import { messageOf } from '../../runner/host/command-error.ts';
 const START_MICROS = 20 * SECOND;
 const SHOWN_LINES = 12;
 
-/** The port on which the service listens; or why it does not, with the end of its log. */
+/**
+ * The result of a trial start: the port on which the service listens, or else the problem and the end of its
+ * log.
+ */
 export type FirstStart =
   | { readonly port: number }
   | { readonly port: null; readonly problem: string; readonly log: readonly string[] };
 
-/** Runs a loaded system without faults and requests, and looks at its first program. */
+/** Runs a system without faults and requests, and reports whether its first program listens on a port. */
 export function startOnce(system: DefinedSystem): Promise<FirstStart> {
   return withNeutralLocale(async () => {
     const { plan, ...input } = system.generate('start', START_MICROS);
@@ -33,7 +36,7 @@ export function startOnce(system: DefinedSystem): Promise<FirstStart> {
     };
     let end = null as EndNote | null;
     const onNote = (node: NodeIndex, note: unknown): void => {
-      // Only its first life: the others repeat it.
+      // Only the first start of the service is logged, because restarts repeat the same output.
       if (node !== service || end !== null) return;
       logs.onNote(node, note);
       if ((note as Partial<EndNote>).kind === 'end') end = note as EndNote;

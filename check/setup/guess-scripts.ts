@@ -15,7 +15,10 @@ const PREPARES_DATA = /migrat|seed/;
 const PREPARES_TABLES =
   /migrat|seed|\b(?:db|database|schema)[:_ -]?(?:setup|init|push|prepare|sync)|\b(?:setup|init|prepare)[:_ -]?(?:db|database|schema)/i;
 const OTHER_WORK = /\b(?:jest|vitest|mocha|eslint|lint|curl|wget|ssh|publish|check|down)\b/;
-/** Prisma downloads its engine and dbmate is statically linked, so their SQL files are used instead. */
+/**
+ * Matches commands that cannot or must not be run as a migration. Prisma downloads its engine and dbmate is
+ * statically linked, so their SQL files are used instead.
+ */
 const UNUSABLE = /\b(?:prisma|dbmate|docker|generate|revert|rollback|undo)\b/;
 const LACKS_DIRECTION = /\bnode-pg-migrate(?!.*\sup\b)/;
 const SEED_SCRIPT =
@@ -42,7 +45,10 @@ const commandOf = (script: string): string => (script === 'start' ? 'npm start' 
 /** Whether a path from the project's folder is the output of a build. */
 export const isBuilt = (file: string): boolean => /^(?:dist|build|out)\//.test(file);
 
-/** The first usual script that starts a Node program. Sources go before a build, which may be outdated. */
+/**
+ * Finds the usual scripts that may start the service, and the first that leads to a Node program. Sources are
+ * preferred to a build, which may be outdated.
+ */
 export function guessStart(
   directory: string,
   scripts: Scripts,
@@ -155,7 +161,7 @@ function commandsInShellScripts(directory: string, scripts: Scripts): readonly s
     .flatMap((line) => /^(?:exec )?((?:node|npx|tsx|ts-node|nodemon) [^$]*)$/.exec(line.trim())?.[1] ?? []);
 }
 
-/** The words of the project's workflows and shell scripts. */
+/** Returns the names of the package scripts that the project's workflows and shell scripts run. */
 function automationOf(directory: string): readonly string[] {
   const workflows = join(directory, '.github/workflows');
   const files = [

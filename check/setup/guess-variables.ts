@@ -7,16 +7,19 @@ import type { ServerRole, ServerVariable, SqlRole } from '../project/server-vari
 import { readProjectFile } from '../project/text-file.ts';
 import { NODE_NAMES } from './guess.ts';
 
-/** The names for the port of the service itself. */
+/** Matches the names of the variable that holds the service's own port. */
 export const PORT_VARIABLE = /^(?:(?:APP|API|SERVER|HTTP|NODE|BACKEND)_)?PORT$/;
-/** For a project that names none. */
+/** The port of the service if the project names none. */
 export const DEFAULT_PORT = 3000;
 
 const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:example|sample)[._-]env)$/;
-/** Secrets that the service itself signs with. Those of third parties stay empty, which usually switches them off. */
+/**
+ * Matches the names of secrets that the service itself signs with. Secrets of third parties stay empty, which
+ * usually switches their features off.
+ */
 const OWN_SECRET =
   /(?:COOKIE|SESSION|JWT|TOKEN|ENCRYPT|SIGNING).*(?:SECRET|KEY)$|^(?:APP_|AUTH_)?SECRET(?:_KEY)?$/;
-/** Long enough for libraries that ask for 32 characters. */
+/** The suffix of a generated secret. It is long enough for libraries that require 32 characters. */
 const SECRET_SUFFIX = '-is-only-for-lockstep-0123456789';
 const SCHEMES: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
@@ -32,7 +35,10 @@ export function isExampleFile(path: string): boolean {
   return EXAMPLE.test(basename(path));
 }
 
-/** The example env file, or else `.env`; then that of the tests, whose tokens must be valid in the simulation. */
+/**
+ * Selects the example env file, or else `.env`. The env file of the tests follows, because their tokens must
+ * be valid in the simulation.
+ */
 export function guessEnvFiles(directory: string): readonly string[] {
   const rank = (name: string): number =>
     name.length + (/document|mongo|docker|prod|test/.test(name) ? 100 : 0);
@@ -43,7 +49,10 @@ export function guessEnvFiles(directory: string): readonly string[] {
   return [[...examples, '.env'].find(isFile) ?? [], ['.env.test', '.test.env'].find(isFile) ?? []].flat();
 }
 
-/** The variables that the project's sources read as `process.env.NAME`, all empty. */
+/**
+ * Finds the variables that the project's sources read as `process.env.NAME`, and returns them with empty
+ * values.
+ */
 export function variablesInSources(directory: string): Variables {
   const names = new Set<string>();
   const folders = [directory];
@@ -63,7 +72,7 @@ export function variablesInSources(directory: string): Variables {
   return Object.fromEntries([...names].sort().map((name) => [name, '']));
 }
 
-/** Whether a variable that is not only for tests says where a server is. */
+/** Whether a variable gives the address of a server. Variables that are only for tests do not count. */
 export function isNamedIn(
   variables: Variables,
   role: ServerRole,
@@ -76,7 +85,7 @@ export function isNamedIn(
   });
 }
 
-/** The variables to change, so that the service finds the nodes of these servers. */
+/** Returns the variables that must change, so that the service finds the nodes of these servers. */
 export function guessOverrides(
   given: Variables,
   servers: readonly ServerRole[],

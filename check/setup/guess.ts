@@ -1,7 +1,10 @@
 import type { Variables } from '../project/env-file.ts';
 import type { ServerRole } from '../project/server-variables.ts';
 
-/** What a project's files say about its service. Paths are from the project's folder. */
+/**
+ * The description of a service that is derived from its project's files. Paths are relative to the project's
+ * folder.
+ */
 export interface Guess {
   /** The command for the simulation; null if no script can be followed to a Node program. */
   readonly start: string | null;
@@ -15,7 +18,7 @@ export interface Guess {
   readonly secrets: readonly string[];
   readonly port: number;
   readonly envFiles: readonly string[];
-  /** The variables that differ from those of the files. */
+  /** The variables that are set in addition to those of the env files, or instead of them. */
   readonly env: Variables;
   readonly servers: readonly ServerRole[];
   /** For servers that no variable names, the port on which the code may expect them. */
@@ -24,14 +27,14 @@ export interface Guess {
   readonly database: string;
   /** The MongoDB user and password, if variables of their own name them. */
   readonly mongoLogin: readonly [user: string, password: string] | null;
-  /** SQL files and folders. */
+  /** The SQL files and folders that create the tables. */
   readonly schema: readonly string[];
   readonly migrate: string | null;
-  /** What the user may have to add. Each is a sentence. */
+  /** Sentences about what the user may have to add to the system. */
   readonly missing: readonly string[];
 }
 
-/** The node, and so the host name, of each server. */
+/** The node name of each server, which is also its host name. */
 export const NODE_NAMES: Readonly<Record<ServerRole, string>> = {
   postgres: 'db',
   mariadb: 'db',

@@ -18,7 +18,7 @@ import { startForReal } from './observe/start-for-real.ts';
 import { LOCAL_ENV_FILE, envFileText, withoutSecrets } from './secrets.ts';
 import { systemText } from './system-text.ts';
 
-/** Where the system of a project's service is. */
+/** The path of the system that describes a project's service. */
 export const SYSTEM_FILE = 'lockstep/system.ts';
 
 const CORRECT_IT = `Correct ${SYSTEM_FILE}, and run the command again.`;
@@ -34,12 +34,12 @@ const SERVER_NAMES = {
 
 type SetupHost = Pick<Host, 'directory' | 'progress'>;
 
-/** A system whose service starts. */
+/** A loaded system whose service is known to start. */
 export interface ServiceSetup {
   readonly systemFile: string;
   readonly loaded: LoadedSystem;
   readonly port: number;
-  /** Null: the file was there already. */
+  /** The description from which the file was written, or null if the file existed already. */
   readonly guess: Guess | null;
 }
 

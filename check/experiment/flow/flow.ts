@@ -9,11 +9,11 @@ export interface FlowRequestOptions {
 
 /** The response to a request of a {@link Flow}. */
 export interface FlowResponse<Body = unknown> {
-  /** 0 if there was no response. */
+  /** The HTTP status, or 0 if there was no response. */
   readonly status: number;
-  /** By lower-case name. Repeated headers are joined with commas. */
+  /** The headers by lower-case name. Repeated headers are joined with commas. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Parsed, if it is JSON. */
+  /** The body, which is parsed if it is JSON. */
   readonly body: Body;
 }
 

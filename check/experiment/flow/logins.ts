@@ -1,18 +1,18 @@
 import type { Step, StepRequest } from './step.ts';
 
-/** The `name=value` part of each `Set-Cookie` header. */
+/** Returns the `name=value` part of each `Set-Cookie` header. */
 export function cookiesSetBy(headers: readonly string[]): readonly string[] {
   return headers.map((header) => header.replace(/;.*/s, '').trim());
 }
 
-/** The `name=value` pairs that a request sends. */
+/** Returns the `name=value` pairs of a request's `Cookie` header. */
 export function cookiesOf({ headers }: StepRequest): readonly string[] {
   return [headers['cookie'] ?? []].flat().flatMap((header) => header.split(/;\s*/));
 }
 
 /**
- * Gives each request its `login`: the earlier request that set one of its cookies without changing any data. Such a session can only
- * be in the cookie, or in the service's memory.
+ * Sets the `login` of each request to the earlier request that set one of its cookies without changing any
+ * data. Such a session can only be stored in the cookie or in the service's memory.
  */
 export function withLogins(steps: readonly Step[]): readonly Step[] {
   const firstSetBy = new Map<string, Step>();
@@ -26,7 +26,7 @@ export function withLogins(steps: readonly Step[]): readonly Step[] {
   });
 }
 
-/** Test clients may decode a cookie, and escape other characters when they send it. */
+/** Decodes a cookie for comparison, because test clients may escape other characters than the server did. */
 function percentDecode(cookie: string): string {
   return cookie.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
 }

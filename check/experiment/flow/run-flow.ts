@@ -13,10 +13,15 @@ import { cookiesSetBy } from './logins.ts';
 import { changedBetween, statusOf } from './step.ts';
 import type { Step, StepRequest } from './step.ts';
 
-/** A service and a mock can keep causing each other's webhooks. */
+/**
+ * The maximum number of webhooks after one request. A service and a mock can trigger each other without end.
+ */
 const MAX_WEBHOOKS = 20;
 
-/** Sends requests one after the other, and keeps each with the data before it. A webhook that a mock sends is a step of its own. */
+/**
+ * Sends requests in sequence, and records each with a snapshot of the data before it. A webhook that a mock
+ * sends is recorded as a separate step.
+ */
 export class FlowRecorder {
   readonly steps: Step[] = [];
   private readonly lab: SimulatedLab;
@@ -35,7 +40,11 @@ export class FlowRecorder {
     return response;
   }
 
-  /** @throws {LabError} if the flow waits for something real, or sends two requests at once */
+  /**
+   * Runs a flow, and records its requests.
+   *
+   * @throws {LabError} if the flow waits for real I/O or time, or sends two requests at once
+   */
   async run(flow: Flow): Promise<void> {
     let isSending = false;
     await flow(async <Body>(method: string, url: string, options: FlowRequestOptions = {}) => {
@@ -66,7 +75,10 @@ export class FlowRecorder {
   }
 }
 
-/** The HTTP requests of a system as a flow: each client's in their order. One that needs another client's response waits for it. */
+/**
+ * Turns the HTTP requests of a system into a flow. Each client's requests keep their order, and a request
+ * that uses another client's response waits for it.
+ */
 export function flowOfRequests(requests: Readonly<Record<string, readonly unknown[]>>): Flow {
   return async (send) => {
     const clients = new Map<string, EarlierResponses>();

@@ -1,17 +1,17 @@
 /** An HTTP request to the service. */
 export interface StepRequest {
   readonly method: string;
-  /** With the query. */
+  /** The path, including the query string. */
   readonly path: string;
-  /** `shop:8080`. Absent: the program that listens. */
+  /** The host and port, such as `shop:8080`. The default is the program that listens. */
   readonly host?: string;
-  /** Names are in lower case. Without `host` and `content-length`. */
+  /** The headers by lower-case name, without `host` and `content-length`. */
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
-  /** One character for each byte. */
+  /** The body in Latin-1, so that each character is one byte. */
   readonly body: string;
-  /** Whether a mock has sent it. */
+  /** Whether the request is a webhook that a mock has sent. */
   readonly isWebhook?: true;
-  /** The request that opens its session, if the service keeps that in memory. */
+  /** The request that opens this request's session, if the service keeps sessions in memory. */
   readonly login?: StepRequest | undefined;
 }
 
@@ -24,7 +24,7 @@ export const SEQUENCES = '(sequences)';
 /** The data of a system, by node name. */
 export type Snapshot = Readonly<Record<string, Tables>>;
 
-/** A request of a flow or a recording, with what it found and what it did. */
+/** A request of a flow or a recording, with the data before it, its status and the tables that it changed. */
 export interface Step {
   readonly request: StepRequest;
   readonly before: Snapshot;
@@ -35,18 +35,23 @@ export interface Step {
   readonly cookies?: readonly string[];
   /** The tables that it read, if that was observed. */
   readonly reads?: readonly string[];
-  /** Why its replay may differ, if a reason is known. */
+  /** A known reason why a replay of the request may respond differently. */
   readonly caveat?: string;
 }
 
-/** The status of a request without a response, after a timeout. 0: its connection was closed. */
+/**
+ * The pseudo-status of a request that has timed out. A request whose connection was closed has the status 0.
+ */
 export const NO_RESPONSE = -1;
-/** The status of a rate limit. */
+/** The HTTP status with which a rate limit refuses a request. */
 export const TOO_MANY_REQUESTS = 429;
-/** The status of a 200 whose body reports a failure. */
+/** The pseudo-status of a 200 response whose body reports a failure. */
 export const OK_WITH_ERRORS = 1200;
 
-/** The status of a response, or {@link OK_WITH_ERRORS}: GraphQL and some REST APIs report failures only in the body. */
+/**
+ * Returns the status of a response, or {@link OK_WITH_ERRORS}. GraphQL and some REST APIs report failures
+ * only in the body.
+ */
 export function statusOf(status: number, body: string): number {
   if (status !== 200 || !/"(?:errors|success|ok|__typename)"/.test(body)) return status;
   try {
@@ -63,18 +68,18 @@ export function statusOf(status: number, body: string): number {
   }
 }
 
-/** A status in a report. */
+/** Formats a status or pseudo-status for a report. */
 export function formatStatus(status: number): string {
   if (status === OK_WITH_ERRORS) return '200 with errors';
   return status === NO_RESPONSE ? 'timeout' : status === 0 ? 'no response' : String(status);
 }
 
-/** Whether a status says that the request was carried out. */
+/** Whether a status is 2xx or 3xx, which means that the request was carried out. */
 export function isSuccess(status: number | undefined): boolean {
   return status !== undefined && status >= 200 && status < 400;
 }
 
-/** Headers by which a sender says that it may repeat a request. */
+/** Matches the headers of idempotency keys and webhook signatures, whose sender may repeat the request. */
 const REPEATABLE =
   /^(?:(?:x-)?idempotency-key|stripe-signature|x-hub-signature(?:-256)?|x-github-delivery|x-shopify-hmac-sha256|svix-id|webhook-id)$/;
 
@@ -88,7 +93,7 @@ export function isIdempotent(request: StepRequest): boolean {
   return request.method === 'PUT' || request.method === 'DELETE' || hasRepeatKey(request);
 }
 
-/** The tables that differ between two snapshots, as `node table`. */
+/** Returns the tables that differ between two snapshots, each as `node table`. */
 export function changedBetween(before: Snapshot, after: Snapshot): readonly string[] {
   return Object.keys({ ...before, ...after }).flatMap((node) =>
     Object.keys({ ...before[node], ...after[node] })

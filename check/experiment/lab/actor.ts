@@ -7,7 +7,10 @@ export type ActorName = 'A' | 'B';
 /** The kinds of server that a request can call. */
 export type ServerKind = 'postgres' | 'mariadb' | 'sqlite' | 'mongodb' | 'redis' | 'http' | 'smtp';
 
-/** Names a call of a request. A position would change with caches and throttled clean-ups. */
+/**
+ * Identifies a call of a request across experiments. Its position would not do, because caches and periodic
+ * clean-ups add or remove calls.
+ */
 export interface CallName {
   readonly shape: string;
   /** How many calls of this shape the request has made before. */
@@ -18,22 +21,28 @@ export interface CallName {
 export interface Call extends Operation, CallName {
   readonly by: ActorName;
   readonly server: ServerKind;
-  /** Lines such as `/shop/src/store.ts:41`, the innermost first; empty if they are not known. */
+  /**
+   * The source lines that made the call, such as `/shop/src/store.ts:41`, the innermost first. The list is
+   * empty if they are unknown.
+   */
   readonly stack: readonly string[];
-  /** The number of the event in which the server got it. */
+  /** The number of the simulation event in which the server received the call. */
   readonly event: number;
-  /** Null until the server has replied. */
+  /** A description of the server's reply, or null until it has replied. */
   result: string | null;
   isError: boolean;
   /** Whether its connection is in a transaction afterwards. */
   isInTransaction: boolean;
   /** Whether it waited for the other request. */
   wasBlocked: boolean;
-  /** The fault that was injected here. */
+  /** The fault that was injected at this call, if any. */
   fault: FaultKind | null;
 }
 
-/** A connection breaks before the server gets a call or before its reply is sent, or the caller is killed then. */
+/**
+ * The faults that can be injected at a call: its connection breaks before the server receives it, or before
+ * the reply is sent, or the service is killed once the server has replied.
+ */
 export type FaultKind = 'break-before' | 'break-after' | 'kill-after';
 
 /** A fault at one call. */
@@ -42,7 +51,7 @@ export interface CallFault {
   readonly at: CallName;
 }
 
-/** Whether a call has this name. */
+/** Whether a call has the given shape and occurrence. */
 export function isNamed(call: CallName, name: CallName | null | undefined): boolean {
   return call.shape === name?.shape && call.occurrence === name.occurrence;
 }
@@ -54,24 +63,24 @@ export interface Origin {
   readonly stack: readonly string[];
 }
 
-/** A request in progress. */
+/** One request of an experiment, with its calls, its response and the point at which it is paused. */
 export class Actor {
   readonly name: ActorName;
   readonly calls: Call[] = [];
-  /** 0: the connection was closed. Null: there is no response yet. */
+  /** The response's status. It is 0 if the connection was closed, and null while there is no response. */
   status: number | null = null;
   body = '';
-  /** It is paused when it has made this call. */
+  /** The call after which the request is paused, if any. */
   pauseAfter: CallName | null = null;
-  /** Whether its calls are held back, and whether one is. */
+  /** Whether the request's further calls are held back. `isHeld` is set once such a call is waiting. */
   isPaused = false;
   isHeld = false;
   fault: CallFault | null = null;
-  /** Whether its experiment is over: what it still causes counts as background work. */
+  /** Whether the request's experiment has ended. Its later calls then count as background work. */
   isOver = false;
-  /** When it last made a call, or got a reply. */
+  /** The time at which the request last made a call or received a reply. */
   movedAt: Micros;
-  /** The longest time between two such moments. */
+  /** The longest interval so far in which the request made no call and received no reply. */
   longestSilence: Micros = 0;
 
   constructor(name: ActorName, now: Micros) {
@@ -79,7 +88,7 @@ export class Actor {
     this.movedAt = now;
   }
 
-  /** The call that it waits for in a server, if any. */
+  /** The request's latest call that has no reply yet, if any. */
   get pending(): Call | undefined {
     return this.calls.findLast(({ result, fault }) => result === null && fault === null);
   }

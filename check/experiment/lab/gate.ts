@@ -15,13 +15,16 @@ export interface GateOwner<Cause extends Origin> {
   replied(cause: Cause, call: Call): void;
 }
 
-/** A unit on its way to the server; without one, the end of the client's data. */
+/** A unit that waits to be passed to the server. A null unit stands for the end of the client's data. */
 interface Queued<Cause extends Origin = Origin> {
   readonly unit: Unit | null;
   readonly cause: Cause | null;
 }
 
-/** Sits between a server and one of its connections: holds back the calls of a paused request, and breaks the connection. */
+/**
+ * A proxy between a server and one client connection. It holds back the calls of a paused request, and breaks
+ * the connection to inject a fault.
+ */
 export class Gate<Cause extends Origin> implements Transport, ConnectionUser, TrackedConnection {
   /** The request whose transaction is open on this connection. */
   transactionOf: Actor | null = null;
@@ -87,7 +90,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     this.user?.received(unit.bytes);
   }
 
-  // Towards the server.
+  // The following methods implement `Transport`, which the server uses.
 
   use(user: ConnectionUser): void {
     this.user = user;
@@ -110,7 +113,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
       this.owner.replied(cause, Object.assign(call, reply));
       isLost ||= call.fault !== null;
     }
-    // A reply belongs to who has asked, even if another request has unblocked it.
+    // A reply is attributed to the request that made the call, even if another request has unblocked it.
     if (first !== undefined) causes.current = first.cause;
     if (!isLost) return this.transport.write(data);
     this.cut();
@@ -135,7 +138,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     this.transport.reset();
   }
 
-  // Towards the client.
+  // The following methods implement `ConnectionUser`, which receives the client's data.
 
   connected(): void {
     this.user?.connected();
@@ -172,7 +175,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
   }
 }
 
-/** The request that makes a call; null for background work, and for what is no call. */
+/** Returns the request that a queued unit belongs to, or null if the unit is background work or no call. */
 function callerOf({ unit, cause }: Queued): Actor | null {
   return (unit?.operation ?? null) === null || cause === null || cause.actor.isOver ? null : cause.actor;
 }

@@ -1,4 +1,6 @@
-/** The experiments cannot go on in this world, for a reason that lies with the system under test. */
+/**
+ * An error of the system under test that prevents further experiments, such as a service that does not start.
+ */
 export class LabError extends Error {
   /** Further lines, such as the service's last output. */
   readonly notes: readonly string[];

@@ -57,7 +57,11 @@ export interface Lab {
   /** Lets the service's clock advance between two runs of an experiment. A lab in real time does so only while it confirms a finding. */
   separateRuns(time: Micros): Promise<void>;
 
-  /** @throws {LabError} if the data cannot be read */
+  /**
+   * Takes a snapshot of the data.
+   *
+   * @throws {LabError} if the data cannot be read
+   */
   read(): Promise<Snapshot>;
   /**
    * Restores a snapshot, and returns it as it is read back.
@@ -86,7 +90,7 @@ export interface Lab {
   /** Returns the first crash since the last call, or null. */
   takeCrash(): string | null;
   /**
-   * Starts what is down, and waits until the service has finished starting.
+   * Starts the programs that have exited, and waits until the service has finished starting.
    *
    * @throws {LabError} if it does not start
    */

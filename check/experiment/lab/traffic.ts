@@ -24,7 +24,7 @@ export interface TrafficOwner {
 export class Traffic {
   /** The calls of the current experiment, in the order in which the servers got them. */
   calls: Call[] = [];
-  /** When a server last got a call that no request has caused. */
+  /** The time at which a server last received a call that no request had caused. */
   backgroundAt: Micros = 0;
   readonly connections = new Set<TrackedConnection>();
   private readonly owner: TrafficOwner;

@@ -6,15 +6,15 @@ import { Actor } from './actor.ts';
 import type { ActorName, Call } from './actor.ts';
 import type { Lab, WholeResponse } from './lab.ts';
 
-/** How long a request takes, in microseconds of virtual time. */
+/** The pauses in a request's work, in microseconds, which tell an experiment how long to wait for it. */
 export interface Timing {
-  /** It makes no call for at most this long while it works. */
+  /** The longest interval without a call while the request is still working. */
   readonly silence: Micros;
-  /** Its effects are complete this long after its last call. */
+  /** The time after the request's last call by which its effects are complete. */
   readonly aftermath: Micros;
 }
 
-/** What has come of an experiment. */
+/** The result of an experiment: the responses, the changes to the data, and the calls. */
 export interface Outcome {
   readonly statuses: Partial<Readonly<Record<ActorName, number>>>;
   /** The bodies of the responses. */
@@ -33,7 +33,7 @@ export interface Outcome {
 
 /** One experiment: requests that are sent from a known state. */
 export class Trial {
-  /** The data when the outcome was last taken. */
+  /** The snapshot that the last call of {@link outcome} took. */
   state: Snapshot;
   private readonly lab: Lab;
   private readonly base: Snapshot;
@@ -42,7 +42,7 @@ export class Trial {
   private readonly startedAt: number;
   private wasRestarted = false;
 
-  /** `base`: the current data. */
+  /** Begins an experiment on the current data, of which `base` is a snapshot. */
   constructor(lab: Lab, base: Snapshot, timing: Timing) {
     this.lab = lab;
     this.base = base;
@@ -52,7 +52,10 @@ export class Trial {
     lab.beginExperiment();
   }
 
-  /** Restores the data first. `title`: for the trace. `requests`: those that need their sessions. */
+  /**
+   * Restores `state`, opens the sessions that `requests` need, and begins an experiment. `title` describes it
+   * in the trace.
+   */
   static async from(
     lab: Lab,
     state: Snapshot,
@@ -67,7 +70,7 @@ export class Trial {
     return new Trial(lab, base, timing);
   }
 
-  /** Sends a request. `instance`: 2 for the second instance of the service. */
+  /** Sends a request. `instance` is 1, or 2 for the second instance of the service. */
   send(
     name: ActorName,
     request: StepRequest,

@@ -18,12 +18,15 @@ export interface RequestKind {
   readonly examples: readonly Example[];
 }
 
-/** A kind whose first example has replayed as it was recorded. */
+/**
+ * A kind of request whose first example was replayed with its recorded status, with the survey of that
+ * replay.
+ */
 export interface SurveyedKind extends RequestKind {
   readonly survey: Survey;
 }
 
-/** A probe, and how promising it is. */
+/** A probe with its priority in the search. */
 export interface PlannedProbe {
   /** Is the same for probes that would do the same. */
   readonly key: string;
@@ -45,19 +48,22 @@ export const PRIORITY = {
   readsTable: 40,
   sharesOnlyLog: 0,
 } as const;
-/** Each further pair of examples for the same two kinds is this much less promising, and so is the rest of a probe. */
+/** The priority that each further pair of examples loses, for the same two kinds of request. */
 export const PER_VARIANT = 18;
 const READ = /^(?:GET|HEAD|OPTIONS) /;
 const MAX_EXAMPLES = 30;
 const MAX_REFUSALS = 4;
 
-/** Gives each step its route. */
+/** Adds the route and the index to each step. */
 export function examplesOf(steps: readonly Step[]): readonly Example[] {
   const routes = new Routes();
   return steps.map((step, index) => ({ ...step, index, route: routes.of(step) }));
 }
 
-/** The kinds of request that may change data. A recording does not show effects on mocks, so each route other than a read has one. */
+/**
+ * Groups the successful requests that may change data into kinds. A recording does not show effects on mocks,
+ * so every route with a method other than GET, HEAD or OPTIONS gets a kind.
+ */
 export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
   const successful = examples.filter(({ status }) => isSuccess(status));
   const changing = new Set(successful.filter(({ changed }) => changed.length > 0).map(({ route }) => route));
@@ -65,7 +71,7 @@ export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
   for (const example of successful) {
     const { route, changed } = example;
     if (changed.length === 0 && (changing.has(route) || READ.test(route))) continue;
-    // Each key of Redis is a table.
+    // Each Redis key is stored as a table of its own, so keys are left out of the grouping.
     const key = [route, ...new Set(changed.map((table) => table.replace(/ \d+:.*/s, '')))].join('\n');
     kinds.set(key, [...(kinds.get(key) ?? []), example]);
   }
@@ -75,7 +81,10 @@ export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
   }));
 }
 
-/** The requests that may change data, and whose route has never succeeded. An invalid id does not make a route of its own. */
+/**
+ * Returns the requests that may change data, and whose route never succeeded. A request with an invalid id
+ * counts for the route with the valid one.
+ */
 export function neverSuccessful(examples: readonly Example[]): readonly Example[] {
   const served = [
     ...new Set(examples.filter(({ status }) => isSuccess(status)).map(({ route }) => route)),
@@ -89,7 +98,10 @@ export function neverSuccessful(examples: readonly Example[]): readonly Example[
   return examples.filter(({ route }) => !READ.test(route) && !isServed(segmentsOf(route)));
 }
 
-/** All probes for these kinds, the most promising first. `all`: the steps from which other users are taken. */
+/**
+ * Plans all probes for these kinds of request, the most promising first. Other users and refused requests are
+ * taken from `all`.
+ */
 export function planProbes(
   kinds: readonly SurveyedKind[],
   all: readonly Example[],
@@ -170,7 +182,10 @@ interface Pairing {
   readonly subjects: readonly [Subject, Subject?];
 }
 
-/** The nearest steps of two other users. Earlier ones come first: their users exist. */
+/**
+ * Returns the nearest steps of up to two other users. Earlier steps are preferred, because their users exist
+ * in the example's data.
+ */
 function otherUsers(example: Example, all: readonly Example[]): readonly Example[] {
   const own = userOf(example.request);
   if (own === '') return [];
@@ -202,7 +217,7 @@ function refusedAfter({ examples }: RequestKind, all: readonly Example[]): reado
   return [...byRoute.values()].slice(0, MAX_REFUSALS);
 }
 
-/** Ways in which a request of each kind may meet, the likeliest first. */
+/** Returns the ways in which a request of each kind may use the same resource, the likeliest first. */
 function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
   const pairs = one.examples.flatMap((a) =>
     other.examples.filter((b) => (one === other ? b.index > a.index : true)).map((b) => [a, b] as const),

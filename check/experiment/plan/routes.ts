@@ -1,25 +1,28 @@
 import type { Step } from '../flow/step.ts';
 
-/** Stands for each parameter of a route. */
+/** The placeholder for each parameter in the name of a route. */
 export const PARAMETER = ':id';
 
 const LOOKS_GENERATED = /^\d+$|^[\da-f-]{16,}$|^(?=.*\d)[\w.=:-]{16,}$|^[a-z]+_\w*\d\w*$|@/i;
-/** What follows these is the name of a resource, even if a user or a role has the same. */
+/**
+ * Matches path prefixes. The segment after a prefix names a resource, even if a user or a role has the same
+ * name.
+ */
 const PREFIX = /^(?:api|auth|v\d+)$/;
 const KEY_VALUE =
   /"(?:[^"]*_)?(?:id|uuid|name|slug|key|code|token|username|email|value|secret|sku|handle|[^"]*Id)":\s?"((?:[^"\\]|\\.){1,200})"/g;
 
-/** The segments of a path, without its query. */
+/** Splits a path into its segments, without the query string. */
 export function segmentsOf(path: string): string[] {
   return path.replace(/\?.*/s, '').split('/');
 }
 
 /** Names the routes of requests. A segment of a path is a parameter if it looks like an id, or is a key of a row. */
 export class Routes {
-  /** By the text of a table, which many states share. */
+  /** The key values in each table, cached by the table's text, which many snapshots share. */
   private readonly keys = new Map<string, ReadonlySet<string>>();
 
-  /** `PATCH /features/:id` */
+  /** Returns the name of a request's route, such as `PATCH /features/:id`. */
   of({ request, before }: Pick<Step, 'request' | 'before'>): string {
     const tables = Object.values(before).flatMap((each) => Object.values(each));
     const segments = segmentsOf(request.path).map((segment, at, all) => {
@@ -35,14 +38,19 @@ export class Routes {
   }
 
   private keysIn(table: string): ReadonlySet<string> {
+    // PostgreSQL's text form escapes the JSON in a column, whose keys count too.
+    const unescaped = (): string => (table.startsWith('{"text":') ? table.replaceAll('\\"', '"') : table);
     const known =
-      this.keys.get(table) ?? new Set(Array.from(table.matchAll(KEY_VALUE), ([, value = '']) => value));
+      this.keys.get(table) ?? new Set(Array.from(unescaped().matchAll(KEY_VALUE), ([, value = '']) => value));
     this.keys.set(table, known);
     return known;
   }
 }
 
-/** All mutations of a GraphQL API have one path, so the first field names the route. */
+/**
+ * Returns the first field of a GraphQL operation, which names its route, because all operations share one
+ * path.
+ */
 function operationOf({ body }: Step['request']): string {
   const [, field] =
     /"query":\s*"(?:\\n|\s)*(?:mutation|query)\b[^{]*\{(?:\\n|\s)*(\w+)/.exec(body.slice(0, 10_000)) ?? [];

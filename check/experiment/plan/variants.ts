@@ -5,7 +5,10 @@ import { PARAMETER, segmentsOf } from './routes.ts';
 const CREDENTIAL =
   /^(?:authorization|cookie|x-(?:api-key|auth-token|access-token|[cx]srf-token|user(?:-id)?))$/;
 
-/** The headers that say who sends a request, as one text; empty if it has none. */
+/**
+ * Returns the credential headers of a request as one text, which identifies its user. It is empty if there
+ * are none.
+ */
 export function userOf({ headers }: StepRequest): string {
   return Object.entries(headers)
     .flatMap(([name, value]) => (CREDENTIAL.test(name) ? [`${name}: ${String(value)}`] : []))
@@ -13,7 +16,7 @@ export function userOf({ headers }: StepRequest): string {
     .join('\n');
 }
 
-/** The request with the credentials of another. */
+/** Returns `request` with the credentials of `other`. */
 export function asUserOf(request: StepRequest, other: StepRequest): StepRequest {
   const headers = [
     ...Object.entries(request.headers).filter(([name]) => !CREDENTIAL.test(name)),
@@ -23,8 +26,9 @@ export function asUserOf(request: StepRequest, other: StepRequest): StepRequest 
 }
 
 /**
- * Each test has its own rows, so the requests of two tests never meet. This aims a request at the resources of another, as the same
- * user. Returns null if the other one's path lacks a resource that it needs.
+ * Redirects a request to the resources and the user of `target`. Each test creates its own rows, so the
+ * requests of two tests would otherwise never conflict. Returns null if the path of `target` lacks a resource
+ * that the request needs.
  */
 export function retarget(subject: Subject, target: Subject): Subject | null {
   const values = new Map(parametersOf(target).map(({ name, value }) => [name, value]));
@@ -46,7 +50,10 @@ export function retarget(subject: Subject, target: Subject): Subject | null {
 
 const ID_FIELD = /"(\w+(?:_id|Id))":\s?(?:\d+|"[^"\\]*")/g;
 
-/** A parameter is named by the fixed segment before it, and its distance from that. */
+/**
+ * Returns the parameters in a request's path. Each is named by the last fixed segment before it, and by its
+ * distance from that segment.
+ */
 function parametersOf({
   route,
   request,

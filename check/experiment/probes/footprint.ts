@@ -3,7 +3,10 @@ import type { Outcome } from '../lab/trial.ts';
 import { plainTableName } from '../protocols/sql.ts';
 import type { TableChange } from '../state/stores.ts';
 
-/** The tables, and the servers without tables, that a request uses. */
+/**
+ * The tables that a request reads and writes. Redis and mocks count as one table, which has the name of their
+ * node.
+ */
 export interface Footprint extends Pick<Call, 'reads' | 'writes'> {
   /** Those of `writes` into which it only inserts, without reading them. */
   readonly appends?: readonly string[];
@@ -11,12 +14,15 @@ export interface Footprint extends Pick<Call, 'reads' | 'writes'> {
 
 const PLAIN_INSERT = /^insert\s(?!ignore|or\s)(?!.*\bon (?:conflict|duplicate)\b)/is;
 
-/** The name that calls have for a table. */
+/** Returns the name under which a changed table appears in the reads and writes of calls. */
 export function resourceOf({ table, kind }: Pick<TableChange, 'table' | 'kind'>): string {
   return kind === 'sql' ? plainTableName(table) : table.slice(0, table.indexOf('.'));
 }
 
-/** `changes` adds what cascades and triggers write. */
+/**
+ * Returns the footprint of a request's calls. `changes` adds the tables that cascades and triggers have
+ * written.
+ */
 export function footprintOf(calls: readonly Call[], changes: Outcome['changes']): Footprint {
   const reads = [...new Set(calls.flatMap((call) => call.reads))];
   const writes = [...new Set([...calls.flatMap((call) => call.writes), ...changes.map(resourceOf)])];
@@ -37,7 +43,7 @@ export function conflicts(one: Footprint, other: Footprint): readonly string[] {
   );
 }
 
-/** Whether a call makes a change lasting. */
+/** Whether a call makes a change durable: it is a commit, or a write outside a transaction. */
 export function isCommit({ text, writes, isInTransaction, isError }: Call): boolean {
   return !isInTransaction && !isError && (writes.length > 0 || /^(?:commit|end)\b/i.test(text));
 }

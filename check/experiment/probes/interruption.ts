@@ -4,16 +4,22 @@ import { endsTransaction } from '../../../programs/databases/postgres/statements
 import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
-import { judgeInterruption, judgeRepetition } from '../verdict/judge-interruption.ts';
-import type { Interrupted } from '../verdict/judge-interruption.ts';
+import { evaluateInterruption, evaluateRepetition } from '../verdict/evaluate-interruption.ts';
+import type { Interrupted } from '../verdict/evaluate-interruption.ts';
 import type { Evidence } from '../verdict/evidence.ts';
 import { isCommit } from './footprint.ts';
-import { skipAsFailingAlone, skipAsErratic } from './probe.ts';
+import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
-/** One more than the usual size of a connection pool: a leak then shows. */
+/**
+ * How often a connection is broken in a row to reveal a leak. That is one more than the usual size of a
+ * connection pool.
+ */
 const LEAK_TIMES = 11;
-/** A finding is confirmed with this much time for the service to reconnect, or to complete the work in the background. */
+/**
+ * The time that a service gets to reconnect, or to complete its work in the background, before a finding is
+ * confirmed.
+ */
 const RECOVERY_TIME = 10 * SECOND;
 
 interface PlannedFault {
@@ -21,7 +27,7 @@ interface PlannedFault {
   readonly times: number;
   /** Whether its connection is checked out for a transaction. */
   readonly isInTransaction: boolean;
-  /** Whether it strikes between two commits, or is the first to strike a transaction. */
+  /** Whether the fault is injected between two commits, or at the start of the first transaction. */
   readonly isPromising: boolean;
 }
 
@@ -33,13 +39,13 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   const once = await run.repeatUntilStable(alone, ['A']);
   const twice =
     once === null ? null : await run.repeatUntilStable(await run.sequence('A', 'B'), ['A', 'B'], true);
-  if (once === null || twice === null) return skipAsErratic(subject);
+  if (once === null || twice === null) return skipAsUnrepeatable(subject);
   const undisturbed = { once, twice };
   if (run.probe.kind === 'break' && run.probe.part !== 'rest' && isIdempotent(subject.request))
-    for (const finding of await run.judgeFully((evidence) => [judgeRepetition(evidence, undisturbed)]))
+    for (const finding of await run.evaluateFully((evidence) => [evaluateRepetition(evidence, undisturbed)]))
       if (!run.report(finding)) return { skipped: null };
   const verdictOn = (interrupted: Interrupted) => (evidence: Evidence) =>
-    judgeInterruption(evidence, interrupted, undisturbed);
+    evaluateInterruption(evidence, interrupted, undisturbed);
 
   let knowsStart = false;
   let gap: string | undefined;
@@ -57,7 +63,7 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
       );
     const seen = await attempt();
     if (seen === null) continue;
-    const candidates = run.judge(verdictOn(seen)).filter((candidate) => !run.isKnown(candidate));
+    const candidates = run.evaluate(verdictOn(seen)).filter((candidate) => !run.isKnown(candidate));
     if (candidates.length === 0) continue;
     if (seen.outcome.wasRestarted && !knowsStart && candidates.some(({ kind }) => kind === 'half-done')) {
       knowsStart = true;
@@ -67,8 +73,8 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     if (again === null) continue;
     run.learn(seen.outcome, again.outcome);
     if (seen.retried !== null && again.retried !== null) run.learn(seen.retried, again.retried);
-    const findings = await run.judgeFully(verdictOn(again));
-    const ids = run.judge(verdictOn(seen)).map(({ id }) => id);
+    const findings = await run.evaluateFully(verdictOn(again));
+    const ids = run.evaluate(verdictOn(seen)).map(({ id }) => id);
     for (const finding of findings)
       if (ids.includes(finding.id) && !run.report(finding)) return { skipped: null };
   }
@@ -115,7 +121,7 @@ async function interrupt(
   aftermath?: Micros,
 ): Promise<Interrupted> {
   const title = `${run.subject('A').route} with ${fault.kind === 'kill-after' ? 'a kill' : 'a broken connection'}`;
-  // What earlier faults have leaked must not count here.
+  // Restart first, so that connections which earlier faults have leaked do not count.
   if (times > 1 && aftermath !== undefined) await run.lab.restart();
   const trial = await run.trial(title);
   for (let round = 1; ; round += 1) {

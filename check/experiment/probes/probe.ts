@@ -18,44 +18,53 @@ import { resourceOf } from './footprint.ts';
 
 /** A request under test. */
 export interface Subject {
-  /** `PATCH /features/:id` */
+  /** The name of the route, such as `PATCH /features/:id`. */
   readonly route: string;
   readonly request: StepRequest;
 }
 
-/** A series of experiments from one state, as JSON. It needs nothing that other probes have learnt. */
+/**
+ * The description of a series of experiments from one snapshot. It is plain JSON, and does not depend on the
+ * results of other probes.
+ */
 export interface Probe {
-  /** `race`: interleaves two requests. `break` and `kill`: interrupt one, and retry it. */
+  /** `race` interleaves two requests. `break` and `kill` interrupt one request, and retry it. */
   readonly kind: 'race' | 'break' | 'kill';
-  /** One or two. A race of one is the request against itself. */
+  /** The requests. With only one, a race sends that request twice. */
   readonly subjects: readonly [Subject, Subject?];
-  /** 2: the second request goes to another instance of the service. Default: 1. */
+  /**
+   * The number of instances of the service. With 2, the second request goes to the other instance. Default:
+   * 1.
+   */
   readonly instances?: number;
   readonly timing: Timing;
   /** Tables and columns that are not compared. */
   readonly ignore: readonly string[];
   /** Tables that other requests are known to read, and that are therefore no mere logs. */
   readonly read?: readonly string[];
-  /** Only the most promising interleavings or faults, or only the others. Default: all. */
+  /**
+   * `best` runs only the most promising interleavings or faults, and `rest` only the others. The default is
+   * all of them.
+   */
   readonly part?: 'best' | 'rest';
-  /** What to try first. */
+  /** The interleaving or fault to try first, because it has produced a finding before. */
   readonly first?: Trigger;
   readonly state: Snapshot;
 }
 
-/** Takes what a probe finds, as it goes. */
+/** Receives the findings of a probe while it runs. */
 export interface ProbeListener {
-  /** Returns whether the probe is to go on. */
+  /** Receives a finding. Returns whether the probe should continue. */
   found(finding: CheckFinding): boolean;
-  /** Whether findings are to have the source lines of their calls. */
+  /** Whether the calls of findings need their source lines. */
   readonly wantsSources: boolean;
-  /** The ids of findings that need not be looked for again. */
+  /** The ids of findings that have enough examples, and need not be confirmed again. */
   readonly known: readonly string[];
 }
 
-/** How a probe has ended. */
+/** The summary of a probe that has ended. */
 export interface ProbeEnd {
-  /** Why it did not apply; null if it did. */
+  /** The reason why the probe could not run, or null if it ran. */
   readonly skipped: string | null;
   /** Whether it was skipped because the second request does not fit the data of the first, which leaves nothing to check. */
   readonly isInapplicable?: boolean;
@@ -63,15 +72,21 @@ export interface ProbeEnd {
   readonly gap?: string;
   /** The tables of its state that its requests need, as `node table`. */
   readonly neededTables?: readonly string[];
-  /** Whether its part has left out further interleavings or faults. */
+  /** Whether the part `best` has left out further interleavings or faults. */
   readonly hasRest?: boolean;
-  /** Whether the service itself kept the two requests apart, which two instances would not. */
+  /** Whether the service serialized the two requests in its own memory, which two instances could not do. */
   readonly needsTwoInstances?: boolean;
 }
 
-/** Tokens hold whole seconds, so a repetition must be at least one later. */
+/**
+ * The delay before an experiment is repeated. Tokens hold whole seconds, so they differ only if more than a
+ * second has passed.
+ */
 const REPEAT_DELAY = 1.1 * SECOND;
-/** One request with hundreds of calls must not use up the time of all others. */
+/**
+ * The number of interleavings or faults in the part `best`. It keeps a request with hundreds of calls from
+ * using up the budget.
+ */
 const BEST_PART = 6;
 const MAX_REPEATS = 3;
 const MAX_ESCAPES = 2;
@@ -86,7 +101,10 @@ export class RateLimited extends Error {}
 export class ProbeRun {
   readonly lab: Lab;
   readonly probe: Probe;
-  /** Grows by the tables that the service writes to when it starts. */
+  /**
+   * The tables and columns that are not compared. The tables that the service writes at its start are added
+   * once they are known.
+   */
   readonly ignored: string[];
   /** Whether an experiment has been left out because of a rate limit. */
   wasLimited = false;
@@ -94,11 +112,11 @@ export class ProbeRun {
   readonly used = new Set<string>();
   private readonly listener: ProbeListener;
   private readonly tableRoles: TableRoles;
-  private hasLearntRoles = false;
+  private hasLearnedRoles = false;
   /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
   private refusesWith429 = false;
   private readonly generated = new GeneratedValues();
-  /** The worst harm of each id so far. */
+  /** The highest rank that has been reported for each id. */
   private readonly reported = new Map<string, number>();
 
   constructor(lab: Lab, probe: Probe, listener: ProbeListener) {
@@ -114,7 +132,7 @@ export class ProbeRun {
     return name === 'A' ? a : b;
   }
 
-  /** The interleavings or faults of this probe's part, and whether others follow. */
+  /** Selects the interleavings or faults of this probe's part, and says whether others are left. */
   partOf<T>(all: readonly T[]): { readonly part: readonly T[]; readonly hasRest: boolean } {
     const { part } = this.probe;
     const hasRest = part === 'best' && all.length > 2 * BEST_PART;
@@ -167,14 +185,20 @@ export class ProbeRun {
     return null;
   }
 
-  /** Sends one request on its own. `A` was recorded in this state; `B` may well fail in it, unless a finding says otherwise. */
+  /**
+   * Sends one request on its own, and restarts the service if an expected success fails. `A` was recorded on
+   * this data, so it must succeed. `B` must do so only if the probe reproduces a finding.
+   */
   sendAlone(name: ActorName): Promise<Outcome> {
     const isExpected = ({ statuses }: Outcome): boolean =>
       isSuccess(statuses[name]) || (name === 'B' && this.probe.first === undefined);
     return this.lab.retryAfterRestart(this.probe.state, () => this.sequence(name), isExpected);
   }
 
-  /** Runs an experiment again. `isLast`: its calls may be shown. */
+  /**
+   * Runs an experiment again, after a delay. If `isLast`, its calls may be reported, so their source lines
+   * are recorded.
+   */
   async repeat<T>(experiment: () => Promise<T>, isLast = false): Promise<T> {
     await this.lab.separateRuns(REPEAT_DELAY);
     this.lab.findSources(isLast && this.listener.wantsSources);
@@ -210,7 +234,7 @@ export class ProbeRun {
     return null;
   }
 
-  /** Takes two outcomes of the same experiment. */
+  /** Learns which values are generated, from two outcomes of the same experiment. */
   learn(first: Outcome, second: Outcome): void {
     this.generated.learn(first, second);
   }
@@ -220,8 +244,8 @@ export class ProbeRun {
    * a major finding depends on it. Returns false if it was known already.
    */
   async learnRoles(): Promise<boolean> {
-    if (this.hasLearntRoles) return false;
-    this.hasLearntRoles = true;
+    if (this.hasLearnedRoles) return false;
+    this.hasLearnedRoles = true;
     for (const subject of new Set([this.subject('A'), this.subject('B')])) {
       const twice = (): Promise<Outcome> =>
         this.inSequence([
@@ -253,7 +277,7 @@ export class ProbeRun {
   }
 
   /** Applies a verdict. If it takes a table for a mere log, each finding also says what holds if that table is read. */
-  judge(verdict: (evidence: Evidence) => readonly (CheckFinding | null)[]): readonly CheckFinding[] {
+  evaluate(verdict: (evidence: Evidence) => readonly (CheckFinding | null)[]): readonly CheckFinding[] {
     const findingsIf = (assumed: Set<string> | null): CheckFinding[] =>
       verdict({
         subjects: { A: this.subject('A'), B: this.subject('B') },
@@ -272,16 +296,16 @@ export class ProbeRun {
     });
   }
 
-  /** Like {@link judge}, but learns the roles of the tables first if a finding about data would be major. */
-  async judgeFully(verdict: Parameters<ProbeRun['judge']>[0]): Promise<readonly CheckFinding[]> {
-    const findings = this.judge(verdict);
+  /** Like {@link evaluate}, but learns the roles of the tables first if a finding about data would be major. */
+  async evaluateFully(verdict: Parameters<ProbeRun['evaluate']>[0]): Promise<readonly CheckFinding[]> {
+    const findings = this.evaluate(verdict);
     const dependsOnRoles = findings.some(
       (each) => each.harm > 0 && ['race', 'half-done', 'repeat'].includes(each.kind),
     );
-    return dependsOnRoles && (await this.learnRoles()) ? this.judge(verdict) : findings;
+    return dependsOnRoles && (await this.learnRoles()) ? this.evaluate(verdict) : findings;
   }
 
-  /** Whether a finding would add nothing. */
+  /** Whether a finding with this id is known already, and is at least as severe. */
   isKnown(finding: CheckFinding): boolean {
     return (
       this.listener.known.includes(finding.id) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding)
@@ -293,7 +317,7 @@ export class ProbeRun {
     return [...this.listener.known, ...this.reported.keys()].some((id) => id.startsWith('crash '));
   }
 
-  /** Returns whether the probe is to go on. */
+  /** Passes a new finding to the listener. Returns whether the probe should continue. */
   report(finding: CheckFinding): boolean {
     if (this.isKnown(finding)) return true;
     this.reported.set(finding.id, rankOf(finding));
@@ -328,14 +352,14 @@ export class ProbeRun {
   }
 }
 
-/** Why a probe does not apply if its requests have no repeatable result. */
-export function skipAsErratic({ route }: Subject): ProbeEnd {
+/** Ends a probe whose requests have different results when they are repeated on the same data. */
+export function skipAsUnrepeatable({ route }: Subject): ProbeEnd {
   return {
     skipped: `${route} has another result when it is repeated on the same data: the service may keep state in its memory`,
   };
 }
 
-/** Why a probe does not apply if a request fails without any interference. */
+/** Ends a probe whose request fails without any interference. */
 export function skipAsFailingAlone({ route }: Subject, status: number | undefined): ProbeEnd {
   return {
     skipped: `${route} fails on its own (${formatStatus(status ?? 0)})`,

@@ -3,14 +3,17 @@ import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { CheckFinding, Schedule } from '../verdict/finding.ts';
-import { judgeRace } from '../verdict/judge-race.ts';
+import { evaluateRace } from '../verdict/evaluate-race.ts';
 import type { SerialOutcomes } from '../verdict/race-finding.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
-import { skipAsFailingAlone, skipAsErratic } from './probe.ts';
+import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
-/** Once two requests have a major race, further interleavings mostly show the same, and the search has better things to try. */
+/**
+ * The number of interleavings that are still tried after a major race is known. Further ones mostly show the
+ * same race.
+ */
 const SCHEDULES_AFTER_FINDING = 4;
 
 interface Interleaved extends Outcome {
@@ -31,9 +34,10 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const AB = await run.sequence('A', 'B');
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? swapActors(AB) : await run.sequence('B', 'A') };
 
-  if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B)) return skipAsErratic(run.subject('A'));
+  if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B))
+    return skipAsUnrepeatable(run.subject('A'));
 
-  let hasLearnt = false;
+  let hasLearned = false;
   let needsTwoInstances = false;
   let left = Infinity;
   const { part, hasRest } = run.partOf(schedulesOf(run, serial, isSelf));
@@ -44,20 +48,20 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
         () => interleave(run, schedule),
         (each) => each,
       );
-    const judge = (outcome: Outcome): CheckFinding | undefined =>
-      run.judge((evidence) => [judgeRace(evidence, { outcome, serial, schedule })])[0];
+    const evaluate = (outcome: Outcome): CheckFinding | undefined =>
+      run.evaluate((evidence) => [evaluateRace(evidence, { outcome, serial, schedule })])[0];
     const outcome = await attempt();
     if (outcome === null) continue;
     needsTwoInstances ||= outcome.wasSerialized;
-    if (!hasLearnt && judge(outcome) !== undefined) {
-      hasLearnt = true;
+    if (!hasLearned && evaluate(outcome) !== undefined) {
+      hasLearned = true;
       for (const order of isSelf ? (['AB'] as const) : (['AB', 'BA'] as const)) {
         const again = await run.repeatUntilStable(serial[order], order === 'AB' ? ['A', 'B'] : ['B', 'A']);
-        if (again === null) return skipAsErratic(run.subject('A'));
+        if (again === null) return skipAsUnrepeatable(run.subject('A'));
         serial = { ...serial, [order]: again, ...(isSelf && { BA: swapActors(again) }) };
       }
     }
-    const candidate = judge(outcome);
+    const candidate = evaluate(outcome);
     if (
       candidate !== undefined &&
       candidate.harm > 0 &&
@@ -66,16 +70,17 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     )
       left = Math.min(left, SCHEDULES_AFTER_FINDING);
     if (candidate === undefined || run.isKnown(candidate)) continue;
-    // A request that was refused in both orders has values that are not learnt yet.
+    // A request that succeeded alone may write values that neither sequential order has shown to be
+    // generated.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
       serial = { ...serial, [name]: (await run.repeatUntilStable(serial[name], [name])) ?? serial[name] };
     const again = await run.repeat(attempt, true);
     if (again === null) continue;
     run.learn(outcome, again);
-    const [finding] = await run.judgeFully((evidence) => [
-      judgeRace(evidence, { outcome: again, serial, schedule }),
+    const [finding] = await run.evaluateFully((evidence) => [
+      evaluateRace(evidence, { outcome: again, serial, schedule }),
     ]);
-    if (finding !== undefined && finding.id === judge(outcome)?.id && !run.report(finding)) break;
+    if (finding !== undefined && finding.id === evaluate(outcome)?.id && !run.report(finding)) break;
   }
   return { skipped: null, needsTwoInstances, hasRest: hasRest && left === Infinity };
 }
@@ -105,8 +110,8 @@ function schedulesOf(run: ProbeRun, serial: SerialOutcomes, isSelf: boolean): re
 }
 
 /**
- * A later pause is something new only if the call before it matters to the other request. Pauses right before a write come first: they
- * make everything stale that the request has read.
+ * Selects the calls after which a request is paused: those that conflict with the other request, and commits.
+ * Pauses right before a write come first, because everything that the request has read is then stale.
  */
 function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
   const matters = (call: Call): boolean => conflicts(call, other).length > 0 || isCommit(call);
@@ -139,7 +144,7 @@ async function interleave(run: ProbeRun, { first, pauseAfter }: Schedule): Promi
   return { ...(await trial.outcome()), wasSerialized };
 }
 
-/** The outcome with the names of the requests swapped. */
+/** Returns the outcome with the roles of A and B swapped. */
 function swapActors(outcome: Outcome): Outcome {
   const swap = <T>({ A, B }: Partial<Record<ActorName, T>>): Partial<Record<ActorName, T>> => ({
     ...(B !== undefined && { A: B }),

@@ -8,38 +8,39 @@ import { isIgnored } from '../verdict/effects.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 
-/** What a request does on its own. */
+/** The behaviour of a request when it is replayed on its own, from which its probes are planned. */
 export interface Survey extends Footprint {
   readonly status: number;
   /** The start of the response's body. */
   readonly body: string;
   readonly crash: string | null;
-  /** The status of its repeated login, if that has opened no session. */
+  /** The status of the request's repeated login, if that login opened no session. */
   readonly failedLogin: number | null;
   readonly changesData: boolean;
   /** The tables that it has changed, apart from the ignored ones. */
   readonly changed: readonly string[];
   readonly calls: number;
-  /** How many of its calls make a change lasting. */
+  /** The number of calls that make a change durable. */
   readonly commits: number;
   readonly usesSqlite: boolean;
   readonly timing: Timing;
 }
 
 const MARGIN = 30 * MILLISECOND;
-/** How long work that follows a response is waited for. */
+/** How long the survey waits for work that follows a response. */
 export const MAX_DELAYED_WORK = 2 * SECOND;
 const MAX_BODY_LENGTH = 120;
-/** Most periodic jobs run at least once in this time. */
+/** How long the service is watched without requests. Most periodic jobs run at least once in this time. */
 const IDLE_TIME = 31 * SECOND;
 
-/** Replays one request in its state. */
+/** Replays one request on the data that it was recorded with, and describes what it does. */
 export function survey(
   lab: Lab,
   step: Pick<Step, 'request' | 'before' | 'status'>,
   ignore: readonly string[],
 ): Promise<Survey> {
-  // A 404 is more likely a missing prefix, and a 401 another secret.
+  // A restart does not help against a 404, which suggests a missing prefix, or a 401, which suggests another
+  // secret.
   return lab.retryAfterRestart(
     step.before,
     async () => {
@@ -94,7 +95,7 @@ async function replay(
   };
 }
 
-/** The tables that the service keeps changing while it gets no requests. */
+/** Finds the tables that the service keeps changing while it gets no requests. */
 export async function backgroundTables(lab: Lab, state: Snapshot): Promise<readonly string[]> {
   let before = await lab.restore(state);
   const changedWhileIdle = async (): Promise<readonly string[]> => {

@@ -13,7 +13,7 @@ import { sqlOperation } from './sql.ts';
 const TLS_REQUEST_BYTES = 32;
 const ERROR = 0xff;
 
-/** The protocol of MariaDB and MySQL. The server writes each reply at once. */
+/** Parses the protocol of MariaDB and MySQL. It relies on the server writing each reply in one piece. */
 export class MariadbProtocol implements Protocol {
   private isEncrypted = false;
   private unread: Buffer = Buffer.alloc(0);

@@ -2,7 +2,10 @@ import { isHandshake } from '../../../programs/node/tls/handshake.ts';
 import { opaque } from './protocol.ts';
 import type { Protocol, Reply, Unit } from './protocol.ts';
 
-/** HTTP/1.1 to a mock. An operation is the first part of a request: the rest queues behind it. */
+/**
+ * Parses HTTP/1.1 requests to a mock. The first chunk of a request is the operation, and the rest is queued
+ * behind it.
+ */
 export class HttpProtocol implements Protocol {
   private readonly node: string;
   private isEncrypted: boolean | null = null;
@@ -34,7 +37,7 @@ export class HttpProtocol implements Protocol {
 
 const END_OF_MAIL = '\r\n.\r\n';
 
-/** SMTP to a mock. An operation is the end of a message, by which it is delivered. */
+/** Parses SMTP sessions with a mock. The operation is the end of a message, because that delivers it. */
 export class SmtpProtocol implements Protocol {
   private readonly node: string;
   private isEncrypted = false;

@@ -14,7 +14,7 @@ import { opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
 import { plainTableName } from './sql.ts';
 
-/** The protocol of MongoDB. A connection has one command at a time. */
+/** Parses the wire protocol of MongoDB, in which a connection has one command at a time. */
 export class MongodbProtocol implements Protocol {
   readonly hasSessions = true;
   private readonly requests = new MessageReader();

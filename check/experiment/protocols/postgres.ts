@@ -11,10 +11,10 @@ const BUFFERED = new Set(['P', 'B', 'D', 'E', 'C']);
 /** Messages after which the server sends ReadyForQuery. */
 const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
 
-/** The protocol of PostgreSQL. */
+/** Parses the protocol of PostgreSQL. */
 export class PostgresProtocol implements Protocol {
   private phase: 'opening' | 'session' | 'opaque' = 'opening';
-  /** What the client has sent since the last unit. */
+  /** The bytes that the client has sent since the last complete unit. */
   private unsent: Buffer = Buffer.alloc(0);
   private readonly batch: Message[] = [];
   private readonly prepared = new Map<string, string>();

@@ -1,9 +1,9 @@
-/** What a request asks of a database or a mock: a statement, a command, an API call or a mail. */
+/** One thing that a request sends to a database or a mock: a statement, a command, an API call or a mail. */
 export interface Operation {
   readonly text: string;
   /** The text without its values, by which the same operation is recognised in another experiment. */
   readonly shape: string;
-  /** Tables; for other servers than SQL databases, the name of the node. */
+  /** The tables that the operation reads. For Redis and mocks, this is the name of the node. */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
 }
@@ -11,29 +11,32 @@ export interface Operation {
 /** A part of what a client sends that can be delayed as a whole. */
 export interface Unit {
   readonly bytes: Buffer;
-  /** Null for a login, a ping and the like. */
+  /** The operation in the unit, or null for a login, a ping and the like. */
   readonly operation: Operation | null;
   readonly hasReply: boolean;
 }
 
-/** The end of a server's reply to a unit. */
+/** The summary of a server's complete reply to a unit. */
 export interface Reply {
   readonly result: string;
   readonly isError: boolean;
   readonly isInTransaction: boolean;
 }
 
-/** Follows one connection. The bytes of the units are those that the client has sent, in order. */
+/**
+ * A parser for one connection. The units that it returns hold exactly the bytes that the client has sent, in
+ * order.
+ */
 export interface Protocol {
   /** Whether a transaction belongs to a session that can use any connection. */
   readonly hasSessions?: boolean;
-  /** The units that are complete with this data. */
+  /** Takes data from the client, and returns the units that are now complete. */
   split(data: Buffer): readonly Unit[];
-  /** The replies that are complete with this data. */
+  /** Takes data from the server, and returns the replies that are now complete. */
   replies(data: Buffer): readonly Reply[];
 }
 
-/** Bytes that are passed on without meaning. */
+/** Returns a unit whose bytes are passed on without being parsed. */
 export function opaque(bytes: Buffer): Unit {
   return { bytes, operation: null, hasReply: false };
 }

@@ -9,7 +9,7 @@ const HOUSEKEEPING =
 const READ_COMMANDS =
   /^(?:m?get|getrange|exists|p?ttl|type|keys|[hsz]?scan|strlen|watch|unwatch|h(?:m?get|getall|exists|keys|vals|len)|l(?:range|len|index)|s(?:members|m?ismember|card)|z(?:(?:rev)?range\w*|m?score|card|count|(?:rev)?rank))$/i;
 
-/** The protocol of Redis. A transaction is one operation. */
+/** Parses the protocol of Redis. A whole transaction, from MULTI to EXEC, is one operation. */
 export class RedisProtocol implements Protocol {
   private readonly node: string;
   private isOpaque = false;
@@ -26,7 +26,7 @@ export class RedisProtocol implements Protocol {
     this.unread = Buffer.concat([this.unread, data]);
     const units: Unit[] = [];
     while (this.unread.length > 0) {
-      // TLS, or inline commands.
+      // Anything but an array is TLS or an inline command, which is not parsed.
       this.isOpaque ||= this.unread[0] !== ASTERISK;
       const found = this.isOpaque ? { value: null, end: this.unread.length } : parseValue(this.unread, 0);
       if (found === null || found.end <= 0) break;

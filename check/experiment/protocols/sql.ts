@@ -1,20 +1,26 @@
 import { touchedBy } from '../../../programs/databases/shared/touched-rows.ts';
 import type { Operation } from './protocol.ts';
 
-/** What drivers and pools say on their own. It depends on whether a connection is new, so it must not count. */
+/**
+ * Matches the statements that drivers and pools send on their own. They depend on whether a connection is
+ * new, so they are not counted as calls.
+ */
 const HOUSEKEEPING =
   /^\s*(?:set\s(?!transaction|local|constraints)|show\s|pragma\s|discard\s|deallocate\s|select\s+(?:1(?:\s*\+\s*1)?(?:\s+as\s+\w+)?|version\(\).*|@@.*)\s*;?\s*$|;?\s*$)|\bpg_catalog\.pg_|\bpg_type\b|\binformation_schema\b/i;
 
-/** An ORM's statement has thousands of characters, and experiments repeat it. */
+/**
+ * Caches the tables of each statement, because a statement of an ORM has thousands of characters and
+ * experiments repeat it.
+ */
 const tablesByShape = new Map<string, Pick<Operation, 'reads' | 'writes'>>();
 const MAX_CACHED_SHAPES = 5000;
 
-/** A table without its schema and quotes, in lower case. */
+/** Returns the name of a table without its schema and quotes, in lower case. */
 export function plainTableName(name: string): string {
   return name.replace(/^.*\.|["`]/g, '').toLowerCase();
 }
 
-/** The operation of an SQL statement; null if it is housekeeping. */
+/** Describes an SQL statement as an operation. Returns null for a driver's own housekeeping. */
 export function sqlOperation(statement: string): Operation | null {
   if (HOUSEKEEPING.test(statement)) return null;
   const text = statement.replace(/\s+/g, ' ').trim();

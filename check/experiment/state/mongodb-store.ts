@@ -13,7 +13,7 @@ import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';
 
 const BATCH_SIZE = 1000;
-/** The default would wait for the journal, which takes virtual time. */
+/** The write concern of a restore. The default would wait for the journal, which takes virtual time. */
 const writeConcern = { w: 1 };
 
 /** The collections of MongoDB. Each is a table named `DATABASE.COLLECTION`, in canonical Extended JSON. */
@@ -59,7 +59,10 @@ export class MongodbStore implements Store {
     return { name: partsOf(table)[1], rows: JSON.parse(text, plainValue) as Row[] };
   }
 
-  /** A transaction outlives its connection, so that of a killed service would keep its documents locked. */
+  /**
+   * Aborts all open transactions. A transaction outlives its connection, so that of a killed service would
+   * keep its documents locked.
+   */
   private async abortTransactions(): Promise<void> {
     const pipeline = [
       { $currentOp: { allUsers: true, idleSessions: true } },

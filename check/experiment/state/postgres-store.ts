@@ -123,7 +123,10 @@ export class PostgresStore implements Store {
       );
   }
 
-  /** Prepares `versions`: each change of a table changes its number of rows, or the sum of their transaction ids. */
+  /**
+   * Reads the catalog, and prepares the statement `versions`, which detects changed tables. Every change
+   * alters a table's number of rows, or the sum of their transaction ids.
+   */
   private async readCatalog(): Promise<PostgresCatalog> {
     const catalog = await this.json<PostgresCatalog>(CATALOG);
     const versions = catalog.tables.map(

@@ -120,7 +120,7 @@ export class RedisStore implements Store {
     if (keys.length > 0) await this.admin.evaluate(WRITE, JSON.stringify(keys));
   }
 
-  /** Keys with the same first word form a table, such as `cache.session`. */
+  /** Presents a key as a row. Keys with the same first word form a table, such as `cache.session`. */
   view(table: string, text: string): TableView {
     const key = Buffer.from(table.slice(table.indexOf(':') + 1), 'latin1').toString();
     const [, prefix = 'keys'] = /^([a-z_-]+)(?:$|[:/.])/i.exec(key) ?? [];

@@ -15,7 +15,7 @@ export interface SchemaParts {
   readonly uncompared: readonly string[];
 }
 
-const WORD = /[\p{L}_][\p{L}\p{N}_$]*/gu;
+const IDENTIFIER = /[\p{L}_][\p{L}\p{N}_$]*/gu;
 
 /** Knows which tables are behind the names in a statement. */
 export class Schema {
@@ -46,12 +46,12 @@ export class Schema {
     const found = { reads: new Set(reads), writes: new Set(writes) };
     const visited = new Set<string>();
     const visit = (sql: string, written: readonly string[] | 'all'): void => {
-      for (const word of sql.toLowerCase().match(WORD) ?? []) {
-        const isWritten = written === 'all' || written.includes(word);
-        if (this.tables.has(word)) found[isWritten ? 'writes' : 'reads'].add(word);
-        const definition = this.definitions.get(word);
-        if (definition === undefined || visited.has(`${word} ${isWritten}`)) continue;
-        visited.add(`${word} ${isWritten}`);
+      for (const identifier of sql.toLowerCase().match(IDENTIFIER) ?? []) {
+        const isWritten = written === 'all' || written.includes(identifier);
+        if (this.tables.has(identifier)) found[isWritten ? 'writes' : 'reads'].add(identifier);
+        const definition = this.definitions.get(identifier);
+        if (definition === undefined || visited.has(`${identifier} ${isWritten}`)) continue;
+        visited.add(`${identifier} ${isWritten}`);
         const { reads: selected, changes } = touchedBy(definition).tables;
         for (const name of selected.map(plainTableName)) if (this.tables.has(name)) found.reads.add(name);
         visit(definition, isWritten ? 'all' : changes.map(plainTableName));

@@ -30,14 +30,14 @@ export class SqliteStore implements Store {
   /** The column of each table that is an alias of its row id. */
   private rowIds = new Map<string, string>();
   private readonly path: string;
-  /** The program's own connection: a database in memory has no other. */
+  /** The program's own connection, which is the only way to reach a database in memory. */
   private own: { readonly connection: Connection; readonly program: RunningProgram } | null = null;
 
   constructor(path: string) {
     this.path = path;
   }
 
-  /** The running program has opened the database. */
+  /** Notes that the running program has opened the database. */
   onOpen(connection: Connection): void {
     if (this.ownConnection === null) this.own = { connection, program: program() };
   }

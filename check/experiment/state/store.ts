@@ -4,7 +4,10 @@ import type { Schema } from './schema.ts';
 /** A row as JSON. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** What kind of data a table holds. A collection of MongoDB is compared as an SQL table is. */
+/**
+ * The kind of data in a table. A collection of MongoDB counts as `sql`, because it is compared in the same
+ * way.
+ */
 export type DataKind = 'sql' | 'redis' | 'mock' | 'mail';
 
 /** A table as it is compared. */
@@ -21,12 +24,15 @@ export interface TableView {
 /** The data of one database or mock. `read` and `write` must be called in a step of its node. */
 export interface Store {
   readonly kind: DataKind;
-  /** Whether a schema decides which tables exist. Otherwise a table appears with its first row, and a new world may lack it. */
+  /**
+   * Whether a schema decides which tables exist. Otherwise a table appears with its first row, so a new
+   * simulation may lack it.
+   */
   readonly hasFixedTables: boolean;
   /** The schema at the time of the last `read`. */
   readonly schema?: Schema;
   read(): Promise<Tables> | Tables;
-  /** Gives these tables the rows of `target`. */
+  /** Replaces the rows of the named tables with those in `target`. */
   write(target: Tables, tables: readonly string[]): Promise<void> | void;
   view(table: string, text: string): TableView;
   /** Creates a store for each further database of the same server, by the name of the database. */

@@ -12,7 +12,10 @@ import { SqliteStore } from './sqlite-store.ts';
 import { expandJson } from './exact-values.ts';
 import type { DataKind, Row, Store, TableView } from './store.ts';
 
-/** The rows of one table that an experiment has removed and added. An update is both. */
+/**
+ * The rows of one table that an experiment has removed and added. An update counts as a removed and an added
+ * row.
+ */
 export interface TableChange extends Pick<TableView, 'serial' | 'reusesIds'> {
   readonly table: string;
   readonly kind: DataKind;
@@ -34,10 +37,13 @@ interface Entry {
 export class Stores {
   /** By node name. That of SQLite has the path of the file, and that of a further database has its name. */
   private readonly entries = new Map<string, Entry>();
-  /** What each store held when it was first read, and last. */
+  /** The contents of each store when it was first read. `latest` holds those of the last read. */
   private readonly initial: Record<string, Tables> = {};
   private readonly latest: Record<string, Tables> = {};
-  /** The last restored snapshot, and how it was read back: the same rows may have another text. */
+  /**
+   * The last restored snapshot, and the snapshot that was read back afterwards. The same rows may have
+   * another text there.
+   */
   private restored: { readonly from: Snapshot; readonly as: Snapshot } = { from: {}, as: {} };
 
   get hasSqlite(): boolean {
@@ -78,7 +84,11 @@ export class Stores {
     });
   }
 
-  /** @throws {Error} if a table is locked */
+  /**
+   * Takes a snapshot of all stores.
+   *
+   * @throws {Error} if a table is locked
+   */
   async read(): Promise<Snapshot> {
     for (const [key, entry] of [...this.entries]) {
       const { store, access } = entry;
@@ -95,9 +105,10 @@ export class Stores {
   }
 
   /**
-   * Restores a snapshot, and returns it as it is read back. What it lacks is as it was at the start.
+   * Restores a snapshot, and returns it as it is read back. A table that the snapshot lacks gets its initial
+   * rows.
    *
-   * @throws {Error} if a table is locked, or its rows do not fit
+   * @throws {Error} if a table is locked, or the rows do not fit it
    */
   async restore(snapshot: Snapshot): Promise<Snapshot> {
     const from: Record<string, Tables> = {};
@@ -121,7 +132,7 @@ export class Stores {
     return this.restored.as;
   }
 
-  /** What has changed between two snapshots. */
+  /** Returns the rows that were removed and added between two snapshots, for each table. */
   changes(before: Snapshot, after: Snapshot): readonly TableChange[] {
     const changes = new Map<string, TableChange>();
     for (const [key, { store }] of this.entries) {
@@ -162,7 +173,7 @@ export function storeOf(admin: Admin, node: string, clock: () => number): Store 
 
 const expandRow = (row: Row): Row => expandJson(row) as Row;
 
-/** The difference of two multisets. */
+/** Compares two lists of rows as multisets. */
 function difference(before: readonly Row[], after: readonly Row[]): Pick<TableChange, 'removed' | 'added'> {
   const unmatched = new Map<string, Row[]>();
   for (const row of before) {

@@ -5,17 +5,20 @@ import { focusOn, formatValue } from './format-values.ts';
 
 /** One way in which the data after an experiment differ from what is expected. */
 export interface Difference {
-  /** `content`: there are as many new rows as expected, with other values. */
+  /**
+   * The kind of difference. `content` means that there are as many new rows as expected, but with other
+   * values.
+   */
   readonly kind: 'value' | 'deleted' | 'not deleted' | 'extra rows' | 'missing rows' | 'content';
   readonly table: string;
   readonly data: DataKind;
-  /** Whether it is about keys of Redis that expire. */
+  /** Whether the difference is in Redis keys that have an expiry. */
   readonly expires: boolean;
-  /** Empty unless values differ. */
+  /** The columns whose values differ. It is empty if only the number of rows differs. */
   readonly columns: readonly string[];
   /** Whether only the order of arrival differs: that of the items of a list, or the numbers that new rows got. */
   readonly isOnlyOrder: boolean;
-  /** What holds of this after any experiment from the same state: `items.stock is 0`. */
+  /** Describes the affected data after any experiment from the same snapshot, such as `items.stock is 0`. */
   describe(effects: Effects): string;
 }
 
@@ -30,7 +33,7 @@ const ORDER: readonly Difference['kind'][] = [
   'content',
 ];
 
-/** How `seen` differs from `expected`, the most telling first. */
+/** Returns the differences between `seen` and `expected`, the most informative first. */
 export function differencesOf(seen: Effects, expected: Effects): readonly Difference[] {
   const differing = [...new Map([...expected, ...seen])].filter(
     ([key]) => !isSameEffect(seen.get(key), expected.get(key)),
@@ -191,7 +194,7 @@ function formatNewRows(count: number, table: string, data: DataKind): string {
   return data === 'mail' ? counted : `${counted} in ${table}`;
 }
 
-/** Differences in one line. */
+/** Describes the affected data of the first `max` differences in one line. */
 export function describeAll(differences: readonly Difference[], effects: Effects, max = 3): string {
   const phrases = differences.slice(0, max).map((each) => each.describe(effects));
   return [...new Set(phrases), ...(differences.length > max ? ['…'] : [])].join(', ');

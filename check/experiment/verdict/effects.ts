@@ -4,7 +4,10 @@ import { GENERATED, TIME, mapLeaves } from './generated-values.ts';
 import type { GeneratedValues, TimedChanges } from './generated-values.ts';
 import { parseTime } from './times.ts';
 
-/** One thing that an experiment has done to the data, without generated values. */
+/**
+ * An update, a deletion or an insertion that an experiment has made. Generated values are replaced by
+ * placeholders.
+ */
 export type Effect = { readonly table: string; readonly data: DataKind; readonly expires: boolean } & (
   | {
       readonly kind: 'update';
@@ -17,7 +20,10 @@ export type Effect = { readonly table: string; readonly data: DataKind; readonly
   | { readonly kind: 'insert'; readonly fields: Readonly<Record<string, string>>; readonly count: number }
 );
 
-/** By a key that is the same in every experiment that starts from the same state. */
+/**
+ * The effects of an experiment. An effect has the same key in every experiment that starts from the same
+ * snapshot.
+ */
 export type Effects = ReadonlyMap<string, Effect>;
 
 /** Whether a table, or a column of it, is among the ignored names. A name may leave out the schema. */
@@ -107,14 +113,14 @@ export function areSame(one: Effects, other: Effects): boolean {
 
 const KEY_COLUMNS = ['id', '_id', 'uuid', 'key', 'name'];
 
-/** Tells a row from the others of its table, as a rule. */
+/** Returns the value of the column that most likely identifies a row. */
 function keyOf(row: Row): string {
   return JSON.stringify(
     row[KEY_COLUMNS.find((column) => column in row) ?? Object.keys(row)[0] ?? ''] ?? null,
   );
 }
 
-/** Takes a removed and an added row with the same key for an update. */
+/** Classifies the rows of a change. A removed and an added row with the same key count as an update. */
 function pairUpdates({ removed, added }: TableChange): {
   readonly updated: readonly (readonly [Row, Row])[];
   readonly inserted: readonly Row[];

@@ -13,57 +13,63 @@ export type FindingKind =
   | 'open-transaction'
   | 'no-recovery';
 
-/** An interleaving: one request is paused after a call while the other runs. Without a call, both are sent at once. */
+/**
+ * An interleaving, in which the request `first` is paused after a call while the other runs. If `pauseAfter`
+ * is null, both are sent at once.
+ */
 export interface Schedule {
   readonly first: ActorName;
   readonly pauseAfter: CallName | null;
 }
 
-/** What makes a finding appear. `times`: the fault is injected this often in a row. */
+/** The interleaving or fault that produces a finding. `times` is how often the fault is injected in a row. */
 export type Trigger =
   | { readonly schedule: Schedule }
   | { readonly fault: CallFault; readonly times?: number };
 
 /** One line of a comparison: an experiment and its result. */
 export interface ComparedOutcome {
-  /** `in either order` */
+  /** The name of the experiment, such as `in either order`. */
   readonly label: string;
-  /** `201, 409` */
+  /** The statuses of the responses, such as `201, 409`. */
   readonly responses: string;
-  /** `items.stock is 0`; may be empty. */
+  /** The affected data, such as `items.stock is 0`. It may be empty. */
   readonly state: string;
 }
 
-/** A call as reports show it. */
+/** A call in the form in which reports show it. */
 export interface ReportedCall {
   readonly by: ActorName;
   readonly text: string;
-  /** `src/store.ts:41`; null if it is not known. */
+  /** The source line, such as `src/store.ts:41`, or null if it is unknown. */
   readonly source: string | null;
-  /** A wait, an error or an injected fault; may be empty. */
+  /** A note on a stale read, a wait for a lock, an error or an injected fault. It may be empty. */
   readonly remark: string;
   readonly event: number;
 }
 
-/** Something that the service does wrong. */
+/** A defect of the service that an experiment has shown. */
 export interface CheckFinding {
-  /** Names its cause, and stays the same between checks: `race POST /orders (items)`. */
+  /**
+   * Identifies the cause, such as `race POST /orders (items)`. It stays the same between checks, because
+   * users list it in `check.yaml`.
+   */
   readonly id: string;
   readonly kind: FindingKind;
-  /** `POST /orders and DELETE /items/:id` */
+  /** The affected routes, such as `POST /orders and DELETE /items/:id`. */
   readonly title: string;
-  /** Higher is worse; 0 is minor. */
+  /** The severity. A higher number is worse, and 0 means minor. */
   readonly harm: number;
   readonly expected: readonly ComparedOutcome[];
   readonly seen: readonly ComparedOutcome[];
   readonly calls: readonly ReportedCall[];
-  /** Null: the requests in sequence show it. */
+  /** The interleaving or fault that produces the finding, or null if the requests in sequence do. */
   readonly trigger: Trigger | null;
   /** The worse finding that applies if one of these tables, which were taken for mere logs, is read after all. */
   readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
 }
 
-/** `201, 409`, in the order A, B. */
+/** Formats the statuses of an outcome in the order A, B, such as `201, 409`. */
 export function responsesOf(
   { statuses }: Pick<Outcome, 'statuses'>,
   names: readonly ActorName[] = ['A', 'B'],
@@ -102,7 +108,8 @@ export function selectReportedCalls(
   const relevant = calls.filter(
     (call) => isWanted(call) || isRemarkable(call) || /^(?:commit|rollback)\b/i.test(call.text),
   );
-  // Of too many, the reads after a request's first write are left out, and then those of a table that it has read already.
+  // If there are too many calls, the reads after a request's first write are left out, and then repeated
+  // reads of a table.
   const without = (
     list: readonly Call[],
     isEarlier: (earlier: Call, read: Call) => boolean,
@@ -133,14 +140,17 @@ export function selectReportedCalls(
   }));
 }
 
-/** A statement without what ORMs make long: qualified columns of its only table, and whole UUIDs. */
+/**
+ * Shortens a statement of an ORM: it drops the table name before each column if there is no join, and
+ * abbreviates UUIDs.
+ */
 function compact(text: string): string {
   const short = text.replace(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{8}([\da-f]{4})\b/gi, '…$1');
   const qualifier = /\bjoin\b/i.test(text) ? /"\w+"\.(?="\w+"\."\w+")/g : /(?:"\w+"\.)+(?=")/g;
   return short.replace(qualifier, '');
 }
 
-/** The id of a crash, which is the same for all requests that it strikes. */
+/** Returns the id of a crash. It depends only on the error, so it is the same for all routes. */
 export function crashId(crash: string): string {
   const cause = crash.replace(/, after logging .*|:\d+:\d+$/s, '').replace(/(?<!exit code )\b\w*\d\w*/g, 'N');
   return `crash (${cause.slice(0, MAX_ERROR_LENGTH)})`;

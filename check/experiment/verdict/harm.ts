@@ -43,7 +43,7 @@ export function areHarmlessLeftovers(
   );
 }
 
-/** Ranks findings; minor ones have 0. */
+/** The severity of each class of finding. Minor findings have 0. */
 export const HARM = {
   /** An effect on a third party, such as a second charge. */
   thirdParty: 90,

@@ -5,7 +5,7 @@ import type { Difference } from './differences.ts';
  * table named `events` may well hold the seats of a concert.
  */
 
-/** `last_seen_at` for `lastSeenAt`. */
+/** Converts a name such as `lastSeenAt` to `last_seen_at`. */
 const toSnakeCase = (name: string): string => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
 
 const LOG_TABLE =

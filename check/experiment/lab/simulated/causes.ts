@@ -5,13 +5,16 @@ import type { SourceLocations } from '../../../../programs/runtime/modules/sourc
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 import type { Origin } from '../actor.ts';
 
-/** Why a program does what it does in a step. */
+/** The request on whose behalf a program runs in the current step. */
 export interface Cause extends Origin {
-  /** The program that sent the last segment on the way here. */
+  /** The program that sent the last TCP segment in this chain of causes. */
   readonly sender: RunningProgram | null;
 }
 
-/** Query builders put dozens of frames between the user's code and the socket. */
+/**
+ * The depth of the stack traces that are searched. Query builders put dozens of frames between the user's
+ * code and the socket.
+ */
 const MAX_FRAMES = 60;
 
 /**
@@ -19,7 +22,7 @@ const MAX_FRAMES = 60;
  * within a step. Unlike `AsyncLocalStorage`, this also holds through the callbacks of connection pools.
  */
 export class Causes {
-  /** Null: background work. */
+  /** The cause of the current step, or null for background work. */
   current: Cause | null = null;
   private readonly ofSegments = new WeakMap<Segment, Cause>();
   private stopLocating: (() => void) | null = null;
@@ -43,13 +46,17 @@ export class Causes {
     this.current = this.ofSegments.get(segment) ?? null;
   }
 
-  /** Switches the search for source lines, which takes a stack trace for each promise. */
+  /**
+   * Turns the search for source lines on or off. It is slow, because it takes a stack trace for each promise.
+   */
   findSources(isOn: boolean): void {
     this.stopLocating?.();
     this.stopLocating = isOn ? (promiseHooks.onInit(() => this.locate()) as () => void) : null;
   }
 
-  /** Notes the lines of the user's code that are running, or that await what is running. */
+  /**
+   * Adds to the current cause the lines of the user's code that are running, or that await the running code.
+   */
   locate(): void {
     if (this.stopLocating === null || this.current === null) return;
     const sourceLocations = currentProgramOrNull()?.sourceLocations ?? null;
@@ -58,7 +65,10 @@ export class Causes {
   }
 }
 
-/** Begins a stack trace. It is no frame of the program, so it stays only if the stack has none. */
+/**
+ * The start of a constructed stack trace. Source mapping removes its frame unless the trace has no frame of
+ * the program.
+ */
 const UNMAPPED = 'Error\n    at unmapped';
 
 function ownLines(sourceLocations: SourceLocations): readonly string[] {

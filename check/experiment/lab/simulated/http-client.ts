@@ -4,7 +4,7 @@ import type { Kernel } from '../../../../programs/runtime/kernel.ts';
 import type { StepRequest } from '../../flow/step.ts';
 import type { WholeResponse } from '../lab.ts';
 
-/** Where a service listens. */
+/** The node and port on which a service listens. */
 export interface Endpoint {
   readonly node: NodeIndex;
   readonly port: number;
@@ -16,7 +16,10 @@ export function setCookieHeaders({ headers }: WholeResponse): readonly string[] 
 }
 
 const CLOSED: WholeResponse = { status: 0, headers: [], body: '' };
-/** Replaced, so that the response is not compressed and the connection is not reused. */
+/**
+ * Matches the headers that are not copied, so that the response is not compressed and the connection is not
+ * reused.
+ */
 const REPLACED = /^(?:host|connection|content-length|transfer-encoding|accept-encoding|expect)$/;
 
 /** Sends a request as it is, on a new connection. Returns a function that closes the connection. */

@@ -23,32 +23,32 @@ import { SECOND_INSTANCE } from './services.ts';
 /** The node that sends the requests. */
 export const CHECK_NODE = 'check';
 
-/** The script decides the order of events, so the network adds no disorder. */
+/** A network with fixed latency and no loss, so that only the experiments decide the order of events. */
 const FAULT_FREE_PROFILE: WorldProfile = {
   network: { latency: [200, 200], loss: 0, duplicate: 0, order: 'fifo' },
   disk: { latency: [100, 100] },
   clocks: { driftPpm: 0 },
 };
-/** All of it is recovery, in which mocks draw no faults. */
+/** The whole run is a recovery phase, in which mocks inject no random faults. */
 const SPAN = { chaos: 0, recovery: 60 * MINUTE };
 
-/** What differs between the worlds of a check. */
+/** The options in which the simulations of one check differ. */
 export interface LabOptions {
   /** The variables that the recorded tests have set for the service. Default: none. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** What the clocks show at the start, in milliseconds since 1970. Default: as in every run. */
+  /** The time of day at the start, in milliseconds since 1970. The default is that of every other run. */
   readonly startsAt?: number;
-  /** 2: each of the user's programs runs twice. Default: 1. */
+  /** The number of instances of each of the user's programs: 1 or 2. Default: 1. */
   readonly instances?: number;
 }
 
-/** What runs on the `check` node, and the properties on which it reports. */
+/** The script that runs on the `check` node, and the properties on which it reports. */
 export interface LabScript {
   run(lab: SimulatedLab): Promise<void>;
   readonly properties: readonly PropertyInfo[];
 }
 
-/** The nodes of a system that take part in a check: all but its clients. */
+/** Returns the nodes of a system that take part in a check, which are all but its clients. */
 export function serverNodes(system: DefinedSystem): readonly NodeSpec<ProcessTypes>[] {
   return system
     .build(system.generate(1), true)
@@ -62,7 +62,9 @@ export function isService({ process }: Pick<NodeSpec<ProcessTypes>, 'process'>):
   return isSettling(process) && process.takesCalls === true;
 }
 
-/** A system with the servers of another one, in which a script sends the requests and nothing else injects faults. */
+/**
+ * Derives a system with the servers of `base`. A script sends its requests, and nothing else injects faults.
+ */
 export function labSystem(base: DefinedSystem, options: LabOptions, script: LabScript): DefinedSystem {
   const { startsAt = START_OF_RUN, instances = 1 } = options;
   const offset = Math.max(0, Math.ceil(startsAt - START_OF_RUN)) * 1000;
@@ -135,7 +137,10 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
   };
 }
 
-/** A program whose steps the lab follows, and whose clock is ahead by `offset`. Its crashes do not end the run. */
+/**
+ * Wraps a program so that the lab observes its steps, its clock is ahead by `offset`, and its crashes do not
+ * end the run.
+ */
 function inLab(
   process: SettlingProcess<ProcessTypes>,
   lab: SimulatedLab,

@@ -48,7 +48,7 @@ export class Scheduler {
     return isMet();
   }
 
-  /** Can be called in a step of any program. */
+  /** Tests the condition of {@link waitUntil} again. It can be called in a step of any program. */
   notify(): void {
     const { waiting } = this;
     if (waiting?.isMet() !== true) return;
@@ -56,7 +56,7 @@ export class Scheduler {
     inStepOf(this.program, waiting.resume);
   }
 
-  /** Does some work in a step of another program, and continues with its result. */
+  /** Runs `work` in a step of another program, and returns its result to the script. */
   runOn<T>(program: RunningProgram, work: () => T | Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const run = async (): Promise<T> => work();

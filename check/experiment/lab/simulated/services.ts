@@ -13,18 +13,21 @@ import { kill } from './simulated-traffic.ts';
 
 const START_TIMEOUT = 120 * SECOND;
 const POLL = 50 * MILLISECOND;
-/** A service that exits this often while it starts will not start. */
+/** The number of exits during a start after which the service counts as unable to start. */
 const MAX_FAILED_STARTS = 4;
 const KEPT_LINES = 8;
 
-/** Ends the name of the second instance of a service. */
+/** The suffix of the node name of a service's second instance. */
 export const SECOND_INSTANCE = '-2';
 
-/** The user's programs in a world: finds the service, notices its crashes, and restarts it. */
+/**
+ * Tracks the user's programs in a simulation: it finds the port of the service, notices its crashes, and
+ * restarts it.
+ */
 export class Services {
-  /** The current start of each. */
+  /** The latest process of each of the user's nodes. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
-  /** Why programs have exited since {@link takeCrash}, unless they were killed. */
+  /** The errors with which programs have exited since the last {@link takeCrash}. Kills are not included. */
   private crashes: string[] = [];
   /** The nodes that have listened on a port. */
   private readonly listening = new Set<NodeIndex>();
@@ -60,7 +63,10 @@ export class Services {
     );
   }
 
-  /** Where a request goes. `instance`: 1, or 2 for the second instance of that node. */
+  /**
+   * Returns the node and port for a request's host. `instance` is 1, or 2 for the second instance of that
+   * node.
+   */
   endpoint(scheduler: Scheduler, host: string | undefined, instance = 1): Endpoint {
     const { kernel } = scheduler.program;
     const [, name, port = '80'] = /^(.+?)(?::(\d+))?$/.exec(host ?? '') ?? [];
@@ -109,7 +115,10 @@ function hasExited({ termination }: RunningProgram): boolean {
   return termination.exitCode !== null && !termination.hasFinished;
 }
 
-/** The port that `PORT` names, or else the first; null if neither the program nor a worker of its cluster listens. */
+/**
+ * Returns the port that the variable `PORT` names, or else the program's first. Returns null if neither the
+ * program nor a worker of its cluster listens.
+ */
 function portOf(program: RunningProgram): number | null {
   const { ports } = program.kernel;
   const named = Number(program.process.env['PORT']);

@@ -12,7 +12,7 @@ const nameOf = (cookie: string): string => cookie.replace(/=.*/s, '');
 
 /** The sessions that the running service keeps in its memory, for requests that have a `login`. */
 export class SimulatedSessions implements Sessions {
-  /** By login request. */
+  /** The responses to logins, keyed by the JSON of the login request. */
   private readonly responses = new Map<string, WholeResponse>();
   private readonly services: Services;
   private readonly scheduler: () => Scheduler;
@@ -39,7 +39,7 @@ export class SimulatedSessions implements Sessions {
     return this.responses.size > known;
   }
 
-  /** The request with the cookies of its current session. */
+  /** Returns the request with its cookies replaced by those of the current session. */
   apply(request: StepRequest): StepRequest {
     const response = this.responses.get(JSON.stringify(request.login));
     if (response === undefined) return request;

@@ -59,7 +59,7 @@ export class SimulatedLab implements Lab {
   private ownScheduler: Scheduler | null = null;
   readonly stores = new Stores();
   /** Whether no request has got past a rate limit since the last wait for one. */
-  private hasWaitedInVain = false;
+  private hasWaitedWithoutSuccess = false;
 
   get now(): Micros {
     return this.view?.now ?? 0;
@@ -134,7 +134,7 @@ export class SimulatedLab implements Lab {
       endpoint,
       this.sessions.apply(request),
       (response) => {
-        this.hasWaitedInVain &&= response.status === TOO_MANY_REQUESTS;
+        this.hasWaitedWithoutSuccess &&= response.status === TOO_MANY_REQUESTS;
         receive(response);
         scheduler.notify();
       },
@@ -159,8 +159,8 @@ export class SimulatedLab implements Lab {
   /** Waits for the usual window. If that did not help the last time, restarts the service, which may count in its memory. */
   async escapeRateLimit(): Promise<void> {
     await this.sleep(RATE_LIMIT_WINDOW);
-    if (this.hasWaitedInVain) await this.restart();
-    this.hasWaitedInVain = true;
+    if (this.hasWaitedWithoutSuccess) await this.restart();
+    this.hasWaitedWithoutSuccess = true;
   }
 
   changes(before: Snapshot, after: Snapshot): readonly TableChange[] {

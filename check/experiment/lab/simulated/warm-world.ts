@@ -8,7 +8,7 @@ import { labSystem } from './lab-system.ts';
 import type { LabOptions } from './lab-system.ts';
 import type { SimulatedLab } from './simulated-lab.ts';
 
-/** The seed of every world of a check: what the service generates at its start is then the same in all. */
+/** The seed of every simulation of a check, so that the service generates the same values at each start. */
 export const LAB_SEED = 1;
 
 const SLICE_EVENTS = 256;
@@ -19,7 +19,10 @@ const RUNS = {
   kind: 'always',
 } as const;
 
-/** A world that stays alive between tasks, so that the service starts only once. It stands still while it has none. */
+/**
+ * A simulation that stays alive between tasks, so that the service starts only once. Its clock stops while it
+ * has no task.
+ */
 export class WarmWorld implements UnsettledRun {
   private world: World<ProcessTypes> | null = null;
   private readonly settling = new RunDriver(this);
@@ -33,7 +36,7 @@ export class WarmWorld implements UnsettledRun {
     return warm;
   }
 
-  /** Virtual time since its start. */
+  /** The virtual time since the simulation started. */
   get age(): Micros {
     return this.world?.view.now ?? 0;
   }

@@ -15,7 +15,7 @@ export interface Interrupted {
   /** How often the fault was injected in a row. */
   readonly times: number;
   readonly outcome: Outcome;
-  /** Null: the request has succeeded. */
+  /** The outcome of the retry, or null if the interrupted request has succeeded. */
   readonly retried: Outcome | null;
 }
 
@@ -25,8 +25,10 @@ export interface Undisturbed {
   readonly twice: Outcome;
 }
 
-/** An interrupted request must be done or not done, and the service must go on. */
-export function judgeInterruption(
+/**
+ * Evaluates an interrupted request. It must be either done or not done, and the service must keep working.
+ */
+export function evaluateInterruption(
   { subjects, roles, effects }: Evidence,
   interrupted: Interrupted,
   { once, twice }: Undisturbed,
@@ -84,9 +86,10 @@ export function judgeInterruption(
   const isRetryServed = isSuccess(retried?.statuses.B);
   const retryStatus = retried?.statuses.B ?? 200;
   // A change in an ignored table may be why the retry is refused.
-  const isRefusedInVain =
+  const isRefusedWithoutCause =
     outcome.changes.length === 0 && !isSuccess(retryStatus) && retryStatus !== TOO_MANY_REQUESTS;
-  if (isRefusedInVain || (seen.size === 0 && retryStatus <= 0)) return [...found, unavailable('no-recovery')];
+  if (isRefusedWithoutCause || (seen.size === 0 && retryStatus <= 0))
+    return [...found, unavailable('no-recovery')];
   if (areSame(seen, done) || (seen.size === 0 && retried !== null) || times > 1) return found;
 
   const after = retried === null ? seen : effects(retried);
@@ -98,7 +101,7 @@ export function judgeInterruption(
     (each) => !(isFailed && roles.isCounter(each)),
   );
   if (all.length === 0) return found;
-  // A cache that is stale after its server has failed expires.
+  // A stale cache entry with an expiry repairs itself, so it is minor after a failure of its server.
   const major = significant(all).filter(({ expires }) => !expires);
   const reported = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
@@ -120,7 +123,8 @@ export function judgeInterruption(
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
-  // What was done, and what was left undone, tell as much as the state after the retry.
+  // The report also shows one thing that was done and one that was left undone, besides the state after the
+  // retry.
   const context = [
     ...significant(differencesOf(seen, done)).slice(0, 1),
     ...significant(differencesOf(seen, new Map())).slice(0, 1),
@@ -131,8 +135,10 @@ export function judgeInterruption(
   return [...found, finding({ id: `half-done ${route}`, kind: 'half-done', harm }, [...described.values()])];
 }
 
-/** An idempotent request must have the same effects twice as once. Returns null if it has. */
-export function judgeRepetition(
+/**
+ * Evaluates an idempotent request, which must have the same effects twice as once. Returns null if it has.
+ */
+export function evaluateRepetition(
   { subjects, roles, effects }: Evidence,
   { once, twice }: Undisturbed,
 ): CheckFinding | null {

@@ -3,7 +3,7 @@ import { NO_RESPONSE } from '../flow/step.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
-import { judgeRace } from './judge-race.ts';
+import { evaluateRace } from './evaluate-race.ts';
 import { TableRoles } from './table-roles.ts';
 import {
   call,
@@ -28,7 +28,7 @@ interface Case {
   readonly read?: string[];
 }
 
-function judge({
+function evaluate({
   requests = ['POST /r as ann'],
   once,
   twice,
@@ -54,7 +54,7 @@ function judge({
   roles.observe(twice);
   roles.observeRepetition(effects(serial.A), effects(twice), twice, false);
   roles.observeRefusal(effects(outcome({ A: 400 }, refused)));
-  return judgeRace(evidence(a ?? subject(''), b, roles), {
+  return evaluateRace(evidence(a ?? subject(''), b, roles), {
     outcome: seen,
     serial,
     schedule: { first: 'A', pauseAfter: null },
@@ -181,13 +181,15 @@ it.each<[string, Case, string | null]>([
   ['a crash', failing({ crash: 'Error: boom' }), 'major crash (Error: boom)'],
   ['a hang', failing({}, NO_RESPONSE), 'major hang POST /r'],
   ['an open transaction', failing({ hasOpenTransaction: true }), 'major open-transaction POST /r'],
-])('judges %s', (_name, given, expected) => {
-  const finding = judge(given);
+])('evaluates %s', (_name, given, expected) => {
+  const finding = evaluate(given);
   expect(finding && `${finding.harm > 0 ? 'major' : 'minor'} ${finding.id}`).toBe(expected);
 });
 
 it('ranks a finding lower if its names sound unimportant', () => {
-  expect(judge(lostUpdate('events', 'n'))?.harm).toBeLessThan(judge(lostUpdate('items', 'n'))?.harm ?? 0);
+  expect(evaluate(lostUpdate('events', 'n'))?.harm).toBeLessThan(
+    evaluate(lostUpdate('items', 'n'))?.harm ?? 0,
+  );
 });
 
 it('shows the read that would have returned something else in sequence, and not an unrelated one', () => {
@@ -199,7 +201,7 @@ it('shows the read that would have returned something else in sequence, and not 
     call(by, 'update vouchers set spent = true'),
     call(by, 'insert into seats values (1)'),
   ];
-  const finding = judge({
+  const finding = evaluate({
     once: [rows('seats', 1)],
     twice: outcome(FIRST, [rows('seats', 1)], {
       calls: [...reads('A', 'f'), ...writes('A'), ...reads('B', 't')],

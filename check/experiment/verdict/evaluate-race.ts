@@ -31,7 +31,7 @@ interface Allowed {
  * Compares an interleaving with the serial orders. It may also end as if a refused request had not been sent. Returns null if nothing is
  * wrong.
  */
-export function judgeRace(evidence: Evidence, race: Race): CheckFinding | null {
+export function evaluateRace(evidence: Evidence, race: Race): CheckFinding | null {
   const { outcome, serial, schedule } = race;
   const { route } = evidence.subjects[schedule.first];
   const orders = [serial.AB, serial.BA];
@@ -50,10 +50,10 @@ export function judgeRace(evidence: Evidence, race: Race): CheckFinding | null {
       HARM.unavailable,
       'a transaction stays open',
     );
-  return judgeData(evidence, race);
+  return evaluateData(evidence, race);
 }
 
-function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
+function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
   const { outcome, serial, schedule } = race;
   const { effects, roles, subjects } = evidence;
   const { route } = subjects[schedule.first];
@@ -69,7 +69,7 @@ function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
   const agrees = ({ statuses }: Allowed): boolean =>
     BOTH.every((name) => isSuccess(statuses[name]) === isSuccess(outcome.statuses[name]));
   if (allowed.some((each) => agrees(each) && areSame(each.effects, seen)))
-    return judgeResponses(evidence, race);
+    return evaluateResponses(evidence, race);
 
   const isExcused = (difference: Difference): boolean =>
     refused.length > 0 && (roles.isCounter(difference) || isCountedFirst(evidence, race, difference));
@@ -88,7 +88,7 @@ function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
     const harm = refused.length === 0 && promisesBoth(evidence) ? HARM.bothSucceed : HARM.minor;
     return raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
   }
-  const ofResponses = major.length === 0 ? judgeResponses(evidence, race) : null;
+  const ofResponses = major.length === 0 ? evaluateResponses(evidence, race) : null;
   if (all.length === 0 || (ofResponses?.harm ?? 0) > 0) return ofResponses;
   const differences = major.length > 0 ? major : all;
   const isHarmless =
@@ -110,8 +110,8 @@ function judgeData(evidence: Evidence, race: Race): CheckFinding | null {
   });
 }
 
-/** Judges an interleaving whose data are right. */
-function judgeResponses(evidence: Evidence, race: Race): CheckFinding | null {
+/** Evaluates an interleaving whose data are right. */
+function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null {
   const { subjects } = evidence;
   const { outcome, serial, schedule } = race;
   const { statuses, calls } = outcome;

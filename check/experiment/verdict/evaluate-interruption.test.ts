@@ -4,7 +4,7 @@ import type { FaultKind } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
-import { judgeInterruption, judgeRepetition } from './judge-interruption.ts';
+import { evaluateInterruption, evaluateRepetition } from './evaluate-interruption.ts';
 import { TableRoles } from './table-roles.ts';
 import {
   call,
@@ -32,7 +32,7 @@ interface Case {
 const format = (finding: CheckFinding | null): string | null =>
   finding && `${finding.harm > 0 ? 'major' : 'minor'} ${finding.kind}`;
 
-function judge({
+function evaluate({
   once,
   twice,
   seen,
@@ -52,7 +52,7 @@ function judge({
     outcome: seen,
     retried: retried ?? null,
   };
-  return judgeInterruption(evidence(subject('POST /r'), undefined, roles), interrupted, undisturbed).map(
+  return evaluateInterruption(evidence(subject('POST /r'), undefined, roles), interrupted, undisturbed).map(
     format,
   );
 }
@@ -170,8 +170,8 @@ it.each<[string, Case, string[]]>([
     ['major open-transaction'],
   ],
   ['a retry that fails on unchanged data', { ...notDone, retried: retry(500, []) }, ['major no-recovery']],
-])('judges %s', (_name, given, expected) => {
-  expect(judge(given)).toEqual(expected);
+])('evaluates %s', (_name, given, expected) => {
+  expect(evaluate(given)).toEqual(expected);
 });
 
 const set = updated('limits', { daily: 0 }, { daily: 5 });
@@ -197,14 +197,14 @@ it.each<[string, string, TableChange[], Outcome['calls'], string | null]>([
     [update('A'), insert('A'), insert('B')],
     'minor repeat',
   ],
-])('judges a repeated request with %s', (_name, method, changes, calls, expected) => {
+])('evaluates a repeated request with %s', (_name, method, changes, calls, expected) => {
   const [once, twice] = [
     outcome({ A: 200 }, [set, rows('notes', 1)]),
     outcome({ A: 200, B: 200 }, changes, { calls }),
   ];
   const roles = new TableRoles([]);
   roles.observeRepetition(effects(once), effects(twice), twice, method === 'POST');
-  expect(format(judgeRepetition(evidence(subject(`${method} /r`), undefined, roles), { once, twice }))).toBe(
-    expected,
-  );
+  expect(
+    format(evaluateRepetition(evidence(subject(`${method} /r`), undefined, roles), { once, twice })),
+  ).toBe(expected);
 });
