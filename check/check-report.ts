@@ -47,7 +47,7 @@ export interface CheckReport {
   readonly acceptFile: string;
   /** Tables that are not compared, because the service changes them while it is idle. */
   readonly backgroundTables: readonly string[];
-  /** What holds data and cannot be compared, such as `materialized view totals`. */
+  /** The objects that hold data and cannot be compared, such as `materialized view totals`. */
   readonly uncompared: readonly string[];
   /** The tables and columns that the accept file excludes. */
   readonly ignored: readonly string[];

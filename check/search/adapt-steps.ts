@@ -12,7 +12,7 @@ const NOT_FOUND = 404;
 /** Replays a step. Returns null if that has failed. */
 export type Replay = (step: Step) => Promise<Survey | null>;
 
-/** Tests often mount the routes without the prefix that the started service has. `stated` is the prefix of `check.yaml`. */
+/** Adds the prefix that the service's routes have. Tests often mount the routes without the prefix that the started service has. `stated` is the prefix of `check.yaml`. */
 export async function withPrefix(
   steps: readonly Step[],
   stated: string | null,
@@ -32,7 +32,7 @@ export async function withPrefix(
   return steps;
 }
 
-/** Cookies are useless if their sessions were in the memory of another process. Logins are repeated only if that helps. */
+/** Attaches logins to the steps if the service needs them. Recorded cookies are useless if their sessions were in the memory of another process. Logins are repeated only if that helps. */
 export async function withSessions(steps: readonly Step[], replay: Replay): Promise<readonly Step[]> {
   const renewed = withLogins(steps);
   const example = kindsOf(examplesOf(renewed))

@@ -8,7 +8,7 @@ const STARTS_PER_PROOF = 1.5;
 /** With a budget in experiments, this many tasks share one start of the service. */
 const SERIES_LENGTH = 12;
 
-/** What a dispatcher works with. */
+/** The workers of a dispatcher, and its budget. */
 export interface DispatcherSettings {
   readonly workers: CheckWorkers;
   readonly host: Host;
@@ -48,7 +48,7 @@ export class Dispatcher {
     return this.leftMs > 0 && this.leftExperiments > 0;
   }
 
-  /** Why tasks have not run. */
+  /** The reason that a report gives for the tasks that did not fit into the budget. */
   get whyLeft(): string {
     return this.leftExperiments > 0 ? OUT_OF_TIME : OUT_OF_EXPERIMENTS;
   }

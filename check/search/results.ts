@@ -13,7 +13,7 @@ export interface Candidate {
   readonly neededTables?: readonly string[] | undefined;
 }
 
-/** The parts of a report that follow from the responses of probes. */
+/** The fields of a report that follow from the results of probes. */
 export type ReportedResults = Pick<
   CheckReport,
   | 'checkedRoutes'
@@ -27,7 +27,7 @@ export type ReportedResults = Pick<
   | 'requiresComplete'
 >;
 
-/** A candidate as reports have it. */
+/** Converts a candidate into the form that reports use. */
 export function reported({ finding, probe }: Candidate): ReportedFinding {
   return { ...finding, subjects: probe.subjects.filter((each): each is Subject => each !== undefined) };
 }
@@ -90,7 +90,7 @@ export class Results {
     this.waiting.add(planned);
   }
 
-  /** Takes the response of a probe. `end` is null if the probe was abandoned, and then it remains planned. */
+  /** Records the result of a probe. `end` is null if the probe was abandoned, and then it remains planned. */
   record(planned: PlannedProbe, end: ProbeEnd | null, findings: readonly CheckFinding[]): void {
     const { probe } = planned;
     this.found.push(...findings.map((finding) => ({ finding, probe, neededTables: end?.neededTables })));
@@ -107,7 +107,7 @@ export class Results {
     }
   }
 
-  /** `whyLeft` is the reason for the probes that have not run, such as `the time ran out`. */
+  /** Returns the results for a report. `whyLeft` is the reason for the probes that have not run, such as `the time ran out`. */
   report(whyLeft: string): ReportedResults {
     const gaps = new Map(this.gaps);
     for (const { probe } of this.waiting)

@@ -144,7 +144,7 @@ export class Search {
   /** Returns the kinds that change data when they are replayed. */
   private async survey(kinds: readonly RequestKind[]): Promise<readonly SurveyedKind[]> {
     const { ignore } = this.settings.accepted;
-    /** Null: it changes no data. */
+    // A kind that changes no data is mapped to null.
     const surveyed = new Map<RequestKind, SurveyedKind | null>();
     const reasons = new Map<RequestKind, string>();
     for (let at = 0; at < MAX_REPLAYS; at += 1) {

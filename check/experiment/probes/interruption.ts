@@ -9,7 +9,8 @@ import type { Interrupted } from '../verdict/evaluate-interruption.ts';
 import type { Evidence } from '../verdict/evidence.ts';
 import { isCommit } from './footprint.ts';
 import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
-import type { ProbeEnd, ProbeRun } from './probe.ts';
+import type { ProbeEnd } from './probe.ts';
+import type { ProbeRun } from './probe-run.ts';
 
 /**
  * How often a connection is broken in a row to reveal a leak. That is one more than the usual size of a

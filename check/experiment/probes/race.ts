@@ -8,7 +8,8 @@ import type { SerialOutcomes } from '../verdict/race-finding.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
-import type { ProbeEnd, ProbeRun } from './probe.ts';
+import type { ProbeEnd } from './probe.ts';
+import type { ProbeRun } from './probe-run.ts';
 
 /**
  * The number of interleavings that are still tried after a major race is known. Further ones mostly show the

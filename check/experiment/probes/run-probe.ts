@@ -1,6 +1,6 @@
 import type { Lab } from '../lab/lab.ts';
 import { probeInterruption } from './interruption.ts';
-import { ProbeRun, RateLimited } from './probe.ts';
+import { ProbeRun, RateLimited } from './probe-run.ts';
 import type { Probe, ProbeEnd, ProbeListener } from './probe.ts';
 import { probeRace } from './race.ts';
 

@@ -4,14 +4,14 @@ import { plainTableName } from '../protocols/sql.ts';
 
 type Access = Pick<Operation, 'reads' | 'writes'>;
 
-/** What a catalog says about a database. Names may have a schema and quotes. */
+/** The objects of a database, as its catalog lists them. Names may have a schema and quotes. */
 export interface SchemaParts {
   readonly tables: readonly string[];
   /** The SQL behind each view and function. That of a parent table selects from one of its children. */
   readonly definitions: readonly (readonly [name: string, sql: string])[];
   /** The foreign keys. */
   readonly references: readonly (readonly [from: string, to: string])[];
-  /** What holds data and is neither restored nor compared, such as `materialized view totals`. */
+  /** The objects that hold data and are neither restored nor compared, such as `materialized view totals`. */
   readonly uncompared: readonly string[];
 }
 

@@ -58,7 +58,7 @@ export class Stores {
     this.entries.set(key, { store, access, isExplored: store.otherDatabases === undefined });
   }
 
-  /** What holds data and is not compared, such as `materialized view totals`. */
+  /** The objects that hold data and are not compared, such as `materialized view totals`. */
   get uncompared(): readonly string[] {
     return [...new Set([...this.entries.values()].flatMap(({ store }) => store.schema?.uncompared ?? []))];
   }

@@ -4,7 +4,7 @@ import type { Subject } from '../probes/probe.ts';
 import type { Effects } from './effects.ts';
 import type { Roles } from './table-roles.ts';
 
-/** What a verdict needs besides the outcomes that it compares. */
+/** The context in which outcomes are evaluated: the requests, and the knowledge that their probe has gathered. */
 export interface Evidence {
   readonly subjects: Readonly<Record<ActorName, Subject>>;
   /** The number of instances of the service. */

@@ -16,7 +16,7 @@ export interface Race {
   readonly serial: SerialOutcomes;
 }
 
-/** What is wrong with an interleaving. */
+/** The result of evaluating an interleaving that is wrong. */
 interface RaceVerdict extends Pick<CheckFinding, 'id' | 'kind' | 'harm'> {
   /** Describes the relevant state after an experiment. */
   describe?(this: void, outcome: Outcome): string;

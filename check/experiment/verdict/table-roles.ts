@@ -6,7 +6,7 @@ import { differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import type { Effect, Effects } from './effects.ts';
 
-/** What the verdicts need to know about the role of a table. */
+/** The roles that the table of a difference can have, each of which makes the difference harmless in some cases. */
 export interface Roles {
   /** Whether a table is a mere log: it also grows on refused or repeated requests, and nothing reads it. */
   isLog(difference: Difference): boolean;
@@ -30,13 +30,13 @@ export class TableRoles {
     this.read = new Set(read);
   }
 
-  /** Takes the outcome of any experiment. */
+  /** Notes the tables that an experiment has read, and those in which it has modified rows. */
   observe({ calls, changes }: Pick<Outcome, 'calls' | 'changes'>): void {
     for (const { reads } of calls) for (const table of reads) this.read.add(table);
     for (const { table, removed } of changes) if (removed.length > 0) this.modified.add(table);
   }
 
-  /** Takes the effects of a single request that was refused with a status of 4xx. */
+  /** Notes the effects of a request that got a 4xx status. `before` holds those of an earlier request. */
   observeRefusal(effects: Effects, before: Effects = new Map()): void {
     for (const { table, kind, expires } of differencesOf(effects, before)) {
       if (kind === 'extra rows') this.growsWithoutEffect.add(table);
@@ -47,7 +47,7 @@ export class TableRoles {
   }
 
   /**
-   * Takes the effects of a request that was sent once, and twice. `hasKey` says that the request asks to be applied
+   * Compares the effects of sending a request once and twice. `hasKey` says that the request asks to be applied
    * only once, as a webhook does. Its second row is then a duplicate, unless the service has noticed the repetition.
    */
   observeRepetition(once: Effects, twice: Effects, { statuses, calls }: Outcome, hasKey: boolean): void {

@@ -1,0 +1,292 @@
+import { SECOND } from '../../../sim/index.ts';
+import { TOO_MANY_REQUESTS, hasRepeatKey, isSuccess } from '../flow/step.ts';
+import type { StepRequest } from '../flow/step.ts';
+import type { ActorName } from '../lab/actor.ts';
+import type { Lab } from '../lab/lab.ts';
+import { Trial } from '../lab/trial.ts';
+import type { Outcome } from '../lab/trial.ts';
+import { invalidVariants } from '../plan/variants.ts';
+import { differencesOf } from '../verdict/differences.ts';
+import { effectsOf } from '../verdict/effects.ts';
+import type { Effects } from '../verdict/effects.ts';
+import type { Evidence } from '../verdict/evidence.ts';
+import type { CheckFinding } from '../verdict/finding.ts';
+import { GeneratedValues } from '../verdict/generated-values.ts';
+import { filterSignificant } from '../verdict/harm.ts';
+import { TableRoles } from '../verdict/table-roles.ts';
+import { resourceOf } from './footprint.ts';
+import type { Probe, ProbeListener, Subject } from './probe.ts';
+
+/**
+ * The delay before an experiment is repeated. Tokens hold whole seconds, so they differ only if more than a
+ * second has passed.
+ */
+const REPEAT_DELAY = 1.1 * SECOND;
+/**
+ * The number of interleavings or faults in the part `best`. It keeps a request with hundreds of calls from
+ * using up the budget.
+ */
+const BEST_PART = 6;
+const MAX_REPEATS = 3;
+const MAX_ESCAPES = 2;
+
+/** A minor finding that may turn out to be major ranks above one that cannot. */
+const rankOf = ({ harm, ifRead }: CheckFinding): number => (ifRead === undefined ? harm : 1);
+
+/** The service has refused a request that a probe cannot do without, because of a rate limit. */
+export class RateLimited extends Error {}
+
+/** Runs the experiments of one probe, and learns generated values from their repetition. */
+export class ProbeRun {
+  readonly lab: Lab;
+  readonly probe: Probe;
+  /**
+   * The tables and columns that are not compared. The tables that the service writes at its start are added
+   * once they are known.
+   */
+  readonly ignored: string[];
+  /** Whether an experiment has been left out because of a rate limit. */
+  wasLimited = false;
+  /** The tables and servers that the requests have used. */
+  readonly used = new Set<string>();
+  private readonly listener: ProbeListener;
+  private readonly tableRoles: TableRoles;
+  private hasLearnedRoles = false;
+  /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
+  private refusesWith429 = false;
+  private readonly generated = new GeneratedValues();
+  /** The highest rank that has been reported for each id. */
+  private readonly reported = new Map<string, number>();
+
+  constructor(lab: Lab, probe: Probe, listener: ProbeListener) {
+    this.lab = lab;
+    this.probe = probe;
+    this.listener = listener;
+    this.ignored = [...probe.ignore];
+    this.tableRoles = new TableRoles(probe.read ?? []);
+  }
+
+  subject(name: ActorName): Subject {
+    const [a, b = a] = this.probe.subjects;
+    return name === 'A' ? a : b;
+  }
+
+  /** Selects the interleavings or faults of this probe's part, and says whether others are left. */
+  partOf<T>(all: readonly T[]): { readonly part: readonly T[]; readonly hasRest: boolean } {
+    const { part } = this.probe;
+    const hasRest = part === 'best' && all.length > 2 * BEST_PART;
+    return {
+      part: hasRest ? all.slice(0, BEST_PART) : part === 'rest' ? all.slice(BEST_PART) : all,
+      hasRest,
+    };
+  }
+
+  trial(title: string): Promise<Trial> {
+    return Trial.from(this.lab, this.probe.state, this.probe.timing, title, this.requests);
+  }
+
+  get requests(): readonly StepRequest[] {
+    return [this.subject('A').request, this.subject('B').request];
+  }
+
+  send(trial: Trial, name: ActorName): ReturnType<Trial['send']> {
+    return trial.send(name, this.subject(name).request, name === 'B' ? this.probe.instances : 1);
+  }
+
+  /**
+   * Sends the requests one after the other.
+   *
+   * @throws {RateLimited} if the first one keeps getting 429
+   */
+  sequence(...names: readonly ActorName[]): Promise<Outcome> {
+    return this.inSequence(names.map((name) => [name, this.subject(name)]));
+  }
+
+  /**
+   * Runs an experiment, and runs it again if a rate limit has interfered. Returns null if it keeps interfering: the
+   * experiments have caused that themselves, so it says nothing about the service.
+   */
+  async withinRateLimit<T>(
+    experiment: () => Promise<T>,
+    outcomeOf: (result: T) => Outcome,
+  ): Promise<T | null> {
+    for (let escapes = 0; ; escapes += 1) {
+      const result = await experiment();
+      const outcome = outcomeOf(result);
+      const statuses = Object.values(outcome.statuses);
+      const limited = statuses.filter((status) => status === TOO_MANY_REQUESTS).length;
+      this.observe(outcome);
+      if (limited === 0 || (this.refusesWith429 && limited < statuses.length)) return result;
+      if (escapes === MAX_ESCAPES) break;
+      await this.lab.escapeRateLimit();
+    }
+    this.wasLimited = true;
+    return null;
+  }
+
+  /**
+   * Sends one request on its own, and restarts the service if an expected success fails. `A` was recorded on
+   * this data, so it must succeed. `B` must do so only if the probe reproduces a finding.
+   */
+  sendAlone(name: ActorName): Promise<Outcome> {
+    const isExpected = ({ statuses }: Outcome): boolean =>
+      isSuccess(statuses[name]) || (name === 'B' && this.probe.first === undefined);
+    return this.lab.retryAfterRestart(this.probe.state, () => this.sequence(name), isExpected);
+  }
+
+  /**
+   * Runs an experiment again, after a delay. If `isLast`, its calls may be reported, so their source lines
+   * are recorded.
+   */
+  async repeat<T>(experiment: () => Promise<T>, isLast = false): Promise<T> {
+    await this.lab.separateRuns(REPEAT_DELAY);
+    this.lab.findSources(isLast && this.listener.wantsSources);
+    try {
+      return await experiment();
+    } finally {
+      this.lab.findSources(false);
+    }
+  }
+
+  /**
+   * Repeats requests in sequence until two runs in a row agree, since a periodic job may have disturbed one. Returns the last, or null if
+   * they never do, or the first request now fails.
+   */
+  async repeatUntilStable(
+    first: Outcome,
+    names: readonly ActorName[],
+    isShown = false,
+  ): Promise<Outcome | null> {
+    let last = first;
+    for (let repeats = 0; repeats < MAX_REPEATS; repeats += 1) {
+      const next = await this.repeat(() => this.sequence(...names), isShown);
+      if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
+      this.learn(last, next);
+      const isStable = (): boolean =>
+        filterSignificant(
+          differencesOf(this.effects(next), this.effects(last)),
+          this.tableRoles.roles(new Set()),
+        ).length === 0;
+      if (isStable() || ((await this.learnRoles()) && isStable())) return next;
+      last = next;
+    }
+    return null;
+  }
+
+  /** Learns which values are generated, from two outcomes of the same experiment. */
+  learn(first: Outcome, second: Outcome): void {
+    this.generated.learn(first, second);
+  }
+
+  /**
+   * Finds out what the requests do when they are refused or repeated. That takes a few experiments, so it waits until
+   * a major finding depends on it. Returns false if it was known already.
+   */
+  async learnRoles(): Promise<boolean> {
+    if (this.hasLearnedRoles) return false;
+    this.hasLearnedRoles = true;
+    for (const subject of new Set([this.subject('A'), this.subject('B')])) {
+      const twice = (): Promise<Outcome> =>
+        this.inSequence([
+          ['A', subject],
+          ['B', subject],
+        ]);
+      const once = await this.inSequence([['A', subject]]);
+      const [first, second] = [await twice(), await this.repeat(twice)];
+      this.learn(first, second);
+      this.tableRoles.observeRepetition(
+        this.effects(once),
+        this.effects(second),
+        second,
+        hasRepeatKey(subject.request),
+      );
+      for (const request of invalidVariants(subject)) {
+        const trial = await this.trial(`an invalid ${subject.route}`);
+        trial.send('A', request);
+        const outcome = await trial.outcome();
+        const { A: status = 0 } = outcome.statuses;
+        if (status >= 400 && status < 500) this.tableRoles.observeRefusal(this.effects(outcome));
+      }
+    }
+    return true;
+  }
+
+  effects(outcome: Outcome): Effects {
+    return effectsOf(outcome, this.generated, this.ignored);
+  }
+
+  /** Applies a verdict. If it takes a table for a mere log, each finding also says what holds if that table is read. */
+  evaluate(verdict: (evidence: Evidence) => readonly (CheckFinding | null)[]): readonly CheckFinding[] {
+    const findingsIf = (assumed: Set<string> | null): CheckFinding[] =>
+      verdict({
+        subjects: { A: this.subject('A'), B: this.subject('B') },
+        instances: this.probe.instances ?? 1,
+        roles: this.tableRoles.roles(assumed),
+        effects: (outcome) => this.effects(outcome),
+      }).filter((each) => each !== null);
+    const assumed = new Set<string>();
+    const findings = findingsIf(assumed);
+    const alternatives = assumed.size === 0 ? [] : findingsIf(null);
+    return findings.map((finding) => {
+      const worse = alternatives.find(
+        ({ kind, harm }) => kind === finding.kind && harm > 0 && finding.harm === 0,
+      );
+      return worse === undefined ? finding : { ...finding, ifRead: { tables: [...assumed], finding: worse } };
+    });
+  }
+
+  /** Like {@link evaluate}, but learns the roles of the tables first if a finding about data would be major. */
+  async evaluateFully(verdict: Parameters<ProbeRun['evaluate']>[0]): Promise<readonly CheckFinding[]> {
+    const findings = this.evaluate(verdict);
+    const dependsOnRoles = findings.some(
+      (each) => each.harm > 0 && ['race', 'half-done', 'repeat'].includes(each.kind),
+    );
+    return dependsOnRoles && (await this.learnRoles()) ? this.evaluate(verdict) : findings;
+  }
+
+  /** Whether a finding with this id is known already, and is at least as severe. */
+  isKnown(finding: CheckFinding): boolean {
+    return (
+      this.listener.known.includes(finding.id) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding)
+    );
+  }
+
+  /** Whether the service is known to crash. */
+  get hasCrashed(): boolean {
+    return [...this.listener.known, ...this.reported.keys()].some((id) => id.startsWith('crash '));
+  }
+
+  /** Passes a new finding to the listener. Returns whether the probe should continue. */
+  report(finding: CheckFinding): boolean {
+    if (this.isKnown(finding)) return true;
+    this.reported.set(finding.id, rankOf(finding));
+    return this.listener.found(finding);
+  }
+
+  private observe(outcome: Outcome): void {
+    this.tableRoles.observe(outcome);
+    for (const { reads, writes } of outcome.calls)
+      for (const name of [...reads, ...writes]) this.used.add(name);
+    for (const change of outcome.changes) this.used.add(resourceOf(change));
+  }
+
+  private async inSequence(requests: readonly (readonly [ActorName, Subject])[]): Promise<Outcome> {
+    const run = async (): Promise<Outcome> => {
+      const trial = await this.trial(requests.map(([, { route }]) => route).join(', then '));
+      for (const [name, { request }] of requests) {
+        trial.send(name, request, name === 'B' ? this.probe.instances : 1);
+        await trial.finish();
+      }
+      return trial.outcome();
+    };
+    for (let escapes = 0; ; escapes += 1) {
+      const outcome = await run();
+      const limited = requests.findIndex(([name]) => outcome.statuses[name] === TOO_MANY_REQUESTS);
+      this.observe(outcome);
+      this.refusesWith429 ||= limited > 0 && escapes === MAX_ESCAPES;
+      if (limited < 0 || (limited > 0 && this.refusesWith429)) return outcome;
+      if (escapes === MAX_ESCAPES) throw new RateLimited();
+      await this.lab.escapeRateLimit();
+    }
+  }
+}
