@@ -21,7 +21,8 @@ export function raftStore({ fastPath }: { readonly fastPath: boolean }): Defined
       // The library panics if it cannot save its term, as on a full disk.
       restart: '1s',
     });
-  const client = { process: program('./client.ts', { args: MEMBERS }), group: 'client' } as const;
+  // The group `service` keeps the clients out of the cluster, and they still reach it over TCP.
+  const client = { process: program('./client.ts', { args: MEMBERS }), group: 'service' } as const;
 
   return defineSystem({
     nodes: {
@@ -31,7 +32,7 @@ export function raftStore({ fastPath }: { readonly fastPath: boolean }): Defined
     recovery: RECOVERY,
     generate: (random, { chaos }) => ({
       network: { latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0, duplicate: 0, order: 'fifo' },
-      requests: Array.from({ length: 100 }, (_, index) => {
+      requests: Array.from({ length: 40 }, (_, index) => {
         const key = `key${random.int(1, 3)}`;
         return {
           at: random.int(0, (chaos + RECOVERY - 3 * SECOND) / MILLISECOND) * MILLISECOND,

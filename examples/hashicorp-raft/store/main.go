@@ -49,6 +49,8 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 	config.HeartbeatTimeout = 3 * time.Second
 	config.ElectionTimeout = 5 * time.Second
 	config.LeaderLeaseTimeout = 3 * time.Second
+	// By default, an idle leader repeats its commit index every 50 ms, which would be most of a run's cost.
+	config.CommitTimeout = 500 * time.Millisecond
 	// Snapshots come early, so that a short run has some.
 	config.SnapshotInterval = 5 * time.Second
 	config.SnapshotThreshold = 8

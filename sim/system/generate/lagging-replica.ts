@@ -51,7 +51,8 @@ export function laggingReplicaFaults(
   const start = between(stream, 0, chaos / 4);
   // The protocol's timeouts are unknown, so the runs try several time scales.
   const period = chaos / stream.pick([4, 6, 8]);
-  const kinds = new Set([stream.weighted(lags), stream.weighted(lags)]);
+  // Most runs have one kind of lag, because a second one can hold back the work that the first would delay.
+  const kinds = new Set(Array.from({ length: stream.pick([1, 1, 2]) }, () => stream.weighted(lags)));
   return [
     ...[...kinds].flatMap((kind) => lagOf(stream, kind, lagging, others, { start, period, chaos })),
     ...interruptionsOf(stream, stream.pick(interruptions), others, { start, period, chaos }),
@@ -75,7 +76,7 @@ function lagOf(
 ): readonly TimedFault[] {
   const left = chaos - start;
   if (kind === 'diskSlow' || kind === 'slow') {
-    const latency = [0, between(stream, period / 2, 2 * period)] as const;
+    const latency = [0, between(stream, period, 3 * period)] as const;
     const fault: Fault = kind === 'slow' ? { kind, target: node, latency } : { kind, node, latency };
     return [{ at: start, fault: overInTime(fault, left) }];
   }
