@@ -88,7 +88,8 @@ class ClientOperationsMonitor implements ClusterMonitor {
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (this.isMember[node] !== true) return;
+    // An API outage is a fault that is delivered as a request, and has no response.
+    if (this.isMember[node] !== true || body.kind === 'api-outage') return;
     const isOperatorRequest = body.kind === 'join' || body.kind === 'operate' || body.kind === 'init';
     if (isOperatorRequest) this.operatorResponses.onRequest(node, id, body.kind);
     else this.responses.onRequest(node, id, body.kind);
