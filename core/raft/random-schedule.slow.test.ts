@@ -39,6 +39,7 @@ const action: fc.Arbitrary<Action> = fc.oneof(
 const options: fc.Arbitrary<RaftOptions> = fc
   .record({
     reads: fc.constantFrom('lease' as const, 'read-index' as const),
+    voteGuard: fc.constantFrom('timeout' as const, 'known-leader' as const),
     maxAppendEntries: fc.constantFrom(1, 2, 64),
     maxInflight: fc.constantFrom(1, 3),
     snapshotThreshold: fc.constantFrom(1, 3, 10, 1000),

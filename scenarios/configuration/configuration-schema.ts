@@ -39,6 +39,11 @@ function raftSchema(form: ValueSchemas) {
         'A follower that hears no leader starts an election after one to three times this; for this long after hearing one it grants no vote. Default 3s.',
       ),
       optional(
+        'voteGuard',
+        oneOf(['timeout', 'known-leader']),
+        'timeout: a voter ignores candidates for heartbeatTimeout after hearing from a leader; known-leader: also until it has forgotten that leader, as in hashicorp/raft. Default: known-leader for simulated controllers, otherwise timeout.',
+      ),
+      optional(
         'leaderLeaseTimeout',
         timeout,
         'A leader without contact to a quorum for this long steps down; at most heartbeatTimeout. Default 3s.',

@@ -1,6 +1,7 @@
 import type { ControllerSettings, DiscoverySettings } from '../../core/controller/index.ts';
-import { withDefaults, CONTROLLER_DEFAULTS } from './defaults.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import type { ControllerConfiguration } from './configuration-schema.ts';
+import { CONTROLLER_DEFAULTS, withDefaults } from './defaults.ts';
 
 /** The settings that a controller's own file determines. The rest depends on where the controller runs. */
 export interface StatedSettings {
@@ -12,7 +13,7 @@ export interface StatedSettings {
 
 /**
  * Returns the settings of a live controller with this configuration. Unless the file says otherwise, reads do
- * not rely on a lease, because a real machine can be suspended.
+ * not rely on a lease, because a real machine can be suspended, and elections follow the core's faster rule.
  */
 export function controllerSettings(configuration: ControllerConfiguration): StatedSettings {
   const { raft, controller, discovery, eviction } = withDefaults(configuration);
@@ -23,6 +24,7 @@ export function controllerSettings(configuration: ControllerConfiguration): Stat
       raft: {
         heartbeatInterval: raft.heartbeatInterval[0],
         heartbeatTimeout: raft.heartbeatTimeout[0],
+        ...ifDefined('voteGuard', raft.voteGuard),
         electionTimeout: raft.electionTimeout[0],
         leaderLeaseTimeout: raft.leaderLeaseTimeout[0],
         clockDriftPpm: raft.clockDriftBound,

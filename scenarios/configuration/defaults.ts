@@ -5,16 +5,18 @@ import {
   GOSSIP_DEFAULTS,
 } from '../../core/controller/index.ts';
 import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
-import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
-import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
+import type { RaftOptions } from '../../core/raft/index.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
-import type { HeartbeatConfig, JoinConfig } from './settings.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
+import type { Micros } from '../../sim/index.ts';
+import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import type {
   ControllerConfiguration,
-  RaftSettings,
   DiscoveryConfig,
   EvictionConfig,
+  RaftSettings,
 } from './configuration-schema.ts';
+import type { HeartbeatConfig, JoinConfig } from './settings.ts';
 
 export { RAFT_DEFAULTS };
 
@@ -44,9 +46,22 @@ export const CRITICAL_FACTOR = 5;
 /** The default number of a leader's heartbeats within one heartbeat timeout. */
 export const HEARTBEATS_PER_TIMEOUT = 10;
 
+/** A rule for how long a member ignores candidates. */
+export type VoteGuardRule = NonNullable<RaftOptions['voteGuard']>;
+
+/**
+ * The default rule of each simulated system. Controllers stand for OpenZiti's, and so follow hashicorp/raft. Plain
+ * members are those of `lockstep/raft`.
+ */
+export const DEFAULT_VOTE_GUARD = {
+  controllers: 'known-leader',
+  raft: 'timeout',
+} as const satisfies Record<string, VoteGuardRule>;
+
 /** A controller's configuration with the defaults filled in for all omitted keys. */
 export interface CompleteConfiguration extends ControllerConfiguration {
-  readonly raft: Required<RaftSettings>;
+  /** `voteGuard` is not filled in, because its default differs between simulated and live controllers. */
+  readonly raft: RaftSettings & Required<Omit<RaftSettings, 'voteGuard'>>;
   readonly controller: {
     readonly heartbeat: Required<HeartbeatConfig>;
     readonly state_sync_interval: Range;
@@ -63,6 +78,7 @@ export interface CompleteConfiguration extends ControllerConfiguration {
 /** Fills in the defaults of a controller's configuration. They are OpenZiti's values for omitted keys. */
 export function withDefaults(stated: ControllerConfiguration): CompleteConfiguration {
   const heartbeatTimeout = stated.raft?.heartbeatTimeout ?? exactRange(RAFT_DEFAULTS.heartbeatTimeout);
+  const lease = stated.raft?.leaderLeaseTimeout ?? exactRange(RAFT_DEFAULTS.leaderLeaseTimeout);
   const warn = stated.raft?.warnWhenLeaderlessFor ?? exactRange(CONTROLLER_DEFAULTS.leaderless.warnAfter);
   const { heartbeat, join, retry, eviction, bootstrapExpect } = CONTROLLER_DEFAULTS;
   const shortest = stated.discovery?.retry?.min ?? exactRange(retry.min);
@@ -70,8 +86,8 @@ export function withDefaults(stated: ControllerConfiguration): CompleteConfigura
     ...stated,
     raft: {
       electionTimeout: exactRange(RAFT_DEFAULTS.electionTimeout),
-      leaderLeaseTimeout: exactRange(RAFT_DEFAULTS.leaderLeaseTimeout),
-      heartbeatInterval: exactRange(Math.max(1, Math.round(heartbeatTimeout[0] / HEARTBEATS_PER_TIMEOUT))),
+      leaderLeaseTimeout: lease,
+      heartbeatInterval: exactRange(defaultInterval(heartbeatTimeout[0], lease[0])),
       clockDriftBound: RAFT_DEFAULTS.clockDriftPpm,
       reads: RAFT_DEFAULTS.reads,
       maxAppendEntries: exactRange(RAFT_DEFAULTS.maxAppendEntries),
@@ -118,6 +134,12 @@ export function withDefaults(stated: ControllerConfiguration): CompleteConfigura
     },
     eviction: { minVoters: exactRange(eviction.minimumVoters), ...stated.eviction },
   };
+}
+
+/** Returns a tenth of the heartbeat timeout, or half of the lease if the lease would expire within that. */
+function defaultInterval(heartbeatTimeout: Micros, lease: Micros): Micros {
+  const usual = Math.round(heartbeatTimeout / HEARTBEATS_PER_TIMEOUT);
+  return Math.max(1, usual < lease ? usual : Math.floor(lease / 2));
 }
 
 /** Returns the range that contains only this value. */

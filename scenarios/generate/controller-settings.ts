@@ -12,14 +12,13 @@ import type { Timing } from './raft-timing.ts';
 /** The maximum number of nodes in a cluster. */
 const MAX_NODES = 101;
 
-/** Draws the controllers' settings above Raft, or returns undefined for plain Raft members. */
+/** Draws the controllers' settings above Raft. */
 export function generateController(
   scenario: Scenario,
   streams: Streams,
   timing: Timing,
   { voters, spares }: Pick<ClusterSize, 'voters' | 'spares'>,
-): ControllerLayerSettings | undefined {
-  if (!isOfControllers(scenario, streams)) return undefined;
+): ControllerLayerSettings {
   const defaults = {
     ...DEFAULTS.controller,
     ...(scenario.chaos?.swarm === true ? generateSwarmSettings(streams, voters, voters + spares) : {}),
@@ -87,11 +86,12 @@ function generateJoinTimes(stream: Stream, stated: JoinConfig | undefined): Cont
 }
 
 /**
- * Whether this run's members are controllers. With `system: either`, about one seed in seven has them,
+ * Draws what this run's members are. With `system: either`, about one seed in seven has controllers,
  * because their runs take three times as long and find Raft bugs no more often.
  */
-function isOfControllers({ system }: Scenario, streams: Streams): boolean {
-  return system === 'either' ? !streams.stream('draw/system').chance(0.85) : system === 'controllers';
+export function generateSystem({ system = 'raft' }: Scenario, streams: Streams): 'raft' | 'controllers' {
+  if (system !== 'either') return system;
+  return streams.stream('draw/system').chance(0.85) ? 'raft' : 'controllers';
 }
 
 /** The controller settings that a swarm varies if the file omits them. */

@@ -1,3 +1,4 @@
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { SECOND, nodesOfFault, streams as streamsOf } from '../../sim/index.ts';
 import type {
   FaultPlan,
@@ -10,34 +11,33 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
-import { nodesOfAction } from '../file/scenario.ts';
-import { PARTITION_SHAPES } from '../file/scenario-keywords.ts';
-import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
+import { PARTITION_SHAPES } from '../file/scenario-keywords.ts';
+import { nodesOfAction } from '../file/scenario.ts';
+import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
-import { generateChaos, swarmEvery } from './chaos-faults.ts';
 import { generateBalancer, generateVisits } from './balancer-visits.ts';
+import { generateChaos, swarmEvery } from './chaos-faults.ts';
+import { generateWorkload } from './client-workload.ts';
+import { generateSize } from './cluster-size.ts';
+import type { ClusterSize } from './cluster-size.ts';
+import { generateController, generateSystem } from './controller-settings.ts';
 import { generateDiscovery } from './discovery-services.ts';
 import { delayActions, generateEpisodes } from './episodes.ts';
-import { generateController } from './controller-settings.ts';
-import { intIn, drawMultiple, weightsOf } from './random-values.ts';
-import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
 import { chooseFaultBudget, swarmChaos } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateKinds, occurs } from './fault-kinds.ts';
+import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
+import { generateRaftOptions } from './raft-options.ts';
+import { electionScale, generateTiming, generatesTimeouts, leaderReturnsWithin } from './raft-timing.ts';
+import type { Timing } from './raft-timing.ts';
+import { drawMultiple, intIn, weightsOf } from './random-values.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
 import { generateSituation, inSituation } from './situations.ts';
 import type { Situation } from './situations.ts';
-import { generateShare, generateProfile } from './world-profile.ts';
-import { generateRaftOptions } from './raft-options.ts';
-import { generateSize } from './cluster-size.ts';
-import type { ClusterSize } from './cluster-size.ts';
-import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
-import type { Timing } from './raft-timing.ts';
-import { generateWorkload } from './client-workload.ts';
-import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
+import { generateProfile, generateShare } from './world-profile.ts';
 
 /** The minimum timeout of a client's attempt, even on a network without delay. */
 const MIN_ATTEMPT: Micros = SECOND / 10;
@@ -51,12 +51,13 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const situation = generateSituation(file, streams, overrides);
   const scenario = inSituation(file, situation);
   const size = generateSize(scenario, streams, overrides);
-  const timing = generateTiming(scenario, streams, size.voters + size.spares);
+  const system = generateSystem(scenario, streams);
+  const timing = generateTiming(scenario, streams, size.voters + size.spares, system);
   const loss = generateShare(scenario, 'loss', streams.stream('draw/loss'));
   const options = generateRaftOptions(scenario, streams, timing, loss);
   const profile = generateProfile(scenario, streams, timing, loss, options.clockDriftPpm);
   const perNode = generateNodeSettings(scenario, streams, size.voters + size.spares);
-  const controller = generateController(scenario, streams, timing, size);
+  const controller = system === 'raft' ? undefined : generateController(scenario, streams, timing, size);
   const balancer = generateBalancer(scenario, streams);
   const { warnAfter } = (controller ?? DEFAULTS.controller).leaderless;
   const episodes = generateEpisodes(scenario.chaos?.episodes ?? [], { size, timing, warnAfter }, streams);

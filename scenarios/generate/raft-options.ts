@@ -29,7 +29,7 @@ const SOME_LOSS = 0.01;
 const BATCH_DESPITE_LOSS = 8;
 
 /** The names of the Raft options for which a scenario file can state a range of values. */
-type Ranged = Exclude<keyof RaftOptions & keyof RaftSettings, 'reads'>;
+type Ranged = Exclude<keyof RaftOptions & keyof RaftSettings, 'reads' | 'voteGuard'>;
 
 /** Draws the settings of all members. `loss` is the share of messages that the network loses without a fault. */
 export function generateRaftOptions(
@@ -54,6 +54,7 @@ export function generateRaftOptions(
   return {
     heartbeatInterval: timing.heartbeatInterval,
     heartbeatTimeout: timing.heartbeatTimeout,
+    voteGuard: timing.voteGuard,
     electionTimeout: timing.electionTimeout,
     leaderLeaseTimeout: timing.leaderLeaseTimeout,
     clockDriftPpm: raft?.clockDriftBound ?? (swarm ? swarmDriftBound(streams) : defaults.clockDriftPpm),

@@ -1,12 +1,14 @@
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
-import { HEARTBEATS_PER_TIMEOUT } from '../configuration/defaults.ts';
+import { DEFAULT_VOTE_GUARD, HEARTBEATS_PER_TIMEOUT } from '../configuration/defaults.ts';
+import type { VoteGuardRule } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { statedOr, intIn, drawMultiple, pickWeighted } from './random-values.ts';
+import { electionsWithin } from '../properties/bounds.ts';
+import { drawMultiple, intIn, pickWeighted, statedOr } from './random-values.ts';
 
-/** The network's latencies and Raft's timeouts, which must be drawn together. All are in microseconds. */
+/** The network's latencies and Raft's timing, which must be drawn together. Times are in microseconds. */
 export interface Timing {
   /** One-way delay between members. */
   readonly latency: Range;
@@ -15,6 +17,7 @@ export interface Timing {
   readonly heartbeatTimeout: Micros;
   readonly leaderLeaseTimeout: Micros;
   readonly heartbeatInterval: Micros;
+  readonly voteGuard: VoteGuardRule;
 }
 
 /**
@@ -29,15 +32,20 @@ export function electionScale(timing: Timing): Micros {
  * Returns the time within which a connected majority must have a leader with these timeouts (the property
  * leader-returns).
  */
-export function leaderReturnsWithin({ heartbeatTimeout, electionTimeout, latency }: Timing): Micros {
-  return 4 * heartbeatTimeout + 16 * electionTimeout + 20 * latency[1];
+export function leaderReturnsWithin(timing: Timing): Micros {
+  return electionsWithin(timing, 2 * timing.latency[1]);
 }
 
 /**
  * Draws the timing of a run. The file's values take precedence. The rest are the defaults or, in a swarm,
  * values that suit the network.
  */
-export function generateTiming(scenario: Scenario, streams: Streams, nodes: number): Timing {
+export function generateTiming(
+  scenario: Scenario,
+  streams: Streams,
+  nodes: number,
+  system: keyof typeof DEFAULT_VOTE_GUARD,
+): Timing {
   const raft = scenario.cluster?.config?.raft;
   const swarm = scenario.chaos?.swarm === true;
   const stream = streams.stream('draw/timing');
@@ -62,7 +70,20 @@ export function generateTiming(scenario: Scenario, streams: Streams, nodes: numb
       : Math.round(heartbeatTimeout / HEARTBEATS_PER_TIMEOUT),
   );
   const heartbeatInterval = Math.max(1, Math.min(intervalDrawn, Math.floor(leaderLeaseTimeout / 2)));
-  return { latency, clientLatency, electionTimeout, heartbeatTimeout, leaderLeaseTimeout, heartbeatInterval };
+  const voteGuard =
+    raft?.voteGuard ??
+    (swarm
+      ? streams.stream('draw/vote-guard').pick(['timeout', 'known-leader'] as const)
+      : DEFAULT_VOTE_GUARD[system]);
+  return {
+    latency,
+    clientLatency,
+    electionTimeout,
+    heartbeatTimeout,
+    leaderLeaseTimeout,
+    heartbeatInterval,
+    voteGuard,
+  };
 }
 
 /** Whether the seed draws any of Raft's timeouts, because a swarm scenario omits it. */

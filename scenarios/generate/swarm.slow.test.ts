@@ -48,6 +48,7 @@ describe('the runs that a swarm scenario generates', () => {
     ['no trailing logs', (d) => d.options.trailingLogs === 0, 0.2, 0.6],
     ['applying that lags', (d) => d.options.applyDelay > 0, 0.3, 0.7],
     ['reads by lease', (d) => d.options.reads === 'lease', 0.35, 0.65],
+    ['the vote guard of hashicorp/raft', (d) => d.options.voteGuard === 'known-leader', 0.35, 0.65],
     ['order kept', (d) => d.profile.network.order === 'fifo', 0.15, 0.45],
     ['a constant delay', (d) => d.profile.network.latency[0] === d.profile.network.latency[1], 0.1, 0.5],
     ['no loss', (d) => d.profile.network.loss === 0, 0.35, 0.75],

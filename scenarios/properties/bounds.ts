@@ -34,19 +34,37 @@ export function longestRoundTrip(context: ClusterContext): Micros {
  * from one to two heartbeat timeouts, can fire just before one timeout of silence has passed, and is then
  * drawn again.
  */
-export function leaderMissedWithin(options: RaftOptions): Micros {
+export function leaderMissedWithin(options: Pick<RaftOptions, 'heartbeatTimeout'>): Micros {
   return 3 * options.heartbeatTimeout;
 }
 
+/** The number of attempts within which a connected majority must elect a leader, despite split votes. */
+const ELECTION_ATTEMPTS = 8;
+
 /**
- * Returns the time within which a connected majority must have a leader (the property leader-returns). It is
- * the time to notice the old leader's absence, plus one heartbeat timeout in which voters refuse votes, eight
- * elections of up to two election timeouts each, and ten round trips.
+ * Returns the time within which a connected majority must have elected a leader. It is the sum of:
+ *
+ * - one heartbeat timeout, in which an old leader may still be heard, or a restarted voter refuses votes;
+ * - the time until every follower has noticed that leader's absence;
+ * - the attempts, of up to two election timeouts each;
+ * - ten round trips.
+ *
+ * With `voteGuard: 'known-leader'`, there is one more attempt. The only member whose log can win may start just before
+ * the last voter forgets the old leader. That attempt is ignored, however long the leader has been
+ * silent.
  */
+export function electionsWithin(
+  options: Pick<RaftOptions, 'heartbeatTimeout' | 'electionTimeout' | 'voteGuard'>,
+  roundTrip: Micros,
+): Micros {
+  const { heartbeatTimeout, electionTimeout, voteGuard } = options;
+  const attempts = ELECTION_ATTEMPTS + (voteGuard === 'known-leader' ? 1 : 0);
+  return heartbeatTimeout + leaderMissedWithin(options) + attempts * 2 * electionTimeout + 10 * roundTrip;
+}
+
+/** Returns the time within which a connected majority must have a leader (the property leader-returns). */
 export function leaderReturnsWithin(context: ClusterContext): Micros {
-  const { heartbeatTimeout, electionTimeout } = context.options;
-  const missed = leaderMissedWithin(context.options);
-  return missed + heartbeatTimeout + 16 * electionTimeout + 10 * longestRoundTrip(context);
+  return electionsWithin(context.options, longestRoundTrip(context));
 }
 
 /**

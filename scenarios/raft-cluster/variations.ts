@@ -18,7 +18,8 @@ const TIMES: ReadonlySet<string> = new Set<keyof RaftOptions>([
  */
 export function variationsOf(run: GeneratedRun): readonly Variation[] {
   const { options, voters } = run;
-  const names = Object.keys(RAFT_DEFAULTS).sort() as (keyof RaftOptions)[];
+  // The vote guard is not among them, because OpenZiti's operators cannot choose it.
+  const names = Object.keys(RAFT_DEFAULTS).sort() as Exclude<keyof RaftOptions, 'voteGuard'>[];
   // An even number of voters tolerates no more failures than the odd number below it.
   const more = voters % 2 === 0 ? voters + 1 : voters + 2;
   const larger: GeneratedRun = { ...run, voters: more };

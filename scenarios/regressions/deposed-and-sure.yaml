@@ -6,7 +6,11 @@ name: deposed-and-sure
 summary: an isolated leader answers that it already leads, while another node does
 system: controllers
 cluster:
-  { nodes: 3, config: { raft: { electionTimeout: 1s, heartbeatTimeout: 1s, heartbeatInterval: 900ms } } }
+  {
+    nodes: 3,
+    config:
+      { raft: { electionTimeout: 1s, heartbeatTimeout: 1s, heartbeatInterval: 900ms, voteGuard: timeout } },
+  }
 network: { latency: 5ms }
 disk: { latency: 0s }
 workload: { clients: 1, rate: 0/s }

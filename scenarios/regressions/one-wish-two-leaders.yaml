@@ -10,7 +10,8 @@ cluster:
   {
     nodes: 4,
     spares: 2,
-    config: { eviction: { after: 4s }, raft: { electionTimeout: 1s, heartbeatTimeout: 1s } },
+    config:
+      { eviction: { after: 4s }, raft: { electionTimeout: 1s, heartbeatTimeout: 1s, voteGuard: timeout } },
   }
 network: { latency: 50ms..200ms, clientLatency: 1ms }
 disk: { latency: 0s }

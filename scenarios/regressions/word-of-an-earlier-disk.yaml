@@ -8,7 +8,7 @@ system: controllers
 cluster:
   nodes: 4
   config:
-    raft: { heartbeatTimeout: 231.702ms }
+    raft: { heartbeatTimeout: 231.702ms, voteGuard: timeout }
     controller: { heartbeat: { base_timeout: 2.861097s } }
 network: { latency: 2.238ms }
 disk: { latency: 0s }

@@ -1,18 +1,23 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
-import { CRITICAL_FACTOR, HEARTBEATS_PER_TIMEOUT, exactRange } from '../configuration/defaults.ts';
-import type { ControllerConfig } from '../configuration/settings.ts';
 import type {
   ControllerConfiguration,
-  NodeConfiguration,
-  RaftSettings,
   DiscoveryConfig,
   EvictionConfig,
+  NodeConfiguration,
+  RaftSettings,
 } from '../configuration/configuration-schema.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
+import {
+  CRITICAL_FACTOR,
+  DEFAULT_VOTE_GUARD,
+  HEARTBEATS_PER_TIMEOUT,
+  exactRange,
+} from '../configuration/defaults.ts';
+import type { ControllerConfig } from '../configuration/settings.ts';
 import { DEFAULTS } from '../file/defaults.ts';
+import type { GeneratedRun } from '../generate/generated-run.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
-import { omitUndefined, rangeUnlessDefault, optionalRange, optionalSection, nonEmpty } from './settings.ts';
+import { nonEmpty, omitUndefined, optionalRange, optionalSection, rangeUnlessDefault } from './settings.ts';
 
 /** Returns the settings that a run was generated with, without those that equal their defaults. */
 export function frozenConfiguration({
@@ -21,7 +26,7 @@ export function frozenConfiguration({
 }: GeneratedRun): ControllerConfiguration | undefined {
   return optionalSection<ControllerConfiguration>({
     raft: nonEmpty({
-      ...raftSettings(options),
+      ...raftSettings(options, controller === undefined ? 'raft' : 'controllers'),
       ...(controller === undefined ? {} : watchSettings(controller, options)),
     }),
     controller: controller === undefined ? undefined : controllerSettings(controller),
@@ -50,12 +55,14 @@ export function frozenPerNode({
   );
 }
 
-function raftSettings(options: RaftOptions): RaftSettings {
+function raftSettings(options: RaftOptions, system: keyof typeof DEFAULT_VOTE_GUARD): RaftSettings {
   const { raft } = DEFAULTS;
+  const { voteGuard = 'timeout' } = options;
   const usualInterval = Math.round(options.heartbeatTimeout / HEARTBEATS_PER_TIMEOUT);
   return omitUndefined<RaftSettings>({
     electionTimeout: rangeUnlessDefault(options.electionTimeout, raft.electionTimeout),
     heartbeatTimeout: rangeUnlessDefault(options.heartbeatTimeout, raft.heartbeatTimeout),
+    voteGuard: voteGuard === DEFAULT_VOTE_GUARD[system] ? undefined : voteGuard,
     leaderLeaseTimeout: rangeUnlessDefault(options.leaderLeaseTimeout, options.heartbeatTimeout),
     heartbeatInterval: rangeUnlessDefault(options.heartbeatInterval, usualInterval),
     clockDriftBound: options.clockDriftPpm === raft.clockDriftPpm ? undefined : options.clockDriftPpm,

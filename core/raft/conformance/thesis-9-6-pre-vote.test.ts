@@ -144,3 +144,40 @@ describe('the vote guard: a voter with recent leader contact ignores candidates 
     expect(exchange(c, 1, 0, { ...voteRequest(0, 9), to: incarnationOf(0, 2) })).toBeUndefined();
   });
 });
+
+describe('the vote guard `known-leader`: a member ignores candidates until it forgets its leader, as in hashicorp/raft', () => {
+  /** Returns a cluster whose leader, node 0, has been silent for longer than a heartbeat timeout. */
+  function withSilentLeader(): TestCluster {
+    const c = new TestCluster({ options: { voteGuard: 'known-leader' } });
+    c.elect(0);
+    c.now += 1500 * ms;
+    return c;
+  }
+  const request = voteRequest(1, 9, { lastIndex: 9, lastTerm: 9 });
+
+  it('a follower grants no vote and no pre-vote before its own election timer fires', () => {
+    const c = withSilentLeader();
+    const state = c.state(1);
+    expect(exchange(c, 2, 1, request)).toBeUndefined();
+    expect(exchange(c, 2, 1, { ...request, preVote: true })).toBeUndefined();
+    expect(c.state(1)).toBe(state);
+    c.step(1, { kind: 'timer', timer: ELECTION });
+    expect(exchange(c, 2, 1, request)).toMatchObject({ kind: 'vote-response', granted: true });
+  });
+
+  it('a leader grants none before it steps down', () => {
+    const c = withSilentLeader();
+    expect(exchange(c, 2, 0, voteRequest(0, 9, { lastIndex: 9, lastTerm: 9 }))).toBeUndefined();
+    expect(c.leaders()).toEqual([0]);
+  });
+
+  it('a follower votes for its own leader, if that campaigns again', () => {
+    expect(exchange(withSilentLeader(), 0, 1, request)).toMatchObject({ granted: true });
+  });
+
+  it('a follower votes for the target of a leadership transfer', () => {
+    const c = withSilentLeader();
+    const term = c.state(1).durable.term + 1;
+    expect(exchange(c, 2, 1, { ...request, term, transfer: true })).toMatchObject({ granted: true });
+  });
+});

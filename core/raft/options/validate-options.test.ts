@@ -37,6 +37,12 @@ describe('validation of Raft options', () => {
     expect(optionErrors(testOptions({ clockDriftPpm: 1_000_000 }))[0]).toMatch(/^clockDriftPpm/);
   });
 
+  it('rejects an unknown vote guard', () => {
+    expect(optionErrors(testOptions({ voteGuard: 'leader' as never }))).toEqual([
+      'voteGuard is "leader", but must be "timeout" or "known-leader"',
+    ]);
+  });
+
   it('throws when a member is created with invalid options', () => {
     expect(() => raft(testOptions({ maxPending: 0 }), wordListMachine)).toThrow(RangeError);
   });

@@ -22,6 +22,9 @@ export function optionErrors(options: RaftOptions): readonly string[] {
   requireInteger('maxSessions', 1);
   requireInteger('maxApplyBatch', 1);
   requireInteger('applyDelay', 0);
+  const voteGuard: unknown = options.voteGuard;
+  if (voteGuard !== undefined && voteGuard !== 'timeout' && voteGuard !== 'known-leader')
+    errors.push(`voteGuard is ${JSON.stringify(voteGuard)}, but must be "timeout" or "known-leader"`);
   if (errors.length > 0) return errors;
   const { heartbeatInterval, heartbeatTimeout, leaderLeaseTimeout, clockDriftPpm } = options;
   if (leaderLeaseTimeout > heartbeatTimeout) {

@@ -38,7 +38,8 @@ export function holdsLease<M extends MachineTypes>(state: RaftState<M>, now: Mic
 /**
  * Returns the local time at which the vote guard ends. Until then, this member grants no vote or pre-vote and
  * does not campaign. The guard lasts one heartbeat timeout from the member's last contact with the leader, or
- * from its start. On a leader, it counts from the last quorum contact or the election.
+ * from its start. On a leader, it counts from the last quorum contact or the election. With the option
+ * `voteGuard: 'known-leader'`, the member may refuse for longer, but a lease does not rely on that.
  */
 export function guardUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
   const role = state.role;

@@ -15,6 +15,12 @@ export interface RaftOptions {
    */
   readonly heartbeatTimeout: Micros;
   /**
+   * How long a member ignores candidates. With `timeout`, the default, it does so for `heartbeatTimeout` after hearing
+   * from a leader. With `known-leader`, it also does so until it has forgotten that leader, as in hashicorp/raft. An
+   * election then has to wait for the timers of a whole majority, and not just for the first one.
+   */
+  readonly voteGuard?: 'timeout' | 'known-leader';
+  /**
    * An undecided election or pre-vote restarts after a time in `[electionTimeout, 2 × electionTimeout]`. Also the
    * timeout of a leadership transfer.
    */

@@ -27,7 +27,7 @@ const REFUSING = ', connectTimeout: 20ms, timeout: 500ms';
 /** The only property that is checked, chosen because it is the cheapest. */
 const PROPERTY = 'one-answer-200';
 
-/** Returns the scenario's YAML, with network, disk and client settings that resemble a single machine. */
+/** Returns the scenario's YAML, with the defaults of live controllers, and a network and disks like one machine's. */
 function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
   const crashes = Array.from({ length: CRASHES }, (_, count) => {
     return `  - { at: ${(count + 1) * EVERY}s, crash: '@leader', for: ${DOWN}s }`;
@@ -36,7 +36,7 @@ function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
     'name: failovers',
     'summary: the leader crashes again and again behind a load balancer',
     'system: controllers',
-    `cluster: { nodes: 3, config: { raft: { ${RAFT.join(', ')}, reads: read-index } } }`,
+    `cluster: { nodes: 3, config: { raft: { ${RAFT.join(', ')}, reads: read-index, voteGuard: timeout } } }`,
     'network: { latency: 100us..1ms }',
     'disk: { latency: 500us..5ms }',
     `balancer: { ${CHECKS}, mode: ${mode}, shutdownSessions: true${fault === 'kill' ? REFUSING : ''} }`,

@@ -194,6 +194,7 @@ const raft = fc.record(
   {
     electionTimeout: timeout,
     clockDriftBound: fc.integer({ min: 0, max: 100_000 }),
+    voteGuard: fc.constantFrom('timeout' as const, 'known-leader' as const),
     reads: fc.constantFrom('lease' as const, 'read-index' as const),
     maxAppendEntries: counts(1, 100),
     maxInflight: counts(1, 100),

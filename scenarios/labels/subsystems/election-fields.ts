@@ -37,6 +37,7 @@ export function electionDetails(member: MemberState, names: NodeNames, time: Clo
     'heartbeat timeout': durationOfMicros(fixed.options.heartbeatTimeout),
     'lease duration': durationOfMicros(fixed.lease),
     'vote guard until': formatTime(guardUntil(member), time),
+    ...(fixed.options.voteGuard === 'known-leader' && { 'vote guard': 'known-leader' }),
   };
   if (role.kind !== 'leader') return { ...common, 'leader heard at': formatTime(heardAt, time) };
   const acknowledged = role.progress.flatMap((peer, id): [string, string][] =>

@@ -23,10 +23,11 @@ describe('a failover from an isolated leader', () => {
   it('lasts as long as no leader can commit, and clients wait longer than that', () => {
     const result = runScenarioText('isolated-leader.yaml', isolated, 1);
     expect(result.verdict).toBe('passed');
-    // The others wait for the heartbeat timeout of 3 s. The last response came up to one heartbeat before the
-    // fault.
-    expect(highest(result, 'failoverMs')).toBeGreaterThan(2.9);
-    expect(highest(result, 'failoverMs')).toBeLessThan(3.5);
+    // Both followers must time out, which takes one to three heartbeat timeouts of 3 s.
+    const failover = highest(result, 'failoverMs');
+    expect(failover).toBeGreaterThan(3);
+    // A client's attempt at the old leader ends after 5 s, and this failover is over by then.
+    expect(failover).toBeLessThan(5);
     expect(highest(result, 'longestClientWaitMs')).toBeGreaterThan(5);
     expect(highest(result, 'longestClientWaitMs')).toBeLessThan(5.5);
   });

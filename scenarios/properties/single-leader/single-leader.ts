@@ -86,7 +86,7 @@ const SINGLE_LEADER: readonly PropertyInfo[] = [
   info(
     'vote-guard',
     'always',
-    'Until the vote guard has passed since it heard from a leader or started, a voter grants no vote and no pre-vote, not even to itself, except in the term that a leader announced with TimeoutNow.',
+    'Until the vote guard has passed since it heard from a leader or started, a voter grants no vote and no pre-vote, not even to itself, except in the term that a leader announced with TimeoutNow. With `voteGuard: known-leader`, it also grants none to a candidate while it knows another leader.',
   ),
   info(
     'transfer-ends',

@@ -9,6 +9,8 @@ import { guardEnd } from './lease-coverage.ts';
  * restarting, a voter grants no vote and no pre-vote, not even to itself. The guard is waived only for the
  * term that a leader has announced with TimeoutNow. A vote is checked when its step is released, one save
  * after it was granted, which favours the voter.
+ *
+ * With `voteGuard: 'known-leader'`, the voter also grants nothing to a candidate while it knows another leader.
  */
 export class VoteGuard {
   private readonly view: View;
@@ -58,6 +60,8 @@ export class VoteGuard {
 
   private check(node: number, candidate: number, state: MemberState, what: string): void {
     this.report.exercise('vote-guard');
+    // A member that starts an election forgets its leader in the same step.
+    if (candidate !== node) this.checkKnownLeader(node, candidate, state, what);
     const sinceStart = (this.startedAt[node] ?? 0) + this.guard;
     const left = Math.max(guardEnd(state, this.guard), sinceStart) - this.view.localClock(node);
     if (left <= 0) return;
@@ -67,6 +71,19 @@ export class VoteGuard {
       others: candidate === node ? [] : [candidate],
       message: `${view.name(node)} grants ${view.name(candidate)} ${what} before its vote guard has expired.`,
       expected: `nothing for ${left} µs more on its own clock: it has heard from a leader, or has started`,
+      seen: `${what} for ${view.name(candidate)}`,
+    });
+  }
+
+  private checkKnownLeader(node: number, candidate: number, state: MemberState, what: string): void {
+    const { leader, fixed } = state;
+    if (fixed.options.voteGuard !== 'known-leader' || leader < 0 || leader === candidate) return;
+    const { view } = this;
+    this.report.violate('vote-guard', {
+      node,
+      others: [candidate],
+      message: `${view.name(node)} grants ${view.name(candidate)} ${what} while it knows ${view.name(leader)} as its leader.`,
+      expected: 'nothing until it has forgotten that leader',
       seen: `${what} for ${view.name(candidate)}`,
     });
   }

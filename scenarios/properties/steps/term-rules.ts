@@ -159,12 +159,14 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
 ];
 
 /**
- * Returns whether the member must ignore this vote request, because a leader's lease may still depend on it.
+ * Returns whether the member must ignore this vote request, because a leader's lease may still depend on it, or
+ * because it keeps to the leader that it knows.
  */
-export function isGuarded({ message, now, before }: RaftStep<'vote'>): boolean {
-  const { role, heardAt, durable, fixed } = before;
+export function isGuarded({ from, message, now, before }: RaftStep<'vote'>): boolean {
+  const { role, leader, heardAt, durable, fixed } = before;
   // The leader itself has sent the candidate TimeoutNow for the next term.
   if (message.transfer && !message.preVote && message.term === durable.term + 1) return false;
+  if (fixed.options.voteGuard === 'known-leader' && leader >= 0 && leader !== from) return true;
   const heard = role.kind === 'leader' ? Math.max(role.quorumSentAt, role.electedAt) : heardAt;
   return now < heard + fixed.options.heartbeatTimeout;
 }
