@@ -1,12 +1,13 @@
 import { isNode, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { MILLISECOND, formatDuration } from '../../sim/index.ts';
-import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
+import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
+import { MILLISECOND, formatDuration } from '../../sim/index.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
+import { LEASE_ADVICE, findShortLease } from './contact-interval.ts';
 import { withDefaults } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
-import { keyIn, valueIn } from './key-in.ts';
-import type { ControllerConfiguration } from './configuration-schema.ts';
+import { pathInFile, valueIn } from './key-in.ts';
 
 /** The largest `maxAppendEntries` that hashicorp/raft accepts. */
 const MAX_APPEND_ENTRIES = 1024;
@@ -52,6 +53,7 @@ const ORDER_CONSTRAINTS: readonly OrderConstraint[] = [
     lower: ['raft', 'heartbeatInterval'],
     upper: ['raft', 'leaderLeaseTimeout'],
     strict: true,
+    ifStated: true,
     why: 'otherwise a leader steps down between two heartbeats',
   },
   {
@@ -109,6 +111,7 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
       });
     }
   }
+  checkLease(stated, root, top);
   checkHeartbeats(complete, root, top);
   checkReservation(complete, root, top);
   checkSeeds(stated, root, top);
@@ -126,6 +129,16 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
       expected: `at most ${MAX_APPEND_ENTRIES}: hashicorp/raft does not start otherwise`,
     });
   }
+}
+
+/**
+ * Checks that hashicorp/raft's leader can renew its lease at all. A file that states `heartbeatInterval` works for
+ * Lockstep's own controller, and only gets a warning.
+ */
+function checkLease(stated: ControllerConfiguration, root: Node, top: YamlLocation): void {
+  const lease = findShortLease(stated, root, top);
+  if (lease?.isHopeless !== true || stated.raft?.heartbeatInterval !== undefined) return;
+  lease.location.report(lease.node, { expected: `${LEASE_ADVICE}: ${lease.why}, so no leader can stay` });
 }
 
 /**
@@ -215,9 +228,4 @@ function nodeAt(root: Node, path: Path): Node | undefined {
 
 function locationOf(top: YamlLocation, root: Node, path: Path): YamlLocation {
   return pathInFile(root, path).reduce((location, key) => location.key(key), top);
-}
-
-/** Returns the path as the file spells it, because the section `raft` may be named `cluster`. */
-function pathInFile(root: Node, [section, ...keys]: Path): readonly string[] {
-  return [section === 'raft' && keyIn(root, 'cluster') !== undefined ? 'cluster' : section, ...keys];
 }

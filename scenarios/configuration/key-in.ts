@@ -28,3 +28,8 @@ export function childrenOf(
   if (!isMap(node)) return [];
   return node.items.map(({ key, value }) => [value, location.key(isScalar(key) ? String(key.value) : '?')]);
 }
+
+/** Returns a path of keys as the file spells it, because the section `raft` may be named `cluster`. */
+export function pathInFile(root: Node, path: readonly string[]): readonly string[] {
+  return path[0] === 'raft' && keyIn(root, 'cluster') !== undefined ? path.with(0, 'cluster') : path;
+}

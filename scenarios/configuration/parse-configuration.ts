@@ -1,34 +1,36 @@
 import { isMap } from 'yaml';
-import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import type { YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import type { FileDiagnostic, ServerStart, Variables } from '../../sim/index.ts';
 import { checkConfiguration } from './check-configuration.ts';
 import { CONFIGURATION_DESCRIPTION, plainConfiguration } from './configuration-schema.ts';
+import type { ControllerConfiguration } from './configuration-schema.ts';
 import { keepLastKeys } from './duplicate-keys.ts';
 import { expandVariables, removeNodes } from './environment.ts';
 import { normalizeIntegers } from './go-value.ts';
 import { noteIgnoredKeys } from './ignored-keys.ts';
 import { keyIn } from './key-in.ts';
 import { rejectMemberLists } from './member-lists.ts';
+import { noteDifferences } from './note-differences.ts';
 import { validateValue } from './openziti-rule.ts';
 import { OPENZITI } from './openziti-rules.ts';
 import { serverKeys } from './server-keys.ts';
 import type { ServerKeys } from './server-keys.ts';
 import { controllerStart, serverStart } from './server-start.ts';
-import type { ControllerConfiguration } from './configuration-schema.ts';
 import { templateProblem } from './template.ts';
 
 /**
  * The result of parsing a controller's configuration file: its settings, or the errors that make the file
- * unusable. There are three kinds of diagnostic:
+ * unusable. There are four kinds of diagnostic:
  *
  * - `problems` are errors in the YAML or in the settings that Lockstep uses. Parsing fails.
  * - `faults` are values with which OpenZiti would not start, although Lockstep can use the file. Parsing
  *   succeeds. They have nothing to do with injected faults.
  * - `ignored` are warnings about parts of the file that have no effect. Parsing succeeds.
+ * - `differences` are warnings about settings with which OpenZiti behaves differently. Parsing succeeds.
  */
 type ParsedConfiguration =
   | {
@@ -39,6 +41,8 @@ type ParsedConfiguration =
        * key, an unknown key, or a reference to an unset environment variable.
        */
       readonly ignored: readonly FileDiagnostic[];
+      /** Warnings about settings with which OpenZiti behaves differently. They do not concern a live controller. */
+      readonly differences: readonly FileDiagnostic[];
       /**
        * Whether OpenZiti would start with this file, and if not, which required keys are missing. It does not
        * take invalid values into account; those are in `faults`.
@@ -119,7 +123,17 @@ export function parseConfiguration(
     const { configuration } = read;
     // Merge the warnings of the YAML parser and of passes 1 and 4 with those of the schema.
     const notes = sortByPosition([...ignored, ...read.ignored]);
-    return { ok: true, configuration, ignored: notes, server, ...starts, faults: sortByPosition(faults) };
+    const differences: FileDiagnostic[] = [];
+    noteDifferences(configuration, root, new YamlLocation({ ...source, ignored: differences }, '', [], []));
+    return {
+      ok: true,
+      configuration,
+      ignored: notes,
+      differences: sortByPosition(differences),
+      server,
+      ...starts,
+      faults: sortByPosition(faults),
+    };
   }
   return { ok: false, problems: sortByPosition(problems) };
 }

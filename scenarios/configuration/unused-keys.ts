@@ -11,7 +11,8 @@ import { anything } from './value-schemas.ts';
  * file can be used unchanged, but they have no effect.
  */
 
-const duration = single(durations, [MILLISECOND, 24 * HOUR]);
+/** The schema of a duration among these settings. */
+export const unusedDuration = single(durations, [MILLISECOND, 24 * HOUR]);
 const path = text('a path', '\\S(.*\\S)?', 1000);
 
 /** The keys of `raft` that have no effect in a simulation. */
@@ -23,24 +24,24 @@ export const UNUSED_RAFT_KEYS: readonly AnyField[] = [
   ),
   optional(
     'applyTimeout',
-    duration,
+    unusedDuration,
     'How long OpenZiti waits until a command is applied. No effect: clients have timeouts of their own. Default 5s.',
   ),
   optional(
     'commitTimeout',
-    duration,
+    unusedDuration,
     'How soon followers hear of a commit when nothing else is sent. No effect: here they hear of it at once. Default 50ms.',
   ),
   optional(
     'snapshotInterval',
-    duration,
+    unusedDuration,
     'How often OpenZiti checks whether a snapshot is due. No effect: here that is checked whenever entries are applied. Default 2m.',
   ),
   optional('restartSelfOnSnapshot', booleanSchema, 'No effect: nothing has to restart for a snapshot here.'),
   optional('restartSelf', booleanSchema, 'The older name of restartSelfOnSnapshot. No effect.'),
   optional(
     'nonMemberGrace',
-    duration,
+    unusedDuration,
     'How long OpenZiti lets an unknown peer stay connected. No effect: messages need no connection here. Default 1m.',
   ),
   optional('logLevel', text('a level such as INFO', '[A-Za-z]{1,20}'), 'No effect.'),

@@ -10,6 +10,7 @@ import type { ClusterFindings } from './account.ts';
 import { watchBalancer } from './balancer.ts';
 import { ClientAttempts } from './client-attempts.ts';
 import { watchClocks } from './clocks.ts';
+import { watchDifferences } from './differences.ts';
 import { watchIneffectiveFaults } from './ineffective-faults.ts';
 import { severalClusters, watchFullDisks, watchLeaderlessReports, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
@@ -68,6 +69,7 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
       const balancer = watchBalancer(facts, report);
       const watchers: readonly FindingWatcher[] = [
         watchIneffectiveFaults(facts),
+        watchDifferences(facts),
         watchFullDisks(facts),
         watchLeaderlessReports(facts),
         watchClocks(facts),

@@ -231,7 +231,10 @@ const REGISTRATION_WAITS = 3;
 const DEPLOYMENT = 'lockstep';
 
 /** Returns a controller's address. The only controller after the members and spares is the foreign one. */
-function addressIn({ voters, spares }: ClusterLayout, id: NodeIndex): string {
+export function addressIn(
+  { voters, spares }: Pick<ClusterLayout, 'voters' | 'spares'>,
+  id: NodeIndex,
+): string {
   return `tls:${id < voters + spares ? memberName(id) : FOREIGN}.lockstep:1280`;
 }
 

@@ -1,6 +1,8 @@
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import { objectiveProperties, shrunkTitle } from '../../sim/index.ts';
 import type { NodeConfiguration, PropertyInfo, ScenarioForm } from '../../sim/index.ts';
+import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
+import { DEFAULT_VOTE_GUARD, withDefaults } from '../configuration/defaults.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
@@ -8,27 +10,25 @@ import { checkPlanSize } from '../file/plan-size.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { VOCABULARY, validatePropertyIds, propertiesOf } from './known-properties.ts';
 import type { Candidate } from '../shrink/candidate.ts';
 import { freezeScenario, withPlanOf } from '../shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
-import { withDefaults } from '../configuration/defaults.ts';
-import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
+import { VOCABULARY, propertiesOf, validatePropertyIds } from './known-properties.ts';
 
 const configuration: NodeConfiguration<Scenario> = {
   settingsOf(file, text, environment) {
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const { start, ignored, faults } = parsed;
+    const { start, ignored, differences, faults } = parsed;
     if (faults.length > 0) return { mistakes: mistakesOf(faults) };
-    return { value: { ...settingsOf(parsed.configuration), start }, ignored };
+    return { value: { ...settingsOf(parsed.configuration), start }, ignored: [...ignored, ...differences] };
   },
   applied(scenario, file, text, environment) {
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults)];
+    const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults), ...parsed.differences];
     return { value: withConfiguration(scenario, parsed.configuration), ignored };
   },
 };
@@ -126,6 +126,7 @@ export function clusterForm(
 function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
   const discovery = scenario.cluster?.config?.discovery ?? {};
   const { raft, controller, eviction } = withDefaults(configuration);
-  const config = { raft, controller, eviction, discovery };
+  const voteGuard = raft.voteGuard ?? DEFAULT_VOTE_GUARD.controllers;
+  const config = { raft: { ...raft, voteGuard }, controller, eviction, discovery };
   return { ...scenario, cluster: { ...scenario.cluster, config } };
 }

@@ -1,0 +1,130 @@
+/** One way in which a simulated controller behaves differently from OpenZiti's. The texts may contain Markdown code. */
+export interface Difference {
+  readonly subject: string;
+  /** What OpenZiti does, as a sentence that names it or its library. */
+  readonly openziti: string;
+  /** What a simulated controller does, as a sentence that names Lockstep. */
+  readonly lockstep: string;
+  /**
+   * The keys of a controller's file that make the difference matter. `raft.` also stands for `cluster.`, the newer name
+   * of that section.
+   */
+  readonly keys?: readonly string[];
+  /** What happens in a run that reports the difference; see `findings/differences.ts`. */
+  readonly inRuns?: string;
+}
+
+const TABLE = {
+  'hung-disk': {
+    subject: "a leader's disk hangs",
+    openziti:
+      "OpenZiti's leader keeps sending heartbeats, so no other is elected, and writes hang until the disk responds.",
+    lockstep: "Lockstep's leader falls silent, and is replaced.",
+    inRuns: 'a leader is replaced while it waits for its disk',
+  },
+  'lost-disk': {
+    subject: 'a member loses its disk',
+    openziti:
+      'OpenZiti knows a member by its id alone, so it counts the blank node as that member, although it has forgotten its votes.',
+    lockstep: 'Lockstep requires that the old member is removed, and that the node joins again.',
+    inRuns: "a member's disk is wiped",
+  },
+  'join-address': {
+    subject: 'a join under another address',
+    openziti:
+      'OpenZiti dials the given address, and adds the node there under the address that it advertises. It first removes a member that has the same id at another address.',
+    lockstep: "Lockstep refuses a join unless the address is the node's own, and never moves a member.",
+    inRuns: "a join names an address that is not the node's",
+  },
+  'join-suffrage': {
+    subject: 'a member joins with another suffrage',
+    openziti: 'OpenZiti removes the member, and adds it again.',
+    lockstep: 'Lockstep refuses the join; it promotes and demotes members instead.',
+    inRuns: 'a voter is asked to join as a learner, or a learner as a voter',
+  },
+  'join-as-learner': {
+    subject: 'a new voter',
+    openziti: 'OpenZiti counts it towards the quorum at once.',
+    lockstep: 'Lockstep adds it as a learner, and promotes it when it has caught up.',
+  },
+  'endpoint-lease': {
+    subject: 'a leader without a lease',
+    openziti:
+      "OpenZiti's leader returns 200 at the leader endpoint until it steps down, so two controllers can do so at once.",
+    lockstep: "Lockstep's returns 429.",
+    inRuns: 'a leader returns 429',
+  },
+  'vote-guard': {
+    subject: 'elections with `voteGuard: timeout`',
+    openziti:
+      "OpenZiti's voters ignore candidates until they have forgotten their leader, so failovers take longer.",
+    lockstep: "Lockstep's ignore them only for `heartbeatTimeout` with this setting.",
+    inRuns: 'the controllers have this setting',
+  },
+  connections: {
+    subject: 'connections between members',
+    openziti:
+      'OpenZiti needs a round trip to open a Raft connection, so votes split more often in the first failovers after a start.',
+    lockstep: "Lockstep's messages need no connection, and `raftConnCount` is at most 1.",
+    keys: ['raft.dialer'],
+  },
+  'contact-interval': {
+    subject: 'contact with idle followers',
+    openziti:
+      'OpenZiti contacts them after one to two times `commitTimeout`, and after one to two tenths of `heartbeatTimeout`. It ignores `heartbeatInterval`.',
+    lockstep: 'Lockstep contacts them every `heartbeatInterval`, and ignores `commitTimeout`.',
+    keys: ['raft.heartbeatInterval', 'raft.commitTimeout'],
+  },
+  snapshots: {
+    subject: 'the time of a snapshot',
+    openziti: 'OpenZiti checks `snapshotThreshold` only after one to two times `snapshotInterval`.',
+    lockstep: 'Lockstep checks it whenever entries are applied.',
+    keys: ['raft.snapshotInterval'],
+  },
+  'non-members': {
+    subject: 'a connected node that does not join',
+    openziti: "OpenZiti's leader disconnects it after `nonMemberGrace`.",
+    lockstep: "Lockstep's only reports it, after a minute (`peer.not_member`).",
+    keys: ['raft.nonMemberGrace'],
+    inRuns: 'a leader reports such a node',
+  },
+  'own-keys': {
+    subject: "Lockstep's own settings",
+    openziti: 'OpenZiti ignores them.',
+    lockstep: "They apply only to Lockstep's controllers.",
+    keys: [
+      'raft.voteGuard',
+      'raft.clockDriftBound',
+      'raft.reads',
+      'raft.maxInflight',
+      'raft.maxPending',
+      'raft.maxSessions',
+      'raft.maxApplyBatch',
+      'raft.applyDelay',
+      'raft.criticalWhenLeaderlessFor',
+      'raft.leaderlessEndsAfter',
+      'controller',
+      'discovery',
+      'eviction',
+    ],
+  },
+  'mixed-versions': {
+    subject: 'mixed versions',
+    openziti: 'OpenZiti becomes read-only, and emits `state.ro` and `state.rw`.',
+    lockstep: "Lockstep's joins reject other versions, so no run emits these events.",
+  },
+  'rejected-values': {
+    subject: 'values that only Lockstep rejects',
+    openziti: 'OpenZiti accepts the duration `0`, and ignores a `warnWhenLeaderlessFor` below `10s`.',
+    lockstep: 'Lockstep reports both as errors.',
+  },
+} as const satisfies Record<string, Difference>;
+
+/** The name of a row of {@link DIFFERENCES}. */
+export type DifferenceId = keyof typeof TABLE;
+
+/**
+ * The known differences between simulated controllers and OpenZiti 2 with hashicorp/raft 1.7.3. The manual's table is
+ * generated from this one, and runs and `check-config` print the rows that concern them.
+ */
+export const DIFFERENCES: Readonly<Record<DifferenceId, Difference>> = TABLE;
