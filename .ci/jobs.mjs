@@ -51,6 +51,7 @@ const LONG_TESTS = {
   live: ['live/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.'],
   go: ['programs/go/', 'examples/hashicorp-raft/'],
+  oracle: ['dev/oracle/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
   ),
@@ -226,21 +227,11 @@ export const LONG = [
       return [install, withServer(tests, install), ...runs.map((run) => withServer(run, tests))];
     },
   },
-  {
-    name: 'go',
-    covers: 'Go programs as nodes, and the example on hashicorp/raft; needs Go 1.26, or else micromamba',
-    tasks() {
-      const prefix = 'build/ci/go';
-      const install = task(
-        'install Go',
-        `go version | grep -F ' go1.26' || micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge go-nocgo=1.26`,
-        900,
-      );
-      const tests = longTestTask('long tests go', longTestFiles('go'));
-      const command = `PATH="$PWD/${prefix}/bin:$PATH" ${tests.command}`;
-      return [install, { ...tests, command, after: [install.name] }];
-    },
-  },
+  goTests('go', 'Go programs as nodes, and the example on hashicorp/raft'),
+  goTests(
+    'oracle',
+    "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",
+  ),
   {
     name: 'differential',
     covers: 'PostgreSQL, MariaDB and Redis against real servers: 2,000 fresh scripts each',
@@ -311,6 +302,31 @@ function vitest(name, command, seconds) {
 function longTests(name, covers, groups) {
   const tasks = () => groups.map((group) => longTestTask(`long tests ${group}`, longTestFiles(group)));
   return { name: `compatibility-${name}`, covers, debian: LONG_TOOLS, tasks };
+}
+
+/**
+ * Returns the job of a group of long tests that need Go.
+ *
+ * @param {keyof typeof LONG_TESTS} group
+ * @param {string} covers
+ * @returns {Job}
+ */
+function goTests(group, covers) {
+  return {
+    name: group,
+    covers: `${covers}; needs Go 1.26, or else micromamba`,
+    tasks() {
+      const prefix = `build/ci/${group}`;
+      const install = task(
+        `install Go for ${group}`,
+        `go version | grep -F ' go1.26' || micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge go-nocgo=1.26`,
+        900,
+      );
+      const tests = longTestTask(`long tests ${group}`, longTestFiles(group));
+      const command = `PATH="$PWD/${prefix}/bin:$PATH" ${tests.command}`;
+      return [install, { ...tests, command, after: [install.name] }];
+    },
+  };
 }
 
 /**
