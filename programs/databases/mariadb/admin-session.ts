@@ -1,15 +1,16 @@
+import { BULK_WORK } from '../shared/deadline.ts';
+import type { ServerProcess } from '../shared/server/server-process.ts';
+import type { Connection } from '../shared/server/server-rounds.ts';
 import {
   CAPABILITY,
   PORT,
-  parseResponse,
   encodeLogin,
-  parsePackets,
   encodeQuery,
+  parsePackets,
+  parseResponse,
   rowsOf,
 } from './protocol.ts';
 import type { ServerResponse } from './protocol.ts';
-import type { ServerProcess } from '../shared/server/server-process.ts';
-import type { Connection } from '../shared/server/server-rounds.ts';
 
 /**
  * The simulator's own session with a MariaDB server. While it waits for a response, it may advance the
@@ -27,7 +28,9 @@ export class AdminSession {
   /** Opens a session, advancing the server's clock until the starting server accepts it. */
   static async open(server: ServerProcess): Promise<AdminSession> {
     let connection = await server.rounds.connect(PORT);
+    const deadline = server.deadline('has not accepted a session');
     while (connection.take().length === 0) {
+      deadline.check();
       await server.advanceClock();
       if (connection.isClosed) connection = await server.rounds.connect(PORT);
     }
@@ -95,7 +98,7 @@ export class AdminSession {
   }
 
   private async waitForResponse(): Promise<ServerResponse> {
-    for (;;) {
+    for (const deadline = this.server.deadline('has not responded', BULK_WORK); ; deadline.check()) {
       const response = this.takeResponse();
       if (response !== null) return response;
       await this.server.advanceClock();

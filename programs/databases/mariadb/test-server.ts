@@ -12,14 +12,15 @@ import {
   startServer,
 } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import { BULK_WORK } from '../shared/deadline.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { findInstallation } from './installation.ts';
 import {
-  parseResponse,
-  encodePacket,
   encodeLogin,
-  parsePackets,
+  encodePacket,
   encodeQuery,
+  parsePackets,
+  parseResponse,
   rowsOf,
   withDatabase,
 } from './protocol.ts';
@@ -81,7 +82,12 @@ export class MariadbTestServer implements TestServer {
       this.isStale = false;
       const session = connect(this.socket).on('error', () => {});
       try {
-        this.contents = shareUnchanged(this.contents, await this.read(session));
+        this.contents = shareUnchanged(
+          this.contents,
+          await this.supervisor
+            .deadline(TEST_SERVER, 'has not returned its contents', BULK_WORK)
+            .limit(this.read(session)),
+        );
       } catch (error) {
         this.isStale = true;
         throw error;

@@ -4,6 +4,7 @@ import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runSystem } from '../../runtime/run-system.ts';
 import { simulate } from '../../script/simulate.ts';
+import { observedRun } from '../../testing/observed-run.ts';
 import { clientFolder, installClients } from '../shared/testing/install-clients.ts';
 import { mongodb } from './mongodb.ts';
 
@@ -118,3 +119,14 @@ it(
     expect(primaries.at(-1)).toMatch(/^m[23]:/);
   },
 );
+
+it('lets a killed primary come back as a secondary, which waits for the election timeout', async () => {
+  const member = mongodb({ members: ['m1', 'm2', 'm3'] });
+  const nodes = { m1: member, m2: member, m3: member, probe: clientOf('mongodb://m1/shop?directConnection=true') };
+  const { responses } = await observedRun(defineSystem({ nodes }), {
+    span: { chaos: 8 * SECOND, recovery: 0 },
+    faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'm1', signal: 'SIGKILL' } }],
+    requests: [2, 7].map((at) => ({ at: at * SECOND, node: 'probe', body: { call: 'isPrimary' } })),
+  });
+  expect(responses).toEqual([{ result: true }, { result: false }]);
+});

@@ -104,13 +104,13 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
         templates.set(set.members.join(), template);
         return launcher.createServer({ host: program.name, nodes: program.kernel.nodes }, {}, await template);
       },
-      async start(server, program, enqueue) {
+      async start(server, program, enqueue, isFirst) {
         const { now, random } = nextRoundInput(program);
         const [first, ...others] = membersFor(program);
         const admin = new AdminClient(server);
         await server.start({ now: now - START_MICROS, random });
         await admin.waitUntil((hello) => others.length > 0 || hello['isWritablePrimary'] === true);
-        if (others.length > 0 && program.name === first && program.files.disk.isNew) {
+        if (others.length > 0 && program.name === first && isFirst) {
           for (let attempt = 1; attempt <= STEP_UP.attempts; attempt += 1)
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
         }

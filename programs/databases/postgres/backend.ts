@@ -1,5 +1,7 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
+import { dirname } from 'node:path';
+import { BULK_WORK, lastLines, serverTimeout, timeoutError } from '../shared/deadline.ts';
 import { MessageReader, encodeMessage, encodeStartupMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 import { errorField } from './statements.ts';
@@ -16,8 +18,13 @@ export class Backend {
   private readonly socket: Socket;
   private readonly reader = new MessageReader();
   private wake: (() => void) | null = null;
+  /** The path of the server's log. */
+  private readonly log: string;
+  /** The real time in milliseconds that has been spent waiting since the last request. */
+  private waited = 0;
 
-  private constructor(socket: Socket) {
+  private constructor(socket: Socket, log: string) {
+    this.log = log;
     this.socket = socket;
     socket.unref();
     socket.on('data', (data) => {
@@ -42,7 +49,7 @@ export class Backend {
       socket.once('error', reject);
       socket.once('connect', () => {
         socket.write(encodeStartupMessage(settings));
-        resolve(new Backend(socket));
+        resolve(new Backend(socket, `${dirname(path)}.log`));
       });
     });
   }
@@ -59,14 +66,25 @@ export class Backend {
 
   send(messages: readonly Message[]): void {
     this.isReady = false;
+    this.waited = 0;
     this.socket.write(Buffer.concat(messages.map(encodeMessage)));
   }
 
-  /** Resolves when data arrives or the connection closes, or after `ms` milliseconds of real time. */
-  waitForData(ms: number): Promise<void> {
+  /**
+   * Resolves when data arrives or the connection closes, or after `ms` milliseconds of real time. Rejects if the waits for one
+   * request have added up to the server's time limit, multiplied by `factor`.
+   */
+  waitForData(ms: number, factor?: number): Promise<void> {
+    const limit = serverTimeout(factor);
+    if (this.waited > limit)
+      return Promise.reject(
+        timeoutError('the postgres server has not responded', limit, lastLines(this.log)),
+      );
+    const startedAt = performance.now();
     return new Promise((resolve) => {
       const done = (): void => {
         clearTimeout(timer);
+        this.waited += performance.now() - startedAt;
         this.wake = null;
         resolve();
       };
@@ -77,15 +95,15 @@ export class Backend {
 
   /** Resolves when the backend is ready for the next statement, or has closed. */
   async waitUntilReady(): Promise<void> {
-    while (!(await this.isReadyWithin(1000)));
+    while (!(await this.isReadyWithin(1000, BULK_WORK)));
   }
 
   /**
    * Waits up to `ms` milliseconds of real time for data, and returns whether the backend is ready or closed.
    */
-  async isReadyWithin(ms: number): Promise<boolean> {
+  async isReadyWithin(ms: number, factor?: number): Promise<boolean> {
     const isReady = (): boolean => this.isClosed || this.received.some(({ kind }) => kind === 'Z');
-    if (!isReady()) await this.waitForData(ms);
+    if (!isReady()) await this.waitForData(ms, factor);
     return isReady();
   }
 

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { BULK_WORK, expectInTime, serverTimeout } from '../shared/deadline.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import type { Backend } from './backend.ts';
 import { CONNECT, allowsTransaction } from './prerequisites.ts';
@@ -91,12 +92,14 @@ async function loadWithPsql(psql: string, schema: SchemaFile, database: EmptyDat
     cwd: dirname(file),
     env: { ...process.env, PGCLIENTENCODING: encoding ?? 'UTF8', LC_ALL: 'C' },
     maxBuffer: Infinity,
+    timeout: serverTimeout(BULK_WORK),
   });
   // psql stops reading its input at the first error.
   running.child.stdin?.on('error', () => {}).end(up, encoding === undefined ? 'utf8' : 'latin1');
   try {
     await running;
   } catch (error) {
+    expectInTime(`psql, which loads ${file},`, error);
     const { stderr = '' } = error as { readonly stderr?: string };
     const [, source = '<stdin>', line, message] =
       /^(?:psql:(.*?):(\d+): )?(?:ERROR|FATAL|error): +(.*)/m.exec(stderr) ?? [];

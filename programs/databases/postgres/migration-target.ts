@@ -60,8 +60,8 @@ export class PostgresTarget implements MigrationTarget {
 
   async finish(): Promise<boolean> {
     await this.logins;
-    await Promise.all(this.sessions);
     const { server } = this;
+    await server.deadline("has not ended the migration's sessions").limit(Promise.all(this.sessions));
     let hasObjects = false;
     for (const database of this.used) {
       if (!(await server.existsInCatalog('pg_database', 'datname', database))) continue;

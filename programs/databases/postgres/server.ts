@@ -1,11 +1,12 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
-import { Backend } from './backend.ts';
-import type { ServerSupervisor } from '../shared/server-supervisor.ts';
-import type { EmptyDatabase } from './load-schema.ts';
+import type { Deadline } from '../shared/deadline.ts';
 import { MachineFile } from '../shared/machine-file.ts';
 import { signal } from '../shared/real-process.ts';
+import type { ServerSupervisor } from '../shared/server-supervisor.ts';
+import { Backend } from './backend.ts';
+import type { EmptyDatabase } from './load-schema.ts';
 
 /** The port number in the name of the server's Unix socket. */
 const PORT = 5432;
@@ -104,7 +105,7 @@ export class Server {
   }
 
   async waitUntilStarted(): Promise<this> {
-    await this.waitUntilReady();
+    await this.supervisor.expectPreloaded(this.name, this.machine, this.waitUntilReady());
     return this;
   }
 
@@ -303,14 +304,21 @@ export class Server {
    */
   private async waitUntilReady(before = 0): Promise<void> {
     const { supervisor, name } = this;
+    const deadline = this.deadline('has not started');
     // Poll the pid file, because each readiness check over a connection would use up a pid.
     while (!isReady(this.folder) || !this.areProcessesIdle(before)) {
       if (supervisor.hasEnded(name)) {
-        const log = readFileSync(join(supervisor.folder, `${name}.log`), 'utf8').trim();
+        const log = supervisor.outputOf(name).join('\n');
         throw new Error(`the PostgreSQL server in ${supervisor.kind.programs} does not start: ${log}`);
       }
+      deadline.check();
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
+  }
+
+  /** Starts the time limit of a wait for this server. `failure` completes its message: `has not started`. */
+  deadline(failure: string): Deadline {
+    return this.supervisor.deadline(this.name, failure);
   }
 
   /** Whether all processes that the server has started are waiting for work. */
@@ -341,7 +349,12 @@ export class Server {
   /** Shuts the server down cleanly, so that its data can be copied. */
   async shutDown(): Promise<void> {
     process.kill(Number(readFileSync(join(this.supervisor.folder, `${this.name}.pid`), 'utf8')), 'SIGINT');
-    while (!this.supervisor.hasEnded(this.name)) await new Promise((resolve) => setTimeout(resolve, 5));
+    for (
+      const deadline = this.deadline('has not shut down');
+      !this.supervisor.hasEnded(this.name);
+      deadline.check()
+    )
+      await new Promise((resolve) => setTimeout(resolve, 5));
     this.machine.close();
     // The server rewrites this file in place, which would affect the hard-linked copies of all runs.
     rmSync(join(this.supervisor.folder, this.name, 'postmaster.opts'));

@@ -14,31 +14,32 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { ProgramError } from '../../runtime/program-error.ts';
 import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_PROCESSES } from '../shared/clock/server-processes.generated.ts';
-import { findServerFolder, serverUser } from './installation.ts';
-import { ServerSupervisor } from '../shared/server-supervisor.ts';
-import { SpareServers } from '../shared/spare-servers.ts';
-import type { ServerKind } from '../shared/server-supervisor.ts';
-import { SETTING as SYNCHRONOUS_COMMIT } from './async-commits.ts';
-import { loadSchema } from './load-schema.ts';
+import type { TestServer } from '../shared/contents/test-server.ts';
+import { BULK_WORK, expectInTime, serverTimeout } from '../shared/deadline.ts';
+import type { WatchedQueries } from '../shared/invariants.ts';
 import type { Migration } from '../shared/migration/migration.ts';
 import { runMigration } from '../shared/migration/run-migration.ts';
+import type { SchemaFile } from '../shared/schema/schema-files.ts';
+import { ServerSupervisor } from '../shared/server-supervisor.ts';
+import type { ServerKind } from '../shared/server-supervisor.ts';
+import { SpareServers } from '../shared/spare-servers.ts';
+import { SETTING as SYNCHRONOUS_COMMIT } from './async-commits.ts';
+import { findServerFolder, serverUser } from './installation.ts';
+import { loadSchema } from './load-schema.ts';
 import { PostgresTarget } from './migration-target.ts';
 import { prerequisitesOf } from './prerequisites.ts';
 import type { Prerequisites } from './prerequisites.ts';
-import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import {
+  ADMIN_DATABASE,
   DEFAULT_DATABASE,
   IS_CLIENT_DATABASE,
-  ADMIN_DATABASE,
   STANDBY,
   Server,
   quoteIdentifier,
 } from './server.ts';
 import type { DataDirectory } from './server.ts';
-import type { TestServer } from '../shared/contents/test-server.ts';
 import { PostgresTestServer } from './test-server.ts';
 import { WatchedState } from './watched-state.ts';
-import type { WatchedQueries } from '../shared/invariants.ts';
 
 const execute = promisify(execFile);
 
@@ -124,8 +125,10 @@ async function runInitdb(data: string, kind: ServerKind, locales = LOCALES): Pro
     await execute(join(programs, 'initdb'), [...options, ...AUTH_OPTIONS, '--wal-segsize=1'], {
       ...user,
       cwd: '/',
+      timeout: serverTimeout(BULK_WORK),
     });
   } catch (error) {
+    expectInTime('initdb', error);
     if (error instanceof Error && 'code' in error && error.code === 'EACCES')
       throw new ProgramError(
         `PostgreSQL does not run as root, and other users may not use the one in ${programs}. Install it where they may, as in /opt, or run Lockstep as another user`,

@@ -3,26 +3,20 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { POSTGRES_SEQUENCES } from '../shared/contents/contents.ts';
-import { postgresRowsExpression } from '../shared/contents/refill.ts';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
+import { postgresRowsExpression } from '../shared/contents/refill.ts';
 import { TEST_SERVER, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import { BULK_WORK, serverTimeout } from '../shared/deadline.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { Backend } from './backend.ts';
 import { encodeStartupMessage } from './messages.ts';
-import {
-  ADMIN_DATABASE,
-  DEFAULT_DATABASE,
-  otherDatabasesQuery,
-  quoteIdentifier,
-  isReady,
-  quoteLiteral,
-} from './server.ts';
+import { ADMIN_DATABASE, DEFAULT_DATABASE, isReady, otherDatabasesQuery, quoteIdentifier, quoteLiteral } from './server.ts';
 import type { DataDirectory } from './server.ts';
+import { onStartup } from './startup.ts';
 import { TestConnection } from './test-connection.ts';
 import type { Query } from './test-connection.ts';
-import { onStartup } from './startup.ts';
 
 /**
  * The name of an untouched copy of the migrated database. Each database that a client names begins as a copy
@@ -195,6 +189,7 @@ export class PostgresTestServer implements TestServer {
     return promisify(execFile)(join(this.supervisor.kind.programs, 'pg_dump'), options, {
       env,
       maxBuffer: Infinity,
+      timeout: serverTimeout(BULK_WORK),
     }).then(
       ({ stdout }) => stdout.replace(/^\\(?:un)?restrict .*\n/gm, ''),
       () => '',

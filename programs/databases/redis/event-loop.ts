@@ -1,5 +1,6 @@
 import { connect, createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
+import type { Deadline } from '../shared/deadline.ts';
 
 /**
  * The counters that a single-threaded server reports whenever it becomes idle, as written by
@@ -37,6 +38,7 @@ function parseReport(bytes: Buffer): IdleReport {
 export class EventLoop {
   hasEnded = false;
   private readonly listener: Server;
+  private readonly deadline: () => Deadline;
   private server: Socket | null = null;
   private last: IdleReport | null = null;
   /** The number of descriptors that the server polls besides the simulator's connections. */
@@ -50,7 +52,8 @@ export class EventLoop {
   private hasClosed = false;
   private resume: (() => void) | null = null;
 
-  private constructor(listener: Server) {
+  private constructor(listener: Server, deadline: () => Deadline) {
+    this.deadline = deadline;
     this.listener = listener;
     listener.unref();
     listener.on('connection', (server) => {
@@ -61,18 +64,19 @@ export class EventLoop {
     });
   }
 
-  /** Listens on the Unix socket at `path`, to which the server will send its reports. */
-  static listen(path: string): Promise<EventLoop> {
+  /** Listens on the Unix socket at `path`, to which the server will send its reports. `deadline` limits each wait. */
+  static listen(path: string, deadline: () => Deadline): Promise<EventLoop> {
     return new Promise((resolve, reject) => {
       const listener = createServer();
       listener.once('error', reject);
-      listener.listen(path, () => resolve(new EventLoop(listener)));
+      listener.listen(path, () => resolve(new EventLoop(listener, deadline)));
     });
   }
 
   /** Resolves to true when the server has started, or to false if it exits first. */
   async waitUntilStarted(): Promise<boolean> {
-    while (this.last === null && !this.hasEnded) await this.waitForChange();
+    const deadline = this.deadline();
+    while (this.last === null && !this.hasEnded) await deadline.limit(this.waitForChange());
     this.others = this.last?.open ?? 0;
     return !this.hasEnded;
   }
@@ -84,12 +88,14 @@ export class EventLoop {
    * @throws {Error} if the server has exited
    */
   async run(): Promise<void> {
+    const deadline = this.deadline();
     do {
+      deadline.check();
       this.rounds += 1;
       this.server?.write('\n');
       while (!this.hasStopped) {
         if (this.hasEnded) throw new Error('the server has ended');
-        await this.waitForChange();
+        await deadline.limit(this.waitForChange());
       }
       // There may be more data than the socket buffers hold at once.
     } while (!this.isDrained);

@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import type { DatabaseContents, RedisRow } from '../shared/contents/contents.ts';
 import {
+  TEST_SERVER,
   backendFor,
   exchange,
   listensAt,
@@ -12,7 +13,7 @@ import {
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { findRedisServer } from './installation.ts';
-import { ErrorReply, encodeCommand, textIn, parseValue } from './protocol.ts';
+import { ErrorReply, encodeCommand, parseValue, textIn } from './protocol.ts';
 
 /**
  * A Lua script that returns a line `DB KEY DUMP EXPIRY` for each key, with key and dump in hexadecimal.
@@ -73,9 +74,10 @@ export class RedisTestServer implements TestServer {
   async snapshot(): Promise<Snapshot> {
     const session = connect(this.socket).on('error', () => {});
     const request = encodeCommand(['EVAL', ALL_KEYS, '0', String(Date.now())]);
-    const { value } = await exchange(session, request, (bytes) => parseValue(bytes, 0)).finally(() =>
-      session.destroy(),
-    );
+    const { value } = await this.supervisor
+      .deadline(TEST_SERVER, 'has not responded')
+      .limit(exchange(session, request, (bytes) => parseValue(bytes, 0)))
+      .finally(() => session.destroy());
     if (value instanceof ErrorReply) throw new Error(value.message);
     const keys = (textIn(value).match(/.+/g) ?? []).sort().map((line) => {
       const [db, key = '', dump = '', expiry] = line.split(' ');

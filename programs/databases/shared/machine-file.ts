@@ -8,6 +8,8 @@ const PROCESS_BYTES = 64;
 /** The offset of the per-process random seeds. It must match `clock/machine-clock.c`. */
 const SEEDS = HEADER_BYTES + MAX_PROCESSES * PROCESS_BYTES;
 const SEED_BYTES = 8;
+/** The offset of the flag that `clock/machine-clock.c` sets when it is loaded. */
+const IS_LOADED = SEEDS + MAX_PROCESSES * SEED_BYTES;
 /** The header offsets of the random seed, the disk-full flag and the last assigned pid. */
 const RANDOM = 8;
 const FULL = 16;
@@ -73,7 +75,14 @@ export class MachineFile {
     // The server may run as another user. Nobody else can open the folder.
     this.file = openSync(path, 'w+');
     fchmodSync(this.file, 0o666);
-    ftruncateSync(this.file, SEEDS + MAX_PROCESSES * SEED_BYTES);
+    ftruncateSync(this.file, IS_LOADED + 8);
+  }
+
+  /** Whether a process has loaded the library that reads this file. */
+  get isLoaded(): boolean {
+    const flag = Buffer.alloc(1);
+    readSync(this.file, flag, 0, 1, IS_LOADED);
+    return flag[0] === 1;
   }
 
   /** Sets the machine's clock, the seed of its next random numbers, and whether its disk is full. */

@@ -1,10 +1,14 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { chownSync, mkdtempSync, statSync, writeFileSync } from 'node:fs';
+import { chownSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
+import { ProgramError } from '../../runtime/program-error.ts';
+import { Deadline, lastLines } from './deadline.ts';
+import type { MachineFile } from './machine-file.ts';
+import { createServerFolder } from './server-folder.ts';
+import type { ServerUser } from './server-folder.ts';
 
 /** Describes how the supervisor's shell script launches one kind of server. */
 export interface ServerKind {
@@ -13,7 +17,7 @@ export interface ServerKind {
   /** The path of the server's executable or of its folder, available to the commands as `$programs`. */
   readonly programs: string;
   /** The user that the server runs as, or null for the user who runs Lockstep. */
-  readonly user: { readonly uid: number; readonly gid: number } | null;
+  readonly user: ServerUser | null;
   /** The libraries to preload, each deflated, in Base64 and keyed by CPU architecture. */
   readonly libraries: readonly Readonly<Record<string, string>>[];
   /**
@@ -120,19 +124,16 @@ cd /
 rm -rf "$2"
 `;
 
-/**
- * Returns the system's temporary folder, or `/tmp` if the server runs as another user who cannot access that.
- */
-function temporaryFolder(user: object | null): string {
-  const isForAll = (statSync(tmpdir()).mode & 0o3) === 0o3;
-  return user === null || isForAll ? tmpdir() : '/tmp';
-}
+/** The interval at which a starting server is checked for its preloaded libraries, in milliseconds. */
+const PRELOAD_CHECK_MS = 200;
 
 /** Owns a temporary folder, and starts and stops the servers in it. */
 export class ServerSupervisor {
   readonly folder: string;
   readonly kind: ServerKind;
   private readonly shell: ChildProcess;
+  /** The reason for which the shell could not be started, or null. */
+  private failure: string | null = null;
   /** The names of the servers that have exited for good. */
   private readonly ended = new Set<string>();
   /** For each server that has not exited yet, the callback that was passed to {@link start}, if any. */
@@ -141,7 +142,7 @@ export class ServerSupervisor {
   constructor(kind: ServerKind) {
     const { name, programs, user } = kind;
     this.kind = kind;
-    this.folder = mkdtempSync(join(temporaryFolder(user), `lockstep-${name}-`));
+    this.folder = createServerFolder(`lockstep-${name}-`, user);
     const libraries = kind.libraries.map((library, at) => {
       const file = join(this.folder, `preloaded${at}.so`);
       writeFileSync(file, inflateRawSync(Buffer.from(library[process.arch] ?? '', 'base64')));
@@ -163,6 +164,10 @@ export class ServerSupervisor {
       stdio: ['pipe', 'pipe', 'ignore'],
     });
     this.shell.unref();
+    this.shell.on('error', (error) => {
+      this.failure = error.message;
+      for (const ended of this.endings.values()) ended();
+    });
     this.shell.stdout?.on('data', (names: Buffer) => {
       for (const ended of String(names).split('\n')) {
         this.ended.add(ended);
@@ -182,6 +187,7 @@ export class ServerSupervisor {
    */
   start(name: string, ended?: () => void, source = ''): void {
     if (ended !== undefined) this.endings.set(name, ended);
+    if (this.failure !== null) ended?.();
     this.shell.stdin?.write(`start ${name} ${source}\n`);
   }
 
@@ -201,6 +207,49 @@ export class ServerSupervisor {
   }
 
   hasEnded(name: string): boolean {
-    return this.ended.has(name);
+    return this.ended.has(name) || this.failure !== null;
+  }
+
+  /** Returns the path of the file that holds a server's output. */
+  logOf(name: string): string {
+    return join(this.folder, `${name}.log`);
+  }
+
+  /** Returns the last lines of a server's output, or the reason for which no server can be started. */
+  outputOf(name: string): readonly string[] {
+    return this.failure === null ? lastLines(this.logOf(name)) : [this.failure];
+  }
+
+  /** Starts the time limit of a wait for a server. `failure` completes its message: `has not started`. */
+  deadline(name: string, failure: string, factor?: number): Deadline {
+    return new Deadline(`the ${this.kind.name} server ${failure}`, this.logOf(name), factor);
+  }
+
+  /**
+   * Waits until a simulated server has `started`, and verifies that it has loaded the preloaded libraries. Without them,
+   * it would run on the real clock, and never report to the simulator.
+   *
+   * @throws {ProgramError} if it runs without them
+   */
+  async expectPreloaded<T>(name: string, machine: MachineFile, started: Promise<T>): Promise<T> {
+    const notLoaded = (): ProgramError =>
+      new ProgramError(
+        `the ${this.kind.name} server in ${this.kind.programs} has not loaded Lockstep's libraries from ${this.folder}. It must be linked dynamically, and must not be setuid, have file capabilities or be confined by a snap or AppArmor. Its log:\n${this.outputOf(name).join('\n')}`,
+        null,
+      );
+    let timer: NodeJS.Timeout | undefined;
+    const watched = new Promise<never>((_resolve, reject) => {
+      // The libraries are loaded before the server can write anything.
+      timer = setInterval(() => {
+        if (this.outputOf(name).length > 0 && !machine.isLoaded) reject(notLoaded());
+      }, PRELOAD_CHECK_MS).unref();
+    });
+    try {
+      const result = await Promise.race([started, watched]);
+      if (!machine.isLoaded && !this.hasEnded(name)) throw notLoaded();
+      return result;
+    } finally {
+      clearInterval(timer);
+    }
   }
 }

@@ -28,6 +28,10 @@ export function hostInfo() {
   return client.db('admin').command({ hostInfo: 1 });
 }
 
+export async function isPrimary() {
+  return (await client.db("admin").command({ hello: 1 })).isWritablePrimary;
+}
+
 let acknowledged = 0;
 
 /** Inserts a document, and checks that the primary has all previously acknowledged documents. */

@@ -130,7 +130,7 @@ export class Standby {
     );
     const pid = server.startupPid;
     server.machine.signal(pid, 'SIGUSR2');
-    for (;;) {
+    for (const deadline = server.deadline('has not replayed its log'); ; deadline.check()) {
       const { realPid, isIdle, waitsFor } = server.machine.process(pid);
       if (realPid === 0 || (isIdle && waitsFor !== 'others')) return;
       // A session that the startup process has cancelled may be stopped while it sleeps or waits for a lock.

@@ -33,6 +33,8 @@ static volatile struct {
   int64_t others[2 + 8 * PROCESSES];
   /* The random seed of each process, indexed by pid, or 0 if the process has no seed of its own. */
   uint64_t seeds[PROCESSES];
+  /* Set to 1 by this library, so that the simulator knows that it has been loaded. */
+  int64_t isLoaded;
 } *machine;
 
 /* Maps the machine file when the library is loaded. */
@@ -41,8 +43,10 @@ __attribute__((constructor)) static void begin(void) {
   int file = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
   if (file < 0) return;
   void *at = mmap(NULL, sizeof *machine, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
-  if (at != MAP_FAILED) machine = at;
   close(file);
+  if (at == MAP_FAILED) return;
+  machine = at;
+  machine->isLoaded = 1;
 }
 
 int clock_gettime(clockid_t clock, struct timespec *out) {

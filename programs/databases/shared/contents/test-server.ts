@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { ProgramError } from '../../../runtime/program-error.ts';
@@ -47,9 +45,13 @@ export async function startServer(
   isReady: () => boolean | Promise<boolean>,
 ): Promise<void> {
   supervisor.start(TEST_SERVER, undefined, source);
-  while (!(await isReady())) {
+  for (
+    const deadline = supervisor.deadline(TEST_SERVER, 'has not started');
+    !(await isReady());
+    deadline.check()
+  ) {
     if (supervisor.hasEnded(TEST_SERVER)) {
-      const log = readFileSync(join(supervisor.folder, `${TEST_SERVER}.log`), 'utf8').trim();
+      const log = supervisor.outputOf(TEST_SERVER).join('\n');
       supervisor.close();
       throw new ProgramError(`the temporary ${supervisor.kind.name} server does not start: ${log}`, null);
     }

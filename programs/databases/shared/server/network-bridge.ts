@@ -35,6 +35,8 @@ interface Link {
   readonly socket: Socket;
   readonly tap: ConnectionTap | undefined;
   hasEnded: boolean;
+  /** The options of the server's socket that have been applied to `socket`. */
+  options?: Connection['options'];
 }
 
 /** Connects the sockets of a real server to the simulated network, for one start of its node. */
@@ -80,7 +82,11 @@ export class NetworkBridge {
     for (const { connection, to } of requested.splice(0)) this.open(connection, to);
     const writes: (() => void)[] = [];
     for (const [connection, link] of this.links) {
-      const { isClosed, isReleased } = connection;
+      const { isClosed, isReleased, options } = connection;
+      if (link.options !== options && !link.socket.connecting) {
+        link.options = options;
+        link.socket._keepAlive(options.isOn === 0 ? null : options);
+      }
       if (connection.output.length === 0 && !isReleased && isClosed === link.hasEnded) continue;
       const { socket, tap } = link;
       const data = connection.take();

@@ -12,11 +12,12 @@ import type { ServerProcess } from './server-process.ts';
 export interface ServerDefinition {
   /** Creates a server for a node whose disk is empty. */
   create(program: RunningProgram): Promise<ServerProcess>;
-  /** Starts the server, or restarts it after a crash. `enqueue` schedules later work on it. */
+  /** Starts the server, or restarts it after a crash. `enqueue` schedules later work on it. `isFirst` is true for the node's first start in the run. */
   start(
     server: ServerProcess,
     program: RunningProgram,
     enqueue: (work: () => Promise<void>) => void,
+    isFirst: boolean,
   ): Promise<ServerProtocol & { readonly state?: unknown }>;
 }
 
@@ -74,7 +75,7 @@ export class ServerNodes {
     const running: RunningServer = { server, disk: files.disk };
     this.running.set(name, running);
     try {
-      const protocol = await this.definition.start(server, program, enqueue);
+      const protocol = await this.definition.start(server, program, enqueue, before === undefined);
       running.protocol = protocol;
       return { server, protocol };
     } catch (error) {

@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
+import type { Deadline } from '../deadline.ts';
 import { MachineFile } from '../machine-file.ts';
 import type { ServerSupervisor } from '../server-supervisor.ts';
 import { ServerRounds } from './server-rounds.ts';
@@ -62,7 +63,9 @@ export class ServerProcess {
    * exits.
    */
   static async create(supervisor: ServerSupervisor, name: string): Promise<ServerProcess> {
-    const rounds = await ServerRounds.listen(join(supervisor.folder, `${name}.machine.rounds`));
+    const rounds = await ServerRounds.listen(join(supervisor.folder, `${name}.machine.rounds`), () =>
+      supervisor.deadline(name, 'has not become idle'),
+    );
     return new ServerProcess(supervisor, name, rounds);
   }
 
@@ -77,7 +80,7 @@ export class ServerProcess {
     if (this.hasStarted) supervisor.restart(name);
     else supervisor.start(name, () => rounds.end(), source);
     this.hasStarted = true;
-    await rounds.begin();
+    await supervisor.expectPreloaded(name, this.machine, rounds.begin());
   }
 
   set(input: RoundInput): void {
@@ -101,14 +104,19 @@ export class ServerProcess {
    */
   async advanceClock(tick = 0): Promise<void> {
     const { due } = this.rounds;
-    if (due === null) throw new Error('the server hangs');
+    if (due === null) throw new Error(`the server hangs. Its log ends with:\n${this.log.join('\n')}`);
     this.set({ ...this.input, now: Math.max(due, this.latest + tick) });
     await this.rounds.run();
   }
 
   /** The last lines of the server's output. */
   get log(): readonly string[] {
-    return readFileSync(`${this.folder}.log`, 'utf8').trim().split('\n').slice(-20);
+    return this.supervisor.outputOf(this.name);
+  }
+
+  /** Starts the time limit of a wait that takes many rounds. `failure` completes its message: `has not started`. */
+  deadline(failure: string, factor?: number): Deadline {
+    return this.supervisor.deadline(this.name, failure, factor);
   }
 
   /** Returns the server's output since the last call, or since its start. */
@@ -133,7 +141,7 @@ export class ServerProcess {
   async shutDown(request: () => Promise<unknown>): Promise<void> {
     try {
       await request();
-      for (;;) await this.advanceClock();
+      for (const deadline = this.deadline('has not shut down'); ; deadline.check()) await this.advanceClock();
     } catch (error) {
       if (!this.rounds.hasEnded) throw error;
     }

@@ -1,24 +1,33 @@
 import { createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
+import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
+import { SYSTEM_KEEP_ALIVE } from '../../../os/tcp/keep-alive.ts';
+import type { KeepAliveSettings } from '../../../os/tcp/keep-alive.ts';
+import type { Deadline } from '../deadline.ts';
 
 /**
  * The type codes of the frames that the simulator and a real server exchange on their control socket. They
  * must match `clock/server-runtime/runtime.h`.
  */
-const [CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED] = [0, 1, 2, 3, 4, 5, 6];
+const [CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED, OPTION] = [0, 1, 2, 3, 4, 5, 6, 7];
 const HEADER_BYTES = 16;
+/** The socket options that a server reports, in the order of `enum option` in that file, with their units in microseconds. */
+const SOCKET_OPTIONS = [
+  ['isOn', 1],
+  ['idle', SECOND],
+  ['interval', SECOND],
+  ['count', 1],
+  ['userTimeout', MILLISECOND],
+] as const;
 const MAX_DATA_BYTES = 65_536;
-/**
- * How long a server may take to process its input and become idle again, in milliseconds of real time. A
- * healthy server stays far below this limit.
- */
-const ROUND_TIMEOUT_MS = 120_000;
 
 /** An IPv4 address and a port. */
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
 }
+
+const DEFAULT_OPTIONS = { ...SYSTEM_KEEP_ALIVE, isOn: 0 };
 
 /** A TCP connection of the real server. */
 export class Connection {
@@ -29,6 +38,8 @@ export class Connection {
   isReleased = false;
   /** The server's output since the last call of {@link take}. */
   readonly output: Buffer[] = [];
+  /** The keep-alive options that the server has set. The object is replaced whenever one changes. */
+  options: KeepAliveSettings & { readonly isOn: number } = DEFAULT_OPTIONS;
 
   constructor(number: number) {
     this.number = number;
@@ -54,13 +65,15 @@ export class ServerRounds {
   /** The outgoing connections that the server has requested. Each waits for {@link completeConnect}. */
   readonly requested: { readonly connection: Connection; readonly to: Endpoint }[] = [];
   private readonly listener: Server;
+  private readonly deadline: () => Deadline;
   private readonly connections = new Map<number, Connection>();
   private opened = 0;
   private server: Socket | null = null;
   private unread: Buffer = Buffer.alloc(0);
   private resume: (() => void) | null = null;
 
-  private constructor(listener: Server) {
+  private constructor(listener: Server, deadline: () => Deadline) {
+    this.deadline = deadline;
     this.listener = listener.unref();
     listener.on('connection', (server) => {
       this.server = server.unref();
@@ -70,11 +83,11 @@ export class ServerRounds {
     });
   }
 
-  /** Listens on the Unix socket at `path`, to which the server will connect, possibly as another user. */
-  static listen(path: string): Promise<ServerRounds> {
+  /** Listens on the Unix socket at `path`, to which the server will connect, possibly as another user. `deadline` limits a round. */
+  static listen(path: string, deadline: () => Deadline): Promise<ServerRounds> {
     return new Promise((resolve, reject) => {
       const listener = createServer().once('error', reject);
-      listener.listen({ path, writableAll: true }, () => resolve(new ServerRounds(listener)));
+      listener.listen({ path, writableAll: true }, () => resolve(new ServerRounds(listener, deadline)));
     });
   }
 
@@ -153,14 +166,12 @@ export class ServerRounds {
   }
 
   private async round(): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
     if (!this.hasEnded)
-      await new Promise<void>((resolve, reject) => {
-        this.resume = resolve;
-        const message = `the server has not become idle within ${ROUND_TIMEOUT_MS / 1000} s of real time`;
-        timer = setTimeout(() => reject(new Error(message)), ROUND_TIMEOUT_MS).unref();
-      });
-    clearTimeout(timer);
+      await this.deadline().limit(
+        new Promise<void>((resolve) => {
+          this.resume = resolve;
+        }),
+      );
     if (this.hasEnded) throw new Error('the server has exited');
   }
 
@@ -190,7 +201,10 @@ export class ServerRounds {
     } else if (connection === undefined) return;
     else if (kind === DATA) connection.output.push(data);
     else if (kind === END) connection.isClosed = true;
-    else this.release(connection);
+    else if (kind === OPTION) {
+      const [name, unit] = SOCKET_OPTIONS[Math.floor(value / 2 ** 32)] ?? SOCKET_OPTIONS[0];
+      connection.options = { ...connection.options, [name]: (value % 2 ** 32) * unit };
+    } else this.release(connection);
   }
 
   private release(connection: Connection): void {

@@ -66,15 +66,19 @@ static inline long systemCall(long number, long a, long b, long c, long d, long 
  * - IDLE, from the server: the time of its next timer, or -1 if it has none.
  * - LISTEN: the port.
  * - CONNECTED: the errno of the connection attempt, or 0 for success.
+ * - OPTION: an `enum option`, shifted left by 32 bits, and its value.
  *
  * END means that the sender has finished writing, and CLOSE that it has closed the connection.
  */
 struct frame {
-  enum { CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED } kind;
+  enum { CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED, OPTION } kind;
   int connection;
   int64_t value;
 };
 #define MAX_DATA 65536
+
+/* The socket options by which the simulated TCP detects a dead peer, with the units of tcp(7). */
+enum option { KEEP_ALIVE, KEEP_IDLE, KEEP_INTERVAL, KEEP_COUNT, USER_TIMEOUT, OPTIONS };
 
 #pragma GCC visibility push(hidden)
 
@@ -96,6 +100,9 @@ void preempt(void);
 /* Whether LOCKSTEP_SPINS is set, which declares that the server busy-waits in some places. */
 extern int spins;
 
+/* Defined in waits.c. */
+int pollFor(struct pollfd *files, nfds_t count, int64_t span);
+
 /* Defined in simulator.c. */
 _Noreturn void die(const char *why);
 void sendFrame(struct frame frame, const void *data);
@@ -105,6 +112,7 @@ struct frame receiveFrame(void *data);
 int forwardOutput(void);
 void receiveInput(void);
 int isSocket(int file);
+int64_t timeoutOf(int file, short event);
 void closeSocket(int file);
 void forgetSockets(void);
 

@@ -9,6 +9,7 @@
  */
 #include "runtime.h"
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <sys/socket.h>
 
 #define SOCKETS 2048
@@ -17,6 +18,16 @@
  * machine.
  */
 #define BUFFER_BYTES 100000
+
+/* The options that have an effect. An accepted socket inherits those of its listener. */
+struct options {
+  int values[OPTIONS];
+  /* SO_RCVTIMEO and SO_SNDTIMEO. A zero time means that there is no timeout. */
+  struct timeval receiveTimeout, sendTimeout;
+};
+
+/* The defaults of Linux. */
+static const struct options DEFAULTS = {.values = {[KEEP_IDLE] = 7200, [KEEP_INTERVAL] = 75, [KEEP_COUNT] = 9}};
 
 static struct socket {
   /* QUEUED: waiting to be accepted. BROKEN: disconnected, but not yet closed by the server. */
@@ -39,6 +50,7 @@ static struct socket {
   int backlog;
   off_t backlogStart, backlogEnd;
   struct sockaddr_in local, peer;
+  struct options options;
 } sockets[SOCKETS];
 /* The number of slots at the start of `sockets` that have been used. Some may be UNUSED again. */
 static int used;
@@ -79,7 +91,7 @@ static struct socket *allocate(int flags) {
   if (made == sockets + used) used += 1;
   fcntl(pair[1], F_SETFL, O_NONBLOCK);
   for (int end = 0; end < 2; end += 1) setBuffer(pair[end], BUFFER_BYTES);
-  *made = (struct socket){NEW, -1, pair[0], pair[1], .backlog = -1, .local = endpoint((int64_t)ownAddress() << 16)};
+  *made = (struct socket){NEW, -1, pair[0], pair[1], .backlog = -1, .local = endpoint((int64_t)ownAddress() << 16), .options = DEFAULTS};
   return made;
 }
 
@@ -88,6 +100,41 @@ static void disconnect(struct socket *socket) {
   CALL(SYS_close, socket->other);
   if (socket->backlog >= 0) CALL(SYS_close, socket->backlog);
   socket->state = socket->own < 0 ? UNUSED : BROKEN;
+}
+
+static void sendOption(const struct socket *socket, int option) {
+  sendFrame((struct frame){OPTION, socket->id, (int64_t)option << 32 | (uint32_t)socket->options.values[option]}, NULL);
+}
+
+/* Tells the simulator the options that a new connection has had from the start. */
+static void sendOptions(const struct socket *socket) {
+  for (int option = 0; option < OPTIONS; option += 1)
+    if (socket->options.values[option] != DEFAULTS.values[option]) sendOption(socket, option);
+}
+
+/* Returns the `enum option` for a level and a name, or -1 if there is none. */
+static int optionOf(int level, int name) {
+  if (level == SOL_SOCKET) return name == SO_KEEPALIVE ? KEEP_ALIVE : -1;
+  if (level != IPPROTO_TCP) return -1;
+  if (name == TCP_KEEPIDLE) return KEEP_IDLE;
+  if (name == TCP_KEEPINTVL) return KEEP_INTERVAL;
+  if (name == TCP_KEEPCNT) return KEEP_COUNT;
+  return name == TCP_USER_TIMEOUT ? USER_TIMEOUT : -1;
+}
+
+/* Returns the timeout of a socket that a level and a name stand for, or NULL if they stand for none. */
+static struct timeval *timeoutNamed(struct socket *socket, int level, int name) {
+  if (level != SOL_SOCKET) return NULL;
+  return name == SO_RCVTIMEO ? &socket->options.receiveTimeout : name == SO_SNDTIMEO ? &socket->options.sendTimeout : NULL;
+}
+
+/* Returns how long a blocking call may wait for POLLIN or POLLOUT, in microseconds, or NEVER. */
+int64_t timeoutOf(int file, short event) {
+  struct socket *socket = socketOf(file);
+  if (!socket) return NEVER;
+  const struct timeval *time = event == POLLIN ? &socket->options.receiveTimeout : &socket->options.sendTimeout;
+  int64_t span = micros(&(struct timespec){time->tv_sec, time->tv_usec * 1000});
+  return span > 0 ? span : NEVER;
 }
 
 /* The socket API that the server calls. */
@@ -171,8 +218,9 @@ int connect(int file, const struct sockaddr *address, socklen_t size) {
   while (CALL(SYS_sendto, file, bytes, 2048, MSG_DONTWAIT) > 0) continue;
   int64_t target = (int64_t)ntohl(socket->peer.sin_addr.s_addr) << 16 | ntohs(socket->peer.sin_port);
   sendFrame((struct frame){CONNECT, socket->id, target}, NULL);
+  sendOptions(socket);
   if (fcntl(file, F_GETFL) & O_NONBLOCK) return errno = EINPROGRESS, -1;
-  poll(&(struct pollfd){file, POLLOUT, 0}, 1, -1);
+  if (!pollFor(&(struct pollfd){file, POLLOUT, 0}, 1, timeoutOf(file, POLLOUT))) return errno = EINPROGRESS, -1;
   return socket->error ? (errno = socket->error, -1) : 0;
 }
 
@@ -186,12 +234,34 @@ int getpeername(int file, struct sockaddr *address, socklen_t *size) {
   return socket ? copyAddress(&socket->peer, address, size) : (int)CALL(SYS_getpeername, file, address, size);
 }
 
+/* Stores the timeouts and the keep-alive options. All other options make no difference in the simulation. */
 int setsockopt(int file, int level, int name, const void *value, socklen_t size) {
-  return isSocket(file) ? 0 : (int)CALL(SYS_setsockopt, file, level, name, value, size);
+  struct socket *socket = socketOf(file);
+  if (!socket) return (int)CALL(SYS_setsockopt, file, level, name, value, size);
+  struct timeval *timeout = timeoutNamed(socket, level, name);
+  int option = optionOf(level, name);
+  if (size < (timeout ? sizeof *timeout : option >= 0 ? sizeof(int) : 0)) return errno = EINVAL, -1;
+  if (timeout) memcpy(timeout, value, sizeof *timeout);
+  if (option < 0) return 0;
+  int number;
+  memcpy(&number, value, sizeof number);
+  if (option != KEEP_ALIVE && number < (option == USER_TIMEOUT ? 0 : 1)) return errno = EINVAL, -1;
+  socket->options.values[option] = number;
+  if (socket->state == CONNECTING || socket->state == OPEN) sendOption(socket, option);
+  return 0;
+}
+
+static int copyOption(const void *from, socklen_t length, void *to, socklen_t *size) {
+  if (length < *size) *size = length;
+  return memcpy(to, from, *size), 0;
 }
 
 int getsockopt(int file, int level, int name, void *value, socklen_t *size) {
   struct socket *socket = socketOf(file);
+  struct timeval *timeout = socket ? timeoutNamed(socket, level, name) : NULL;
+  int option = socket ? optionOf(level, name) : -1;
+  if (timeout) return copyOption(timeout, sizeof *timeout, value, size);
+  if (option >= 0) return copyOption(&socket->options.values[option], sizeof(int), value, size);
   if (!socket || (level == SOL_SOCKET && name != SO_ERROR)) return (int)CALL(SYS_getsockopt, file, level, name, value, size);
   memset(value, 0, *size);
   if (level == SOL_SOCKET) memcpy(value, &socket->error, sizeof socket->error);
@@ -267,6 +337,8 @@ static void offer(int id, int64_t value) {
     made->state = QUEUED;
     made->id = id;
     made->local = listener->local;
+    made->options = listener->options;
+    sendOptions(made);
     made->peer = address;
     made->peer.sin_port = ephemeralPort(id);
     if (CALL(SYS_write, listener->other, &index, sizeof index) < 0) die("too many connections wait to be accepted\n");

@@ -3,8 +3,7 @@
  * Each waits in the scheduler (threads.c) instead, which runs another thread.
  *
  * Invariants:
- * - These calls must not block in the kernel, because no other thread could run to unblock them. The
- *   exception is select with descriptors or without a timeout, which is not simulated.
+ * - These calls must not block in the kernel, because no other thread could run to unblock them.
  * - Their timeouts are measured in virtual time.
  */
 #include "runtime.h"
@@ -14,6 +13,7 @@
 #include <semaphore.h>
 #include <sys/epoll.h>
 #include <sys/random.h>
+#include <sys/select.h>
 #include <sys/socket.h>
 
 /* Locks, condition variables and semaphores. */
@@ -114,20 +114,66 @@ int clock_nanosleep(clockid_t clock, int flags, const struct timespec *time, str
   return (void)clock, (void)left, sleepFor(micros(time) - (flags & TIMER_ABSTIME ? after(0) : 0));
 }
 
-int select(int count, fd_set *reading, fd_set *writing, fd_set *failing, struct timeval *span) {
-  if (count > 0 || !span) return REAL(select)(count, reading, writing, failing, span);
-  return sleepFor(span->tv_sec * 1000000 + span->tv_usec);
-}
-
 /* Input and output. */
 
-int poll(struct pollfd *files, nfds_t count, int milliseconds) {
-  int64_t due = milliseconds < 0 ? NEVER : after(milliseconds * 1000L);
+/* Waits for up to `span` microseconds until a descriptor is ready, and returns what poll would. */
+int pollFor(struct pollfd *files, nfds_t count, int64_t span) {
+  int64_t due = after(span);
   for (;;) {
     int found = REAL(poll)(files, count, 0);
-    if (found || milliseconds == 0) return found;
+    if (found || span == 0) return found;
     if (awaitFiles(files, count, due)) return 0;
   }
+}
+
+int poll(struct pollfd *files, nfds_t count, int milliseconds) {
+  return pollFor(files, count, milliseconds < 0 ? NEVER : milliseconds * 1000L);
+}
+
+/* The signal masks of ppoll, pselect and epoll_pwait are ignored, because a simulated server gets no signals. */
+int ppoll(struct pollfd *files, nfds_t count, const struct timespec *span, const sigset_t *mask) {
+  return (void)mask, pollFor(files, count, span ? micros(span) : NEVER);
+}
+
+/* The events that select waits for in each of its three sets, and those that make a descriptor ready there. */
+static const short SELECTED[] = {POLLIN, POLLOUT, POLLPRI};
+static const short READY[] = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
+
+/* Implements select with poll. */
+static int selectFor(int count, fd_set *const sets[3], int64_t span) {
+  if (count < 0 || count > FD_SETSIZE) return errno = EINVAL, -1;
+  if (count == 0) return sleepFor(span);
+  struct pollfd files[count];
+  for (int file = 0; file < count; file += 1) {
+    short events = 0;
+    for (int set = 0; set < 3; set += 1)
+      if (sets[set] && FD_ISSET(file, sets[set])) events |= SELECTED[set];
+    files[file] = (struct pollfd){events ? file : -1, events, 0};
+  }
+  if (pollFor(files, (nfds_t)count, span) < 0) return -1;
+  for (int file = 0; file < count; file += 1)
+    if (files[file].revents & POLLNVAL) return errno = EBADF, -1;
+  int found = 0;
+  for (int file = 0; file < count; file += 1)
+    for (int set = 0; set < 3; set += 1) {
+      if (!(files[file].events & SELECTED[set])) continue;
+      if (files[file].revents & READY[set]) found += 1;
+      else FD_CLR(file, sets[set]);
+    }
+  return found;
+}
+
+/* As on Linux, `span` is set to the time that was left. */
+int select(int count, fd_set *reading, fd_set *writing, fd_set *failing, struct timeval *span) {
+  int64_t length = span ? micros(&(struct timespec){span->tv_sec, span->tv_usec * 1000}) : NEVER, due = after(length);
+  int found = selectFor(count, (fd_set *[]){reading, writing, failing}, length);
+  int64_t left = due > after(0) ? due - after(0) : 0;
+  if (length != NEVER) *span = (struct timeval){left / 1000000, left % 1000000};
+  return found;
+}
+
+int pselect(int count, fd_set *reading, fd_set *writing, fd_set *failing, const struct timespec *span, const sigset_t *mask) {
+  return (void)mask, selectFor(count, (fd_set *[]){reading, writing, failing}, span ? micros(span) : NEVER);
 }
 
 int __poll_chk(struct pollfd *files, nfds_t count, int milliseconds, size_t size) {
@@ -149,13 +195,18 @@ int epoll_wait(int set, struct epoll_event *events, int max, int milliseconds) {
   return REAL(epoll_wait)(set, events, max, 0);
 }
 
+int epoll_pwait(int set, struct epoll_event *events, int max, int milliseconds, const sigset_t *mask) {
+  return (void)mask, epoll_wait(set, events, max, milliseconds);
+}
+
 /*
  * Returns whether a failed socket call should be retried. If the call would have blocked on a blocking
- * socket, this first waits until the socket is ready for `event`.
+ * socket, this first waits until the socket is ready for `event`. After the socket's timeout, the call fails
+ * with EAGAIN.
  */
 static int becomesReady(int file, int flags, short event) {
   if (errno != EAGAIN || flags & MSG_DONTWAIT || fcntl(file, F_GETFL) & O_NONBLOCK) return 0;
-  return poll(&(struct pollfd){file, event, 0}, 1, -1) > 0;
+  return pollFor(&(struct pollfd){file, event, 0}, 1, timeoutOf(file, event)) > 0;
 }
 
 /*
