@@ -1,24 +1,24 @@
 import { streams } from '../../sim/index.ts';
-import type { Code } from '../runtime/modules/code.ts';
+import { Hosts } from '../os/tcp/service-hosts.ts';
+import type { Hosted } from '../os/tcp/service-hosts.ts';
 import { program as current } from '../runtime/current.ts';
 import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
 import type { FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
+import type { Code } from '../runtime/modules/code.ts';
+import { pathOf } from '../runtime/program-options.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../runtime/program.ts';
-import { pathOf } from '../runtime/program-options.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
-import { Hosts } from '../os/tcp/service-hosts.ts';
-import type { Hosted } from '../os/tcp/service-hosts.ts';
-import { SERVICE_FAULTS, expectServiceFault } from './service-faults.ts';
-import type { ServiceFault } from './service-faults.ts';
 import { loadOpenApi } from './openapi/operations.ts';
 import type { OpenApiState } from './openapi/operations.ts';
 import { Router } from './routes.ts';
 import type { Routes, ServiceAnswer } from './routes.ts';
 import { serve } from './serve.ts';
-import { Service } from './service.ts';
-import type { Refusal, ServiceDefinition } from './service.ts';
+import { SERVICE_FAULTS, expectServiceFault } from './service-faults.ts';
+import type { ServiceFault } from './service-faults.ts';
+import { PLAIN_KEYS, Service } from './service.ts';
+import type { KeyRules, Refusal, ServiceDefinition } from './service.ts';
 import type { WebhookHeaders } from './webhooks.ts';
 
 /** Options of every mock service. */
@@ -87,7 +87,7 @@ export function httpService<State extends object = OpenApiState>(
  */
 export function serviceNode<State extends object>(
   caller: string,
-  options: HttpServiceOptions<State>,
+  options: HttpServiceOptions<State> & { readonly keyRules?: KeyRules },
   calledHere = new Error('called here'),
 ): ProgramProcess & Hosted {
   const { host, openapi, routes = {}, idempotencyKey } = options;
@@ -95,7 +95,7 @@ export function serviceNode<State extends object>(
   let definition: ServiceDefinition<State>;
   try {
     hosts = new Hosts([host ?? []].flat());
-    definition = definitionOf(options);
+    definition = { ...definitionOf(options), keyRules: options.keyRules ?? PLAIN_KEYS };
   } catch (error) {
     throw error instanceof TypeError ? new TypeError(`${caller}: ${error.message}`) : error;
   }
@@ -166,7 +166,9 @@ export function serviceNode<State extends object>(
  *
  * @throws {TypeError} if an option is invalid
  */
-function definitionOf<State extends object>(options: HttpServiceOptions<State>): ServiceDefinition<State> {
+function definitionOf<State extends object>(
+  options: HttpServiceOptions<State>,
+): Omit<ServiceDefinition<State>, 'keyRules'> {
   const {
     state = {} as State,
     routes,

@@ -28,10 +28,31 @@ export interface ServiceDefinition<State> {
   readonly quota: { readonly requests: number; readonly per: Micros } | null;
   /** Returns the lower-case name of a route's idempotency key header, or null if it has none. */
   readonly keyHeader: (method: string, path: string) => string | null;
+  readonly keyRules: KeyRules;
   readonly webhooks: string | null;
   readonly webhookHeaders: WebhookHeaders;
   readonly refusal: (refusal: Refusal) => ServiceAnswer;
 }
+
+/** The details in which APIs differ in their handling of idempotency keys. */
+export interface KeyRules {
+  /** How long a key is remembered, in microseconds. */
+  readonly lifetime: Micros;
+  /** Returns the response to a key that the API does not accept, or null. */
+  refuse(key: string): ServiceAnswer | null;
+  /** Returns what must be equal in two requests with the same key, given their bodies. */
+  compared(body: Uint8Array): Uint8Array | string;
+  /** Whether a route's response is stored, which uses up the key. */
+  isStored(response: SerializedResponse): boolean;
+}
+
+/** The rules of an API that accepts any key, compares requests byte by byte, and stores every response for good. */
+export const PLAIN_KEYS: KeyRules = {
+  lifetime: Infinity,
+  refuse: () => null,
+  compared: (body) => body,
+  isStored: () => true,
+};
 
 /** An HTTP request whose body has been received completely. */
 export interface ReceivedRequest {
@@ -173,11 +194,17 @@ export class Service<State> {
     const header = this.definition.keyHeader(method, target.replace(/\?.*/s, ''));
     const key = header === null || method === 'GET' ? undefined : headers[header];
     if (key === undefined || key === '') return this.execute(request, name);
-    const digest = createHash('sha256').update(`${method} ${target} `).update(bytes).digest('hex');
+    const rules = this.definition.keyRules;
+    const refusal = rules.refuse(key);
+    if (refusal !== null) return serializeResponse(refusal);
+    const digest = createHash('sha256')
+      .update(`${method} ${target} `)
+      .update(rules.compared(bytes))
+      .digest('hex');
     const known = this.idempotencyRecords.get(key);
-    if (known === undefined) {
+    if (known === undefined || program().kernel.now - known.doneAt > rules.lifetime) {
       const response = this.execute(request, name);
-      this.idempotencyRecords.set(key, { digest, response, doneAt });
+      if (rules.isStored(response)) this.idempotencyRecords.set(key, { digest, response, doneAt });
       return response;
     }
     if (known.digest !== digest) {

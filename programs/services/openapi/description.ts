@@ -17,6 +17,9 @@ interface Source {
 export class OpenApiDescription {
   private readonly sources = new Map<string, Source>();
 
+  /** Whether the keywords beside a schema's `$ref` count, as they do from OpenAPI 3.1 on. */
+  hasRefSiblings = false;
+
   /** A digest of the contents of all files loaded so far. */
   get digest(): string {
     const values = [...this.sources.values()].map(({ value }) => value);
@@ -124,9 +127,19 @@ export class DescriptionNode {
   }
 
   /** Follows `$ref` references to their target. A value without `$ref` is returned as it is. */
-  dereference(passed: readonly unknown[] = []): DescriptionNode {
-    const reference = this.at('$ref');
-    if (reference.isAbsent) return this;
+  dereference(): DescriptionNode {
+    return this.referenceChain().at(-1) ?? this;
+  }
+
+  /** Returns the schemas whose keywords apply to this one: itself and those that it refers to, the nearest first. */
+  schemaLayers(): readonly DescriptionNode[] {
+    return this.description.hasRefSiblings ? this.referenceChain() : [this.dereference()];
+  }
+
+  /** Returns this value, followed by the target of its reference, the target of that one, and so on. */
+  referenceChain(passed: readonly unknown[] = []): readonly DescriptionNode[] {
+    const reference = this.at(this.at('$ref').isAbsent ? '$dynamicRef' : '$ref');
+    if (reference.isAbsent) return [this];
     const text = reference.text();
     if (passed.includes(this.value)) throw reference.programError(`${text} is a circular reference`);
     if (/^[a-z]+:\/\//i.test(text))
@@ -142,7 +155,7 @@ export class DescriptionNode {
           .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
     for (const step of path ?? []) target = target.at(step);
     if (path === undefined || target.isAbsent) throw reference.programError(`there is nothing at ${text}`);
-    return target.dereference([...passed, this.value]);
+    return [this, ...target.referenceChain([...passed, this.value])];
   }
 
   /** Returns the path of each JSON Schema `$anchor` in this value's file. */

@@ -1,5 +1,14 @@
 import type { DescriptionNode } from './description.ts';
 
+/** The keywords of a schema, which may come from several layers of references. */
+interface Schema extends Pick<DescriptionNode, 'at'> {
+  /** The values of `required` in the other layers. */
+  readonly required?: readonly unknown[];
+}
+
+/** The keywords by which a schema states a value. */
+const STATED = ['example', 'examples', 'const', 'default', 'enum'];
+
 const TYPES = ['object', 'array', 'string', 'integer', 'number', 'boolean', 'null'];
 
 const FORMATS: Readonly<Record<string, string>> = {
@@ -47,19 +56,60 @@ export function exampleOf(reference: DescriptionNode): unknown {
  */
 function valueOf(given: DescriptionNode, within: readonly unknown[], depth: number): unknown {
   if (!given.at('example').isAbsent) return given.at('example').value;
-  const schema = given.dereference();
-  if (typeof schema.value === 'boolean') return null;
-  schema.fields();
-  if (within.includes(schema.value)) return undefined;
+  const layers = given.schemaLayers().filter(({ value }) => typeof value !== 'boolean');
+  if (layers.length === 0) return null;
+  for (const layer of layers) layer.fields();
+  if (layers.some(({ value }) => within.includes(value))) return undefined;
+  const inner = [...within, ...layers.map(({ value }) => value)];
+  const whole = combined(layers);
+  // An object has the fields of all layers. Any other value is generated once, within the bounds of all.
+  if (layers.length === 1 || typeOf(whole) !== 'object') return valueOfLayer(whole, inner, depth);
+  const values = layers.toReversed().map((layer) => valueOfLayer(withRequired(layer, layers), inner, depth));
+  const fields = new Map<string, unknown>();
+  // A nearer layer overrides a field, unless it has no value for it.
+  for (const [name, value] of values.filter(isRecord).flatMap((each) => Object.entries(each)))
+    fields.set(name, value ?? fields.get(name) ?? null);
+  return Object.fromEntries(fields);
+}
+
+/** Combines the layers of a schema. Of numeric bounds, the tightest applies; of other keywords, the nearest. */
+function combined(layers: readonly DescriptionNode[]): Schema {
+  const stating = layers.findIndex((layer) => statedIn(layer) !== undefined);
+  return {
+    at(keyword) {
+      // A value that a nearer layer states, such as its `const`, overrides the examples of the others.
+      const relevant = STATED.includes(keyword) && stating >= 0 ? layers.slice(stating, stating + 1) : layers;
+      const all = relevant.map((layer) => layer.at(keyword));
+      const present = all.filter(({ isAbsent }) => !isAbsent);
+      const sign = /^(?:min|exclusiveMin)/.test(keyword) ? -1 : /^(?:max|exclusiveMax)/.test(keyword) ? 1 : 0;
+      const [found = all[0]] =
+        sign === 0 ? present : present.sort((a, b) => sign * (Number(a.value) - Number(b.value)));
+      if (found === undefined) throw new Error('a schema has at least one layer');
+      return found;
+    },
+  };
+}
+
+/** Returns one layer of an object's schema, which requires the fields that any of the `layers` requires. */
+function withRequired(layer: DescriptionNode, layers: readonly DescriptionNode[]): Schema {
+  return { at: (keyword) => layer.at(keyword), required: layers.map((each) => each.at('required').value) };
+}
+
+/** Returns the first value that a schema states itself, or undefined. */
+function statedIn(schema: Schema): DescriptionNode | undefined {
   const stated = [
     schema.at('example'),
     schema.at('examples').at('0'),
     schema.at('const'),
     schema.at('default'),
   ];
-  const first = [...stated, ...schema.at('enum').items()].find(({ isAbsent }) => !isAbsent);
-  if (first !== undefined) return first.value;
-  const inner = [...within, schema.value];
+  return [...stated, ...schema.at('enum').items()].find(({ isAbsent }) => !isAbsent);
+}
+
+/** Generates a value from the keywords of a schema. `inner` lists the enclosing schemas and this one. */
+function valueOfLayer(schema: Schema, inner: readonly unknown[], depth: number): unknown {
+  const stated = statedIn(schema);
+  if (stated !== undefined) return stated.value;
   const parts = schema
     .at('allOf')
     .items()
@@ -73,7 +123,7 @@ function valueOf(given: DescriptionNode, within: readonly unknown[], depth: numb
   return chosen !== null && parts.length + choices.length > 0 ? undefined : null;
 }
 
-function ownValue(schema: DescriptionNode, within: readonly unknown[], depth: number): unknown {
+function ownValue(schema: Schema, within: readonly unknown[], depth: number): unknown {
   const number = (name: string): number | undefined => {
     const part = schema.at(name);
     if (part.isAbsent || typeof part.value === 'boolean') return undefined;
@@ -84,13 +134,14 @@ function ownValue(schema: DescriptionNode, within: readonly unknown[], depth: nu
   };
   switch (typeOf(schema)) {
     case 'object': {
-      const required = [schema.at('required').value].flat();
+      const required = [schema.at('required').value, ...(schema.required ?? [])].flat();
       const fields = schema
         .at('properties')
         .fields()
         .filter(
           ([name, field]) =>
-            field.at('writeOnly').value !== true && (depth < FULL_DEPTH || required.includes(name)),
+            ![field, ...field.schemaLayers()].some((layer) => layer.at('writeOnly').value === true) &&
+            (depth < FULL_DEPTH || required.includes(name)),
         )
         .map(([name, field]) => [
           name,
@@ -102,8 +153,13 @@ function ownValue(schema: DescriptionNode, within: readonly unknown[], depth: nu
       const defaultLength = Math.min(depth < FULL_DEPTH ? 1 : 0, number('maxItems') ?? 1);
       const length = Math.min(MAX_LENGTH, Math.max(defaultLength, number('minItems') ?? 0));
       const items = schema.at('items');
-      const item = length === 0 || items.isAbsent ? undefined : valueOf(items, within, depth + 1);
-      return item === undefined ? [] : Array.from({ length }, () => item);
+      const prefix = schema
+        .at('prefixItems')
+        .items()
+        .map((each) => valueOf(each, within, depth + 1) ?? null);
+      const rest = length - prefix.length;
+      const item = rest <= 0 || items.isAbsent ? undefined : valueOf(items, within, depth + 1);
+      return item === undefined ? prefix : [...prefix, ...Array.from({ length: rest }, () => item)];
     }
     case 'string': {
       const format = String(schema.at('format').value);
@@ -132,10 +188,14 @@ function ownValue(schema: DescriptionNode, within: readonly unknown[], depth: nu
   }
 }
 
-function typeOf(schema: DescriptionNode): string {
+function typeOf(schema: Schema): string {
   const type = schema.at('type');
   if (type.isAbsent)
-    return !schema.at('properties').isAbsent ? 'object' : schema.at('items').isAbsent ? 'null' : 'array';
+    return !schema.at('properties').isAbsent
+      ? 'object'
+      : schema.at('items').isAbsent && schema.at('prefixItems').isAbsent
+        ? 'null'
+        : 'array';
   // YAML parses an unquoted null as a value, not as a string.
   const types = [type.value].flat().map(String);
   if (!types.every((each) => TYPES.includes(each))) throw type.expectedError(`one of ${TYPES.join(', ')}`);

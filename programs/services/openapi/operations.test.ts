@@ -175,3 +175,34 @@ it.each([
   expect(response.body).toEqual(body);
   expect(response.headers['link']).toBe('</a?page=1>; rel="first"');
 });
+
+const schemas = {
+  Thing: { type: 'object', properties: { id: { type: 'string' }, size: { type: 'integer' } } },
+  Name: { type: 'string', minLength: 6, maxLength: 20 },
+  Colour: { type: 'string', example: 'red' },
+  Secret: { type: 'string', writeOnly: true },
+};
+const to = (name: keyof typeof schemas) => ({ $ref: `#/components/schemas/${name}` });
+const WEIGHED = { ...to('Thing'), required: ['id', 'weight'], properties: { id: {}, weight: { const: 7 } } };
+
+it.each([
+  ['3.1.0', WEIGHED, { id: 'text', size: 1, weight: 7 }],
+  ['3.0.3', WEIGHED, { id: 'text', size: 1 }],
+  [
+    '3.1.0',
+    { properties: { a: { ...to('Name'), minLength: 8 }, b: { ...to('Name'), minLength: 1 } } },
+    { a: 'texttttt', b: 'texttt' },
+  ],
+  ['3.1.0', { properties: { a: { ...to('Colour'), const: 'blue' }, b: to('Secret') } }, { a: 'blue' }],
+  ['3.1.0', { prefixItems: [to('Colour'), { type: 'integer' }] }, ['red', 1]],
+])('applies the keywords beside a reference as OpenAPI %s does: %j', (openapi, schema, body) => {
+  const paths = { '/a': { get: returning({ schema }) } };
+  expect(respond('GET /a', { openapi, paths, components: { schemas } }).body).toEqual(body);
+});
+
+it('keeps the operations beside the reference of a path item', () => {
+  const components = { pathItems: { a: { get: returning({ example: { by: 'get' } }) } } };
+  const paths = { '/a': { $ref: '#/components/pathItems/a', put: returning({ example: { by: 'put' } }) } };
+  const bodies = ['GET /a', 'PUT /a'].map((line) => respond(line, { paths, components }).body);
+  expect(bodies).toEqual([{ by: 'get' }, { by: 'put' }]);
+});

@@ -34,6 +34,7 @@ const SAFE_METHODS = ['get', 'head', 'options', 'trace', 'query'];
 const METHODS = [...SAFE_METHODS, 'post', 'put', 'patch', 'delete'];
 const PATH_ITEM_FIELDS = [
   ...METHODS,
+  '$ref',
   'summary',
   'description',
   'servers',
@@ -50,6 +51,7 @@ export function loadOpenApi(file: string): OpenApiDefinition {
   const description = new OpenApiDescription();
   const root = description.open(file);
   expectVersion(root);
+  description.hasRefSiblings = !/^3(\.0|$)/.test(String(root.at('openapi').value));
   const hosts = new Set<string>();
   const routes: Record<string, Route<OpenApiState>> = {};
   const keyHeaders = new Map<unknown, string>();
@@ -118,12 +120,15 @@ function expectVersion(root: DescriptionNode): void {
 
 function* operationsIn(
   root: DescriptionNode,
-): Iterable<{ method: string; path: string; item: DescriptionNode; operation: DescriptionNode }> {
+): Iterable<{ method: string; path: string; item: Pick<DescriptionNode, 'at'>; operation: DescriptionNode }> {
   for (const [path, given] of root.at('paths').fields()) {
     if (path.startsWith('x-')) continue;
     if (!path.startsWith('/')) throw given.programError(`a path starts with a slash, and '${path}' does not`);
-    const item = given.dereference();
-    for (const [method, operation] of item.fields()) {
+    // A path item has its own fields in addition to those that it refers to.
+    const chain = given.referenceChain();
+    const fields = new Map(chain.toReversed().flatMap((each) => each.fields()));
+    const item = { at: (key: string) => fields.get(key) ?? given.at(key) };
+    for (const [method, operation] of fields) {
       if (METHODS.includes(method)) yield { method, path, item, operation: operation.dereference() };
       else if (method === 'additionalOperations')
         for (const [name, other] of operation.fields()) {

@@ -7,6 +7,7 @@ import { parameterRefusal } from '../not-simulated.ts';
 import type { IgnoreOptions } from '../not-simulated.ts';
 import type { ServiceAnswer } from '../routes.ts';
 import type { Refusal } from '../service.ts';
+import { STRIPE_KEYS } from './idempotency.ts';
 import type { PaymentState } from './payment-objects.ts';
 import { paymentRoutes } from './payment-routes.ts';
 
@@ -40,6 +41,7 @@ export function paymentService(options: PaymentServiceOptions = {}): ProgramProc
     state: { customers: [], paymentIntents: [], charges: [], refunds: [] },
     routes: paymentRoutes(parameterRefusal('paymentService', ignoreParameters)),
     idempotencyKey: 'Idempotency-Key',
+    keyRules: STRIPE_KEYS,
     refusal,
     webhookHeaders(body, now) {
       const time = Math.floor(now / 1000);

@@ -7,10 +7,14 @@ import type { Envelope } from './mail-message.ts';
 import type { Mailbox } from './mailbox.ts';
 import { SmtpSession } from './smtp-session.ts';
 
-/** Serves one SMTP connection. With `implicitTls`, the client begins with a TLS handshake, as on port 465. */
-export function serveSmtp(socket: Socket, mailbox: Mailbox, implicitTls: boolean): void {
+/** Serves one SMTP connection. With `implicitTls`, the client begins with a TLS handshake, as on port 465. `offersAuth` is whether the server asks for credentials over TLS. */
+export function serveSmtp(
+  socket: Socket,
+  mailbox: Mailbox,
+  { implicitTls, offersAuth }: { readonly implicitTls: boolean; readonly offersAuth: boolean },
+): void {
   const { kernel, name, termination } = program();
-  const session = new SmtpSession(name, implicitTls);
+  const session = new SmtpSession(name, implicitTls, offersAuth);
   /** The socket, or the TLS socket above it. */
   let stream = socket.on('error', () => {});
   /** Whether a message is being delivered. Pipelined commands wait for its reply. */

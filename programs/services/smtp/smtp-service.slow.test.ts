@@ -35,11 +35,14 @@ it.each([
   }),
 );
 
-it('accepts empty credentials without TLS, as development servers do', () =>
-  withMail(async (world) => {
-    const transport = { host: 'mail', port: 1025, ignoreTLS: true, auth: { user: '', pass: '' } };
-    expect(await world.call('shop', 'send', transport, RECEIPT)).toMatch(/^250/);
-  }));
+it.each([true, false])(
+  'accepts empty credentials on the port of development servers (ignoreTLS: %s)',
+  (ignoreTLS) =>
+    withMail(async (world) => {
+      const transport = { host: 'mail', port: 1025, ignoreTLS, auth: { user: '', pass: '' } };
+      expect(await world.call('shop', 'send', transport, RECEIPT)).toMatch(/^250/);
+    }),
+);
 
 it('decodes a message, keeps it through a crash, and lists it over HTTP', () =>
   withMail(async (world, state) => {

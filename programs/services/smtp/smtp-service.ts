@@ -27,10 +27,16 @@ export interface SmtpServiceOptions {
   readonly host?: string | readonly string[];
   /** The faults that seeds may inject. Default: `error`, `rateLimit`, `lostAnswer` and `slowAnswer`. */
   readonly faults?: readonly ServiceFault[];
+  /**
+   * Whether the server offers AUTH over TLS. A client with empty credentials fails if it does. Default: true, except on port
+   * 1025, which development servers use.
+   */
+  readonly auth?: boolean;
 }
 
 const IMPLICIT_TLS_PORT = 465;
-const PORTS = [25, IMPLICIT_TLS_PORT, 587, 1025, 2525];
+const DEVELOPMENT_PORT = 1025;
+const PORTS = [25, IMPLICIT_TLS_PORT, 587, DEVELOPMENT_PORT, 2525];
 const HTTP_PORT = 80;
 
 /**
@@ -42,8 +48,10 @@ const HTTP_PORT = 80;
  * ```
  */
 export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
-  expectKnown('smtpService', options, ['host', 'faults']);
-  const { host = [], faults = REQUEST_FAULTS } = options;
+  expectKnown('smtpService', options, ['host', 'faults', 'auth']);
+  const { host = [], faults = REQUEST_FAULTS, auth } = options;
+  if (auth !== undefined && typeof auth !== 'boolean')
+    throw new TypeError('smtpService: auth must be true or false');
   if (!Array.isArray(faults))
     throw new TypeError(`smtpService: faults must be a list of some of ${REQUEST_FAULTS.join(', ')}`);
   faults.forEach(expectServiceFault);
@@ -64,7 +72,12 @@ export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
     const program = current();
     const mailbox = mailboxOf(program);
     for (const port of hosts.ports)
-      new Listener((socket: Socket) => serveSmtp(socket, mailbox, port === IMPLICIT_TLS_PORT)).listen(port);
+      new Listener((socket: Socket) =>
+        serveSmtp(socket, mailbox, {
+          implicitTls: port === IMPLICIT_TLS_PORT,
+          offersAuth: auth ?? port !== DEVELOPMENT_PORT,
+        }),
+      ).listen(port);
     if (!hosts.ports.has(HTTP_PORT)) serve([HTTP_PORT], (request) => listMessages(mailbox, request));
     const { messages } = mailbox;
     program.admin = {

@@ -21,6 +21,7 @@ it('rejects commands that are out of order or malformed', () => {
     'MAIL FROM:<>',
     'MAIL FROM:<b>',
     'RCPT TO:<>',
+    'RSET',
     'AUTH X',
     'WHAT',
     '',
@@ -28,7 +29,16 @@ it('rejects commands that are out of order or malformed', () => {
   const codes = actionsFor(Buffer.from(lines.join('\r\n'))).map(
     (action) => action.kind === 'reply' && action.text.slice(0, 3),
   );
-  expect(codes).toEqual(['503', '503', '501', '250', '503', '501', '504', '502']);
+  expect(codes).toEqual(['503', '503', '501', '250', '503', '501', '250', '504', '502']);
+});
+
+it.each([
+  [['AUTH LOGIN', 'YW5u', 'c2VjcmV0', 'AUTH PLAIN ='], '334 334 235 503'],
+  [['AUTH LOGIN YW5u', '*', 'AUTH PLAIN', 'not base64', 'AUTH PLAIN ='], '334 501 334 501 235'],
+  [['MAIL FROM:<a>', 'AUTH PLAIN =', 'VRFY ann'], '250 503 252'],
+])('follows RFC 4954 for %j', (lines, codes) => {
+  const actions = actionsFor(Buffer.from(`${lines.join('\r\n')}\r\n`));
+  expect(actions.map((action) => action.kind === 'reply' && action.text.slice(0, 3)).join(' ')).toBe(codes);
 });
 
 it('receives any message unchanged, in chunks of any size', () => {

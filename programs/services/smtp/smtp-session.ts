@@ -8,12 +8,17 @@ export type SmtpAction =
 
 const reply = (text: string): SmtpAction => ({ kind: 'reply', text });
 const OK = reply('250 2.0.0 OK');
+const EXTENSIONS = ['PIPELINING', '8BITMIME', 'SMTPUTF8', 'ENHANCEDSTATUSCODES'];
+const BASE64 = /^[A-Za-z\d+/]*={0,2}$/;
 const AUTHENTICATED = '235 2.7.0 Authentication successful';
 
 /** The server's side of one SMTP connection (RFC 5321), without I/O. All credentials and addresses are accepted. */
 export class SmtpSession {
   private readonly host: string;
   private isSecure: boolean;
+  /** Whether the reply to EHLO lists AUTH once the connection has TLS. The command is accepted in any case. */
+  private readonly offersAuth: boolean;
+  private isAuthenticated = false;
   /** The unprocessed input, decoded as Latin-1 so that each character is one byte. */
   private unread = '';
   private from: string | null = null;
@@ -23,7 +28,8 @@ export class SmtpSession {
   /** The replies to the remaining lines of an AUTH exchange. */
   private authReplies: string[] = [];
 
-  constructor(host: string, isSecure: boolean) {
+  constructor(host: string, isSecure: boolean, offersAuth = true) {
+    this.offersAuth = offersAuth;
     this.host = host;
     this.isSecure = isSecure;
   }
@@ -57,8 +63,7 @@ export class SmtpSession {
   }
 
   private command(line: string): SmtpAction {
-    const pending = this.authReplies.shift();
-    if (pending !== undefined) return reply(pending);
+    if (this.authReplies.length > 0) return this.continueAuth(line);
     const [verb = '', ...args] = line.trim().split(/ +/);
     switch (verb.toUpperCase()) {
       case 'HELO':
@@ -66,15 +71,16 @@ export class SmtpSession {
         return reply(`250 ${this.host}`);
       case 'EHLO': {
         this.reset();
-        // Development setups have empty credentials, which clients reject if the server offers AUTH.
-        const last = this.isSecure ? 'AUTH PLAIN LOGIN XOAUTH2' : 'STARTTLS';
-        const lines = [this.host, 'PIPELINING', '8BITMIME', 'SMTPUTF8'].map((each) => `250-${each}\r\n`);
-        return reply(`${lines.join('')}250 ${last}`);
+        const auth = this.offersAuth ? ['AUTH PLAIN LOGIN XOAUTH2'] : [];
+        const lines = [this.host, ...EXTENSIONS, ...(this.isSecure ? auth : ['STARTTLS'])];
+        return reply(lines.map((each, at) => `250${at < lines.length - 1 ? '-' : ' '}${each}`).join('\r\n'));
       }
       case 'STARTTLS':
         if (this.isSecure) return reply('503 5.5.1 TLS is already active');
+        if (args.length > 0) return reply('501 5.5.4 STARTTLS takes no parameters');
         this.reset();
         this.isSecure = true;
+        this.isAuthenticated = false;
         this.unread = '';
         return { kind: 'reply', text: '220 2.0.0 Ready to start TLS', then: 'tls' };
       case 'AUTH':
@@ -99,6 +105,8 @@ export class SmtpSession {
         return OK;
       case 'NOOP':
         return OK;
+      case 'VRFY':
+        return reply('252 2.0.0 Cannot verify the user, but will accept mail');
       case 'QUIT':
         return { kind: 'reply', text: '221 2.0.0 Bye', then: 'close' };
       default:
@@ -107,13 +115,27 @@ export class SmtpSession {
   }
 
   private authenticate([mechanism = '', initialResponse]: readonly string[]): SmtpAction {
+    if (this.isAuthenticated) return reply('503 5.5.1 Already authenticated');
+    if (this.from !== null) return reply('503 5.5.1 AUTH is not allowed during a mail transaction');
     if (!/^(?:PLAIN|LOGIN|XOAUTH2)$/i.test(mechanism)) return reply('504 5.5.4 Unknown mechanism');
     const prompts = mechanism.toUpperCase() === 'LOGIN' ? ['Username:', 'Password:'] : [''];
-    const challenges = prompts
-      .slice(initialResponse === undefined ? 0 : 1)
-      .map((prompt) => `334 ${btoa(prompt)}`);
-    const [first, ...rest] = [...challenges, AUTHENTICATED];
-    this.authReplies = rest;
-    return reply(first);
+    this.authReplies = [...prompts.map((prompt) => `334 ${btoa(prompt)}`), AUTHENTICATED];
+    if (initialResponse === undefined) return this.continueAuth('');
+    // An initial response answers the first prompt, and `=` stands for an empty one.
+    this.authReplies.shift();
+    return this.continueAuth(initialResponse === '=' ? '' : initialResponse);
+  }
+
+  /** Handles a client's response during AUTH (RFC 4954). Any credentials are accepted. */
+  private continueAuth(response: string): SmtpAction {
+    if (!BASE64.test(response)) {
+      this.authReplies = [];
+      return reply(
+        response === '*' ? '501 5.7.0 Authentication cancelled' : '501 5.5.2 The response is not Base64',
+      );
+    }
+    const next = this.authReplies.shift() ?? AUTHENTICATED;
+    this.isAuthenticated = next === AUTHENTICATED;
+    return reply(next);
   }
 }
