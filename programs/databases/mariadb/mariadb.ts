@@ -1,28 +1,31 @@
 import { createHash } from 'node:crypto';
-import type { Code } from '../../runtime/modules/code.ts';
-import { program as current } from '../../runtime/current.ts';
-import type { Disk } from '../../os/disk/disk.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/loadable-process.ts';
+import { resolve } from 'node:path';
 import { Server as Listener } from '../../node/net/net.ts';
+import type { Disk } from '../../os/disk/disk.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
+import { program as current } from '../../runtime/current.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { Code } from '../../runtime/modules/code.ts';
+import { packageRootOf } from '../../runtime/modules/project-layout.ts';
+import { pathOf } from '../../runtime/program-options.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../../runtime/program.ts';
-import { pathOf } from '../../runtime/program-options.ts';
 import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { HasTestServer } from '../shared/contents/test-server.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
 import { schemaFiles } from '../shared/schema/schema-files.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';
 import { MariaMachine } from './machine.ts';
+import type { Database } from './machine.ts';
+import { warnOfMysql } from './names-mysql.ts';
 import { PORT } from './protocol.ts';
 import { startServer } from './server.ts';
-import type { Database } from './machine.ts';
 import { Template, quoteIdentifier } from './template.ts';
 import { MariadbTestServer } from './test-server.ts';
 import { WatchedRows } from './watched-rows.ts';
-import type { HasTestServer } from '../shared/contents/test-server.ts';
 
 /** Options of {@link mariadb}. */
 export interface MariadbOptions {
@@ -121,6 +124,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
       await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path)),
     );
     inSchema = files.map(({ file }) => file);
+    warnOfMysql(packageRootOf(resolve(folderOf(calledHere) ?? '')), files);
     const migration = await resolveMigration(migrate, folderOf(calledHere), earlier);
     const script = migration?.kind === 'script' ? migration.code : '';
     const texts = JSON.stringify(files.map(({ text }) => text)) + script;
