@@ -17,6 +17,7 @@ const ALLOWED_IMPORTS = {
       'dotenv',
       'esbuild',
       'http-parser-js',
+      'oxc-parser',
       'oxc-resolver',
       'oxc-transform',
       'postal-mime',

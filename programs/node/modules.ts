@@ -1,51 +1,52 @@
 import buffer from 'node:buffer';
 import events from 'node:events';
 import { builtinModules, isBuiltin } from 'node:module';
-import querystring from 'node:querystring';
-import readline from 'node:readline';
-import stream from 'node:stream';
-import decoder from 'node:string_decoder';
+import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
+import { ADDON_FINDERS } from '../runtime/addons/known-addons.ts';
+import { addonFinder } from '../runtime/addons/load-addon.ts';
 import { program } from '../runtime/current.ts';
 import { watchModule } from '../runtime/isolation/builtin-changes.ts';
-import { addonFinder } from '../runtime/addons/load-addon.ts';
-import { ADDON_FINDERS } from '../runtime/addons/known-addons.ts';
-import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
-import { unsupportedModule } from './unsupported/modules.ts';
-import { unsupportedFunction } from './unsupported/unsupported.ts';
-import { withCode, invalidType, invalidValue } from './internal/argument-errors.ts';
-import { asyncHooksModule } from './diagnostics/async-hooks.ts';
+import { isTypeScriptLoader, registersTypeScriptLoader } from '../runtime/modules/typescript-hooks.ts';
 import { assertions } from './assert/assert.ts';
 import { assertModule } from './assert/node-assert.ts';
 import { childProcess } from './children/child-process.ts';
 import { clusterModule } from './children/cluster.ts';
-import { CompressionStream, DecompressionStream } from './zlib/compression-streams.ts';
-import { simulatedCrypto } from './crypto/crypto.ts';
-import { withDeprecations } from './internal/deprecations.ts';
-import { dgram } from './net/dgram.ts';
-import { diagnosticsChannelModule } from './diagnostics/diagnostics-channel.ts';
-import { dnsModule } from './dns/dns.ts';
-import { domainModule } from './diagnostics/domain.ts';
-import { fsModule } from './fs/fs.ts';
-import { withDetailsOf } from './internal/function-details.ts';
-import { httpModule } from './http/http.ts';
-import { http2Module } from './http2/http2.ts';
-import { httpsModule } from './http/https.ts';
-import { netModule } from './net/net.ts';
-import { os } from './process/os.ts';
-import { simulatedPath, simulatedUrl } from './fs/path.ts';
-import { perfHooks } from './diagnostics/perf-hooks.ts';
-import { registerPatchable } from './internal/replaced-functions.ts';
 import { ThreadStream } from './children/thread-stream.ts';
+import { workerThreadsModule } from './children/worker-threads.ts';
+import { simulatedCrypto } from './crypto/crypto.ts';
+import { asyncHooksModule } from './diagnostics/async-hooks.ts';
+import { diagnosticsChannelModule } from './diagnostics/diagnostics-channel.ts';
+import { domainModule } from './diagnostics/domain.ts';
+import { perfHooks } from './diagnostics/perf-hooks.ts';
+import { dnsModule } from './dns/dns.ts';
+import { fsModule } from './fs/fs.ts';
+import { simulatedPath, simulatedUrl } from './fs/path.ts';
+import { vm } from './globals/vm.ts';
+import { httpModule } from './http/http.ts';
+import { httpsModule } from './http/https.ts';
+import { http2Module } from './http2/http2.ts';
+import { invalidType, invalidValue, withCode } from './internal/argument-errors.ts';
+import { withDeprecations } from './internal/deprecations.ts';
+import { withDetailsOf } from './internal/function-details.ts';
+import { utilModule } from './internal/inspect.ts';
+import { registerPatchable } from './internal/replaced-functions.ts';
+import { dgram } from './net/dgram.ts';
+import { netModule } from './net/net.ts';
+import { programConsole } from './process/console.ts';
+import { os } from './process/os.ts';
+import { tty } from './process/tty.ts';
+import { v8 } from './process/v8.ts';
+import { simulatedTls } from './tls/tls.ts';
+import { unsupportedModule } from './unsupported/modules.ts';
+import { unsupportedFunction } from './unsupported/unsupported.ts';
+import { CompressionStream, DecompressionStream } from './zlib/compression-streams.ts';
+import { zlibModule } from './zlib/zlib.ts';
+import querystring from 'node:querystring';
+import readline from 'node:readline';
+import stream from 'node:stream';
+import decoder from 'node:string_decoder';
 import * as legacyTimers from './timers/legacy-timers.ts';
 import * as timers from './timers/timers.ts';
-import { simulatedTls } from './tls/tls.ts';
-import { tty } from './process/tty.ts';
-import { utilModule } from './internal/inspect.ts';
-import { v8 } from './process/v8.ts';
-import { vm } from './globals/vm.ts';
-import { workerThreadsModule } from './children/worker-threads.ts';
-import { zlibModule } from './zlib/zlib.ts';
-import { programConsole } from './process/console.ts';
 
 type Require = (name: string) => unknown;
 
@@ -172,7 +173,7 @@ const PACKAGES: ReadonlySet<string> = new Set([
 
 /** Whether a specifier names a Node module, or a package that Lockstep replaces. */
 export function isProvided(specifier: string): boolean {
-  return isBuiltin(specifier) || PACKAGES.has(specifier);
+  return isBuiltin(specifier) || PACKAGES.has(specifier) || registersTypeScriptLoader(specifier);
 }
 
 /**
@@ -184,6 +185,7 @@ export function createBuiltinRequire(): Require {
   const require = (name: string): unknown => {
     const bare = name.replace(/^node:/, '');
     if (cache.has(bare)) return cache.get(bare);
+    if (registersTypeScriptLoader(name)) return {};
     const make = MODULES[bare] ?? INTERNAL_MODULES[bare];
     const module =
       make === undefined
@@ -213,6 +215,14 @@ export function simulatedModules(): readonly string[] {
 }
 
 const HOOKS_HINT = 'TypeScript needs no hooks here. Transform other files beforehand.';
+
+/** Implements `module.register`, which accepts only TypeScript loaders. They have nothing to do here. */
+function registerHooksModule(specifier: unknown, parent?: unknown): void {
+  const { parentURL = parent } = Object(parent) as { readonly parentURL?: unknown };
+  const isRelative = String(specifier).startsWith('.');
+  if (isTypeScriptLoader(String(isRelative ? parentURL : specifier))) return;
+  unsupportedFunction('module.register', HOOKS_HINT)();
+}
 
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
@@ -249,7 +259,7 @@ function createModuleModule(require: Require): object {
     },
     findSourceMap: () => undefined,
     isBuiltin,
-    register: unsupportedFunction('module.register', HOOKS_HINT),
+    register: registerHooksModule,
     registerHooks: unsupportedFunction('module.registerHooks', HOOKS_HINT),
     syncBuiltinESMExports() {},
     wrap: (text: string) => WRAPPER.join(text),

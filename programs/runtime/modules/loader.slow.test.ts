@@ -143,6 +143,22 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
     'src/config.js': 'module.exports = "inner";',
     'config.js': 'module.exports = "outer";',
   },
+  'imports that lead to built-in modules': {
+    'main.mjs': `import { sep } from '#path'; console.log(sep, (await import('#os')).EOL.length, import.meta.resolve('#path'));`,
+    'package.json': { imports: { '#path': 'path', '#os': { node: 'os', default: './browser.js' } } },
+  },
+  "what only Node's own resolver finds": {
+    'main.cjs': `console.log(require('./what?.js'), require('odd'), require('nulled/a'));`,
+    'what?.js': 'module.exports = "question";',
+    'node_modules/odd/package.json': '{ "main": false, "name": "\\ud800" }',
+    'node_modules/odd/index.js': 'module.exports = "odd";',
+    'node_modules/nulled/package.json': { exports: null },
+    'node_modules/nulled/a.js': 'module.exports = "nulled";',
+  },
+  'a syntax error in a required file': {
+    'main.cjs': `try { require('./a' + '.scss') } catch (error) { console.log(error.name, /^\\S*a\\.scss:2/.test(error.stack)) }`,
+    'a.scss': '\n@use "b";',
+  },
   'modules that the program writes': {
     'main.cjs': `const fs = require('node:fs'); const at = (name) => __dirname + '/made/' + name;
       fs.mkdirSync(at(''), { recursive: true });

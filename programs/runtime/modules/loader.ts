@@ -284,7 +284,7 @@ export class Loader implements ProgramLoader {
 function syntaxError({ message, line, column }: CompileError, path: string, text: string): unknown {
   if (!/\.[cm]?tsx?$|\.mjs$/.test(path) && !/^\s*(?:import|export)\b/m.test(text))
     try {
-      compileFunction(withoutHashbang(text));
+      compileFunction(withoutHashbang(text), [], { filename: path });
     } catch (error) {
       return error;
     }

@@ -94,6 +94,7 @@ export class ModuleFinder {
         : `package '${name}'`;
       throw withCode(new Error(`Cannot find ${missing} imported from ${importer}`), 'ERR_MODULE_NOT_FOUND');
     }
+    if (path.startsWith('node:')) return { url: path, path };
     const extension = posix.extname(path);
     if (!IMPORTABLE.test(extension))
       throw withCode(

@@ -14,7 +14,7 @@ import type { Condition } from './resolver.ts';
 import { debugCommentFor } from './source-maps.ts';
 
 /**
- * The result of resolving a specifier: a simulated path, null if no file was found, or the error that Node
+ * The result of resolving a specifier: a simulated path or a `node:` module, null if no file was found, or the error that Node
  * would throw for any other reason.
  */
 export type Resolved = string | { readonly code: string; readonly message: string } | null;
@@ -182,7 +182,7 @@ export class ProjectModules {
     ];
     for (const name of names) {
       const found = this.resolver.resolve(from, name, condition, isOwn);
-      if (typeof found === 'string') return this.add(found);
+      if (typeof found === 'string') return found.startsWith('node:') ? found : this.add(found);
       if (found !== null) return { ...found, message: this.withMachinePaths(found.message) };
     }
     return null;

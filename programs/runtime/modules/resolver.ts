@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { createRequire } from 'node:module';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import type { NapiResolveOptions, ResolveResult, ResolverFactory } from 'oxc-resolver';
+import { outsideProgram } from '../current.ts';
 import { library } from './compile/libraries.ts';
 import type { CompilerOptions } from './compile/transpile.ts';
 
@@ -8,13 +10,20 @@ import type { CompilerOptions } from './compile/transpile.ts';
 export type Condition = 'import' | 'require';
 
 /**
- * The result of resolving a specifier: a real file, null if none was found, or the error that Node would
+ * The result of resolving a specifier: a real file or a `node:` module, null if none was found, or the error that Node would
  * throw for any other reason.
  */
 export type Resolution = string | { readonly code: string; readonly message: string } | null;
 
 const NODE_EXTENSIONS = ['.js', '.json', '.node'];
 const TYPESCRIPT_EXTENSIONS = ['.ts', '.tsx', '.jsx'];
+
+const SOURCE_EXTENSIONS = {
+  '.js': ['.js', '.ts', '.tsx'],
+  '.jsx': ['.jsx', '.tsx'],
+  '.mjs': ['.mjs', '.mts'],
+  '.cjs': ['.cjs', '.cts'],
+};
 
 /** Matches the name of a TypeScript file. */
 export const TYPESCRIPT_FILE = /\.(?:[cm]?ts|tsx)$/;
@@ -46,11 +55,12 @@ export class Resolver {
   resolve(importer: string, specifier: string, condition: Condition, isOwn: boolean): Resolution {
     const isTyped = isOwn && TYPESCRIPT_FILE.test(importer);
     const attempt = (name: string, by: Condition, usesTsconfig: boolean): ResolveResult => {
-      const resolver = this.variant(by, isTyped, usesTsconfig);
+      const resolver = this.variant(by, isTyped, usesTsconfig, name.startsWith('#'));
       return usesTsconfig ? resolver.resolveFileSync(importer, name) : resolver.sync(dirname(importer), name);
     };
     const first = attempt(specifier, condition, isTyped);
-    if (first.path !== undefined) return first.path;
+    const found = first.path ?? first.builtin?.resolved;
+    if (found !== undefined) return found;
     const source = specifier.replace(/\.([cm]?)js(x?)$/, '.$1ts$2');
     const names = source === specifier ? [specifier] : [specifier, source, `${source}x`];
     // TypeScript that is compiled to CommonJS may import a package that only offers `import`.
@@ -62,7 +72,10 @@ export class Resolver {
         }
     const { error: message = '' } = first;
     const [, code] = ERROR_CODES.find(([pattern]) => pattern.test(message)) ?? [];
-    return code === undefined || message.startsWith('Cannot find module') ? null : { code, message };
+    const refusal = code === undefined || message.startsWith('Cannot find module') ? null : { code, message };
+    // Node's resolver can only be asked as `require`, whose `exports` and `imports` say nothing about an `import`.
+    const isComparable = condition === 'require' || refusal === null || code === 'ERR_INVALID_PACKAGE_CONFIG';
+    return (isComparable ? resolveWithNode(importer, specifier) : null) ?? refusal;
   }
 
   /** The options of the nearest `tsconfig.json`, with `extends` resolved. @throws {Error} if it cannot be read */
@@ -84,8 +97,13 @@ export class Resolver {
     return isModule;
   }
 
-  private variant(condition: Condition, isTyped: boolean, usesTsconfig: boolean): ResolverFactory {
-    const key = `${condition} ${isTyped} ${usesTsconfig}`;
+  private variant(
+    condition: Condition,
+    isTyped: boolean,
+    usesTsconfig: boolean,
+    isSubpathImport: boolean,
+  ): ResolverFactory {
+    const key = `${condition} ${isTyped} ${usesTsconfig} ${isSubpathImport}`;
     let resolver = this.variants.get(key);
     if (resolver === undefined) {
       const options: NapiResolveOptions = {
@@ -96,11 +114,31 @@ export class Resolver {
         mainFields: ['main'],
         nodePath: false,
         ...(usesTsconfig && { tsconfig: 'auto' }),
+        // A target in `imports` may be a built-in module, or the compiled name of a TypeScript source.
+        ...(isSubpathImport && { builtinModules: true, extensionAlias: SOURCE_EXTENSIONS }),
       };
       resolver = this.base.cloneWithOptions(options);
       this.variants.set(key, resolver);
     }
     return resolver;
+  }
+}
+
+/**
+ * Returns the real file that Node's own `require` finds, or null. It is more lenient in some details, such as an invalid
+ * `main`. It is not asked for a package that the project lacks, because it would also search `NODE_PATH` and the home folder.
+ */
+function resolveWithNode(importer: string, specifier: string): string | null {
+  const [name] = /^(?![./#])(?:@[^/]*\/)?[^/]+/.exec(specifier) ?? [];
+  const isInstalled = (folder: string): boolean =>
+    existsSync(join(folder, 'node_modules', name ?? '')) ||
+    (dirname(folder) !== folder && isInstalled(dirname(folder)));
+  if (name !== undefined && !isInstalled(dirname(importer))) return null;
+  try {
+    const found = outsideProgram(() => createRequire(importer).resolve(specifier));
+    return isAbsolute(found) ? found : null;
+  } catch {
+    return null;
   }
 }
 

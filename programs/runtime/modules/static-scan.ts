@@ -66,7 +66,7 @@ class ProjectScan {
    */
   visit(path: string, isNeeded: boolean, isEntry = false): void {
     const file = this.modules.realPath(path) ?? '';
-    if (this.visited.has(path)) return;
+    if (this.visited.has(path) || path.startsWith('node:')) return;
     this.visited.add(path);
     if (!this.modules.layout.isOwn(file)) {
       this.cover(file);

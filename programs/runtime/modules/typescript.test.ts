@@ -32,6 +32,63 @@ it.each(['commonjs', 'esnext'])(
   },
 );
 
+it.each([
+  ["'admin' | 'user'", 'String'],
+  ['1 | -2', 'Number'],
+  ['Other', 'Boolean'],
+  ['string | null', 'String'],
+  ["string & { brand: 'id' }", 'String'],
+  ['readonly string[]', 'Array'],
+  ['() => void', 'Function'],
+  ['(typeof ROLES)[number]', 'String'],
+  ['(typeof LEVELS)[keyof typeof LEVELS]', 'Number'],
+  ['string | number', 'Object'],
+  ['{ é: string }', 'Object'],
+])('gives a local alias of %s the metadata %s, as tsc does', async (type, name) => {
+  const main = `Object.assign(Reflect, { metadata: (_: string, type: Function) => () => console.log(type.name) });
+    const column = (..._: unknown[]): void => {}; // 🙂
+    const ROLES = ['admin', 'user'] as const, LEVELS = { low: 1, high: 2 } as const;
+    type Other = boolean;
+    export type Alias = ${type};
+    class User { @column a: Alias; @column b?: Alias | null }`;
+  const options = { experimentalDecorators: true, emitDecoratorMetadata: true };
+  expect(await logsWith(options, { 'src/main.ts': main })).toEqual([name, name]);
+});
+
+it('maps a subpath import with the extension .js to its TypeScript source', async () => {
+  const logs = await logsWith(
+    {},
+    {
+      'package.json': { type: 'module', imports: { '#web/*': './web/*.js', '#built': './built.js' } },
+      'web/port.ts': 'export const port: number = 3000;',
+      'built.js': 'export default "js";',
+      'built.ts': 'export default "ts";',
+      'src/main.ts': `import { port } from '#web/port'; import built from '#built'; console.log(port, built);`,
+    },
+  );
+  expect(logs).toEqual(['3000 js']);
+});
+
+it.each([
+  `import 'ts-node-maintained/register/esm';`,
+  `import '@poppinss/ts-exec';`,
+  `require('tsx/cjs');`,
+  `import { register } from 'node:module'; register('ts-node/esm', import.meta.url);`,
+  `import { register } from 'tsx/esm/api'; register();`,
+])('starts a launcher that registers a TypeScript loader: %s', async (launcher) => {
+  const logs = await logsWith(
+    {},
+    {
+      'node_modules/tsx/package.json': { exports: { './esm/api': './api.mjs' } },
+      'node_modules/tsx/api.mjs': `import module from 'node:module';
+        export const register = () => module.register('./hooks.mjs', { parentURL: import.meta.url });`,
+      'src/server.ts': 'console.log("started" as string);',
+      'src/main.ts': `${launcher} await import('./server.js');`,
+    },
+  );
+  expect(logs).toEqual(['started']);
+});
+
 it('treats import as require in a project that compiles to CommonJS', async () => {
   const logs = await logsWith(
     { module: 'commonjs', target: 'es2021', baseUrl: '.', paths: { '@/*': ['src/*'] } },

@@ -1,4 +1,5 @@
 import type { Preload } from '../modules/start-program.ts';
+import { isTypeScriptLoader } from '../modules/typescript-hooks.ts';
 import { CommandError } from './shell-line.ts';
 
 /** The arguments of `node`, besides the entry file. */
@@ -69,12 +70,8 @@ export const NODE_OPTIONS_WITH_VALUE: readonly string[] = [
   ],
 ];
 
-/**
- * Matches preloaded hooks for TypeScript, its path aliases and source maps. They are skipped, because the
- * loader does their work.
- */
-const BUILT_INTO_LOADER =
-  /^(?:tsx|ts-node|tsconfig-paths|esbuild-register|@esbuild-kit\/[\w-]+|@swc-node\/register|@swc\/register|source-map-support)(?:\/|$)/;
+/** Matches preloaded hooks for path aliases and source maps. Like TypeScript loaders, they are skipped, because the loader does their work. */
+const BUILT_INTO_LOADER = /^(?:tsconfig-paths|source-map-support)(?:\/|$)/;
 
 /**
  * Parses the arguments of a `node` command. @throws {CommandError} if there is no entry file, or an option is
@@ -83,7 +80,8 @@ const BUILT_INTO_LOADER =
 export function parseNodeArguments(argv: readonly string[]): NodeArguments & { readonly entry: string } {
   const { options, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
   const preloads = options.filter(
-    ({ name, value }) => PRELOADS.includes(name) && !BUILT_INTO_LOADER.test(value),
+    ({ name, value }) =>
+      PRELOADS.includes(name) && !BUILT_INTO_LOADER.test(value) && !isTypeScriptLoader(value),
   );
   const unsupportedOption =
     options.find(({ name }) => UNSUPPORTED.includes(name)) ??

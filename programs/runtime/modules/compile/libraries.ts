@@ -1,12 +1,14 @@
 import { createRequire } from 'node:module';
 import type * as Acorn from 'acorn';
 import type * as Esbuild from 'esbuild';
+import type * as OxcParser from 'oxc-parser';
 import type * as OxcResolver from 'oxc-resolver';
 import type * as OxcTransform from 'oxc-transform';
 
 interface Libraries {
   readonly acorn: typeof Acorn;
   readonly esbuild: typeof Esbuild;
+  readonly 'oxc-parser': typeof OxcParser;
   readonly 'oxc-resolver': typeof OxcResolver;
   readonly 'oxc-transform': typeof OxcTransform;
 }

@@ -1,5 +1,6 @@
 import type { BuildFailure, Loader } from 'esbuild';
 import { library } from './libraries.ts';
+import { inlineTypeAliases } from './type-aliases.ts';
 
 /** The `tsconfig.json` options that affect how a source file is compiled. */
 export interface CompilerOptions {
@@ -60,7 +61,11 @@ function definesClassFields({
 export function stripTypes(text: string, lang: Language, options: CompilerOptions): Transpiled | null {
   const assignsFields = lang.startsWith('ts') && !definesClassFields(options);
   const { jsx, jsxFactory, jsxFragmentFactory, jsxImportSource } = options;
-  const { code, map, errors } = library('oxc-transform').transformSync(`module.${lang}`, text, {
+  const strictNullChecks = options.strictNullChecks ?? options.strict ?? false;
+  const hasMetadata = options.experimentalDecorators === true && options.emitDecoratorMetadata === true;
+  const source =
+    hasMetadata && (lang === 'ts' || lang === 'tsx') ? inlineTypeAliases(text, lang, strictNullChecks) : text;
+  const { code, map, errors } = library('oxc-transform').transformSync(`module.${lang}`, source, {
     lang,
     sourceType: 'unambiguous',
     sourcemap: true,
@@ -72,9 +77,8 @@ export function stripTypes(text: string, lang: Language, options: CompilerOption
     },
     decorator: {
       legacy: options.experimentalDecorators === true,
-      emitDecoratorMetadata:
-        options.experimentalDecorators === true && options.emitDecoratorMetadata === true,
-      strictNullChecks: options.strictNullChecks ?? options.strict ?? false,
+      emitDecoratorMetadata: hasMetadata,
+      strictNullChecks,
     },
     jsx: /^react-jsx/i.test(jsx ?? '')
       ? { runtime: 'automatic', ...(jsxImportSource !== undefined && { importSource: jsxImportSource }) }
