@@ -50,6 +50,7 @@ const LONG_TESTS = {
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.'],
+  failover: ['programs/databases/failover/'],
   go: ['programs/go/', 'examples/hashicorp-raft/'],
   oracle: ['dev/oracle/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
@@ -207,25 +208,20 @@ export const LONG = [
     covers:
       "conda-forge's MongoDB: its tests, and 50 seeds that are the same in two processes; needs micromamba",
     tasks() {
-      const prefix = 'build/ci/mongodb';
-      const install = task(
-        'install MongoDB',
-        `micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge mongodb=8.0`,
-        900,
-      );
       // The tests install the driver that the systems use.
       const tests = longTestTask('long tests mongodb', longTestFiles('mongodb'));
       const runs = [
         task('mongodb alone', 'node .ci/servers.mjs 1..50 mongodb', 600),
         task('mongodb members', 'node .ci/servers.mjs 1..10 mongodb-members', 600),
       ];
-      const withServer = (/** @type {JobTask} */ each, /** @type {JobTask} */ before) => ({
-        ...each,
-        command: `PATH="$PATH:$PWD/${prefix}/bin" ${each.command}`,
-        after: [before.name],
-      });
-      return [install, withServer(tests, install), ...runs.map((run) => withServer(run, tests))];
+      return withMongodb('mongodb', tests, runs);
     },
+  },
+  {
+    name: 'failover',
+    covers: 'failovers of MongoDB, PostgreSQL and Sentinel against real clusters; needs micromamba and root',
+    debian: SERVERS,
+    tasks: () => withMongodb('failover', longTestTask('failover', longTestFiles('failover')), []),
   },
   goTests('go', 'Go programs as nodes, and the example on hashicorp/raft'),
   goTests(
@@ -337,6 +333,28 @@ function longTestTask(name, files) {
   // Without file arguments, vitest would run every long test.
   if (files.length === 0) throw new Error(`${name}: no files`);
   return vitest(name, `npx vitest run --project long ${files.join(' ')}`, 600);
+}
+
+/**
+ * Returns the tasks of a job that needs MongoDB: its installation, then `first`, and then the `others`.
+ *
+ * @param {string} job
+ * @param {JobTask} first
+ * @param {readonly JobTask[]} others
+ */
+function withMongodb(job, first, others) {
+  const prefix = `$PWD/build/ci/${job}`;
+  const install = task(
+    `install MongoDB for ${job}`,
+    `micromamba create -y -q -p "${prefix}" -c conda-forge mongodb=8.0`,
+    900,
+  );
+  const withServer = (/** @type {JobTask} */ each, /** @type {JobTask} */ before) => ({
+    ...each,
+    command: `PATH="$PATH:${prefix}/bin" ${each.command}`,
+    after: [before.name],
+  });
+  return [install, withServer(first, install), ...others.map((each) => withServer(each, first))];
 }
 
 /** @param {string | undefined} group a key of {@link LONG_TESTS}; undefined: the files in no group */
