@@ -122,7 +122,12 @@ it(
 
 it('lets a killed primary come back as a secondary, which waits for the election timeout', async () => {
   const member = mongodb({ members: ['m1', 'm2', 'm3'] });
-  const nodes = { m1: member, m2: member, m3: member, probe: clientOf('mongodb://m1/shop?directConnection=true') };
+  const nodes = {
+    m1: member,
+    m2: member,
+    m3: member,
+    probe: clientOf('mongodb://m1/shop?directConnection=true'),
+  };
   const { responses } = await observedRun(defineSystem({ nodes }), {
     span: { chaos: 8 * SECOND, recovery: 0 },
     faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'm1', signal: 'SIGKILL' } }],

@@ -12,7 +12,14 @@ import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { Backend } from './backend.ts';
 import { encodeStartupMessage } from './messages.ts';
-import { ADMIN_DATABASE, DEFAULT_DATABASE, isReady, otherDatabasesQuery, quoteIdentifier, quoteLiteral } from './server.ts';
+import {
+  ADMIN_DATABASE,
+  DEFAULT_DATABASE,
+  isReady,
+  otherDatabasesQuery,
+  quoteIdentifier,
+  quoteLiteral,
+} from './server.ts';
 import type { DataDirectory } from './server.ts';
 import { onStartup } from './startup.ts';
 import { TestConnection } from './test-connection.ts';

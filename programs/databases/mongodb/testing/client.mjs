@@ -29,7 +29,7 @@ export function hostInfo() {
 }
 
 export async function isPrimary() {
-  return (await client.db("admin").command({ hello: 1 })).isWritablePrimary;
+  return (await client.db('admin').command({ hello: 1 })).isWritablePrimary;
 }
 
 let acknowledged = 0;
