@@ -1,5 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { defineSystem } from '../../../sim/index.ts';
+import { observedRun } from '../../testing/observed-run.ts';
+import { program } from '../program.ts';
 import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
 
 it('maps a logged stack trace to source lines and columns, without paths of the real machine', async () => {
@@ -34,4 +37,16 @@ it('reports an uncaught error with a read-only stack unchanged', async () => {
     'main.mjs': `setTimeout(() => { throw Object.defineProperty(new Error('here'), 'stack', { writable: false }); }, 1);`,
   });
   await expect(logsOf(join(folder, 'main.mjs'))).rejects.toThrow(/^(?![^]*read only)[^]*here/);
+});
+
+it('reports the file of a syntax error in a package', async () => {
+  const folder = temporaryProject({
+    'main.cjs': `require('widgets');`,
+    'node_modules/widgets/index.js': `require('./button.scss');`,
+    'node_modules/widgets/button.scss': `\n@use 'colours';`,
+  });
+  const { violation } = await observedRun(
+    defineSystem({ nodes: { app: program(join(folder, 'main.cjs')) }, objectives: { outage: '1s' } }),
+  );
+  expect(violation?.seen).toBe('it threw at node_modules/widgets/button.scss:2');
 });

@@ -100,9 +100,16 @@ export class SourceLocations {
   withLocation(error: unknown, fallbackHint: string | null = null): unknown {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
     if (error instanceof ImpureProcessError || !(error instanceof Error)) return error;
-    const places = this.formatCallChain(error);
+    const places = this.syntaxErrorLocation(error) ?? this.formatCallChain(error);
     const hint = hintFor(error) ?? fallbackHint ?? undefined;
     return places === null ? error : new LocatedError(places, error, hint, sourceOf(error));
+  }
+
+  /** Returns the file and line of a module's syntax error, which V8 puts above the message in the stack, or null. */
+  private syntaxErrorLocation({ name, stack = '' }: Error): string | null {
+    const [, path, line] = (name === 'SyntaxError' && /^(\/.*):(\d+)\n/.exec(stack)) || [];
+    if (path === undefined) return null;
+    return `${relative(this.directory, this.modules.realPath(path) ?? join(this.directory, path))}:${line}`;
   }
 
   /** Formats the program's functions in an error's stack, innermost first. Returns null if there are none. */
