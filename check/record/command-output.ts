@@ -1,3 +1,4 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { stripVTControlCharacters } from 'node:util';
 import { MIGRATION_OUTPUT } from '../../programs/databases/shared/migration/run-migration.ts';
 import type { Host } from '../../runner/host/host.ts';
@@ -27,10 +28,10 @@ export function lineByLine(show: (line: string) => void): (text: string) => void
 export async function showingMigrations<T>(progress: Host['progress'], work: () => Promise<T>): Promise<T> {
   const show = lineByLine((line) => progress.status(line));
   const onOutput = (text: unknown): void => show(String(text));
-  MIGRATION_OUTPUT.subscribe(onOutput);
+  subscribe(MIGRATION_OUTPUT.name, onOutput);
   try {
     return await work();
   } finally {
-    MIGRATION_OUTPUT.unsubscribe(onOutput);
+    unsubscribe(MIGRATION_OUTPUT.name, onOutput);
   }
 }
