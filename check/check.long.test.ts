@@ -154,7 +154,12 @@ it('has findings from a flow of 200 routes in a short time', { timeout: 0 }, asy
     import { serve } from './serve.mjs';
     import { connect } from './sql.mjs';
     const { query } = await connect();
-    const count = async () => query('update tickets set drawn = ?', (await query('select drawn from tickets'))[0].drawn + 1).then(() => 200);
+    async function count() {
+      const [{ drawn }] = await query('select drawn from tickets');
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      await query('update tickets set drawn = ?', drawn + 1);
+      return 200;
+    }
     serve(new Proxy({}, { get: () => count }));`;
   const directory = serviceProject('many.mjs', flow, { dialect: 'sqlite', files: { 'many.mjs': service } });
   expect(await checked(directory, '--experiments', '40')).toMatchObject({ code: 1, complete: false });

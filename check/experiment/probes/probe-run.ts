@@ -222,6 +222,7 @@ export class ProbeRun {
         subjects: { A: this.subject('A'), B: this.subject('B') },
         instances: this.probe.instances ?? 1,
         roles: this.tableRoles.roles(assumed),
+        ignored: this.ignored,
         effects: (outcome) => this.effects(outcome),
       }).filter((each) => each !== null);
     const assumed = new Set<string>();

@@ -12,7 +12,7 @@ import { crashId } from './finding.ts';
 import type { CheckFinding } from './finding.ts';
 import { formatValue } from './format-values.ts';
 import { HARM, areHarmlessLeftovers, harmOf, filterSignificant } from './harm.ts';
-import { raceFinding } from './race-finding.ts';
+import { raceFinding, staleReads } from './race-finding.ts';
 import type { Race } from './race-finding.ts';
 import { fieldOf, findSharedField } from './responses.ts';
 
@@ -85,7 +85,10 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
   if (nearest === undefined) return null;
   const { all, major, alone } = nearest;
   if (major.length === 0 && !nearest.agrees) {
-    const harm = refused.length === 0 && promisesBoth(evidence) ? HARM.bothSucceed : HARM.minor;
+    const harm =
+      refused.length === 0 && promisesBoth(evidence) && !isAboutIgnoredData(evidence, race)
+        ? HARM.bothSucceed
+        : HARM.minor;
     return raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
   }
   const ofResponses = major.length === 0 ? evaluateResponses(evidence, race) : null;
@@ -151,6 +154,13 @@ function promisesBoth({ subjects: { A, B } }: Evidence): boolean {
   if (a.method === 'DELETE' || b.method === 'DELETE') return false;
   const isAnonymous = userOf(a) === '' && a.method === 'POST';
   return isAnonymous || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
+}
+
+/** Whether every stale read of a race is in a table that the user has excluded, or one of whose columns is excluded. */
+function isAboutIgnoredData({ ignored }: Evidence, race: Race): boolean {
+  const names = ignored.flatMap((name) => name.toLowerCase().split('.'));
+  const stale = [...staleReads(race).keys()];
+  return stale.length > 0 && stale.every(({ reads }) => reads.some((table) => names.includes(table)));
 }
 
 /**

@@ -10,5 +10,7 @@ export interface Evidence {
   /** The number of instances of the service. */
   readonly instances: number;
   readonly roles: Roles;
+  /** The tables and columns that are not compared. */
+  readonly ignored: readonly string[];
   effects(this: void, outcome: Outcome): Effects;
 }

@@ -69,7 +69,7 @@ export function raceFinding(
 }
 
 /** Finds the reads that return what they would before the other request, and not what they would after it. */
-function staleReads({ outcome, serial }: Race): ReadonlyMap<Call, string> {
+export function staleReads({ outcome, serial }: Race): ReadonlyMap<Call, string> {
   const remarks = new Map<Call, string>();
   for (const call of outcome.calls) {
     const { by, result, writes } = call;

@@ -64,5 +64,5 @@ export function subject(line: string): Subject {
 export const effects: Evidence['effects'] = (of) => effectsOf(of, new GeneratedValues(), []);
 
 export function evidence(A: Subject, B = A, roles = new TableRoles([])): Evidence {
-  return { subjects: { A, B }, instances: 1, roles: roles.roles(new Set()), effects };
+  return { subjects: { A, B }, instances: 1, ignored: [], roles: roles.roles(new Set()), effects };
 }
