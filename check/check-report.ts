@@ -25,18 +25,27 @@ export interface ProvenFinding extends ReportedFinding {
   readonly files: RunFiles & { readonly experiment: string };
 }
 
+/** A finding in the processes of the tests that has appeared again in a second run. */
+export interface ConfirmedFinding extends ReportedFinding {
+  /** The command that looks for this finding only. */
+  readonly repeat: string;
+}
+
 /** The result of `lockstep check`. */
 export interface CheckReport {
+  /** The path of the system's module. It is empty for a check in place. */
   readonly system: string;
   /** Where the requests come from. */
-  readonly source: 'tests' | 'recording' | 'flow' | 'requests';
+  readonly source: 'tests' | 'recording' | 'flow' | 'requests' | 'in-place';
+  /** For a check in place: how the tests have ended, unless Lockstep has ended them, and the file with their output. */
+  readonly testRun?: { readonly exit: string | null; readonly log: string };
   readonly requests: number;
   readonly checkedRoutes: readonly string[];
   readonly unchecked: readonly UncheckedRoute[];
   /** Those of `checkedRoutes` for which some planned experiments have not run. */
   readonly partlyChecked: readonly UncheckedRoute[];
   /** The major findings that are not accepted, the most severe first. */
-  readonly findings: readonly ProvenFinding[];
+  readonly findings: readonly (ProvenFinding | ConfirmedFinding)[];
   readonly minor: readonly ReportedFinding[];
   /** Ids of findings that the accept file lists. */
   readonly accepted: readonly string[];

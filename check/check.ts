@@ -3,27 +3,29 @@ import { totalmem } from 'node:os';
 import { resolve } from 'node:path';
 import { isFetch } from '../programs/runtime/requests/requests.ts';
 import { COMMAND, plainPaint } from '../reports/index.ts';
+import type { LoadedSystem } from '../runner/backend/loaded-system.ts';
 import { expectWritable } from '../runner/files/output-file.ts';
 import { addStepSummary } from '../runner/files/step-summary.ts';
 import { CommandError } from '../runner/host/command-error.ts';
 import type { Host } from '../runner/host/host.ts';
 import { interruptible } from '../runner/host/interrupt.ts';
 import type { Interrupt } from '../runner/host/interrupt.ts';
-import type { LoadedSystem } from '../runner/backend/loaded-system.ts';
 import { isSettling } from '../sim/index.ts';
 import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts';
 import type { Accepted } from './accept-file.ts';
+import type { CheckReport } from './check-report.ts';
 import { isService, serverNodes } from './experiment/lab/simulated/lab-system.ts';
-import { proveFindings } from './search/prove-findings.ts';
+import { checkInPlace } from './in-place/check-in-place.ts';
+import type { InPlaceOptions } from './in-place/check-in-place.ts';
 import type { Variables } from './project/env-file.ts';
 import { showingMigrations } from './record/command-output.ts';
 import { recordTests } from './record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from './record/recording-file.ts';
 import type { TestRecording } from './record/test-recording.ts';
 import { hasData, requestOf, stepsOf } from './recorded-steps.ts';
-import type { CheckReport } from './check-report.ts';
 import { checkSummary } from './report/check-summary.ts';
 import { checkThreads, loadChecked, localWorker } from './search/check-threads.ts';
+import { proveFindings } from './search/prove-findings.ts';
 import { Search } from './search/search.ts';
 import type { CheckShard } from './shard.ts';
 import { setUpService, suggestInPlace } from './setup/set-up-service.ts';
@@ -43,6 +45,8 @@ export interface CheckRequest {
   readonly out: string;
   readonly accepts: boolean;
   readonly keeps: boolean;
+  /** Null: the service is simulated. */
+  readonly inPlace: InPlaceOptions | null;
 }
 
 /** The path at which `init` writes a system. */
@@ -62,6 +66,17 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
   const path = request.system ?? USUAL_SYSTEM;
   const accepted = readAcceptFile(acceptFileOf(path), host.directory);
   expectWritable(resolve(host.directory, request.out));
+  const { inPlace } = request;
+  const found = await (inPlace === null
+    ? checkSimulated(request, accepted, host)
+    : interruptible(host, (interrupt) => checkInPlace({ ...request, ...inPlace, accepted, acceptFile: acceptFileOf(path) }, host, interrupt)));
+  const report = request.accepts ? acceptAll(found, host) : found;
+  if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
+  return report;
+}
+
+async function checkSimulated(request: CheckRequest, accepted: Accepted, host: Host): Promise<CheckReport> {
+  const path = request.system ?? USUAL_SYSTEM;
   const isNew = request.system === null && !existsSync(resolve(host.directory, path));
   const loaded = isNew
     ? (await setUpService(host, request.tests.join(' '))).loaded
@@ -77,12 +92,9 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
     tests.length === 0
       ? sourceOf(loaded, host)
       : { source: 'tests', recording: await recordTests(tests, loaded, host).catch(suggestInPlace) };
-  const found = await interruptible(host, (interrupt) =>
+  return interruptible(host, (interrupt) =>
     searched(request, { loaded, accepted, ...source }, host, interrupt),
   );
-  const report = request.accepts ? acceptAll(found, host) : found;
-  if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
-  return report;
 }
 
 function sourceOf({ path, flow, system }: LoadedSystem, host: Host): Source {

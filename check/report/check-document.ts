@@ -1,5 +1,5 @@
 import { isComplete, verdictOf } from '../check-report.ts';
-import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
+import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 
 /** Builds the document of `check --json`. It omits the headers of requests, because they hold credentials. */
 export function checkDocument(report: CheckReport): object {
@@ -18,6 +18,7 @@ export function checkDocument(report: CheckReport): object {
       probes,
     },
     ...(report.shard !== null && { shard: report.shard }),
+    ...(report.testRun !== undefined && { testRun: report.testRun }),
     findings: report.findings.map(findingDocument),
     minor: report.minor.map(findingDocument),
     accepted: report.accepted,
@@ -30,7 +31,7 @@ export function checkDocument(report: CheckReport): object {
   };
 }
 
-function findingDocument(finding: ReportedFinding | ProvenFinding): object {
+function findingDocument(finding: ReportedFinding | ProvenFinding | ConfirmedFinding): object {
   const { id, kind, title, subjects, expected, seen, calls } = finding;
   return {
     ...{ id, kind, title, expected, seen },
@@ -42,5 +43,6 @@ function findingDocument(finding: ReportedFinding | ProvenFinding): object {
     })),
     calls: calls.map(({ by, text, source, remark }) => ({ by, text, source, remark })),
     ...('files' in finding && { files: finding.files }),
+    ...('repeat' in finding && { repeat: finding.repeat }),
   };
 }

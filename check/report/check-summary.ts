@@ -1,11 +1,11 @@
-import type { Subject } from '../experiment/probes/probe.ts';
-import { userOf } from '../experiment/plan/variants.ts';
-import type { FindingKind } from '../experiment/verdict/finding.ts';
 import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
-import { columns, count, formatCount, duration, replayCommand } from '../../reports/index.ts';
+import { columns, count, duration, formatCount, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, isComplete, verdictOf } from '../check-report.ts';
-import type { CheckReport, ProvenFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
+import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
+import { userOf } from '../experiment/plan/variants.ts';
+import type { Subject } from '../experiment/probes/probe.ts';
+import type { FindingKind } from '../experiment/verdict/finding.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
   race: 'RACE',
@@ -20,6 +20,7 @@ const HEADINGS: Readonly<Record<FindingKind, string>> = {
 const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
   tests: 'of the tests',
   recording: 'of the last recording',
+  'in-place': 'of the tests',
   flow: 'of the flow',
   requests: 'of the system',
 };
@@ -38,7 +39,7 @@ function table(rows: readonly (readonly string[])[], paint: Paint): string[] {
 }
 
 /** Formats one finding: the difference, the requests, the relevant calls, and its files. */
-export function findingLines(finding: ReportedFinding | ProvenFinding, paint: Paint): string[] {
+export function findingLines(finding: ReportedFinding | ProvenFinding | ConfirmedFinding, paint: Paint): string[] {
   const { kind, title, harm, expected, seen, calls, subjects, id } = finding;
   const heading =
     harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
@@ -68,7 +69,7 @@ export function findingLines(finding: ReportedFinding | ProvenFinding, paint: Pa
     [...expected, ...seen].map(({ label, responses, state }) => [label, responses, state]),
     requests,
     statements,
-    [['id', id], ...files],
+    [['id', id], ...files, ...('repeat' in finding ? [['repeat', finding.repeat]] : [])],
   ];
   return [
     `${heading}  ${title}`,
@@ -215,9 +216,10 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
       'unproven',
       unproven.map(
         (id) =>
-          `${id}: ${report.isInterrupted ? 'no time was left to prove it' : 'it did not appear again in a new world'}`,
+          `${id}: ${report.isInterrupted ? 'no time was left to prove it' : `it did not appear again in a ${report.source === 'in-place' ? 'second run' : 'new world'}`}`,
       ),
     ),
+    ...named('tests', report.testRun === undefined ? [] : [`their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended early'}, see ${report.testRun.log})`]),
     ...named('not checked', notCheckedLines(report, isVerbose)),
     ...named('not compared', notComparedLines(report)),
     ...named(

@@ -1,21 +1,25 @@
 import { acceptFileOf } from '../../check/accept-file.ts';
+import { verdictOf } from '../../check/check-report.ts';
 import { USUAL_SYSTEM, check } from '../../check/check.ts';
 import type { CheckRequest } from '../../check/check.ts';
+import type { InPlaceOptions } from '../../check/in-place/check-in-place.ts';
 import { checkDocument } from '../../check/report/check-document.ts';
-import { verdictOf } from '../../check/check-report.ts';
 import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
 import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
-import { withActualCommand, emptySuite } from '../../reports/index.ts';
+import { COMMAND, emptySuite, withActualCommand } from '../../reports/index.ts';
 import { parseShardNumber } from '../../runner/backend/shard.ts';
+import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { EXIT } from '../exit-code.ts';
 import type { JunitOptions } from '../options/command-request.ts';
 import { jobsOf, junitOf, outOf } from '../options/raw-options.ts';
 import { integerValue, systemValue } from '../options/values.ts';
 import { OUTPUT_OPTIONS } from '../subcommand.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
+import type { Request, Subcommand, SubcommandArguments } from '../subcommand.ts';
 
 const DEFAULT_MS = 120_000;
+/** Experiments in place take real time. */
+const IN_PLACE_DEFAULT_MS = 300_000;
 
 /**
  * The subcommand `check`, which finds races and half-finished requests in a service without any invariants.
@@ -25,6 +29,9 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   about: 'find races and half-finished requests in a service, without invariants',
   positionals: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
   options: [
+    ['--in-place', 'experiment inside the processes of the tests, on copies of their databases'],
+    ['--only <id>', 'with --in-place: look for this finding only'],
+    ['--allow-host <hosts>', 'with --in-place: also copy databases on these hosts, separated by commas'],
     ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
     ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
   ],
@@ -37,7 +44,11 @@ Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is mi
 Without a test command, the requests are those of the system's flow, of the last recording, or of
 the system's requests. See docs/check.md.
 
+With --in-place, nothing is simulated, no system is needed, and --for is 5m by default. See
+docs/check-in-place.md.
+
 Examples:
+  npm run sim -- check --in-place -- npm test
   npm run sim -- check -- npm run test:e2e
   npm run sim -- check --system examples/shop/system.ts
 
@@ -51,7 +62,7 @@ incomplete and check.yaml has requireComplete: true.
       raw.for !== undefined
         ? durationValue('--for', raw.for) / 1000
         : own['experiments'] === undefined
-          ? DEFAULT_MS
+          ? own['inPlace'] === true ? IN_PLACE_DEFAULT_MS : DEFAULT_MS
           : Infinity,
     maxExperiments:
       typeof own['experiments'] === 'string'
@@ -63,6 +74,7 @@ incomplete and check.yaml has requireComplete: true.
     junit: junitOf(raw),
     accepts: own['accept'] === true,
     keeps: raw.keep === true,
+    inPlace: inPlaceOptionsOf({ positionals, own, raw }),
   }),
   inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
   async execute(request, show, host) {
@@ -80,3 +92,19 @@ incomplete and check.yaml has requireComplete: true.
     return EXIT[verdict === 'incomplete' ? 'vacuous' : verdict];
   },
 };
+
+function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
+  const { inPlace, only, allowHost } = own;
+  if (inPlace === undefined) {
+    if (only === undefined && allowHost === undefined) return null;
+    throw new CommandError('usage', `${only === undefined ? '--allow-host' : '--only'} needs --in-place`);
+  }
+  if (positionals.length === 0)
+    throw new CommandError('usage', `--in-place needs a test command, as in: ${COMMAND} check --in-place -- npm test`);
+  const simulated = (['keep', 'jobs'] as const).find((name) => raw[name] !== undefined);
+  if (simulated !== undefined) throw new CommandError('usage', `--${simulated} is for the simulation, and cannot be combined with --in-place`);
+  return {
+    only: typeof only === 'string' ? only : null,
+    allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],
+  };
+}

@@ -9,6 +9,8 @@ export interface GateOwner<Cause extends Origin> {
   readonly server: ServerKind;
   /** The cause of the data that is being delivered. The gate sets it before it passes data on. */
   readonly causes: { current: Cause | null };
+  /** Whether faults may be injected, because the client replaces a broken connection, or the service can be restarted. */
+  readonly canBreak: boolean;
   /** Runs an action where the server's side of the connection may be used. */
   onServer(action: () => void): void;
   /** The server has replied to a call. */
@@ -28,6 +30,7 @@ interface Queued<Cause extends Origin = Origin> {
 export class Gate<Cause extends Origin> implements Transport, ConnectionUser, TrackedConnection {
   /** The request whose transaction is open on this connection. */
   transactionOf: Actor | null = null;
+  isInTransaction = false;
   private readonly transport: Transport;
   private readonly protocol: Protocol;
   private readonly owner: GateOwner<Cause>;
@@ -42,6 +45,11 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     this.protocol = protocol;
     this.owner = owner;
     owner.traffic.connections.add(this);
+  }
+
+  /** Whether the server has yet to reply to something. */
+  get isAwaitingReply(): boolean {
+    return this.pending.length > 0;
   }
 
   release(): void {
@@ -81,6 +89,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     const isCall = operation !== null && cause !== null && callerOf(queued) !== null;
     const call = isCall ? owner.traffic.begin(cause, operation, owner.server) : null;
     if (operation !== null && call === null) owner.traffic.background();
+    if (call !== null && !owner.canBreak) call.fault = null;
     if (call?.fault === 'break-before') {
       this.cut();
       return;
@@ -106,8 +115,8 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
       typeof data === 'string' ? Buffer.from(data, 'latin1') : data,
     )) {
       const { cause = null, call = null } = this.pending.shift() ?? {};
-      const isOpenHere = reply.isInTransaction && this.protocol.hasSessions !== true;
-      this.transactionOf = isOpenHere ? (this.transactionOf ?? cause?.actor ?? null) : null;
+      this.isInTransaction = reply.isInTransaction && this.protocol.hasSessions !== true;
+      this.transactionOf = this.isInTransaction ? (this.transactionOf ?? cause?.actor ?? null) : null;
       if (call === null || cause === null) continue;
       this.owner.traffic.end(cause.actor);
       this.owner.replied(cause, Object.assign(call, reply));
@@ -146,7 +155,14 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
 
   received(data: Buffer): boolean {
     const cause = this.owner.causes.current;
-    for (const unit of this.protocol.split(data)) this.queue.push({ unit, cause });
+    const units = this.protocol.split(data);
+    const operations = units.flatMap(({ operation }) => operation ?? []);
+    const senders = cause === null ? [] : this.owner.traffic.sendersOf(operations, cause.actor);
+    for (const unit of units) {
+      const actor = unit.operation === null ? undefined : senders[operations.indexOf(unit.operation)];
+      const isOthers = cause !== null && actor !== undefined && actor !== cause.actor;
+      this.queue.push({ unit, cause: isOthers ? { ...cause, actor, stack: [] } : cause });
+    }
     this.pump();
     return true;
   }

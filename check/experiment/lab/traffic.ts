@@ -27,10 +27,35 @@ export class Traffic {
   /** The time at which a server last received a call that no request had caused. */
   backgroundAt: Micros = 0;
   readonly connections = new Set<TrackedConnection>();
+  /** The requests of the current experiment. */
+  actors: Actor[] = [];
   private readonly owner: TrafficOwner;
+  /** The shapes of the operations that a request has sent together while it was running alone. */
+  private readonly ownBatches = new Set<string>();
 
   constructor(owner: TrafficOwner) {
     this.owner = owner;
+  }
+
+  /** Forgets the requests and the calls of the last experiment. */
+  clear(): void {
+    this.calls = [];
+    this.actors = [];
+  }
+
+  /**
+   * Attributes operations that have arrived together. A client that shares one connection may send the commands of two
+   * requests in one write, which only the first has caused. That one keeps the longest start of the batch that a request
+   * is known to send on its own, and the rest belongs to the other request, if that waits for nothing else.
+   */
+  sendersOf(operations: readonly Operation[], first: Actor): readonly Actor[] {
+    const keyOf = (count: number): string => operations.slice(0, count).map(({ shape }) => shape).join('\n');
+    const others = this.actors.filter((actor) => actor !== first && actor.status === null && !actor.isOver);
+    if (others.length === 0 && operations.length > 1) this.ownBatches.add(keyOf(operations.length));
+    const other = others.find(({ pending, isHeld }) => pending === undefined && !isHeld);
+    if (other === undefined) return operations.map(() => first);
+    const lastOwn = operations.findLastIndex((_, at) => at === 0 || this.ownBatches.has(keyOf(at + 1)));
+    return operations.map((_, at) => (at <= lastOwn ? first : other));
   }
 
   /** Records a call that is about to reach its server. Returns it, with the fault to inject. */

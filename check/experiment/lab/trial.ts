@@ -78,6 +78,7 @@ export class Trial {
     receive?: (response: WholeResponse) => void,
   ): Actor {
     const actor = new Actor(name, this.lab.now);
+    this.lab.traffic.actors.push(actor);
     const close = this.lab.send(actor, request, instance, (response) => {
       actor.status ??= statusOf(response.status, response.body);
       actor.body = response.body;

@@ -115,7 +115,7 @@ export class SimulatedLab implements Lab {
   }
 
   beginExperiment(): void {
-    this.traffic.calls = [];
+    this.traffic.clear();
     this.webhooks.length = 0;
     this.experiments += 1;
   }

@@ -58,6 +58,7 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
       traffic: this.traffic,
       server: kind,
       causes: this.causes,
+      canBreak: true,
       onServer: (action) => inStepOf(server, action),
       replied({ sender }, call) {
         if (call.fault === 'kill-after' && sender !== null) inStepOf(sender, () => kill(sender));

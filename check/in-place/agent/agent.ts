@@ -1,0 +1,14 @@
+import type { Channel } from '../messages/channel.ts';
+import type { AgentSettings, HubApi, Identity } from '../messages/messages.ts';
+import type { Isolation } from './isolation.ts';
+
+/** What the parts of an agent share. */
+export interface Agent {
+  readonly settings: AgentSettings;
+  readonly identity: Identity;
+  readonly hub: Channel<HubApi>;
+  readonly isolation: Isolation;
+}
+
+/** The header by which a request passes its context on to another server of the tests. */
+export const CONTEXT_HEADER = 'x-lockstep-context';

@@ -1,0 +1,93 @@
+import { createServer } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { COPY_HEADER } from '../messages/messages.ts';
+import type { CopyMark } from '../messages/messages.ts';
+import { contexts, newContext } from './context.ts';
+import type { RequestContext } from './context.ts';
+import { patch } from './patch.ts';
+
+/** Hands a request to an application. */
+export type Dispatch = (request: IncomingMessage, response: ServerResponse) => unknown;
+
+/** Where a request of the tests went, and what its connection looked like. */
+export interface Application {
+  readonly dispatch: Dispatch;
+  readonly remoteAddress: string | undefined;
+  readonly isEncrypted: boolean;
+}
+
+/** Tests may send long tokens, and a server may allow that. */
+const MAX_HEADER_BYTES = 1 << 20;
+
+/** Removes a header from a request, and returns its value. */
+export function takeHeader(request: IncomingMessage, name: string): string | undefined {
+  const value = request.headers[name];
+  if (typeof value !== 'string') return undefined;
+  delete request.headers[name];
+  // Node derives this from the raw headers on first use, and expects their original number.
+  Reflect.deleteProperty(Object(request.headersDistinct) as object, name);
+  const at = request.rawHeaders.indexOf(name);
+  if (at >= 0) request.rawHeaders.splice(at, 2);
+  return value;
+}
+
+/** The requests that have been intercepted. One server may pass a request on to another. */
+export const intercepted = new WeakSet<IncomingMessage>();
+
+/** Dispatches a request in a context. The events of its body come from the parser, so they need it too. */
+export function dispatchIn(context: RequestContext, request: IncomingMessage, dispatch: () => unknown): void {
+  patch(request, 'emit', (_self, args, emit) => contexts.run(context, () => emit(...args)));
+  contexts.run(context, dispatch);
+}
+
+/** Takes the copies of requests from the hub, and passes them to the application of the request whose response is held. */
+export class CopyServer {
+  application: Application | null = null;
+  private readonly token: string;
+  private port: Promise<number> | null = null;
+  private readonly served = new Set<RequestContext>();
+
+  constructor(token: string) {
+    this.token = token;
+  }
+
+  /** Returns the loopback port, on which it starts to listen at the first call. */
+  listen(): Promise<number> {
+    this.port ??= new Promise((resolve) => {
+      const server: Server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, requireHostHeader: false });
+      // As an own property, this hides the server from the agent's patches.
+      Reflect.set(server, 'emit', (event: string, ...args: [IncomingMessage, ServerResponse]) => {
+        if (event === 'listening') resolve((server.address() as AddressInfo).port);
+        if (event === 'request') this.serve(...args);
+        else for (const listener of server.rawListeners(event)) Reflect.apply(listener, server, args);
+        return true;
+      });
+      contexts.run(undefined, () => server.listen(0, '127.0.0.1').unref());
+    });
+    return this.port;
+  }
+
+  /** Ends the experiments. */
+  clear(): void {
+    this.application = null;
+    for (const context of this.served) context.isOver = true;
+    this.served.clear();
+  }
+
+  private serve(request: IncomingMessage, response: ServerResponse): void {
+    const { application } = this;
+    const header = takeHeader(request, COPY_HEADER);
+    if (application === null || header?.includes(this.token) !== true) {
+      request.destroy();
+      return;
+    }
+    const mark = JSON.parse(header) as CopyMark;
+    Object.defineProperty(request.socket, 'remoteAddress', { value: mark.client ?? application.remoteAddress });
+    if (application.isEncrypted) Reflect.set(request.socket, 'encrypted', true);
+    const context = newContext(mark.request, true);
+    this.served.add(context);
+    intercepted.add(request);
+    dispatchIn(context, request, () => application.dispatch(request, response));
+  }
+}

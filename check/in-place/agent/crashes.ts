@@ -1,0 +1,87 @@
+import { EventEmitter } from 'node:events';
+import { relative } from 'node:path';
+import type { Agent } from './agent.ts';
+import { contexts } from './context.ts';
+import { patch } from './patch.ts';
+import { userLinesIn } from './stacks.ts';
+
+/** A connection of `pg` that a pool has handed out. */
+interface PooledClient {
+  release?(isBroken: boolean): void;
+}
+
+/**
+ * Keeps the process alive and usable during experiments. An error that would end it is reported as a crash, and never
+ * reaches the test runner.
+ */
+export class CrashGuard {
+  private readonly agent: Agent;
+  private readonly runsTests: () => boolean;
+  private readonly checkedOut = new Set<PooledClient>();
+  private isInDriver = false;
+
+  /** `runsTests` tells whether the listeners for uncaught errors may be those of a test runner. */
+  constructor(agent: Agent, runsTests: () => boolean) {
+    this.agent = agent;
+    this.runsTests = runsTests;
+  }
+
+  install(): void {
+    const { isolation } = this.agent;
+    patch(process, 'emit', (_self, args, emit) => {
+      const [event, error] = args;
+      if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies) return emit(...args);
+      // The service's own listener is not called, since it may shut the service down.
+      if (this.runsTests() || process.listenerCount(event) === 0) this.report(error);
+      return true;
+    });
+    patch(process, 'exit', (_self, args, exit) =>
+      contexts.getStore()?.isCopy === true ? this.report(`exit code ${Number(args[0] ?? 0)}`) : exit(...args),
+    );
+    const { emit } = EventEmitter.prototype as { emit: (this: EventEmitter, ...args: unknown[]) => boolean };
+    const handles = (emitter: EventEmitter, args: readonly unknown[]): boolean => this.handles(emitter, args);
+    EventEmitter.prototype.emit = function (this: EventEmitter, ...args: unknown[]): boolean {
+      return (isolation.isActive && handles(this, args)) || emit.apply(this, args);
+    };
+  }
+
+  /** Runs a driver's handler for an event of its socket. */
+  inDriver<T>(handler: () => T): T {
+    const wasInDriver = this.isInDriver;
+    this.isInDriver = true;
+    try {
+      return handler();
+    } finally {
+      this.isInDriver = wasInDriver;
+    }
+  }
+
+  /** The pool of `pg` never takes back a connection that is not released, even a broken one. Later tests would starve. */
+  releaseConnections(): void {
+    for (const client of [...this.checkedOut]) {
+      this.checkedOut.delete(client);
+      try {
+        client.release?.(true);
+      } catch {
+        // It has been released already: old versions of the pool do not announce that.
+      }
+    }
+  }
+
+  /** An `error` event without a listener would throw in the middle of the driver, and leave it unable to reconnect. */
+  private handles(emitter: EventEmitter, [event, first, second]: readonly unknown[]): boolean {
+    if (event === 'acquire' && 'idleCount' in emitter && contexts.getStore()?.isCopy === true)
+      this.checkedOut.add(first as PooledClient);
+    if (event === 'release') this.checkedOut.delete(second as PooledClient);
+    if (event !== 'error' || !this.isInDriver || emitter.listenerCount('error') > 0) return false;
+    this.report(first);
+    return true;
+  }
+
+  private report(error: unknown): void {
+    const { message = String(error), stack = '' } = Object(error) as Partial<Error>;
+    const [line] = userLinesIn(stack);
+    const text = `${message.trim().split('\n')[0]}${line === undefined ? '' : ` at ${relative(process.cwd(), line)}`}`;
+    void this.agent.hub.call('crashed', text);
+  }
+}

@@ -1,0 +1,85 @@
+import { spawnSync } from 'node:child_process';
+import { basename } from 'node:path';
+import { encodeFrame } from '../messages/frames.ts';
+import type { Greeting, Target } from '../messages/messages.ts';
+import type { Agent } from './agent.ts';
+import { DATABASE_URL, serverOfUrl } from './drivers.ts';
+import { refuse } from './hub-link.ts';
+import { patch } from './patch.ts';
+
+/** The callers are synchronous, so another process asks the hub. It sends its input, and prints the response. */
+const ASK_HUB = `const hub = require('node:net').connect(process.argv[1], '127.0.0.1');
+hub.write(require('node:fs').readFileSync(0));
+hub.pipe(process.stdout);`;
+
+const UNSUPPORTED_ADDONS: readonly (readonly [RegExp, string])[] = [
+  [/sqlite|libsql/i, 'SQLite'],
+  [/[\\/]libpq[\\/]/, 'pg-native'],
+  [/[\\/](?:oracledb|duckdb|msnodesqlv8|couchbase)[\\/]/, 'a native database driver'],
+];
+const PRISMA_DATASOURCE = /datasource\s+\w+\s*\{[^}]*?provider\s*=\s*"(\w+)"/;
+const PRISMA_PROVIDERS = ['postgresql', 'postgres', 'mysql', 'mongodb'];
+
+/** The agent patches this function later. */
+const unpatchedSpawnSync = spawnSync;
+
+/** Leads clients that open their sockets outside JavaScript to the copies, by replacing the addresses in their URLs. */
+export class NativeClients {
+  private readonly agent: Agent;
+  /** The ports of the hub, by target. */
+  private readonly ports = new Map<string, number>();
+
+  constructor(agent: Agent) {
+    this.agent = agent;
+  }
+
+  install(): void {
+    patch(process, 'dlopen', (_self, args, load) => {
+      const [module, file] = args as [{ exports: Record<string, unknown> }, string];
+      const unsupported = UNSUPPORTED_ADDONS.find(([pattern]) => pattern.test(file.replace(/.*node_modules/, '')))?.[1];
+      if (unsupported !== undefined)
+        throw refuse(this.agent.settings, `the tests load ${unsupported}, which cannot be redirected to a copy`);
+      load(...args);
+      if (basename(file).includes('query_engine')) module.exports = this.redirectPrisma(module.exports);
+    });
+  }
+
+  /** Returns a loopback port that leads to the copies of a server's databases. */
+  portFor(target: Target): number {
+    const { settings, identity } = this.agent;
+    const key = JSON.stringify(target);
+    const greeting: Greeting = { purpose: 'port', token: settings.token, ...identity, target };
+    const ask = (): unknown =>
+      unpatchedSpawnSync(process.execPath, ['-e', ASK_HUB, String(settings.hubPort)], { input: encodeFrame(greeting), env: {} }).stdout;
+    const port = this.ports.get(key) ?? Number(String(ask()));
+    if (!(port > 0)) throw refuse(settings, 'a native database client cannot be redirected to a copy');
+    this.ports.set(key, port);
+    return port;
+  }
+
+  /** Replaces the address in each database URL of a text. */
+  redirectUrls(text: string): string {
+    if (/:\/\/[^\s"']*[?&](?:host|hostaddr|port|socket)=/.test(text) && text.search(DATABASE_URL) >= 0)
+      throw refuse(this.agent.settings, 'a native database client has the address of its server in a parameter of its URL, so it cannot be redirected to a copy');
+    return text.replace(DATABASE_URL, (...match: string[]) => {
+      const [, scheme, credentials = ''] = match;
+      return `${scheme}://${credentials}127.0.0.1:${this.portFor(serverOfUrl(match))}`;
+    });
+  }
+
+  /** Prisma's engine gets its URL in the schema, in a variable, or as an override. With a driver adapter, it opens no socket. */
+  private redirectPrisma(exports: Record<string, unknown>): Record<string, unknown> {
+    const { QueryEngine } = exports;
+    if (typeof QueryEngine !== 'function') return exports;
+    const construct = (Engine: typeof QueryEngine, [options, logger, adapter, ...rest]: unknown[]): object => {
+      const given = JSON.stringify(options);
+      const [, provider = ''] = PRISMA_DATASOURCE.exec(String(Reflect.get(options as object, 'datamodel'))) ?? [];
+      const hasAdapter = adapter !== undefined && adapter !== null;
+      const redirected = hasAdapter ? given : this.redirectUrls(given);
+      if (!hasAdapter && (!PRISMA_PROVIDERS.includes(provider) || redirected === given))
+        throw refuse(this.agent.settings, `Prisma's engine uses a database (${provider}) that cannot be redirected to a copy`);
+      return Reflect.construct(Engine, [JSON.parse(redirected), logger, adapter, ...rest]) as object;
+    };
+    return { ...exports, QueryEngine: new Proxy(QueryEngine, { construct }) };
+  }
+}

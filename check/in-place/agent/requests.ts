@@ -1,0 +1,109 @@
+import { Server as HttpServer } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { Server as HttpsServer } from 'node:https';
+import type { Exchange } from '../messages/messages.ts';
+import { CONTEXT_HEADER } from './agent.ts';
+import type { Agent } from './agent.ts';
+import { sleep } from './clock.ts';
+import { contexts, liveContext, newContext } from './context.ts';
+import type { RequestContext } from './context.ts';
+import { CopyServer, dispatchIn, intercepted, takeHeader } from './copy-server.ts';
+import type { Application, Dispatch } from './copy-server.ts';
+import { collectBody, holdInSocket } from './held-responses.ts';
+import type { Hold } from './held-responses.ts';
+import { bytesOf, patch } from './patch.ts';
+
+const READ_METHOD = /^(?:GET|HEAD|OPTIONS)$/;
+/** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
+export const MAX_RESPONSE_MS = 300;
+
+/** What a request of the tests has turned out to be. Null: it cannot be copied. */
+export type Completion = (Pick<Exchange, 'request' | 'status' | 'body'> & { readonly application: Application }) | null;
+
+/** Reports the requests of the tests to the hub, and holds their responses while it experiments. */
+export class Requests {
+  readonly copies: CopyServer;
+  private readonly agent: Agent;
+
+  constructor(agent: Agent) {
+    this.agent = agent;
+    this.copies = new CopyServer(agent.settings.token);
+  }
+
+  install(): void {
+    for (const { prototype } of [HttpServer, HttpsServer])
+      patch(prototype, 'emit', (_server, args, emit) => {
+        const [event, request, response] = args as [string, IncomingMessage, ServerResponse];
+        if (event !== 'request' || intercepted.has(request)) return emit(...args);
+        const dispatch: Dispatch = (...pair) => emit('request', ...pair);
+        // A connection may have been opened, or the server started, by an earlier request.
+        contexts.run(undefined, () => this.intercept(request, response, dispatch, holdInSocket));
+        return true;
+      });
+  }
+
+  /** Takes over a request that is about to reach an application. */
+  intercept(request: IncomingMessage, response: ServerResponse, dispatch: Dispatch, hold: Hold): void {
+    intercepted.add(request);
+    const [callerId, callerKind] = takeHeader(request, CONTEXT_HEADER)?.split(' ') ?? [];
+    const caller = callerId === undefined ? liveContext() : newContext(Number(callerId), callerKind === 'copy');
+    if (caller !== undefined) {
+      if (callerId !== undefined) response.once('close', () => (caller.isOver = true));
+      dispatchIn(caller, request, () => dispatch(request, response));
+      return;
+    }
+    const { method = 'GET', url: path = '/', socket } = request;
+    const headers = definedHeaders(request.headers);
+    const application = { dispatch, remoteAddress: socket?.remoteAddress, isEncrypted: 'encrypted' in Object(socket) };
+    const received: Buffer[] = [];
+    patch(request, 'push', (_self, args, push) => {
+      received.push(bytesOf(args));
+      return push(...args);
+    });
+    let release = (): void => undefined;
+    const run = (context: RequestContext | null): Promise<Completion> =>
+      new Promise((resolve) => {
+        if (context === null) {
+          response.once('finish', () => resolve(null)).once('close', () => resolve(null));
+          dispatch(request, response);
+          return;
+        }
+        release = hold(response);
+        let timeout: Promise<void> | null = null;
+        const body = collectBody(response, () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(() => resolve(null))));
+        response.once('close', () => resolve(null));
+        response.once('finish', () => {
+          const sent = { method, path, headers, body: Buffer.concat(received).toString('latin1') };
+          resolve({ request: sent, status: response.statusCode, body: body(), application });
+        });
+        dispatchIn(context, request, () => dispatch(request, response));
+      });
+    void this.watch(method, run).then(() => release());
+  }
+
+  /** Lets a request run when the hub is ready, and resolves when its response may be released. A watched request gets a context. */
+  async watch(method: string, run: (context: RequestContext | null) => Promise<Completion>): Promise<void> {
+    const { hub } = this.agent;
+    const { id, isWatched } = await hub.call('begin', { isRead: READ_METHOD.test(method) });
+    const context = newContext(id, false);
+    let exchange: Exchange | null = null;
+    try {
+      const completion = await run(isWatched ? context : null);
+      if (completion === null) return;
+      const { application, ...rest } = completion;
+      this.copies.application = application;
+      exchange = { ...rest, copyPort: await this.copies.listen(), foreignServer: context.foreignServer };
+    } finally {
+      await hub.call('end', { id, exchange });
+      context.isOver = true;
+    }
+  }
+}
+
+function definedHeaders(headers: IncomingHttpHeaders): Exchange['request']['headers'] {
+  return Object.fromEntries(
+    Object.entries(headers).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, Array.isArray(value) ? value : String(value)]],
+    ),
+  );
+}

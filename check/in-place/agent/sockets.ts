@@ -1,0 +1,217 @@
+import { Server as HttpServer } from 'node:http';
+import { Server, Socket } from 'node:net';
+import { encodeFrame } from '../messages/frames.ts';
+import { formatAddress } from '../messages/messages.ts';
+import type { Address, Greeting, Target, WriteOrigin } from '../messages/messages.ts';
+import { CONTEXT_HEADER } from './agent.ts';
+import type { Agent } from './agent.ts';
+import { now, sleep } from './clock.ts';
+import { contexts, liveContext } from './context.ts';
+import type { RequestContext } from './context.ts';
+import type { CrashGuard } from './crashes.ts';
+import { databaseKindOf, isOpenedByPool, protocolOf, unsupportedDriverOf } from './drivers.ts';
+import { refuse } from './hub-link.ts';
+import type { ForeignConnection } from './isolation.ts';
+import { bytesOf, patch } from './patch.ts';
+import type { AnyFunction } from './patch.ts';
+import { callerFiles, locate } from './stacks.ts';
+
+const MAIL_PORTS = [25, 587, 1025, 2525];
+const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/;
+const MAX_REQUEST_LINE = 8192;
+
+/** A connection that this process has opened. */
+interface Outgoing {
+  readonly route:
+    | { readonly to: 'database' }
+    | { readonly to: 'own server'; readonly isHttp: boolean }
+    | { readonly to: 'foreign server'; readonly connection: ForeignConnection };
+  /** The context of the last write. A reply continues in it, whoever has opened the connection. */
+  context: RequestContext | undefined;
+}
+
+/** Leads connections to databases through the hub, and keeps experiments from reaching foreign servers. */
+export class Sockets {
+  private readonly agent: Agent;
+  private readonly crashes: CrashGuard;
+  private readonly outgoing = new WeakMap<Socket, Outgoing>();
+
+  constructor(agent: Agent, crashes: CrashGuard) {
+    this.agent = agent;
+    this.crashes = crashes;
+  }
+
+  install(): void {
+    const { prototype } = Socket;
+    patch<Socket>(prototype, 'connect', (socket, args, connect) => this.connect(socket, args, connect));
+    patch<Socket>(prototype, 'write', (socket, args, write) => this.write(socket, args, write));
+    patch<Socket>(prototype, 'end', (socket, args, end) =>
+      args[0] === undefined || args[0] === null || typeof args[0] === 'function'
+        ? end(...args)
+        : this.write(socket, args, end),
+    );
+    patch<Socket>(prototype, 'emit', (socket, args, emit) => this.emit(socket, args, emit));
+    patch<Socket>(prototype, 'push', (socket, args, push) => {
+      const route = this.stateOf(socket)?.route;
+      if (route?.to === 'foreign server') this.received(route.connection, bytesOf(args));
+      return push(...args);
+    });
+    patch<Server>(Server.prototype, 'emit', (server, args, emit) => {
+      if (args[0] === 'listening') this.listening(server);
+      return emit(...args);
+    });
+  }
+
+  /** A TLS socket that wraps another one counts as that one. */
+  private stateOf(socket: Socket): Outgoing | undefined {
+    return this.outgoing.get(socket) ?? this.outgoing.get(Reflect.get(socket, '_parent') as Socket);
+  }
+
+  private listening(server: Server): void {
+    const address = server.address();
+    if (address === null) return;
+    const own = { port: typeof address === 'string' ? address : address.port, isHttp: server instanceof HttpServer };
+    this.agent.isolation.addServer(own);
+    void this.agent.hub.call('listening', own);
+  }
+
+  private connect(socket: Socket, args: unknown[], connect: AnyFunction): unknown {
+    const { settings, isolation } = this.agent;
+    const { address, callback } = parseConnectArguments(args);
+    if (address === null) return connect(...args);
+    const files = callerFiles();
+    const connectTo = (port: number): unknown => connect({ host: '127.0.0.1', port, noDelay: true }, callback);
+    const track = (route: Outgoing['route']): void =>
+      void this.outgoing.set(socket, { route, context: contexts.getStore() });
+
+    const unsupported = unsupportedDriverOf(files);
+    if (unsupported !== undefined)
+      return fail(socket, refuse(settings, `the tests use ${unsupported}, whose database cannot be copied`));
+    const kind = databaseKindOf(files, address, process.env);
+    if (kind !== undefined) {
+      if ('encrypted' in socket)
+        return fail(socket, refuse(settings, `the connection to ${formatAddress(address)} uses TLS, so it cannot be redirected to a copy`));
+      this.outgoing.delete(socket);
+      connectTo(settings.hubPort);
+      socket.write(encodeFrame(this.greeting({ kind, address }, isOpenedByPool(files))));
+      track({ to: 'database' });
+      return socket;
+    }
+
+    const isMail =
+      isolation.mailServers.has(formatAddress(address)) ||
+      ('port' in address && MAIL_PORTS.includes(address.port)) ||
+      files.some((file) => file.includes('/smtp-connection/'));
+    const own = isMail ? undefined : isolation.ownServerAt(address);
+    if (own !== undefined) {
+      track({ to: 'own server', isHttp: own.isHttp });
+      return connect(...args);
+    }
+    const isDiverted = isolation.applies && isMail && !('encrypted' in socket);
+    if (isolation.applies && !isDiverted) return fail(socket, this.block(address));
+    const isHttp2 = files.some((file) => /\/http2\/|\/grpc-js\//.test(file));
+    const protocol = isMail ? 'smtp' : isHttp2 ? 'http2' : 'unknown';
+    const connection: ForeignConnection = { address, protocol, isDiverted, activeAt: now(), awaitsReply: true };
+    track({ to: 'foreign server', connection });
+    isolation.connections.set(socket, connection);
+    return isDiverted ? connectTo(settings.mailPort) : connect(...args);
+  }
+
+  private greeting(target: Target, isPooled: boolean): Greeting {
+    return { purpose: 'database', token: this.agent.settings.token, ...this.agent.identity, target, isPooled };
+  }
+
+  private write(socket: Socket, args: unknown[], write: AnyFunction): unknown {
+    const state = this.stateOf(socket);
+    if (state === undefined) return write(...args);
+    const { route } = state;
+    const callback = args.find((arg) => typeof arg === 'function');
+    state.context = contexts.getStore();
+    switch (route.to) {
+      case 'database': {
+        locate();
+        const { context } = state;
+        const origin: WriteOrigin = context === undefined ? {} : { request: context.id, stack: context.stack };
+        return write(encodeFrame(origin, bytesOf(args)), callback);
+      }
+      case 'own server': {
+        const context = liveContext();
+        return context === undefined || !route.isHttp ? write(...args) : write(withContext(bytesOf(args), context), callback);
+      }
+      case 'foreign server': {
+        const error = this.objectionTo(route.connection, args);
+        // Writing to a destroyed socket sends nothing, and reports the failure as usual.
+        if (error !== null) socket.destroy(error);
+        return write(...args);
+      }
+    }
+  }
+
+  private objectionTo(connection: ForeignConnection, args: readonly unknown[]): Error | null {
+    const { settings, isolation } = this.agent;
+    const { address } = connection;
+    if (isolation.applies !== connection.isDiverted) return this.block(address);
+    if (connection.protocol === 'unknown') {
+      const bytes = bytesOf(args);
+      const database = protocolOf(bytes);
+      if (database !== undefined)
+        return refuse(settings, `a client that Lockstep does not know connects to ${database} at ${formatAddress(address)}, so it cannot be redirected to a copy`);
+      connection.protocol = REQUEST_LINE.test(bytes.toString('latin1', 0, MAX_REQUEST_LINE)) ? 'http' : 'other';
+    }
+    connection.activeAt = now();
+    connection.awaitsReply = true;
+    const context = liveContext();
+    if (context !== undefined && connection.protocol === 'other') context.foreignServer = formatAddress(address);
+    return null;
+  }
+
+  private received(connection: ForeignConnection, bytes: Buffer): void {
+    connection.activeAt = now();
+    connection.awaitsReply = false;
+    if (connection.protocol !== 'unknown' || !/^220[ -]/.test(bytes.toString('latin1', 0, 4))) return;
+    connection.protocol = 'smtp';
+    this.agent.isolation.mailServers.add(formatAddress(connection.address));
+  }
+
+  private emit(socket: Socket, args: unknown[], emit: AnyFunction): unknown {
+    const state = this.stateOf(socket);
+    if (state === undefined) return emit(...args);
+    if (args[0] === 'close') this.agent.isolation.connections.delete(socket);
+    return contexts.run(state.context, () =>
+      state.route.to === 'database' ? this.crashes.inDriver(() => emit(...args)) : emit(...args),
+    );
+  }
+
+  private block(address: Address): Error {
+    const description = `a connection to ${formatAddress(address)}`;
+    if (contexts.getStore()?.isCopy === true) void this.agent.hub.call('blocked', description);
+    return Object.assign(new Error(`Lockstep blocks ${description} during experiments`), { code: 'ECONNREFUSED' });
+  }
+}
+
+/** Lets a connection attempt fail as a refused one does: later, and after the caller has added its listeners. */
+function fail(socket: Socket, error: Error): Socket {
+  Reflect.set(socket, 'connecting', true);
+  void sleep(0).then(() => socket.destroy(error));
+  return socket;
+}
+
+/** `net.connect` passes its arguments as one array. The address is null if Node is going to reject them. */
+function parseConnectArguments(args: readonly unknown[]): { readonly address: Address | null; readonly callback: unknown } {
+  const list: readonly unknown[] = Array.isArray(args[0]) ? args[0] : args;
+  const [first, second] = list;
+  const callback = list.find((arg) => typeof arg === 'function');
+  const options = typeof first === 'object' ? first : Number(first) >= 0 ? { port: first, host: second } : { path: first };
+  const { path, host, port } = (options ?? {}) as Readonly<Record<string, unknown>>;
+  if (typeof path === 'string' && path !== '') return { address: { path }, callback };
+  const address = { host: typeof host === 'string' && host !== '' ? host : 'localhost', port: Number(port) };
+  return { address: Number.isInteger(address.port) ? address : null, callback };
+}
+
+/** Adds the context to the head of an HTTP request. Other bytes stay as they are. */
+function withContext(bytes: Buffer, { id, isCopy }: RequestContext): Buffer {
+  const [line] = REQUEST_LINE.exec(bytes.toString('latin1', 0, MAX_REQUEST_LINE)) ?? [];
+  if (line === undefined) return bytes;
+  const header = Buffer.from(`${CONTEXT_HEADER}: ${id} ${isCopy ? 'copy' : 'original'}\r\n`);
+  return Buffer.concat([bytes.subarray(0, line.length), header, bytes.subarray(line.length)]);
+}

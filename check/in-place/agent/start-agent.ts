@@ -1,0 +1,57 @@
+import { syncBuiltinESMExports } from 'node:module';
+import type { AgentApi, AgentSettings } from '../messages/messages.ts';
+import type { Agent } from './agent.ts';
+import { ChildProcesses } from './child-processes.ts';
+import { RunnerClock } from './clock.ts';
+import { CrashGuard } from './crashes.ts';
+import { installFrameworkHooks } from './frameworks.ts';
+import { connectToHub, identify } from './hub-link.ts';
+import { Isolation } from './isolation.ts';
+import { NativeClients } from './native-clients.ts';
+import { Requests } from './requests.ts';
+import { Sockets } from './sockets.ts';
+import { findSources } from './stacks.ts';
+
+/** Installs the agent in a process or a thread of the tests, before any of their code runs. */
+export function startAgent(settings: AgentSettings): void {
+  const identity = identify();
+  const isolation = new Isolation();
+  const clock = new RunnerClock();
+  const api: AgentApi = {
+    addServers(servers) {
+      for (const server of servers) isolation.addServer(server);
+    },
+    async pause(role) {
+      clock.pause();
+      if (role === 'bystander') return;
+      clock.isServing = role === 'service';
+      if (role === 'service') await isolation.settle();
+      isolation.begin();
+    },
+    async resume(role) {
+      if (role === 'service') {
+        await isolation.settle();
+        clock.isServing = false;
+        requests.copies.clear();
+      }
+      if (role !== 'bystander') isolation.end();
+      clock.resume();
+    },
+    findSources,
+    releaseConnections: () => crashes.releaseConnections(),
+  };
+  const agent: Agent = { settings, identity, isolation, hub: connectToHub(settings, identity, api) };
+  const script = process.argv[1] ?? '';
+  const isVitest = /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
+  const isMocha = /mocha/.test(script);
+  const runsTests = (): boolean =>
+    isVitest || isMocha || identity.worker === identity.agent || /jest|\b(?:test|spec)s?\b[^/]*$/.test(script);
+  const crashes = new CrashGuard(agent, runsTests);
+  const requests = new Requests(agent);
+  const native = new NativeClients(agent);
+
+  clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);
+  for (const part of [crashes, new Sockets(agent, crashes), requests, native, new ChildProcesses(agent, native)]) part.install();
+  installFrameworkHooks(requests);
+  syncBuiltinESMExports();
+}

@@ -1,0 +1,88 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { shellQuote } from '../../../reports/index.ts';
+import { PACKAGE_ROOT } from '../../../runner/host/package-root.ts';
+import type { AgentSettings } from '../messages/messages.ts';
+import { POSTGRES_PROGRAMS, URL_PROGRAMS } from '../messages/native-programs.ts';
+
+/** The agent's entry in a checkout, and in an installed package. */
+const ENTRIES = ['check/in-place/agent/start-agent.ts', 'dist/check/in-place/agent/start-agent.js'];
+
+/** Runs its arguments as a child process, so that the agent redirects that program. */
+const RUN_PROGRAM = `const [file, ...args] = process.argv.slice(1);
+process.exitCode = require('node:child_process').spawnSync(file, args, { stdio: 'inherit' }).status ?? 1;`;
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Writes the agent and its shims into a private folder. Returns its settings, and the environment that loads it. */
+export async function writeAgentFiles(
+  folder: string,
+  hub: Pick<AgentSettings, 'hubPort' | 'mailPort' | 'token'>,
+  { environment, directory }: { readonly environment: Environment; readonly directory: string },
+): Promise<{ readonly settings: AgentSettings; readonly environment: Environment }> {
+  const settings: AgentSettings = {
+    ...hub,
+    agentFile: join(folder, 'agent.cjs'),
+    shimFolder: join(folder, 'bin'),
+    refusalFile: join(folder, 'refusal.txt'),
+  };
+  writeFileSync(settings.agentFile, await bundleAgent(settings));
+  const preload = `--require ${JSON.stringify(settings.agentFile)}`;
+  const path = [join(directory, 'node_modules', '.bin'), ...(environment['PATH']?.split(delimiter) ?? [])];
+  writeShims(settings.shimFolder, preload, path);
+  return {
+    settings,
+    environment: {
+      ...environment,
+      PATH: [settings.shimFolder, ...path].join(delimiter),
+      NODE_OPTIONS: `${preload} ${environment['NODE_OPTIONS'] ?? ''}`.trim(),
+      npm_config_update_notifier: 'false',
+    },
+  };
+}
+
+async function bundleAgent(settings: AgentSettings): Promise<string> {
+  const { build } = await import('esbuild');
+  const entry = ENTRIES.map((path) => fileURLToPath(new URL(path, PACKAGE_ROOT))).find((path) => existsSync(path));
+  const contents = `import { startAgent } from ${JSON.stringify(entry)}; startAgent(${JSON.stringify(settings)});`;
+  const { outputFiles } = await build({
+    stdin: { contents, resolveDir: fileURLToPath(PACKAGE_ROOT) },
+    bundle: true,
+    write: false,
+    platform: 'node',
+    format: 'cjs',
+    target: 'node18',
+    logLevel: 'silent',
+  });
+  return outputFiles.map(({ text }) => text).join('');
+}
+
+/**
+ * A shell script runs without an agent. It may replace `NODE_OPTIONS`, or start a native client of a database, and either
+ * would reach the original. So these programs are found on `PATH` as shims first.
+ */
+function writeShims(folder: string, preload: string, path: readonly string[]): void {
+  mkdirSync(folder);
+  const write = (name: string, run: string): void => {
+    const lines = [
+      '#!/bin/sh',
+      `preload=${shellQuote(preload)}`,
+      'case "$NODE_OPTIONS" in *"$preload"*) ;; *) export NODE_OPTIONS="$preload $NODE_OPTIONS" ;; esac',
+      'IFS=:',
+      'for folder in $PATH; do',
+      `  program="$folder/${name}"`,
+      `  if [ "$folder" != ${shellQuote(folder)} ] && [ -f "$program" ] && [ -x "$program" ]; then exec ${run}; fi`,
+      'done',
+      `echo "${name}: not found" >&2`,
+      'exit 127',
+    ];
+    writeFileSync(join(folder, name), `${lines.join('\n')}\n`, { mode: 0o700 });
+  };
+  write('node', '"$program" "$@"');
+  // A program of the project's own packages runs in Node, and has its agent.
+  const [packages = '', ...system] = path;
+  for (const name of [...POSTGRES_PROGRAMS, ...URL_PROGRAMS])
+    if (!existsSync(join(packages, name)) && system.some((each) => existsSync(join(each, name))))
+      write(name, `${shellQuote(process.execPath)} -e ${shellQuote(RUN_PROGRAM)} -- "$program" "$@"`);
+}

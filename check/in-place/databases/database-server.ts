@@ -1,0 +1,130 @@
+import type { Protocol } from '../../experiment/protocols/protocol.ts';
+import type { Store } from '../../experiment/state/store.ts';
+import type { Address, DatabaseKind } from '../messages/messages.ts';
+import type { Peer } from './peer.ts';
+
+/** A copy is read as a whole, so a larger database is refused. */
+export const MAX_DATABASE_BYTES = 256 * 2 ** 20;
+
+/** The check cannot go on without risk to the user's data. The message names the cause. */
+export class Refusal extends Error {
+  /** What the user can do, in whole sentences. */
+  readonly notes: readonly string[];
+
+  constructor(message: string, notes: readonly string[] = []) {
+    super(message);
+    this.notes = notes;
+  }
+}
+
+/** The refusal of a database that is larger than {@link MAX_DATABASE_BYTES}. */
+export function tooLarge(database: string, bytes: number): Refusal {
+  const megabytes = (count: number): string => `${Math.round(count / 2 ** 20)} MB`;
+  return new Refusal(
+    `the database ${database} has ${megabytes(bytes)}, and at most ${megabytes(MAX_DATABASE_BYTES)} are copied`,
+    ['Point the tests to a database that holds only test data.'],
+  );
+}
+
+/** The disposable copy of one database. */
+export interface DatabaseCopy {
+  readonly kind: DatabaseKind;
+  /** Names it in snapshots. */
+  readonly key: string;
+  readonly store: Store;
+  /** Saves what a store does not set back, such as sequences and expiry times. Returns the function that sets it back. */
+  saveCounters(): Promise<() => Promise<void>>;
+  /** Whether a statement in it waits for a lock. */
+  hasLockWait(): Promise<boolean>;
+  /** Closes the store's connection. The next use opens another one. */
+  disconnect(): void;
+}
+
+/** The processes that share a set of copies. */
+export interface CopyOwner {
+  /** The owner whose copies are the sources of this one's. Null: the originals are. */
+  readonly parent: CopyOwner | null;
+  /** Does slow work while the clocks of the test runner stand still. */
+  hideTime<T>(work: () => Promise<T>): Promise<T>;
+  /** Adds a limit of the check to its report. */
+  note(text: string): void;
+}
+
+/** A connection of the tests that is about to be redirected. */
+export interface Client {
+  readonly peer: Peer;
+  /** The server that it wanted. */
+  readonly address: Address;
+  readonly owner: CopyOwner;
+  /** Must be awaited before the connection first uses a copy. */
+  use(copy: DatabaseCopy): Promise<void>;
+}
+
+/** A connection that has logged in to a copy. */
+export interface Redirection {
+  readonly server: Peer;
+  /** Follows the connection from here on. */
+  readonly protocol: Protocol;
+  /**
+   * Changes a unit of the protocol so that it cannot reach an original.
+   *
+   * @throws {Refusal} if that is impossible
+   */
+  rewrite(unit: Buffer): Promise<Buffer>;
+  /** Regroups the server's data, for a protocol that needs whole replies. */
+  regroup?(data: Buffer): readonly Buffer[];
+}
+
+/** One of the user's database servers, with the copies that this run has made on it. */
+export interface DatabaseServer {
+  /**
+   * Logs a client in to the copy of its database. Returns null if the connection has been dealt with otherwise.
+   *
+   * @throws {Refusal} if the database cannot be copied
+   */
+  accept(client: Client): Promise<Redirection | null>;
+  removeCopies(): Promise<void>;
+}
+
+/** The copies on one server, by their owner and by the name of their original. Each is made once, on first use. */
+export class CopyTable<Copy> {
+  private readonly made = new Map<CopyOwner, Map<string, Copy>>();
+  private readonly making = new Map<CopyOwner, Map<string, Promise<Copy>>>();
+
+  get all(): readonly Copy[] {
+    return [...this.made.values()].flatMap((copies) => [...copies.values()]);
+  }
+
+  /** The copies that an owner has so far. */
+  of(owner: CopyOwner): ReadonlyMap<string, Copy> {
+    return this.made.get(owner) ?? new Map();
+  }
+
+  /** Whether an owner has a copy, or would get it from its parent. */
+  has(owner: CopyOwner, name: string): boolean {
+    return this.of(owner).has(name) || (owner.parent !== null && this.has(owner.parent, name));
+  }
+
+  /** `make` gets the parent's copy, if that is the source. It is called again after a failure. */
+  get(owner: CopyOwner, name: string, make: (source: Copy | undefined) => Promise<Copy>): Promise<Copy> {
+    const making = this.making.get(owner) ?? new Map<string, Promise<Copy>>();
+    const start = async (): Promise<Copy> => {
+      try {
+        const copy = await owner.hideTime(() => make(owner.parent === null ? undefined : this.of(owner.parent).get(name)));
+        this.made.set(owner, new Map([...this.of(owner), [name, copy]]));
+        return copy;
+      } catch (error) {
+        making.delete(name);
+        throw error;
+      }
+    };
+    const copy = making.get(name) ?? start();
+    this.making.set(owner, making.set(name, copy));
+    return copy;
+  }
+
+  /** Waits for the copies that are being made. */
+  async settled(): Promise<void> {
+    await Promise.allSettled([...this.making.values()].flatMap((copies) => [...copies.values()]));
+  }
+}

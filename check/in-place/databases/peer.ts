@@ -1,0 +1,84 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import type { Socket } from 'node:net';
+import type { Address, WriteOrigin } from '../messages/messages.ts';
+
+/** Parses a value at the start of some bytes. Returns it with its length, or null if it is incomplete. */
+export type Parser<T> = (bytes: Buffer) => readonly [value: T, length: number] | null;
+
+/** Takes the data of a peer. `origin` is null if the peer does not say what has caused them. */
+export type Consumer = (data: Buffer, origin: WriteOrigin | null) => void;
+
+/** The other end of a connection. Its data are read message by message during a login, and flow freely after it. */
+export class Peer {
+  readonly socket: Socket;
+  private unread: Buffer = Buffer.alloc(0);
+  private origin: WriteOrigin | null = null;
+  private consumer: Consumer | null = null;
+  private wake: (() => void) | null = null;
+
+  /** The caller passes the socket's data to {@link push}. */
+  constructor(socket: Socket) {
+    this.socket = socket;
+    socket.setNoDelay().on('error', () => undefined).on('close', () => this.wake?.());
+  }
+
+  /** A peer whose bytes are those of its socket. */
+  static of(socket: Socket): Peer {
+    const peer = new Peer(socket);
+    socket.on('data', (data) => peer.push(data, null));
+    return peer;
+  }
+
+  /** @throws {Error} if the connection fails */
+  static async connect(address: Address): Promise<Peer> {
+    const peer = Peer.of(connect(address));
+    await once(peer.socket, 'connect');
+    return peer;
+  }
+
+  push(data: Buffer, origin: WriteOrigin | null): void {
+    if (this.consumer !== null) {
+      this.consumer(data, origin);
+      return;
+    }
+    this.unread = this.unread.length === 0 ? data : Buffer.concat([this.unread, data]);
+    this.origin = origin;
+    this.wake?.();
+  }
+
+  write(data: Buffer | string): void {
+    if (this.socket.writable) this.socket.write(data);
+  }
+
+  /** @throws {Error} if the connection is closed first */
+  async read<T>(parse: Parser<T>): Promise<T> {
+    for (;;) {
+      const parsed = parse(this.unread);
+      if (parsed !== null) {
+        this.unread = this.unread.subarray(parsed[1]);
+        return parsed[0];
+      }
+      if (this.socket.destroyed) throw new Error('the connection was closed');
+      await new Promise<void>((resolve) => (this.wake = resolve));
+    }
+  }
+
+  /** Passes all unread and further data to a consumer. */
+  flowTo(consumer: Consumer): void {
+    this.consumer = consumer;
+    if (this.unread.length > 0) consumer(this.unread, this.origin);
+    this.unread = Buffer.alloc(0);
+  }
+}
+
+/** Runs asynchronous tasks one after the other. */
+export class TaskQueue {
+  private last: Promise<unknown> = Promise.resolve();
+
+  run<T>(task: () => T | Promise<T>): Promise<T> {
+    const result = this.last.then(task);
+    this.last = result.catch(() => undefined);
+    return result;
+  }
+}

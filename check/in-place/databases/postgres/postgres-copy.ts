@@ -1,0 +1,93 @@
+import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
+import { PostgresStore } from '../../../experiment/state/postgres-store.ts';
+import type { Address } from '../../messages/messages.ts';
+import { MAX_DATABASE_BYTES, Refusal, tooLarge } from '../database-server.ts';
+import type { DatabaseCopy } from '../database-server.ts';
+import { PostgresError, PostgresSession } from './postgres-session.ts';
+import type { Role } from './postgres-session.ts';
+
+/** The SQLSTATE of a login to a database that does not exist. */
+export const NO_SUCH_DATABASE = '3D000';
+const DATABASE_IN_USE = '55006';
+
+/** The store must not wait for the tests, and must read each value in a form that restores it exactly. */
+const STORE_SETTINGS = {
+  lock_timeout: '500ms',
+  statement_timeout: '0',
+  extra_float_digits: '3',
+  default_transaction_read_only: 'off',
+  default_transaction_isolation: 'read committed',
+};
+/** A copy need not survive a crash, and experiments provoke deadlocks. */
+const COPY_SETTINGS = ['synchronous_commit=off', 'deadlock_timeout=100ms'];
+const SEQUENCE_QUERIES = `select format('select format(''select setval(%%s, %%s, %%L)'', %s, last_value, is_called) from %s', oid, oid::regclass)
+  from pg_class where relkind = 'S' and relpersistence <> 't'`;
+const HAS_LOCK_WAIT = `select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`;
+
+/** The copy of a PostgreSQL database. The tests may drop it and create it again under the same name. */
+export class PostgresCopy implements DatabaseCopy {
+  readonly kind = 'postgres';
+  readonly key: string;
+  readonly name: string;
+  readonly store: PostgresStore;
+  private readonly session: PostgresSession;
+
+  constructor(address: Address, superuser: Role, name: string, key: string) {
+    this.name = name;
+    this.key = key;
+    this.session = new PostgresSession(address, superuser, name, STORE_SETTINGS);
+    this.store = new PostgresStore({ kind: 'postgres', query: async (text) => [{ value: await this.session.query(text) }] });
+  }
+
+  async saveCounters(): Promise<() => Promise<void>> {
+    const { session } = this;
+    const queries = await session.list(SEQUENCE_QUERIES);
+    const statements = queries.length === 0 ? [] : await session.list(queries.join(' union all '));
+    return async () => void (await session.query(statements.join(';')));
+  }
+
+  async hasLockWait(): Promise<boolean> {
+    return (await this.session.query(HAS_LOCK_WAIT)) !== null;
+  }
+
+  disconnect(): void {
+    this.session.close();
+  }
+}
+
+/**
+ * Copies the database of a session, with its owner, its privileges and its settings. `shownName` is the name that the
+ * tests use.
+ *
+ * @throws {Refusal} if it is too large, or cannot be copied
+ */
+export async function copyDatabase(session: PostgresSession, name: string, shownName: string): Promise<void> {
+  const ofSource = `from pg_database where datname = current_database()`;
+  const bytes = Number(await session.query('select pg_database_size(current_database())'));
+  if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
+  const source = (await session.query('select current_database()')) ?? '';
+  const owner = (await session.query(`select pg_get_userbyid(datdba) ${ofSource}`)) ?? '';
+  // Other tools are often connected to the maintenance database, which would prevent copying it.
+  const isBlank = source === 'postgres' && (await session.query(`select 1 from pg_depend where objid >= 16384 limit 1`)) === null;
+  try {
+    await session.query(`create database ${name} template ${isBlank ? 'template0' : quoteIdentifier(source)} owner ${quoteIdentifier(owner)}`);
+  } catch (error) {
+    if (!(error instanceof PostgresError)) throw error;
+    const notes = error.code === DATABASE_IN_USE ? ['PostgreSQL copies only an idle database. Close its other sessions, such as those of a running service or of psql.'] : [];
+    throw new Refusal(`the database ${shownName} cannot be copied: ${error.message}`, notes);
+  }
+  const grants = await session.list(
+    `select format('grant %s on database ${name} to %s', privilege_type, case grantee when 0 then 'public' else grantee::regrole::text end)
+     from aclexplode((select datacl ${ofSource}))`,
+  );
+  const settings = await session.list(
+    `select setrole::regrole || chr(10) || unnest(setconfig) from pg_db_role_setting where setdatabase = (select oid ${ofSource})`,
+  );
+  // A list such as `search_path` keeps its meaning only if it is taken from the current value.
+  const alterations = [...COPY_SETTINGS.map((setting) => `-\n${setting}`), ...settings].map((text) => {
+    const [, role, setting = '', value = ''] = /^(.*?)\n(.*?)=(.*)$/s.exec(text) ?? [];
+    const target = role === '-' ? `database ${name}` : `role ${role} in database ${name}`;
+    return `select set_config(${quoteLiteral(setting)}, ${quoteLiteral(value)}, true); alter ${target} set ${quoteIdentifier(setting)} from current`;
+  });
+  await session.query([...grants, ...alterations].join(';'));
+}

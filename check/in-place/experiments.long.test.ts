@@ -1,0 +1,94 @@
+import { expect, it } from 'vitest';
+import { SHOP_RACE, ShopServers, failedOutput, shopProject } from './testing/shop-servers.ts';
+
+const servers = new ShopServers();
+
+async function check(code: string, files = {}): Promise<Awaited<ReturnType<ShopServers['check']>>> {
+  const directory = shopProject(code, files);
+  const result = await servers.check(directory, 'node test.cjs');
+  expect(failedOutput(directory, result)).toBe('');
+  return result;
+}
+
+it('checks a service that the tests start as a child process', async () => {
+  const server = `const { httpServer, login } = require('./shop.cjs');
+    login.userOf = () => 'ann';
+    const server = httpServer().listen(0, '127.0.0.1', () => console.log(server.address().port));`;
+  const { ids } = await check(
+    `const child = require('node:child_process').spawn('node', ['server.cjs'], { env: { PATH: process.env.PATH, DATABASE_URL: process.env.DATABASE_URL } });
+    const [port] = await require('node:events').once(child.stdout, 'data');
+    await testShop(postTo(parseInt(String(port).replace(/\\D\\[\\d+m/g, ''))));
+    child.kill();`,
+    { 'server.cjs': server },
+  );
+  expect(ids).toEqual([SHOP_RACE]);
+});
+
+it('races two routes, and interrupts a request between its commits', async () => {
+  const { ids } = await check(`
+    routes['/close'] = async () => {
+      if ((await query('select 1 from orders where item = $1', 'lamp')).length > 0) return [409, {}];
+      return [200, await query("update items set stock = -5 where name = 'lamp'")];
+    };
+    routes['/reserve'] = async () => {
+      await query("insert into orders (item) select name from items where name = 'lamp' and stock > 0");
+      return [200, {}];
+    };
+    routes['/move'] = async () => {
+      await query("update counters set value = value - 1");
+      return [200, await query("update items set stock = stock + 1 where name = 'desk'")];
+    };
+    await withShop(async (post) => {
+      await query('truncate orders');
+      await post('/reserve');
+      await query('truncate orders');
+      await post('/close');
+      await post('/move');
+    });`);
+  expect(ids).toEqual(['half-done POST /move', 'race POST /close (orders)']);
+});
+
+it('survives a crash and a leak of pooled connections, and reports both', async () => {
+  const { ids } = await check(`
+    const counter = (pool) => async () => {
+      const client = await pool.connect();
+      await client.query('update counters set value = value + 1');
+      client.release();
+      return [200, {}];
+    };
+    routes['/leaking'] = counter(pool);
+    routes['/crashing'] = counter(new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL, max: 2 }));
+    await withShop(async (post) => {
+      for (const path of ['/leaking', '/crashing', '/leaking', '/crashing']) assert.equal((await post(path))[0], 200);
+    });
+    assert.equal((await query('select value from counters'))[0].value, 46);`);
+  expect(ids).toEqual([expect.stringMatching(/^crash /), expect.stringMatching(/^no-recovery /)]);
+});
+
+it('gets past a rate limit in memory, and past requests that the tests send at once', async () => {
+  const { ids, checkedRoutes } = await check(`
+    const counts = new Map(), shop = require('./shop.cjs').httpServer();
+    const server = require('node:http').createServer((request, response) => {
+      const { remoteAddress } = request.socket;
+      counts.set(remoteAddress, (counts.get(remoteAddress) ?? 0) + 1);
+      if (counts.get(remoteAddress) > 20) response.writeHead(429).end('{}');
+      else shop.emit('request', request, response);
+    }).listen(0, '127.0.0.1');
+    await require('node:events').once(server, 'listening');
+    const post = postTo(server.address().port);
+    await testShop(post);
+    await Promise.all([post('/visits'), post('/visits'), post('/visits')]);
+    assert.equal((await query('select value from counters'))[0].value, 4);`);
+  expect({ ids, checkedRoutes }).toEqual({ ids: [SHOP_RACE], checkedRoutes: ['POST /orders', 'POST /visits'] });
+});
+
+it('points to the simulation if the tests roll back a shared transaction', async () => {
+  const { code, unchecked } = await check(`
+    const client = await pool.connect();
+    await client.query('begin');
+    routes['/visits'] = async () => [200, await client.query('update counters set value = 1')];
+    await withShop((post) => post('/visits'));
+    await client.query('rollback');`);
+  expect(code).toBe(4);
+  expect(unchecked).toEqual([{ route: 'POST /visits', reason: expect.stringMatching(/their own transaction.*without --in-place/) as string }]);
+});

@@ -1,0 +1,258 @@
+import { MILLISECOND } from '../../../sim/index.ts';
+import { formatStatus, isSuccess } from '../../experiment/flow/step.ts';
+import type { Step } from '../../experiment/flow/step.ts';
+import { LabError } from '../../experiment/lab/lab-error.ts';
+import type { Timing } from '../../experiment/lab/trial.ts';
+import { PER_VARIANT, neverSuccessful } from '../../experiment/plan/plan-probes.ts';
+import type { Example, SurveyedKind } from '../../experiment/plan/plan-probes.ts';
+import { Routes } from '../../experiment/plan/routes.ts';
+import type { ProbeEnd } from '../../experiment/probes/probe.ts';
+import { runProbe } from '../../experiment/probes/run-probe.ts';
+import { survey } from '../../experiment/probes/survey.ts';
+import { isIgnored } from '../../experiment/verdict/effects.ts';
+import type { CheckFinding } from '../../experiment/verdict/finding.ts';
+import type { Accepted } from '../../accept-file.ts';
+import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
+import { Results } from '../../search/results.ts';
+import { whyUncheckable } from '../../search/search.ts';
+import { isInShard, routesOf } from '../../shard.ts';
+import type { CheckShard } from '../../shard.ts';
+import type { Budget } from './budget.ts';
+import { Confirmations } from './confirmations.ts';
+import type { InPlaceLab } from './in-place-lab.ts';
+import { ProbeAgenda, isEssential } from './probe-agenda.ts';
+import type { AgendaItem } from './probe-agenda.ts';
+
+/** Experiments follow at most so many successful requests of a kind, and so many refused requests of a route. */
+const MAX_VISITS = 4;
+/** So many requests of a kind are replayed until one responds as it did. */
+const MAX_SURVEYS = 3;
+/** So many combinations beyond the essential ones are tried after one request. */
+const MAX_OPTIONAL_PROBES = 8;
+/** So many earlier requests of a workspace are kept, as sources of other users and of refusals. */
+const MAX_HISTORY = 200;
+/** A request that makes no call after its response has finished this long after it. */
+const SHORT_AFTERMATH = 2 * MILLISECOND;
+/** A request may have to open a connection, or to wait for the processor. */
+const SILENCE_MARGIN = 40 * MILLISECOND;
+
+/** A request of the tests, with what it has changed. */
+export interface Observation extends Step {
+  /** Why it cannot be experimented with, although it changes data. */
+  readonly obstacle: string | null;
+}
+
+/** The experiments that are to follow a request of the tests. */
+export interface Visit {
+  run(lab: InPlaceLab): Promise<void>;
+  /** Gives the experiments up. */
+  skip(reason: string): void;
+}
+
+/** What an explorer works with. */
+export interface ExplorerSetting {
+  readonly accepted: Accepted;
+  readonly budget: Budget;
+  readonly shard: CheckShard | null;
+  /** The id of the only finding to look for. Null: all. */
+  readonly only: string | null;
+  readonly directory: string;
+  /** Called after each probe. */
+  advanced(): void;
+  isStopped(): boolean;
+}
+
+/** The requests that the tests have sent to one set of copies. Their states can be restored only there. */
+interface History {
+  readonly examples: Example[];
+  /** By label: the route, and the tables that it changes. */
+  readonly kinds: Map<string, SurveyedKind>;
+}
+
+/** Decides which experiments follow each request of the tests, runs them, and collects their results. */
+export class Explorer {
+  readonly results: Results;
+  readonly confirmations: Confirmations;
+  readonly uncompared = new Set<string>();
+  requests = 0;
+  /** The combinations that are left to other shards. */
+  readonly elsewhere = new Set<string>();
+  private readonly setting: ExplorerSetting;
+  private readonly agenda: ProbeAgenda;
+  private readonly routes = new Routes();
+  private readonly histories = new Map<object, History>();
+  private readonly read = new Set<string>();
+  /** The first request of each route, or its first successful one. */
+  private readonly outcomes = new Map<string, Example>();
+  private readonly visits = new Map<string, number>();
+  /** Why no request of a kind could be replayed so far, by label. Null: one could. */
+  private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
+
+  constructor(setting: ExplorerSetting) {
+    this.setting = setting;
+    this.results = new Results(setting.accepted);
+    this.agenda = new ProbeAgenda(this.results);
+    this.confirmations = new Confirmations(setting.directory);
+  }
+
+  get whyLeft(): string {
+    return this.setting.budget.isCounted ? OUT_OF_EXPERIMENTS : OUT_OF_TIME;
+  }
+
+  /** Takes a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
+  observe(workspace: object, observation: Observation): Visit | null {
+    const history: History = this.histories.get(workspace) ?? { examples: [], kinds: new Map() };
+    this.histories.set(workspace, history);
+    const example = this.remember(history, observation);
+    const { route, status, changed } = example;
+    if (!isSuccess(status)) {
+      const label = [...history.kinds].find(([, kind]) => kind.route === route)?.[0];
+      return label === undefined || !this.countVisit(`${route} refused`, MAX_VISITS) ? null : this.probeVisit(history, label);
+    }
+    const label = [route, ...changed.toSorted()].join('\n');
+    const skip = (reason: string): void => {
+      if (!this.obstacles.has(label)) this.obstacles.set(label, { route, reason });
+    };
+    if (observation.obstacle !== null) skip(observation.obstacle);
+    if (observation.obstacle !== null || changed.length === 0) return null;
+    if (!this.hasBudget(true)) skip(this.whyLeft);
+    const known = history.kinds.get(label);
+    if (!this.hasBudget(true) || !this.countVisit(label, known === undefined && this.obstacles.get(label) ? MAX_SURVEYS : MAX_VISITS)) return null;
+    if (known === undefined) return { skip, run: (lab) => this.spend(() => this.explore(lab, history, label, example, skip)) };
+    history.kinds.set(label, { ...known, examples: [...known.examples, example] });
+    return this.probeVisit(history, label);
+  }
+
+  /** Completes the results when the tests have ended. */
+  close(): void {
+    const { results } = this;
+    const isWanted = (route: string): boolean => this.concerns([route]);
+    this.agenda.close();
+    for (const obstacle of this.obstacles.values())
+      if (obstacle !== null && isWanted(obstacle.route)) results.skip(obstacle.route, obstacle.reason);
+    for (const { route, status } of neverSuccessful([...this.outcomes.values()]))
+      if (isWanted(route)) results.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
+  }
+
+  private remember({ examples }: History, observation: Observation): Example {
+    const changed = observation.changed.filter((table) => !isIgnored(this.setting.accepted.ignore, table));
+    const example = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
+    this.requests += 1;
+    if (examples.push(example) > MAX_HISTORY) examples.shift();
+    if (!this.outcomes.has(example.route) || isSuccess(example.status)) this.outcomes.set(example.route, { ...example, before: {} });
+    this.addReads(example.reads ?? []);
+    return example;
+  }
+
+  private addReads(tables: readonly string[]): void {
+    this.results.addReads(tables);
+    for (const table of tables) this.read.add(table);
+  }
+
+  private countVisit(label: string, max: number): boolean {
+    const count = this.visits.get(label) ?? 0;
+    this.visits.set(label, count + 1);
+    return count < max;
+  }
+
+  private hasBudget(isEssential: boolean): boolean {
+    const { setting } = this;
+    return !setting.isStopped() && setting.budget.allows(isEssential || setting.only !== null);
+  }
+
+  /** Whether probes with these routes may show the wanted finding. The id of a crash names no route. */
+  private concerns(routes: readonly string[]): boolean {
+    const { only } = this.setting;
+    return only === null || only.startsWith('crash ') || routes.some((route) => `${only} `.includes(` ${route} `));
+  }
+
+  private spend(work: () => Promise<void>): Promise<void> {
+    return this.setting.budget.spend(work);
+  }
+
+  /** Experiments with the first request of a kind. */
+  private async explore(lab: InPlaceLab, history: History, label: string, example: Example, skip: Visit['skip']): Promise<void> {
+    const { route } = example;
+    const replayed = await this.counted(lab, () => survey(lab, example, this.setting.accepted.ignore));
+    if (replayed instanceof LabError) return skip(replayed.message);
+    const caveat =
+      lab.blocked.size === 0
+        ? "it may depend on the service's memory, or on a mock that responds only once"
+        : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
+    const reason = whyUncheckable({ ...example, caveat }, replayed, []);
+    if (reason !== undefined) return skip(reason);
+    const timing: Timing = {
+      silence: 2 * replayed.timing.silence + SILENCE_MARGIN,
+      aftermath: lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
+    };
+    this.obstacles.set(label, null);
+    for (const name of lab.stores.uncompared) this.uncompared.add(name);
+    history.kinds.set(label, { route, examples: [example], survey: { ...replayed, timing } });
+    await this.runProbes(lab, this.openProbes(history, label));
+  }
+
+  private probeVisit(history: History, label: string): Visit | null {
+    const items = this.openProbes(history, label);
+    if (!items.some((item) => this.hasBudget(isEssential(item)))) return null;
+    return { skip: () => undefined, run: (lab) => this.spend(() => this.runProbes(lab, items)) };
+  }
+
+  private openProbes({ kinds, examples }: History, label: string): readonly AgendaItem[] {
+    const { accepted, shard, only } = this.setting;
+    const kind = kinds.get(label);
+    if (kind === undefined) return [];
+    const others = [...kinds.values()].filter((other) => other !== kind);
+    const wanted = this.agenda
+      .open(kind, label, others, examples, accepted.ignore)
+      .filter(({ probe }) => this.concerns(routesOf(probe)) && (only?.startsWith('race ') !== true || probe.kind === 'race'));
+    const own = wanted.filter(({ probe }) => shard === null || isInShard(probe, shard));
+    for (const item of wanted) if (own.includes(item)) this.agenda.plan(item);
+    else this.elsewhere.add(item.slot);
+    return own;
+  }
+
+  private async runProbes(lab: InPlaceLab, items: readonly AgendaItem[]): Promise<void> {
+    const queue = [...items];
+    let optional = 0;
+    for (const item of queue) {
+      if (!this.agenda.isOpen(item) || !this.hasBudget(isEssential(item))) continue;
+      if (!isEssential(item) && this.setting.only === null && (optional += 1) > MAX_OPTIONAL_PROBES && item.probe.part !== 'rest') continue;
+      const { hasRest = false } = await this.runProbe(lab, item);
+      if (!hasRest) continue;
+      const rest = { key: `${item.key} rest`, slot: `${item.slot} rest`, probe: { ...item.probe, part: 'rest' as const }, priority: item.priority - 2 * PER_VARIANT };
+      this.agenda.plan(rest);
+      queue.push(rest);
+    }
+  }
+
+  private async runProbe(lab: InPlaceLab, item: AgendaItem): Promise<ProbeEnd> {
+    const { confirmations, results, setting } = this;
+    const { accepted, only } = setting;
+    const isWanted = (id: string): boolean => (only === null ? !accepted.accept.includes(id) : id === only);
+    const probe = { ...item.probe, read: [...this.read] };
+    const majorIds = results.major.flatMap(([worst]) => worst?.finding.id ?? []);
+    const known = [...results.known, ...majorIds].filter((id) => confirmations.isSettled(id) || !isWanted(id));
+    const findings: CheckFinding[] = [];
+    const listener = { found: (finding: CheckFinding) => findings.push(finding) > 0, known, wantsSources: false };
+    const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
+    const end = answer instanceof LabError ? { skipped: answer.message } : answer;
+    // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
+    const isStale = end.skipped !== null && !isEssential(item);
+    this.agenda.record(item, isStale ? { ...end, isInapplicable: true } : end, findings.filter(({ id }) => only === null || id === only));
+    for (const finding of findings) await this.counted(lab, () => confirmations.confirm(lab, probe, finding, isWanted));
+    setting.advanced();
+    return end;
+  }
+
+  private async counted<T>(lab: InPlaceLab, work: () => Promise<T>): Promise<T | LabError> {
+    const before = lab.experiments;
+    try {
+      return await work();
+    } catch (error) {
+      if (error instanceof LabError) return error;
+      throw error;
+    } finally {
+      this.setting.budget.experiments += lab.experiments - before;
+    }
+  }
+}

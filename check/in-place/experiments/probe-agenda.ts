@@ -1,0 +1,90 @@
+import { PRIORITY, planProbes } from '../../experiment/plan/plan-probes.ts';
+import type { Example, PlannedProbe, SurveyedKind } from '../../experiment/plan/plan-probes.ts';
+import { conflicts } from '../../experiment/probes/footprint.ts';
+import type { ProbeEnd } from '../../experiment/probes/probe.ts';
+import type { CheckFinding } from '../../experiment/verdict/finding.ts';
+import type { Results } from '../../search/results.ts';
+import { routesOf } from '../../shard.ts';
+
+/** A combination that does not apply to some requests is tried with so many others. */
+const MAX_ATTEMPTS = 3;
+
+/** One combination of routes. Later requests of the tests offer other examples for it. */
+interface Slot {
+  /** Stands for the combination in the results. */
+  readonly planned: PlannedProbe;
+  attempts: number;
+  /** The end of its last attempt. Null: it has had none. */
+  end: ProbeEnd | null;
+}
+
+/** A probe, with the combination that it is an example of. */
+export interface AgendaItem extends PlannedProbe {
+  readonly slot: string;
+}
+
+/** Whether a probe is one of those without which its route counts as unchecked. */
+export function isEssential({ priority }: PlannedProbe): boolean {
+  return priority >= PRIORITY.oneCommit;
+}
+
+/** Plans probes as the requests of the tests arrive, and keeps each combination from being tried twice. */
+export class ProbeAgenda {
+  private readonly results: Results;
+  private readonly slots = new Map<string, Slot>();
+  private readonly tried = new Set<string>();
+
+  constructor(results: Results) {
+    this.results = results;
+  }
+
+  /**
+   * Returns the open probes for a kind of request, alone and with each of the other kinds, the most promising first.
+   * `label` tells the kinds of a route apart.
+   */
+  open(kind: SurveyedKind, label: string, others: readonly SurveyedKind[], all: readonly Example[], ignore: readonly string[]): readonly AgendaItem[] {
+    const alone = planProbes([kind], all, ignore)
+      .filter(({ probe }) => probe.kind !== 'kill')
+      .map((planned) => {
+        // Each example may be at a limit, such as the last item in stock, so each is raced against itself.
+        const isLatest = planned.priority === PRIORITY.sameTable && planned.probe.subjects[1] === undefined;
+        return { ...planned, slot: `${label} ${planned.priority} ${planned.probe.kind} ${isLatest ? planned.key : ''}` };
+      });
+    const own = new Set([kind, ...others].flatMap((each) => planProbes([each], [], ignore)).map(({ key }) => key));
+    const pairs = others
+      .filter(({ survey }) => conflicts(survey, kind.survey).length > 0)
+      .flatMap((other) => planProbes([other, kind], [], ignore))
+      .filter(({ key, probe }) => !own.has(key) && probe.subjects[1] !== undefined)
+      .map((planned) => ({ ...planned, slot: `${routesOf(planned.probe).join()} ${planned.priority}` }));
+    return [...alone, ...pairs].filter((item) => this.isOpen(item)).sort((a, b) => b.priority - a.priority);
+  }
+
+  isOpen({ slot, key }: AgendaItem): boolean {
+    const { attempts = 0, end = null } = this.slots.get(slot) ?? {};
+    return !this.tried.has(key) && attempts < MAX_ATTEMPTS && end?.skipped !== null;
+  }
+
+  /** Notes that a combination has to run for the check to be complete. */
+  plan(item: AgendaItem): Slot {
+    const known = this.slots.get(item.slot);
+    if (known !== undefined) return known;
+    // The results keep the probe until the end, but not its data.
+    const slot = { planned: { ...item, probe: { ...item.probe, state: {} } }, attempts: 0, end: null };
+    this.slots.set(item.slot, slot);
+    this.results.plan(slot.planned);
+    return slot;
+  }
+
+  record(item: AgendaItem, end: ProbeEnd, findings: readonly CheckFinding[]): void {
+    const slot = this.plan(item);
+    slot.attempts += 1;
+    slot.end = end;
+    this.tried.add(item.key);
+    this.results.record(item, null, findings);
+  }
+
+  /** Passes the last answer for each combination to the results. */
+  close(): void {
+    for (const { planned, end } of this.slots.values()) this.results.record(planned, end, []);
+  }
+}

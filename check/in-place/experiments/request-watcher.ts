@@ -1,0 +1,171 @@
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { messageOf } from '../../../runner/host/command-error.ts';
+import { isSuccess, statusOf } from '../../experiment/flow/step.ts';
+import { Actor } from '../../experiment/lab/actor.ts';
+import type { RemoteAgent } from '../hub/agents.ts';
+import type { RequestHandler } from '../hub/hub.ts';
+import type { ProxiedConnection } from '../hub/proxied-connection.ts';
+import type { Workspace } from '../hub/workspace.ts';
+import type { Exchange } from '../messages/messages.ts';
+import type { Explorer, Visit } from './explorer.ts';
+import { InPlaceLab } from './in-place-lab.ts';
+import { WatchedData } from './watched-data.ts';
+
+/** A request waits this long for its turn. Then it runs unwatched, since the test may need both at once. */
+const MAX_TURN_WAIT = 500 * MILLISECOND;
+/** A request that has had no response for this long, such as a long poll, loses its turn to the next one. */
+const MAX_TURN = 3 * SECOND;
+/** The silence after which a request has finished: if it has written something, and if it may still be about to. */
+const AFTER_WRITE = 3 * MILLISECOND;
+const BEFORE_WRITE = 20 * MILLISECOND;
+const MAX_LATE_WORK = 300 * MILLISECOND;
+const MAX_SETTLE = 2 * SECOND;
+
+const SHARED_TRANSACTION =
+  'the tests run it inside their own transaction, where no race is possible; run check without --in-place';
+
+/** What the watchers of a run share. */
+export interface WatchSetting {
+  readonly explorer: Explorer;
+  readonly token: string;
+  nextId(this: void): number;
+}
+
+/** A request of the tests whose calls and changes are followed. */
+interface Turn {
+  readonly id: number;
+  readonly service: RemoteAgent;
+  readonly isRead: boolean;
+  readonly actor: Actor;
+  readonly data: WatchedData;
+  readonly beganAt: Micros;
+  /** The connections that were in a transaction before it began. */
+  readonly inTransaction: readonly ProxiedConnection[];
+  isHeld: boolean;
+}
+
+/** Watches the requests of one workspace, one at a time, and runs experiments before their responses are released. */
+export class RequestWatcher implements RequestHandler {
+  private readonly workspace: Workspace;
+  private readonly setting: WatchSetting;
+  private turn: Turn | null = null;
+  private lab: InPlaceLab | null = null;
+  /** The requests in progress that may change data, and have not had a turn. */
+  private readonly unwatched = new Map<number, RemoteAgent>();
+
+  constructor(workspace: Workspace, setting: WatchSetting) {
+    this.workspace = workspace;
+    this.setting = setting;
+  }
+
+  /** Whether the response to a request is being held. */
+  get isHolding(): boolean {
+    return this.turn?.isHeld === true;
+  }
+
+  async begin(service: RemoteAgent, { isRead }: { readonly isRead: boolean }): ReturnType<RequestHandler['begin']> {
+    const { workspace } = this;
+    const id = this.setting.nextId();
+    const isFree = (): boolean => {
+      const { turn } = this;
+      return turn === null || (!turn.isHeld && (turn.service.hasEnded || workspace.now > turn.beganAt + MAX_TURN));
+    };
+    for (let end = workspace.now + MAX_TURN_WAIT; !isFree(); ) {
+      if (this.isHolding) {
+        const heldAt = workspace.now;
+        void service.call('pause', 'bystander');
+        await workspace.waitUntil(() => !this.isHolding, Infinity);
+        void service.call('resume', 'bystander');
+        end += workspace.now - heldAt;
+      } else if (workspace.now < end) await workspace.waitUntil(isFree, end - workspace.now);
+      else {
+        if (!isRead) this.unwatched.set(id, service);
+        return { id, isWatched: false };
+      }
+    }
+    const data = new WatchedData();
+    const actor = new Actor('A', workspace.now);
+    const inTransaction = [...workspace.connections].filter(({ gate }) => gate.isInTransaction);
+    this.turn = { id, service, isRead, actor, data, beganAt: workspace.now, inTransaction, isHeld: false };
+    workspace.observer = data;
+    workspace.actors.clear();
+    workspace.traffic.clear();
+    workspace.disconnectIdleCopies();
+    await Promise.all(workspace.activeCopies.map((copy) => data.addCopy(copy)));
+    workspace.actors.set(id, actor);
+    return { id, isWatched: true };
+  }
+
+  async end({ id, exchange }: { readonly id: number; readonly exchange: Exchange | null }): Promise<void> {
+    const { workspace, turn } = this;
+    this.unwatched.delete(id);
+    try {
+      if (turn?.id !== id || exchange === null) return;
+      turn.isHeld = true;
+      const duration = workspace.now - turn.beganAt;
+      const visit = this.setting.explorer.observe(workspace, await this.observe(turn, exchange));
+      if (visit !== null) await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
+    } finally {
+      if (turn?.id === id) {
+        this.turn = null;
+        workspace.observer = null;
+        workspace.actors.clear();
+      }
+      workspace.notify();
+    }
+  }
+
+  crashed(message: string): void {
+    this.lab?.crashed(message);
+  }
+
+  blocked(description: string): void {
+    this.lab?.blocked.add(description);
+  }
+
+  /** Finds out what a request has changed, and whether anything rules out experiments with it. */
+  private async observe(turn: Turn, exchange: Exchange): Promise<Parameters<Explorer['observe']>[1]> {
+    const { actor, data, isRead, inTransaction } = turn;
+    const { request, foreignServer } = exchange;
+    const status = statusOf(exchange.status, exchange.body);
+    const hasWritten = actor.calls.some(({ writes }) => writes.length > 0);
+    const reads = actor.calls.flatMap((call) => data.stores.resolve(call).reads);
+    const step = { request, status, before: data.before, reads, changed: [], obstacle: null };
+    actor.status = status;
+    if (!isSuccess(status) || (isRead && !hasWritten)) return step;
+    if (hasWritten && inTransaction.some(({ lastActor }) => lastActor === actor)) return { ...step, obstacle: SHARED_TRANSACTION };
+    if (!hasWritten) await this.workspace.waitUntil(() => false, BEFORE_WRITE);
+    await this.workspace.waitUntilQuiet(AFTER_WRITE, inTransaction.length > 0 ? 0 : MAX_LATE_WORK);
+    const after = await data.stores.read().catch((error: unknown) => void (data.failure ??= error));
+    if (after === undefined || data.failure !== null) return { ...step, obstacle: `the data cannot be read: ${messageOf(data.failure)}` };
+    const changed = data.stores.changes(data.before, after).map(({ table }) => table);
+    const usesForeignServer = foreignServer !== null && changed.length > 0;
+    return { ...step, changed, obstacle: usesForeignServer ? `it uses the server at ${foreignServer}, which must not get its copies` : null };
+  }
+
+  private async experiment({ service, data }: Turn, { copyPort }: Exchange, duration: Micros, visit: Visit): Promise<void> {
+    const { workspace } = this;
+    const isAlone = (): boolean => [...this.unwatched.values()].every(({ hasEnded }) => hasEnded);
+    if (!(await workspace.waitUntil(isAlone, MAX_SETTLE))) return visit.skip('another request of the tests was in progress');
+    await workspace.freeze(service, async () => {
+      if (!(await workspace.waitUntilQuiet(AFTER_WRITE, MAX_SETTLE))) return visit.skip('the tests or the service keep a transaction open');
+      try {
+        await data.saveCheckpoint();
+      } catch (error) {
+        return visit.skip(`the data cannot be read: ${messageOf(error)}`);
+      }
+      const lab = new InPlaceLab({ ...this.setting, workspace, data, service, copyPort, duration });
+      this.lab = lab;
+      try {
+        await visit.run(lab);
+      } finally {
+        await lab.finish();
+        this.lab = null;
+        const failure = await data.restoreCheckpoint().then((tables) => tables.join(', '), messageOf);
+        if (failure !== '' && !service.hasEnded)
+          workspace.note(`some tests may have failed, because their data were not restored after the experiments: ${failure}`);
+      }
+    });
+  }
+}

@@ -1,0 +1,39 @@
+import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Channel } from '../messages/channel.ts';
+import type { AgentApi, HubApi, Identity } from '../messages/messages.ts';
+
+/** A process that is busy or blocked cannot respond. It handles the message before it sends anything else. */
+const ACKNOWLEDGEMENT_MS = 100;
+
+/** The hub's end of the control connection to an agent. */
+export class RemoteAgent {
+  readonly identity: Identity;
+  readonly channel: Channel<AgentApi>;
+  /** Resolves when its process has ended. */
+  readonly ended: Promise<void>;
+  hasEnded = false;
+  /** Whether its process has started an HTTP server. */
+  servesHttp = false;
+
+  constructor(socket: Socket, identity: Identity, api: (agent: RemoteAgent) => HubApi) {
+    this.identity = identity;
+    this.channel = new Channel(socket, api(this));
+    this.ended = new Promise((resolve) =>
+      socket.once('close', () => {
+        this.hasEnded = true;
+        resolve();
+      }),
+    );
+  }
+
+  /** Calls a function, and waits until it has returned or the process has ended. */
+  async call<Name extends keyof AgentApi>(name: Name, ...args: Parameters<AgentApi[Name]>): Promise<void> {
+    await Promise.race([this.channel.call(name, ...args), this.ended]);
+  }
+
+  /** Calls a function, and waits only briefly for it. */
+  async notify<Name extends keyof AgentApi>(name: Name, ...args: Parameters<AgentApi[Name]>): Promise<void> {
+    await Promise.race([this.call(name, ...args), sleep(ACKNOWLEDGEMENT_MS)]);
+  }
+}

@@ -1,0 +1,183 @@
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import type { AddressInfo, Server, Socket } from 'node:net';
+import { discardMail } from '../../record/mail-sink.ts';
+import { Refusal } from '../databases/database-server.ts';
+import type { DatabaseCopy } from '../databases/database-server.ts';
+import type { DatabaseServers } from '../databases/database-servers.ts';
+import { Peer } from '../databases/peer.ts';
+import { FrameReader } from '../messages/frames.ts';
+import type { Frame } from '../messages/frames.ts';
+import type { Greeting, HubApi, Identity, OwnServer, Target, WriteOrigin } from '../messages/messages.ts';
+import { RemoteAgent } from './agents.ts';
+import { ProxiedConnection } from './proxied-connection.ts';
+import type { Workspace, WorkspaceContext } from './workspace.ts';
+import { Workspaces } from './workspaces.ts';
+
+/** Handles the requests of the tests in one workspace. */
+export interface RequestHandler {
+  begin(agent: RemoteAgent, request: Parameters<HubApi['begin']>[0]): ReturnType<HubApi['begin']>;
+  end(request: Parameters<HubApi['end']>[0]): Promise<void>;
+  crashed(message: string): void;
+  blocked(description: string): void;
+}
+
+/** What a hub works for. */
+export interface HubOwner {
+  readonly databases: DatabaseServers;
+  handlerFor(workspace: Workspace): RequestHandler;
+  note(text: string): void;
+  /** Stops the run because of a {@link Refusal}, or of an internal error. */
+  failed(error: unknown): void;
+}
+
+/** The loopback server to which the agents connect, for their control messages and in place of their databases. */
+export class Hub implements WorkspaceContext {
+  readonly token = randomBytes(16).toString('hex');
+  readonly agents = new Set<RemoteAgent>();
+  /** Whether the tests have connected to any database. */
+  hasSeenDatabase = false;
+  private readonly owner: HubOwner;
+  private readonly workspaces = new Workspaces(this);
+  private readonly handlers = new Map<Workspace, RequestHandler>();
+  private readonly ownServers = new Map<RemoteAgent, OwnServer[]>();
+  private readonly listeners: Server[] = [];
+  private readonly sockets = new Set<Socket>();
+  /** The targets behind the ports for native clients. A Node process may inherit such a port in a URL. */
+  private readonly nativeTargets = new Map<number, Target>();
+
+  constructor(owner: HubOwner) {
+    this.owner = owner;
+  }
+
+  async start(): Promise<{ readonly hubPort: number; readonly mailPort: number }> {
+    return { hubPort: await this.listen((socket) => this.accept(socket)), mailPort: await this.listen(discardMail) };
+  }
+
+  /** Closes all connections, which ends each process that still has an agent. */
+  close(): void {
+    for (const listener of this.listeners) listener.close();
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  workspaceOf({ identity }: RemoteAgent): Workspace | undefined {
+    return this.workspaces.find(identity);
+  }
+
+  note(text: string): void {
+    this.owner.note(text);
+  }
+
+  /** Any other error of a connection closes it, and the client reports that as it would without Lockstep. */
+  failed(error: unknown): void {
+    if (error instanceof Refusal) this.owner.failed(error);
+  }
+
+  private async listen(accept: (socket: Socket) => void): Promise<number> {
+    const listener = createServer({ noDelay: true }, (socket) => {
+      this.sockets.add(socket);
+      socket.on('error', () => undefined).on('close', () => this.sockets.delete(socket));
+      accept(socket);
+    });
+    this.listeners.push(listener);
+    await once(listener.listen(0, '127.0.0.1'), 'listening');
+    return (listener.address() as AddressInfo).port;
+  }
+
+  private accept(socket: Socket): void {
+    const reader = new FrameReader();
+    let receive: ((frame: Frame) => void) | null = null;
+    socket.on('data', (data) => {
+      let frames: readonly Frame[] = [];
+      try {
+        frames = reader.take(data);
+      } catch {
+        socket.destroy();
+      }
+      for (const frame of frames)
+        if (receive !== null) receive(frame);
+        else if ((frame.header as Partial<Greeting> | null)?.token === this.token) receive = this.greet(socket, frame.header as Greeting);
+        else socket.destroy();
+    });
+  }
+
+  /** Returns the handler for the frames that follow a greeting. */
+  private greet(socket: Socket, greeting: Greeting): (frame: Frame) => void {
+    const identity = { agent: greeting.agent, worker: greeting.worker };
+    switch (greeting.purpose) {
+      case 'control': {
+        const agent = new RemoteAgent(socket, identity, (self) => this.apiFor(self));
+        this.agents.add(agent);
+        void agent.ended.then(() => [this.agents.delete(agent), this.ownServers.delete(agent)]);
+        void agent.call('addServers', [...this.ownServers.values()].flat());
+        return ({ header }) => void agent.channel.receive(header).catch((error: unknown) => this.owner.failed(error));
+      }
+      case 'database': {
+        const peer = new Peer(socket);
+        void this.redirect(peer, greeting.target, identity, greeting.isPooled);
+        return ({ header, body }) => peer.push(body, header as WriteOrigin);
+      }
+      case 'port': {
+        const { target } = greeting;
+        void this.listen((native) => void this.redirect(Peer.of(native), target, identity, true)).then((port) => {
+          this.nativeTargets.set(port, target);
+          socket.end(String(port));
+        });
+        return () => undefined;
+      }
+    }
+  }
+
+  private apiFor(agent: RemoteAgent): HubApi {
+    const handler = (workspace = this.workspaceOf(agent)): RequestHandler | undefined => workspace && this.handlers.get(workspace);
+    return {
+      listening: (server) => {
+        agent.servesHttp ||= server.isHttp;
+        this.ownServers.set(agent, [...(this.ownServers.get(agent) ?? []), server]);
+        for (const other of this.agents) if (other !== agent) void other.call('addServers', [server]);
+      },
+      begin: async (request) => {
+        const workspace = await this.workspaces.assign(agent.identity);
+        const own = handler(workspace) ?? this.owner.handlerFor(workspace);
+        this.handlers.set(workspace, own);
+        return own.begin(agent, request);
+      },
+      end: async (request) => handler()?.end(request),
+      crashed: (message) => handler()?.crashed(message),
+      blocked: (description) => handler()?.blocked(description),
+    };
+  }
+
+  private async redirect(peer: Peer, wanted: Target, identity: Identity, isPooled: boolean): Promise<void> {
+    const target = this.resolve(wanted);
+    const { kind, address } = target;
+    const onClose = (action: () => void): unknown => (peer.socket.closed ? action() : peer.socket.once('close', action));
+    try {
+      const workspace = await this.workspaces.assign(identity);
+      const used = new Set<DatabaseCopy>();
+      const use = async (copy: DatabaseCopy): Promise<void> => {
+        this.hasSeenDatabase = true;
+        if (used.size < used.add(copy).size) onClose(await workspace.use(copy));
+      };
+      const server = await this.owner.databases.at(target);
+      const redirection = await server.accept({ peer, address, owner: workspace, use });
+      if (redirection === null) {
+        peer.socket.end();
+        return;
+      }
+      const connection = new ProxiedConnection(peer, redirection, { kind, agent: identity.agent, isPooled }, workspace);
+      workspace.connections.add(connection);
+      onClose(() => workspace.connections.delete(connection));
+    } catch (error) {
+      this.failed(error);
+      peer.socket.destroy();
+    }
+  }
+
+  private resolve(target: Target): Target {
+    const { address } = target;
+    const behind = 'port' in address && address.host === '127.0.0.1' ? this.nativeTargets.get(address.port) : undefined;
+    return behind === undefined ? target : this.resolve(behind);
+  }
+}

@@ -1,0 +1,170 @@
+import { MILLISECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import type { Actor, Origin } from '../../experiment/lab/actor.ts';
+import { Traffic } from '../../experiment/lab/traffic.ts';
+import type { CopyOwner, DatabaseCopy } from '../databases/database-server.ts';
+import type { WriteOrigin } from '../messages/messages.ts';
+import type { RemoteAgent } from './agents.ts';
+import type { ConnectionOwner, ProxiedConnection } from './proxied-connection.ts';
+
+/** What a workspace needs from its run. */
+export interface WorkspaceContext {
+  /** The agents of all running processes. */
+  readonly agents: ReadonlySet<RemoteAgent>;
+  workspaceOf(agent: RemoteAgent): Workspace | undefined;
+  note(text: string): void;
+  failed(error: unknown): void;
+}
+
+/** The request of the tests that is being watched, or experimented with. */
+export interface Observer {
+  /** Takes a copy that a connection is about to use for the first time. */
+  addCopy(copy: DatabaseCopy): Promise<void>;
+}
+
+/** A set of copies, with the processes that share them and their connections. It runs one experiment at a time. */
+export class Workspace implements CopyOwner, ConnectionOwner {
+  readonly parent: Workspace | null;
+  readonly traffic = new Traffic({ now: () => this.now, event: () => 0, changed: () => this.notify() });
+  readonly connections = new Set<ProxiedConnection>();
+  /** The requests in progress whose calls are followed, by the number that their agent knows. */
+  readonly actors = new Map<number, Actor>();
+  /** The number of open connections to each copy that has been used. */
+  readonly copies = new Map<DatabaseCopy, number>();
+  observer: Observer | null = null;
+  /** When data last passed on any connection. */
+  movedAt: Micros = 0;
+  private readonly context: WorkspaceContext;
+  private readonly waiters = new Set<() => void>();
+  private frozen: { readonly service: string; readonly thawed: Promise<void> } | null = null;
+
+  constructor(context: WorkspaceContext, parent: Workspace | null) {
+    this.context = context;
+    this.parent = parent;
+  }
+
+  get now(): Micros {
+    return performance.now() * MILLISECOND;
+  }
+
+  /** The copies that have an open connection. */
+  get activeCopies(): readonly DatabaseCopy[] {
+    return [...this.copies].flatMap(([copy, count]) => (count > 0 ? [copy] : []));
+  }
+
+  get members(): readonly RemoteAgent[] {
+    return [...this.context.agents].filter((agent) => this.context.workspaceOf(agent) === this);
+  }
+
+  /** Counts a connection as a user of a copy until the returned function is called. */
+  async use(copy: DatabaseCopy): Promise<() => void> {
+    const count = (change: number): void => void this.copies.set(copy, (this.copies.get(copy) ?? 0) + change);
+    count(1);
+    await this.observer?.addCopy(copy);
+    return () => count(-1);
+  }
+
+  /** Closes the stores' connections to copies that the tests no longer use. They may create a database for each test. */
+  disconnectIdleCopies(): void {
+    for (const [copy, count] of this.copies)
+      if (count === 0 && this.copies.delete(copy)) copy.disconnect();
+  }
+
+  /** Waits for a condition, which is tested whenever something happens. Returns whether it was met before the timeout. */
+  async waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
+    if (isMet()) return true;
+    await new Promise<void>((resolve) => {
+      const finish = (): void => {
+        clearTimeout(timer);
+        this.waiters.delete(test);
+        resolve();
+      };
+      const test = (): void => (isMet() ? finish() : undefined);
+      // Data that have arrived while this process was not scheduled are read before the timeout counts.
+      const timer = setTimeout(() => setImmediate(finish), Math.min(Math.ceil(timeout / MILLISECOND), 2 ** 31 - 1));
+      this.waiters.add(test);
+    });
+    return isMet();
+  }
+
+  notify(): void {
+    for (const test of [...this.waiters]) test();
+  }
+
+  /** Waits until no data have passed for `silence`, and no transaction is open. Returns false after `timeout`. */
+  async waitUntilQuiet(silence: Micros, timeout: Micros): Promise<boolean> {
+    const end = this.now + timeout;
+    const isBusy = (): boolean => [...this.connections].some((connection) => connection.isBusy);
+    while (isBusy() || this.now < this.movedAt + silence) {
+      if (this.now > end) return !isBusy();
+      await this.waitUntil(() => false, silence / 2);
+    }
+    return true;
+  }
+
+  /** Holds back what processes other than the service send to the copies on their own, while some work is done. */
+  async freeze<T>(service: RemoteAgent, work: () => Promise<T>): Promise<T> {
+    let thaw = (): void => undefined;
+    this.frozen = { service: service.identity.agent, thawed: new Promise((resolve) => (thaw = resolve)) };
+    try {
+      return await work();
+    } finally {
+      this.frozen = null;
+      thaw();
+    }
+  }
+
+  /** Stops the clocks of its processes, and of the test runner's own. With a `service`, its processes are also isolated. */
+  async hideTime<T>(work: () => Promise<T>, service?: RemoteAgent): Promise<T> {
+    const { members } = this;
+    const paused = [...this.context.agents]
+      .filter((agent) => members.includes(agent) || agent.identity.worker === null)
+      .map((agent) => {
+        const isIsolated = service !== undefined && members.includes(agent);
+        return { agent, role: agent === service ? 'service' : isIsolated ? 'neighbour' : 'bystander' } as const;
+      });
+    await service?.call('pause', 'service');
+    const others = paused.filter(({ role }) => role !== 'service');
+    await Promise.all(others.map(({ agent, role }) => agent.notify('pause', role)));
+    try {
+      return await work();
+    } finally {
+      await service?.call('resume', 'service');
+      for (const { agent, role } of others) void agent.call('resume', role);
+    }
+  }
+
+  note(text: string): void {
+    this.context.note(text);
+  }
+
+  failed(error: unknown): void {
+    this.context.failed(error);
+  }
+
+  moved(): void {
+    this.movedAt = this.now;
+    this.notify();
+  }
+
+  originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null {
+    const actor = write === null ? this.likeliestActor(connection) : this.actors.get(write.request ?? NaN);
+    return actor === undefined || actor.isOver ? null : { actor, stack: write?.stack ?? [] };
+  }
+
+  /** An open transaction may go on, since it would otherwise keep its locks. */
+  barrierFor(origin: Origin | null, { opener, isBusy }: ProxiedConnection): Promise<void> | null {
+    const { frozen } = this;
+    return frozen === null || origin !== null || opener.agent === frozen.service || isBusy ? null : frozen.thawed;
+  }
+
+  /**
+   * Guesses the request behind a native client's call. An open transaction belongs to one request. Otherwise the schedule
+   * lets only one request run at a time, which is the one that has moved last, and is not waiting for anything.
+   */
+  private likeliestActor({ gate }: ProxiedConnection): Actor | undefined {
+    const running = [...this.actors.values()].filter(({ isOver }) => !isOver);
+    const rank = (actor: Actor): number => Number(actor.pending !== undefined || actor.isHeld) * 2 + Number(actor.status !== null);
+    return gate.transactionOf ?? running.sort((a, b) => rank(a) - rank(b) || b.movedAt - a.movedAt)[0];
+  }
+}

@@ -1,0 +1,113 @@
+import type { StepRequest } from '../../experiment/flow/step.ts';
+
+/** The kinds of database server whose data can be copied. */
+export type DatabaseKind = 'postgres' | 'mariadb' | 'mongodb' | 'redis';
+
+/** Where a server listens: on a TCP port, or on a Unix domain socket. */
+export type Address = { readonly host: string; readonly port: number } | { readonly path: string };
+
+/** Formats an address as `localhost:5432`, or as the path of its socket. */
+export function formatAddress(address: Address): string {
+  return 'path' in address ? address.path : `${address.host}:${address.port}`;
+}
+
+/** A database server that the tests connect to. */
+export interface Target {
+  readonly kind: DatabaseKind;
+  readonly address: Address;
+}
+
+/** What an agent, which is Lockstep's code in a process of the tests, knows about its run. */
+export interface AgentSettings {
+  /** The loopback port of the hub. */
+  readonly hubPort: number;
+  /** The loopback port of a mail server that discards everything. */
+  readonly mailPort: number;
+  /** The secret by which the hub and the agents recognise each other. */
+  readonly token: string;
+  /** The path of the agent's own module. */
+  readonly agentFile: string;
+  /** The folder of the scripts that are found on `PATH` before `node` and the native database clients. */
+  readonly shimFolder: string;
+  /** An agent that must stop the run writes the reason into this file. */
+  readonly refusalFile: string;
+}
+
+/** Names a process or a thread of the tests. */
+export interface Identity {
+  readonly agent: string;
+  /** The agent of the test runner's worker that this is, or that has started this. Null outside of workers. */
+  readonly worker: string | null;
+}
+
+/** The first frame of each connection to the hub. */
+export type Greeting = Identity & { readonly token: string } & (
+    | { readonly purpose: 'control' }
+    /** The frames that follow carry a driver's data, each with a {@link WriteOrigin}. */
+    | { readonly purpose: 'database'; readonly target: Target; readonly isPooled: boolean }
+    /** The hub responds with the number of a port that leads a native client to the copy. */
+    | { readonly purpose: 'port'; readonly target: Target }
+  );
+
+/** What has caused a write to a database. */
+export interface WriteOrigin {
+  /** The number of a request. It is absent for background work, and for the tests' own statements. */
+  readonly request?: number;
+  readonly stack?: readonly string[];
+}
+
+/** A request of the tests, and its response. */
+export interface Exchange {
+  readonly request: StepRequest;
+  readonly status: number;
+  readonly body: string;
+  /** The loopback port on which the agent takes copies of requests for the same application. */
+  readonly copyPort: number;
+  /** A server that the request has used, and that must not get its copies. */
+  readonly foreignServer: string | null;
+}
+
+/** The header that marks the copy of a request. Its value is a {@link CopyMark} as JSON. */
+export const COPY_HEADER = 'x-lockstep-copy';
+
+/** Tells an agent how to dispatch the copy of a request. */
+export interface CopyMark {
+  readonly token: string;
+  readonly request: number;
+  /** The client address that the service sees. Null: that of the original request. */
+  readonly client: string | null;
+}
+
+/** A server that a process of the tests has started. */
+export interface OwnServer {
+  /** A port, or the path of a socket. */
+  readonly port: number | string;
+  readonly isHttp: boolean;
+}
+
+/** The functions that agents call. */
+export interface HubApi {
+  listening(server: OwnServer): void;
+  /** Resolves when a request of the tests may be dispatched. The response of a watched request must be held. */
+  begin(request: { readonly isRead: boolean }): Promise<{ readonly id: number; readonly isWatched: boolean }>;
+  /** Resolves when the response may be released. Without an exchange, the request cannot be copied. */
+  end(request: { readonly id: number; readonly exchange: Exchange | null }): Promise<void>;
+  /** An error that would have ended the process has occurred during experiments. */
+  crashed(message: string): void;
+  /** A connection or a child process has been blocked during experiments. */
+  blocked(description: string): void;
+}
+
+/** How a process takes part in a pause: it serves the copies, it shares their databases, or it only waits. */
+export type PauseRole = 'service' | 'neighbour' | 'bystander';
+
+/** The functions that the hub calls. */
+export interface AgentApi {
+  addServers(servers: readonly OwnServer[]): void;
+  /** Stops the test runner's clock. Unless the process is a bystander, it is also cut off from foreign servers. */
+  pause(role: PauseRole): Promise<void>;
+  resume(role: PauseRole): Promise<void>;
+  findSources(isOn: boolean): void;
+  /** Returns to their pools the connections that copies have left checked out. */
+  releaseConnections(): void;
+}

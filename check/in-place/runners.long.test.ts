@@ -1,0 +1,143 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { clientFolder } from '../../programs/databases/shared/testing/install-clients.ts';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
+import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput } from './testing/shop-servers.ts';
+
+// Jest cannot load a dependency of Fastify 5.
+const PACKAGES = [
+  ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
+  ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
+  ...['pg@8.23.1', 'postgres@3', 'redis@5'],
+];
+const INSTALLED = clientFolder('in-place-runners');
+const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
+
+const servers = new ShopServers();
+
+beforeAll(() => {
+  mkdirSync(INSTALLED, { recursive: true });
+  const options = ['--prefix', INSTALLED, '--legacy-peer-deps', '--ignore-scripts', '--no-audit', '--no-fund'];
+  execFileSync('npm', ['install', ...options, ...PACKAGES]);
+}, 600_000);
+
+/** Each defines `post` with one framework. `shop` and the named packages are in scope. */
+const FRAMEWORKS = {
+  supertest: {
+    packages: { express: 'express', supertest: 'supertest' },
+    code: `const app = express().use(express.json()).use(async (request, response) => {
+        const [status, body] = await shop.handle(request.path, request.body);
+        response.status(status).json(body);
+      });
+      const post = async (path, sent) => supertest(app).post(path).send(sent).then(({ status, body }) => [status, body]);`,
+  },
+  fastify: {
+    packages: { Fastify: 'fastify' },
+    code: `const app = Fastify().post('/*', async ({ url, body }, reply) => {
+        const [status, result] = await shop.handle(url, body);
+        return reply.code(status).send(result);
+      });
+      const post = async (url, payload) => app.inject({ method: 'POST', url, payload }).then((reply) => [reply.statusCode, reply.json()]);`,
+  },
+  hapi: {
+    packages: { Hapi: '@hapi/hapi' },
+    code: `const app = Hapi.server();
+      app.auth.scheme('none', () => ({ authenticate: (_request, h) => h.response({}).code(401).takeover() }));
+      app.auth.strategy('user', 'none');
+      app.route({ method: 'POST', path: '/{any*}', options: { auth: 'user' }, async handler({ path, payload }, h) {
+        const [status, result] = await shop.handle(path, payload);
+        return h.response(result).code(status);
+      } });
+      const auth = { strategy: 'user', credentials: {} };
+      const post = async (url, payload) => app.inject({ method: 'POST', url, payload, auth }).then((reply) => [reply.statusCode, reply.result]);`,
+  },
+  hono: {
+    packages: { '{ Hono }': 'hono' },
+    code: `const app = new Hono().post('*', async (context) => {
+        const [status, result] = await shop.handle(context.req.path, await context.req.json());
+        return context.json(result, status);
+      });
+      const post = async (path, body) => {
+        const response = await app.request(path, { method: 'POST', body: JSON.stringify(body) });
+        return [response.status, await response.json()];
+      };`,
+  },
+};
+
+/** A test file whose experiments take longer than its timeouts. `prelude` runs first. */
+function testFile(framework: keyof typeof FRAMEWORKS, format: 'cjs' | 'esm', prelude = ''): string {
+  const { packages, code } = FRAMEWORKS[framework];
+  const imports = Object.entries(packages).map(([name, path]) =>
+    format === 'esm' ? `import ${name} from '${path}';` : `const ${name} = require('${path.replace('fastify', 'fastify4')}');`,
+  );
+  const loader = format === 'esm' ? "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" : '';
+  const shop = "const shop = require('./shop.cjs'), tests = require('./shop-test.cjs');";
+  return [...imports, loader, shop, prelude, code, "it('sells', () => tests.testShop(post));", "it('ends', () => shop.pool.end());"].join('\n');
+}
+
+function projectWith(files: ProjectTree): string {
+  return temporaryProject({ ...SHOP_FILES, 'package.json': {}, node_modules: `-> ${INSTALLED}/node_modules`, ...files });
+}
+
+const JEST = 'jest --testTimeout 2000';
+const VITEST = 'run --globals --testTimeout 2000';
+const FAKE_TIMERS = "vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] });";
+const NODE_TEST = "import { it } from 'node:test';";
+
+it.each([
+  ['supertest', JEST, 'cjs', ''],
+  ['fastify', JEST, 'cjs', ''],
+  ['hono', JEST, 'cjs', "jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });"],
+  ['supertest', `vitest ${VITEST} --pool forks`, 'esm', FAKE_TIMERS],
+  ['hono', `vitest ${VITEST} --pool threads`, 'esm', ''],
+  ['fastify', `node ${VITEST_4} ${VITEST} --pool threads`, 'esm', ''],
+  ['hono', `node ${VITEST_4} ${VITEST}`, 'esm', ''],
+  ['hapi', 'mocha --timeout 2000 shop.test.*', 'cjs', ''],
+  ['hono', 'node --test shop.test.mjs', 'esm', NODE_TEST],
+] as const)('finds the race with %s under %s, and the tests pass', async (framework, line, format, prelude) => {
+  const directory = projectWith({ [`shop.test.${format === 'esm' ? 'mjs' : 'js'}`]: testFile(framework, format, prelude) });
+  const result = await servers.check(directory, line);
+  expect(failedOutput(directory, result)).toBe('');
+  expect(result).toMatchObject({ ids: [SHOP_RACE], checkedRoutes: ['POST /orders', 'POST /visits'], unchecked: [] });
+  expect(result.findings[0]?.calls[0]?.source).toMatch(/^shop\.cjs:\d+$/);
+});
+
+it('gives each worker of jest its own copy of what the global set-up has prepared', async () => {
+  const before = servers.dump();
+  const meet = (own: string, other: string): string => `it('meets the other worker', async () => {
+      const [{ name }] = await shop.query('select current_database() as name from prepared');
+      const fs = require('node:fs');
+      fs.writeFileSync('${own}', name);
+      while (!fs.existsSync('${other}') || fs.statSync('${other}').size === 0) await new Promise((resolve) => setTimeout(resolve, 20));
+      expect(fs.readFileSync('${other}', 'utf8')).not.toBe(name);
+    }, 60_000);`;
+  const directory = projectWith({
+    'setup.js': `const { query, pool } = require('./shop.cjs');
+      module.exports = () => query('create table prepared as select 1').then(() => pool.end());`,
+    'a.test.js': testFile('supertest', 'cjs', meet('a', 'b')),
+    'b.test.js': testFile('fastify', 'cjs', meet('b', 'a')),
+  });
+  const result = await servers.check(directory, `${JEST} --no-cache --maxWorkers 2 --globalSetup ./setup.js`);
+  expect(failedOutput(directory, result)).toBe('');
+  expect(result.ids).toEqual([SHOP_RACE]);
+  expect(servers.dump()).toBe(before);
+});
+
+it('follows postgres.js, and node-redis, which batches the commands of two requests', async () => {
+  const directory = projectWith({
+    'test.cjs': `const { routes } = require('./shop.cjs'), { withShop } = require('./shop-test.cjs');
+      const sql = require('postgres')(process.env.DATABASE_URL), cache = require('redis').createClient({ url: process.env.REDIS_URL });
+      routes['/likes'] = async () => [200, await cache.set('likes', Number(await cache.get('likes')) + 1)];
+      routes['/counts'] = async () => {
+        const [{ value }] = await sql\`select value from counters where id = \${1}\`;
+        return [200, await sql\`update counters set value = \${value + 1}\`];
+      };
+      cache.connect().then(() => withShop(async (post) => [await post('/likes'), await post('/counts')])).then(() => process.exit());`,
+  });
+  const { ids, findings } = await servers.check(directory, 'node test.cjs');
+  expect(ids).toEqual(['race POST /counts (counters)', 'race POST /likes (redis.likes)']);
+  for (const { calls } of findings) expect(calls.map(({ by }) => by).sort()).toEqual(['A', 'A', 'B', 'B']);
+});

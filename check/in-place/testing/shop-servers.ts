@@ -1,0 +1,90 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll } from 'vitest';
+import { PostgresServer } from '../../../runner/campaign/queue/testing/postgres-server.ts';
+import { PASSWORD, RedisServer } from '../../../runner/campaign/queue/testing/redis-server.ts';
+import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import type { ProjectTree } from '../../../programs/testing/temporary-project.ts';
+import { checked } from '../../testing/projects.ts';
+import type { Checked } from '../../testing/projects.ts';
+
+/** The files of the shop in this folder, for a project. */
+export const SHOP_FILES: Readonly<Record<string, string>> = Object.fromEntries(
+  readdirSync(import.meta.dirname)
+    .filter((name) => /\.(?:cjs|sql)$/.test(name))
+    .map((name) => [name, readFileSync(join(import.meta.dirname, name), 'utf8')]),
+);
+
+export const SHOP_RACE = 'race POST /orders (items)';
+
+export interface CheckedInPlace extends Checked {
+  readonly code: number | null;
+  readonly ids: readonly string[];
+  readonly testRun: { readonly exit: string | null; readonly log: string };
+  readonly findings: readonly (Checked['findings'][number] & {
+    readonly repeat: string;
+    readonly calls: readonly { readonly by: string; readonly text: string; readonly source: string | null }[];
+  })[];
+}
+
+/** A PostgreSQL server with the shop's database, and a Redis server, for the tests of one file. */
+export class ShopServers {
+  private servers: readonly [PostgresServer, RedisServer] | null = null;
+
+  constructor() {
+    beforeAll(async () => {
+      this.servers = await Promise.all([PostgresServer.start(), RedisServer.start()]);
+      this.sql('create database shop', 'postgres');
+      this.sql(SHOP_FILES['shop.sql'] ?? '');
+    });
+    afterAll(() => Promise.all(this.servers?.map((server) => server.remove()) ?? []));
+  }
+
+  /** The variables that name the servers, as the start of a line for the shell. */
+  get variables(): string {
+    return `export DATABASE_URL=${this.url('shop')} REDIS_URL=${this.servers?.[1].url};`;
+  }
+
+  url(database: string): string {
+    return this.servers?.[0].url.replace(/postgres$/, database) ?? '';
+  }
+
+  sql(statements: string, database = 'shop'): string {
+    return execFileSync('psql', ['-XAtq', '-v', 'ON_ERROR_STOP=1', this.url(database), '-c', statements], { encoding: 'utf8' }).trim();
+  }
+
+  redis(...command: string[]): string {
+    const connection = ['-p', String(this.servers?.[1].port), '-a', PASSWORD, '--no-auth-warning', '--raw'];
+    return execFileSync('redis-cli', [...connection, ...command], { encoding: 'utf8' }).trim();
+  }
+
+  /** Everything in the shop's database, with the names of all databases and the numbers of Redis's keys. */
+  dump(): string {
+    const tables = execFileSync('pg_dump', [this.url('shop')], { encoding: 'utf8' }).replace(/^\\(?:un)?restrict .*/gm, '');
+    return [tables, this.sql('select datname from pg_database order by 1'), this.redis('INFO', 'keyspace').replace(/,expires.*/g, '')].join('\n');
+  }
+
+  /** Checks a line for the shell in place. */
+  async check(directory: string, line: string, ...options: string[]): Promise<CheckedInPlace> {
+    return (await checked(directory, '--in-place', ...options, '--', `${this.variables} ${line}`)) as CheckedInPlace;
+  }
+}
+
+/** The output of the tests, unless they have passed. */
+export function failedOutput(directory: string, { testRun }: CheckedInPlace): string {
+  return testRun.exit === 'exit code 0' ? '' : `${testRun.exit}\n${readFileSync(join(directory, testRun.log), 'utf8')}`;
+}
+
+/** A project with the shop and this repository's packages. Its `test.cjs` runs `code` in an asynchronous function, and exits. */
+export function shopProject(code: string, files: ProjectTree = {}): string {
+  return temporaryProject({
+    ...SHOP_FILES,
+    node_modules: `-> ${join(import.meta.dirname, '../../../node_modules')}`,
+    'test.cjs': `const assert = require('node:assert');
+      const { login, pool, query, routes } = require('./shop.cjs');
+      const { postTo, testShop, withShop } = require('./shop-test.cjs');
+      (async () => { ${code} })().then(() => process.exit());`,
+    ...files,
+  });
+}
