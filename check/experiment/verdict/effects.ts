@@ -58,6 +58,8 @@ export function effectsOf(
           : generated.mask(row[column], `${table}.${column}`, outcome),
       );
     const about = (row: Row) => ({ table, data, expires: data === 'redis' && row['expires'] !== null });
+    // Each restore of a Redis key postpones its expiry.
+    const identityOf = (row: Row): string => JSON.stringify(data === 'redis' ? row['key'] : row);
     for (const [before, after] of updated) {
       for (const column of columnsOf(after)) {
         const [old = '', now] = [before, after].map((row) =>
@@ -67,11 +69,11 @@ export function effectsOf(
         const value = maskColumn(after, column);
         if (isOnlyTouched(JSON.parse(old), JSON.parse(value))) continue;
         const effect = { ...about(after), kind: 'update', row: keyOf(before), column, old, value } as const;
-        effects.set(`${table} ${JSON.stringify(before)} ${column}`, effect);
+        effects.set(`${table} ${identityOf(before)} ${column}`, effect);
       }
     }
     for (const row of deleted)
-      effects.set(`${table} ${JSON.stringify(row)}`, { ...about(row), kind: 'delete', row: keyOf(row) });
+      effects.set(`${table} ${identityOf(row)}`, { ...about(row), kind: 'delete', row: keyOf(row) });
     for (const row of inserted) {
       const fields = Object.fromEntries(columnsOf(row).map((column) => [column, maskColumn(row, column)]));
       const key = `${table} + ${JSON.stringify(fields)}`;
