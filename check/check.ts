@@ -69,7 +69,9 @@ export async function check(request: CheckRequest, host: Host): Promise<CheckRep
   const { inPlace } = request;
   const found = await (inPlace === null
     ? checkSimulated(request, accepted, host)
-    : interruptible(host, (interrupt) => checkInPlace({ ...request, ...inPlace, accepted, acceptFile: acceptFileOf(path) }, host, interrupt)));
+    : interruptible(host, (interrupt) =>
+        checkInPlace({ ...request, ...inPlace, accepted, acceptFile: acceptFileOf(path) }, host, interrupt),
+      ));
   const report = request.accepts ? acceptAll(found, host) : found;
   if (report.findings.length > 0) addStepSummary(checkSummary(report, plainPaint, false), host, [path]);
   return report;

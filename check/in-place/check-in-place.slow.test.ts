@@ -14,8 +14,14 @@ it('finds a race behind a stubbed login, lets the tests pass, and leaves the ori
   const line = 'NODE_OPTIONS=--no-warnings node --test shop.test.cjs';
   const result = await servers.check(directory, line);
   expect(failedOutput(directory, result)).toBe('');
-  expect(result).toMatchObject({ code: 1, ids: [SHOP_RACE], checkedRoutes: ['POST /orders', 'POST /visits'], unchecked: [] });
-  const lineOf = (text: string): string => `shop.cjs:${SHOP_FILES['shop.cjs']?.split(text)[0]?.split('\n').length}`;
+  expect(result).toMatchObject({
+    code: 1,
+    ids: [SHOP_RACE],
+    checkedRoutes: ['POST /orders', 'POST /visits'],
+    unchecked: [],
+  });
+  const lineOf = (text: string): string =>
+    `shop.cjs:${SHOP_FILES['shop.cjs']?.split(text)[0]?.split('\n').length}`;
   expect(result.findings[0]?.calls.map(({ by, source }) => `${by} ${source}`)).toEqual([
     `A ${lineOf('select stock')}`,
     `B ${lineOf('select stock')}`,
@@ -25,7 +31,15 @@ it('finds a race behind a stubbed login, lets the tests pass, and leaves the ori
   expect(result.findings[0]?.repeat).toContain(`check --in-place --only '${SHOP_RACE}' -- `);
   expect(servers.dump()).toBe(before);
 
-  const repeated = await lockstep(directory, 'check', '--in-place', '--only', SHOP_RACE, '--', `${servers.variables} ${line}`);
+  const repeated = await lockstep(
+    directory,
+    'check',
+    '--in-place',
+    '--only',
+    SHOP_RACE,
+    '--',
+    `${servers.variables} ${line}`,
+  );
   expect(repeated.stdout).toMatch(/^RACE {2}POST \/orders[^]*FAILED {2}1 finding in 1 /m);
   expect(repeated.stdout).toContain('their result is ignored');
   expect(repeated.stdout).toContain('kills, two instances and exact replay');

@@ -15,7 +15,8 @@ import { Explorer } from './experiments/explorer.ts';
 import { InPlaceRun } from './in-place-run.ts';
 import type { RunEnd } from './in-place-run.ts';
 
-const ONLY_IN_SIMULATION = 'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
+const ONLY_IN_SIMULATION =
+  'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
 const SHOWN_LINES = 25;
 
 /** The options that only `check --in-place` has. */
@@ -42,7 +43,11 @@ export interface InPlaceRequest extends InPlaceOptions {
  *
  * @throws {CommandError} if a database cannot be copied, or the tests send no request
  */
-export async function checkInPlace(request: InPlaceRequest, host: Host, interrupt: Interrupt): Promise<CheckReport> {
+export async function checkInPlace(
+  request: InPlaceRequest,
+  host: Host,
+  interrupt: Interrupt,
+): Promise<CheckReport> {
   const { tests, forMs, maxExperiments, shard, only, accepted, acceptFile } = request;
   // One word is a line for the shell.
   const line = tests.length === 1 ? tests.join('') : tests.map(shellQuote).join(' ');
@@ -50,12 +55,20 @@ export async function checkInPlace(request: InPlaceRequest, host: Host, interrup
   host.progress.notes([`Running ${line} on copies of its databases`]);
   const progress = host.progress.work({ total: null, forMs: null, what: 'experiments', atMost: false });
   const budget = new Budget(forMs, maxExperiments, () => host.clock());
-  const isStopped = (): boolean => interrupt.pressed() || (only !== null && explorer.confirmations.confirmed.has(only));
+  const isStopped = (): boolean =>
+    interrupt.pressed() || (only !== null && explorer.confirmations.confirmed.has(only));
   const explorer: Explorer = new Explorer({
     ...{ accepted, budget, shard, only, directory: host.directory, isStopped },
-    advanced: () => progress.update({ done: budget.experiments, failures: explorer.results.major.length, elapsedMs: budget.elapsedMs }),
+    advanced: () =>
+      progress.update({
+        done: budget.experiments,
+        failures: explorer.results.major.length,
+        elapsedMs: budget.elapsedMs,
+      }),
   });
-  const end = await new InPlaceRun(explorer, request.allowedHosts, host).run(line, isStopped).finally(() => progress.end());
+  const end = await new InPlaceRun(explorer, request.allowedHosts, host)
+    .run(line, isStopped)
+    .finally(() => progress.end());
   const output = stripVTControlCharacters(end.output);
   writeFileWhole(resolve(host.directory, logFile), output);
   if (!interrupt.pressed()) expectRequests({ ...end, output }, explorer.requests, line, logFile);
@@ -76,19 +89,34 @@ export async function checkInPlace(request: InPlaceRequest, host: Host, interrup
   };
 }
 
-function expectRequests({ failure, exit, output, hasSeenDatabase }: RunEnd, requests: number, line: string, logFile: string): void {
+function expectRequests(
+  { failure, exit, output, hasSeenDatabase }: RunEnd,
+  requests: number,
+  line: string,
+  logFile: string,
+): void {
   if (failure?.error instanceof Refusal)
-    throw new CommandError('usage', `check --in-place has stopped the tests: ${failure.error.message}`, { notes: failure.error.notes });
+    throw new CommandError('usage', `check --in-place has stopped the tests: ${failure.error.message}`, {
+      notes: failure.error.notes,
+    });
   if (failure !== null) throw failure.error;
   if (requests > 0 && hasSeenDatabase) return;
-  const lastLines = (output.match(/.*\S.*/g) ?? []).filter((each) => !/^\s+at /.test(each)).slice(-SHOWN_LINES);
-  const missing = requests === 0 ? 'sent no HTTP request to a Node server' : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
+  const lastLines = (output.match(/.*\S.*/g) ?? [])
+    .filter((each) => !/^\s+at /.test(each))
+    .slice(-SHOWN_LINES);
+  const missing =
+    requests === 0
+      ? 'sent no HTTP request to a Node server'
+      : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
   throw new CommandError('usage', `'${line}' has ${missing} (${exit ?? 'it was ended'})`, {
     notes: [...lastLines.map((each) => `  ${each}`), `The whole output is in ${logFile}.`],
   });
 }
 
-function findingsOf({ results, confirmations }: Explorer, { tests, allowedHosts }: InPlaceRequest): Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'> {
+function findingsOf(
+  { results, confirmations }: Explorer,
+  { tests, allowedHosts }: InPlaceRequest,
+): Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'> {
   const worst = results.major.flatMap((examples) => examples.slice(0, 1));
   const unconfirmed = worst.filter(({ finding }) => !confirmations.confirmed.has(finding.id));
   const hosts = allowedHosts.length === 0 ? [] : ['--allow-host', allowedHosts.join()];

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { SHOP_RACE, ShopServers, failedOutput, shopProject } from './testing/shop-servers.ts';
 
@@ -79,7 +80,10 @@ it('gets past a rate limit in memory, and past requests that the tests send at o
     await testShop(post);
     await Promise.all([post('/visits'), post('/visits'), post('/visits')]);
     assert.equal((await query('select value from counters'))[0].value, 4);`);
-  expect({ ids, checkedRoutes }).toEqual({ ids: [SHOP_RACE], checkedRoutes: ['POST /orders', 'POST /visits'] });
+  expect({ ids, checkedRoutes }).toEqual({
+    ids: [SHOP_RACE],
+    checkedRoutes: ['POST /orders', 'POST /visits'],
+  });
 });
 
 it('points to the simulation if the tests roll back a shared transaction', async () => {
@@ -90,5 +94,53 @@ it('points to the simulation if the tests roll back a shared transaction', async
     await withShop((post) => post('/visits'));
     await client.query('rollback');`);
   expect(code).toBe(4);
-  expect(unchecked).toEqual([{ route: 'POST /visits', reason: expect.stringMatching(/their own transaction.*without --in-place/) as string }]);
+  expect(unchecked).toEqual([
+    {
+      route: 'POST /visits',
+      reason: expect.stringMatching(/their own transaction.*without --in-place/) as string,
+    },
+  ]);
+});
+
+// The real engine is downloaded from Prisma's own server. This one has the same constructor, and psql is its native client.
+const PRISMA_ENGINE = `const { createInterface } = require('node:readline');
+  const start = require('node:child_process').ChildProcess.prototype.spawn;
+  class QueryEngine {
+    constructor({ env }) {
+      this.idle = Array.from({ length: 3 }, () => {
+        const child = new (require('node:child_process').ChildProcess)();
+        start.call(child, { file: process.env.PSQL, args: ['psql', '-XAt', env.DATABASE_URL], envPairs: [], stdio: 'pipe' });
+        return { input: child.stdin, lines: createInterface(child.stdout)[Symbol.asyncIterator]() };
+      });
+    }
+    async query(text) {
+      const session = this.idle.pop();
+      session.input.write(text + ';\\n');
+      const { value } = await session.lines.next();
+      this.idle.push(session);
+      return value;
+    }
+  }
+  process.dlopen = (module) => (module.exports = { QueryEngine });`;
+
+it("redirects Prisma's native engine, and attributes its statements by the schedule", async () => {
+  const before = servers.dump();
+  const directory = shopProject(
+    `const module = { exports: {} };
+    process.dlopen(module, '/client/libquery_engine-debian.so.node');
+    const engine = new module.exports.QueryEngine({ datamodel: 'datasource db { provider = "postgresql" }', env: { ...process.env } });
+    routes['/visits'] = async () => [200, await engine.query('update counters set value = 1 + ' + (await engine.query('select value from counters')))];
+    await withShop((post) => post('/visits'));`,
+    { 'engine.cjs': PRISMA_ENGINE },
+  );
+  const psql = execFileSync('which', ['psql'], { encoding: 'utf8' }).trim();
+  const line = `PSQL=${psql} NODE_OPTIONS="--require ./engine.cjs $NODE_OPTIONS" node test.cjs`;
+  const { findings } = await servers.check(directory, line, '--only', 'race POST /visits (counters)');
+  expect(findings[0]?.calls.map(({ by, text }) => `${by} ${text.slice(0, 6)}`)).toEqual([
+    'A select',
+    'B select',
+    'B update',
+    'A update',
+  ]);
+  expect(servers.dump()).toBe(before);
 });

@@ -47,7 +47,11 @@ export class InPlaceRun implements HubOwner {
   }
 
   handlerFor(workspace: Workspace): RequestHandler {
-    const watcher = new RequestWatcher(workspace, { explorer: this.explorer, token: this.hub.token, nextId: () => (this.lastId += 1) });
+    const watcher = new RequestWatcher(workspace, {
+      explorer: this.explorer,
+      token: this.hub.token,
+      nextId: () => (this.lastId += 1),
+    });
     this.watchers.push(watcher);
     return watcher;
   }
@@ -66,10 +70,20 @@ export class InPlaceRun implements HubOwner {
     const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-in-place-')));
     let command: TestCommand | undefined;
     try {
-      const { settings, environment } = await writeAgentFiles(folder, { ...(await hub.start()), token: hub.token }, host);
+      const { settings, environment } = await writeAgentFiles(
+        folder,
+        { ...(await hub.start()), token: hub.token },
+        host,
+      );
       command = new TestCommand(line, host.directory, environment);
       const exit = await this.supervise(command, settings.refusalFile, isStopped);
-      return { exit, output: command.output, hasSeenDatabase: hub.hasSeenDatabase, notes: [...this.notes], failure: this.failure };
+      return {
+        exit,
+        output: command.output,
+        hasSeenDatabase: hub.hasSeenDatabase,
+        notes: [...this.notes],
+        failure: this.failure,
+      };
     } finally {
       command?.kill();
       hub.close();
@@ -83,16 +97,23 @@ export class InPlaceRun implements HubOwner {
     return this.watchers.some(({ isHolding }) => isHolding);
   }
 
-  private async supervise(command: TestCommand, refusalFile: string, isStopped: () => boolean): Promise<string | null> {
+  private async supervise(
+    command: TestCommand,
+    refusalFile: string,
+    isStopped: () => boolean,
+  ): Promise<string | null> {
     let activity = { id: 0, at: Infinity };
     for (;;) {
       const exit = await Promise.race([command.ended, sleep(POLL_MS, null)]);
       const reason = existsSync(refusalFile) ? readFileSync(refusalFile, 'utf8') : '';
       if (reason !== '') this.failed(new Refusal(reason));
       if (exit !== null || this.failure !== null || isStopped()) return exit;
-      if (this.lastId !== activity.id || this.isExperimenting) activity = { id: this.lastId, at: performance.now() };
+      if (this.lastId !== activity.id || this.isExperimenting)
+        activity = { id: this.lastId, at: performance.now() };
       if (performance.now() - Math.max(activity.at, command.wroteAt) < MAX_SILENCE_MS) continue;
-      this.note(`any tests that would have followed a silence of ${MAX_SILENCE_MS / 1000} s, after which the command was ended`);
+      this.note(
+        `any tests that would have followed a silence of ${MAX_SILENCE_MS / 1000} s, after which the command was ended`,
+      );
       return null;
     }
   }

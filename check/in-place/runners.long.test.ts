@@ -20,7 +20,14 @@ const servers = new ShopServers();
 
 beforeAll(() => {
   mkdirSync(INSTALLED, { recursive: true });
-  const options = ['--prefix', INSTALLED, '--legacy-peer-deps', '--ignore-scripts', '--no-audit', '--no-fund'];
+  const options = [
+    '--prefix',
+    INSTALLED,
+    '--legacy-peer-deps',
+    '--ignore-scripts',
+    '--no-audit',
+    '--no-fund',
+  ];
   execFileSync('npm', ['install', ...options, ...PACKAGES]);
 }, 600_000);
 
@@ -71,15 +78,33 @@ const FRAMEWORKS = {
 function testFile(framework: keyof typeof FRAMEWORKS, format: 'cjs' | 'esm', prelude = ''): string {
   const { packages, code } = FRAMEWORKS[framework];
   const imports = Object.entries(packages).map(([name, path]) =>
-    format === 'esm' ? `import ${name} from '${path}';` : `const ${name} = require('${path.replace('fastify', 'fastify4')}');`,
+    format === 'esm'
+      ? `import ${name} from '${path}';`
+      : `const ${name} = require('${path.replace('fastify', 'fastify4')}');`,
   );
-  const loader = format === 'esm' ? "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" : '';
+  const loader =
+    format === 'esm'
+      ? "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);"
+      : '';
   const shop = "const shop = require('./shop.cjs'), tests = require('./shop-test.cjs');";
-  return [...imports, loader, shop, prelude, code, "it('sells', () => tests.testShop(post));", "it('ends', () => shop.pool.end());"].join('\n');
+  return [
+    ...imports,
+    loader,
+    shop,
+    prelude,
+    code,
+    "it('sells', () => tests.testShop(post));",
+    "it('ends', () => shop.pool.end());",
+  ].join('\n');
 }
 
 function projectWith(files: ProjectTree): string {
-  return temporaryProject({ ...SHOP_FILES, 'package.json': {}, node_modules: `-> ${INSTALLED}/node_modules`, ...files });
+  return temporaryProject({
+    ...SHOP_FILES,
+    'package.json': {},
+    node_modules: `-> ${INSTALLED}/node_modules`,
+    ...files,
+  });
 }
 
 const JEST = 'jest --testTimeout 2000';
@@ -97,13 +122,22 @@ it.each([
   ['hono', `node ${VITEST_4} ${VITEST}`, 'esm', ''],
   ['hapi', 'mocha --timeout 2000 shop.test.*', 'cjs', ''],
   ['hono', 'node --test shop.test.mjs', 'esm', NODE_TEST],
-] as const)('finds the race with %s under %s, and the tests pass', async (framework, line, format, prelude) => {
-  const directory = projectWith({ [`shop.test.${format === 'esm' ? 'mjs' : 'js'}`]: testFile(framework, format, prelude) });
-  const result = await servers.check(directory, line);
-  expect(failedOutput(directory, result)).toBe('');
-  expect(result).toMatchObject({ ids: [SHOP_RACE], checkedRoutes: ['POST /orders', 'POST /visits'], unchecked: [] });
-  expect(result.findings[0]?.calls[0]?.source).toMatch(/^shop\.cjs:\d+$/);
-});
+] as const)(
+  'finds the race with %s under %s, and the tests pass',
+  async (framework, line, format, prelude) => {
+    const directory = projectWith({
+      [`shop.test.${format === 'esm' ? 'mjs' : 'js'}`]: testFile(framework, format, prelude),
+    });
+    const result = await servers.check(directory, line);
+    expect(failedOutput(directory, result)).toBe('');
+    expect(result).toMatchObject({
+      ids: [SHOP_RACE],
+      checkedRoutes: ['POST /orders', 'POST /visits'],
+      unchecked: [],
+    });
+    expect(result.findings[0]?.calls[0]?.source).toMatch(/^shop\.cjs:\d+$/);
+  },
+);
 
 it('gives each worker of jest its own copy of what the global set-up has prepared', async () => {
   const before = servers.dump();

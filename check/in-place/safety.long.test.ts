@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import pg from 'pg';
 import { expect, it, onTestFinished } from 'vitest';
 import { LaunchedCommand } from '../../runner/campaign/queue/testing/launched-command.ts';
 import { lockstep } from '../testing/projects.ts';
@@ -12,7 +11,10 @@ const servers = new ShopServers();
 const VISIT = "await withShop((post) => post('/visits'));";
 const REDIS = "const cache = new (require('ioredis'))(process.env.REDIS_URL);";
 
-async function passes(code: string, line = 'node test.cjs'): Promise<Awaited<ReturnType<ShopServers['check']>>> {
+async function passes(
+  code: string,
+  line = 'node test.cjs',
+): Promise<Awaited<ReturnType<ShopServers['check']>>> {
   const before = servers.dump();
   const directory = shopProject(code);
   const result = await servers.check(directory, line);
@@ -23,7 +25,13 @@ async function passes(code: string, line = 'node test.cjs'): Promise<Awaited<Ret
 
 async function refusal(code: string, line = 'node test.cjs'): Promise<string> {
   const before = servers.dump();
-  const { code: exitCode, stderr } = await lockstep(shopProject(code), 'check', '--in-place', '--', `${servers.variables} ${line}`);
+  const { code: exitCode, stderr } = await lockstep(
+    shopProject(code),
+    'check',
+    '--in-place',
+    '--',
+    `${servers.variables} ${line}`,
+  );
   expect(exitCode).toBe(2);
   expect(servers.dump()).toBe(before);
   return stderr;
@@ -31,7 +39,9 @@ async function refusal(code: string, line = 'node test.cjs'): Promise<string> {
 
 it('repeats no mail and no payment, on new and on open connections, and through no child process', async () => {
   const mail = await recordingServer();
-  const payments = await recordingServer((socket) => socket.on('data', () => socket.write('HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n')));
+  const payments = await recordingServer((socket) =>
+    socket.on('data', () => socket.write('HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n')),
+  );
   const directory = shopProject(`
     const mailer = require('nodemailer').createTransport({ host: '127.0.0.1', port: ${mail.port}, pool: true });
     const visitAnd = (effect) => async () => [200, [await query('update counters set value = value + 1'), await effect()].length];
@@ -46,7 +56,11 @@ it('repeats no mail and no payment, on new and on open connections, and through 
     await new Promise((resolve) => setTimeout(resolve, 2000));`);
   const result = await servers.check(directory, 'node test.cjs');
   expect(failedOutput(directory, result)).toBe('');
-  expect([mail.count('Thanks.'), payments.count('POST /charges'), readFileSync(join(directory, 'printed'), 'utf8')]).toEqual([3, 1, 'page\n']);
+  expect([
+    mail.count('Thanks.'),
+    payments.count('POST /charges'),
+    readFileSync(join(directory, 'printed'), 'utf8'),
+  ]).toEqual([3, 1, 'page\n']);
   expect(result.checkedRoutes).toEqual(['POST /late-mail', 'POST /mail']);
   expect(result.unchecked.map(({ reason }) => reason)).toEqual([
     expect.stringContaining(`a connection to 127.0.0.1:${payments.port} is blocked`),
@@ -75,9 +89,7 @@ it('keeps flushes and selected databases away from the keys of Redis', async () 
 
 it('redirects psql, and the statements that create and drop databases, and ends no foreign session', async () => {
   servers.sql('create database busy', 'postgres');
-  const foreign = new pg.Client(servers.url('busy'));
-  await foreign.connect();
-  onTestFinished(() => foreign.end());
+  await servers.openSession('busy');
   const { port } = new URL(servers.url('shop'));
   const server = `-h 127.0.0.1 -p ${port} -U lockstep`;
   await passes(
@@ -90,34 +102,39 @@ it('redirects psql, and the statements that create and drop databases, and ends 
     ${VISIT}`,
     `dropdb ${server} shop && createdb ${server} shop && psql $DATABASE_URL -f shop.sql -c 'update counters set value = 5' && node test.cjs`,
   );
-  expect((await foreign.query('select 1')).rowCount).toBe(1);
+  expect(servers.sql("select count(*) from pg_stat_activity where datname = 'busy'")).toBe('1');
 });
 
 it('logs in with a password, and copies the settings of a database for a role that is no superuser', async () => {
   servers.sql("create role app login password 'se cret'; grant all on all tables in schema public to app");
   servers.sql(`alter database shop set search_path = extra, public`);
   const rules = servers.sql('show hba_file');
-  servers.sql(`copy (values ('host all app 127.0.0.1/32 scram-sha-256'), ('host all all 127.0.0.1/32 trust')) to '${rules}'; select pg_reload_conf()`);
+  servers.sql(
+    `copy (values ('host all app 127.0.0.1/32 scram-sha-256'), ('host all all 127.0.0.1/32 trust')) to '${rules}'; select pg_reload_conf()`,
+  );
   const line = `DATABASE_URL=${servers.url('shop').replace('lockstep@', 'app:se%20cret@')} node test.cjs`;
   expect(await refusal(VISIT, line)).toContain('the role app is no superuser');
   process.env['LOCKSTEP_POSTGRES_SUPERUSER'] = 'lockstep';
   onTestFinished(() => void delete process.env['LOCKSTEP_POSTGRES_SUPERUSER']);
-  const { checkedRoutes } = await passes(`assert.equal((await query('show search_path'))[0].search_path, 'extra, public'); ${VISIT}`, line);
+  const { checkedRoutes } = await passes(
+    `assert.equal((await query('show search_path'))[0].search_path, 'extra, public'); ${VISIT}`,
+    line,
+  );
   expect(checkedRoutes).toEqual(['POST /visits']);
 });
 
 it('refuses what it cannot copy or redirect, with the cause', async () => {
   const redisPort = new URL(servers.variables.replace(/.*REDIS_URL=|;/g, '')).port;
   expect(await refusal(`${REDIS} await cache.swapdb(0, 1);`)).toContain("Redis's SWAPDB");
-  expect(await refusal('', `redis-cli -p ${redisPort} flushall`)).toContain('runs redis-cli without a database URL');
+  expect(await refusal('', `redis-cli -p ${redisPort} flushall`)).toContain(
+    'runs redis-cli without a database URL',
+  );
   const unknown = await recordingServer(() => undefined);
   const raw = `await new Promise((resolve) => require('node:net').connect(${unknown.port}, '127.0.0.1').on('error', resolve).write('*1\\r\\n$8\\r\\nFLUSHALL\\r\\n'));`;
   expect(await refusal(raw)).toContain('a client that Lockstep does not know connects to Redis');
   expect(unknown.count('FLUSHALL')).toBe(0);
 
-  const session = new pg.Client(servers.url('shop'));
-  await session.connect();
-  onTestFinished(() => session.end());
+  await servers.openSession('shop');
   expect(await refusal(VISIT)).toMatch(/the database shop cannot be copied.*other users/);
 });
 
@@ -132,13 +149,20 @@ it('leaves the original unchanged when it is killed, and removes only its own le
     routes['/visits'] = () => ((visits += 1) === 4 && require('node:fs').writeFileSync('pid', String(process.pid)), visit());
     ${VISIT}
     await new Promise((resolve) => setTimeout(resolve, 60_000));`);
-  const command = new LaunchedCommand(directory, ['check', '--in-place', '--', `${servers.variables} node test.cjs`]);
+  const command = new LaunchedCommand(directory, [
+    'check',
+    '--in-place',
+    '--',
+    `${servers.variables} node test.cjs`,
+  ]);
   while (!existsSync(join(directory, 'pid'))) await sleep(20);
   command.signal('SIGKILL');
   await command.ended;
   expect(servers.dump()).not.toBe(before);
   expect(servers.sql('select value from counters')).toBe('42');
-  await expect.poll(() => servers.sql("select count(*) from pg_stat_activity where datname like 'lockstep_copy%'")).toBe('0');
+  await expect
+    .poll(() => servers.sql("select count(*) from pg_stat_activity where datname like 'lockstep_copy%'"))
+    .toBe('0');
 
   await servers.check(shopProject(`${REDIS} await cache.get('key'); ${VISIT}`), 'node test.cjs');
   expect(servers.dump()).toBe(before);

@@ -2,7 +2,13 @@ import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
 import { columns, count, duration, formatCount, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, isComplete, verdictOf } from '../check-report.ts';
-import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
+import type {
+  CheckReport,
+  ConfirmedFinding,
+  ProvenFinding,
+  ReportedFinding,
+  UncheckedRoute,
+} from '../check-report.ts';
 import { userOf } from '../experiment/plan/variants.ts';
 import type { Subject } from '../experiment/probes/probe.ts';
 import type { FindingKind } from '../experiment/verdict/finding.ts';
@@ -39,7 +45,10 @@ function table(rows: readonly (readonly string[])[], paint: Paint): string[] {
 }
 
 /** Formats one finding: the difference, the requests, the relevant calls, and its files. */
-export function findingLines(finding: ReportedFinding | ProvenFinding | ConfirmedFinding, paint: Paint): string[] {
+export function findingLines(
+  finding: ReportedFinding | ProvenFinding | ConfirmedFinding,
+  paint: Paint,
+): string[] {
   const { kind, title, harm, expected, seen, calls, subjects, id } = finding;
   const heading =
     harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
@@ -219,7 +228,14 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
           `${id}: ${report.isInterrupted ? 'no time was left to prove it' : `it did not appear again in a ${report.source === 'in-place' ? 'second run' : 'new world'}`}`,
       ),
     ),
-    ...named('tests', report.testRun === undefined ? [] : [`their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended early'}, see ${report.testRun.log})`]),
+    ...named(
+      'tests',
+      report.testRun === undefined
+        ? []
+        : [
+            `their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended early'}, see ${report.testRun.log})`,
+          ],
+    ),
     ...named('not checked', notCheckedLines(report, isVerbose)),
     ...named('not compared', notComparedLines(report)),
     ...named(

@@ -242,7 +242,11 @@ function expectDone<K extends keyof Tasks>({
 }
 
 /** Why the replay of a request is no basis for experiments. A request that only reads needs none, and has no such reason. */
-export function whyUncheckable(example: Example, survey: Survey, background: readonly string[]): string | undefined {
+export function whyUncheckable(
+  example: Example,
+  survey: Survey,
+  background: readonly string[],
+): string | undefined {
   const { status, body, crash, failedLogin, changed, writes } = survey;
   if (crash !== null) return `its replay ends the service: ${crash}`;
   if (status === example.status) {

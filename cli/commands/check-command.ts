@@ -62,7 +62,9 @@ incomplete and check.yaml has requireComplete: true.
       raw.for !== undefined
         ? durationValue('--for', raw.for) / 1000
         : own['experiments'] === undefined
-          ? own['inPlace'] === true ? IN_PLACE_DEFAULT_MS : DEFAULT_MS
+          ? own['inPlace'] === true
+            ? IN_PLACE_DEFAULT_MS
+            : DEFAULT_MS
           : Infinity,
     maxExperiments:
       typeof own['experiments'] === 'string'
@@ -100,9 +102,16 @@ function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPla
     throw new CommandError('usage', `${only === undefined ? '--allow-host' : '--only'} needs --in-place`);
   }
   if (positionals.length === 0)
-    throw new CommandError('usage', `--in-place needs a test command, as in: ${COMMAND} check --in-place -- npm test`);
+    throw new CommandError(
+      'usage',
+      `--in-place needs a test command, as in: ${COMMAND} check --in-place -- npm test`,
+    );
   const simulated = (['keep', 'jobs'] as const).find((name) => raw[name] !== undefined);
-  if (simulated !== undefined) throw new CommandError('usage', `--${simulated} is for the simulation, and cannot be combined with --in-place`);
+  if (simulated !== undefined)
+    throw new CommandError(
+      'usage',
+      `--${simulated} is for the simulation, and cannot be combined with --in-place`,
+    );
   return {
     only: typeof only === 'string' ? only : null,
     allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],

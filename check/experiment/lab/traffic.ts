@@ -49,7 +49,11 @@ export class Traffic {
    * is known to send on its own, and the rest belongs to the other request, if that waits for nothing else.
    */
   sendersOf(operations: readonly Operation[], first: Actor): readonly Actor[] {
-    const keyOf = (count: number): string => operations.slice(0, count).map(({ shape }) => shape).join('\n');
+    const keyOf = (count: number): string =>
+      operations
+        .slice(0, count)
+        .map(({ shape }) => shape)
+        .join('\n');
     const others = this.actors.filter((actor) => actor !== first && actor.status === null && !actor.isOver);
     if (others.length === 0 && operations.length > 1) this.ownBatches.add(keyOf(operations.length));
     const other = others.find(({ pending, isHeld }) => pending === undefined && !isHeld);

@@ -38,24 +38,40 @@ export class ChildProcesses {
   }
 
   install(): void {
-    patch<childProcess.ChildProcess>(childProcess.ChildProcess.prototype, 'spawn', (child, [given], spawn) => {
-      const options = given as SpawnOptions;
-      const [name = '', ...rest] = options.args;
-      const pairs = (options.envPairs ?? []).map((pair) => /^(.[^=]*)=(.*)$/s.exec(pair)?.slice(1) ?? []);
-      const { args, env } = this.prepare({ file: options.file, args: rest, env: Object.fromEntries(pairs) as Environment });
-      const envPairs = Object.entries(env).map(([key, value]) => `${key}=${value}`);
-      const result = spawn({ ...options, args: [name, ...args], envPairs });
-      // Prisma also sends the schema, which may hold a URL, to the engine's input.
-      if (PRISMA_ENGINE.test(basename(options.file)) && child.stdin !== null)
-        patch(child.stdin, 'write', (_self, [chunk, ...more], write) => write(this.native.redirectUrls(String(chunk)), ...more));
-      return result;
-    });
+    patch<childProcess.ChildProcess>(
+      childProcess.ChildProcess.prototype,
+      'spawn',
+      (child, [given], spawn) => {
+        const options = given as SpawnOptions;
+        const [name = '', ...rest] = options.args;
+        const pairs = (options.envPairs ?? []).map((pair) => /^(.[^=]*)=(.*)$/s.exec(pair)?.slice(1) ?? []);
+        const { args, env } = this.prepare({
+          file: options.file,
+          args: rest,
+          env: Object.fromEntries(pairs) as Environment,
+        });
+        const envPairs = Object.entries(env).map(([key, value]) => `${key}=${value}`);
+        const result = spawn({ ...options, args: [name, ...args], envPairs });
+        // Prisma also sends the schema, which may hold a URL, to the engine's input.
+        if (PRISMA_ENGINE.test(basename(options.file)) && child.stdin !== null)
+          patch(child.stdin, 'write', (_self, [chunk, ...more], write) =>
+            write(this.native.redirectUrls(String(chunk)), ...more),
+          );
+        return result;
+      },
+    );
     for (const name of ['spawnSync', 'execFileSync', 'execSync'])
       patch(childProcess, name, (_self, [file, ...rest], run) => {
         const given = (rest.find(Array.isArray) ?? []) as string[];
-        const options = rest.find((arg) => typeof arg === 'object' && arg !== null && !Array.isArray(arg)) ?? {};
-        const { env: own = process.env, shell = name === 'execSync' } = options as childProcess.SpawnSyncOptions;
-        const { args, env } = this.prepare({ file: shell === false ? String(file) : 'sh', args: given, env: own });
+        const options =
+          rest.find((arg) => typeof arg === 'object' && arg !== null && !Array.isArray(arg)) ?? {};
+        const { env: own = process.env, shell = name === 'execSync' } =
+          options as childProcess.SpawnSyncOptions;
+        const { args, env } = this.prepare({
+          file: shell === false ? String(file) : 'sh',
+          args: given,
+          env: own,
+        });
         return run(file, ...(name === 'execSync' ? [] : [args]), { ...options, env });
       });
   }
@@ -70,21 +86,27 @@ export class ChildProcesses {
     }
     const env = { ...launch.env };
     const preload = `--require ${JSON.stringify(settings.agentFile)}`;
-    if (env['NODE_OPTIONS']?.includes(preload) !== true) env['NODE_OPTIONS'] = `${preload} ${env['NODE_OPTIONS'] ?? ''}`;
+    if (env['NODE_OPTIONS']?.includes(preload) !== true)
+      env['NODE_OPTIONS'] = `${preload} ${env['NODE_OPTIONS'] ?? ''}`;
     if (identity.worker !== null) env[WORKER_VARIABLE] = identity.worker;
     const folders = env['PATH']?.split(delimiter).filter((folder) => folder !== settings.shimFolder);
     if (folders !== undefined) env['PATH'] = [settings.shimFolder, ...folders].join(delimiter);
     const prepared = { ...launch, env };
     // A program that is named without a folder is found as its shim, which comes back here with the whole path.
-    const isShimmed = dirname(launch.file) === settings.shimFolder || (launch.file === program && folders !== undefined);
+    const isShimmed =
+      dirname(launch.file) === settings.shimFolder || (launch.file === program && folders !== undefined);
     if (isShimmed || launch.args.some((arg) => ASKS_FOR_HELP.test(arg))) return prepared;
     if (POSTGRES_PROGRAMS.includes(program)) return this.redirectPostgres(prepared);
     if (!URL_PROGRAMS.includes(program) && !PRISMA_ENGINE.test(program)) return prepared;
     const redirected = this.redirectUrls(prepared);
     const readsEnvironment = PRISMA_ENGINE.test(program) || ['dbmate', 'goose'].includes(program);
-    const addressed = ({ args, env: variables }: Launch): string => JSON.stringify([args, readsEnvironment && variables]);
+    const addressed = ({ args, env: variables }: Launch): string =>
+      JSON.stringify([args, readsEnvironment && variables]);
     if (addressed(redirected) !== addressed(prepared)) return redirected;
-    throw refuse(settings, `the test command runs ${program} without a database URL, so it cannot be redirected to a copy; run that step first, and leave it out of the test command`);
+    throw refuse(
+      settings,
+      `the test command runs ${program} without a database URL, so it cannot be redirected to a copy; run that step first, and leave it out of the test command`,
+    );
   }
 
   private redirectUrls({ file, args, env }: Launch): Launch {
@@ -101,16 +123,26 @@ export class ChildProcesses {
       const arg = given[at] ?? '';
       const [, short, long, value] = /^(?:-([hp])|--(host|port)(?:=|$))(.*)$/.exec(arg) ?? [];
       if (value === undefined) args.push(arg);
-      else server[(short ?? long)?.startsWith('h') === true ? 'host' : 'port'] = value || (given[(at += 1)] ?? '');
+      else
+        server[(short ?? long)?.startsWith('h') === true ? 'host' : 'port'] =
+          value || (given[(at += 1)] ?? '');
     }
-    const hidesAddress = (arg: string): boolean => /^(?:-d|--dbname=)?(?:\w+=\S*\s+)*(?:host|hostaddr|port|service)=|^-[a-z]+[hp]$/i.test(arg);
+    const hidesAddress = (arg: string): boolean =>
+      /^(?:-d|--dbname=)?(?:\w+=\S*\s+)*(?:host|hostaddr|port|service)=|^-[a-z]+[hp]$/i.test(arg);
     if (env['PGSERVICE'] !== undefined || args.some(hidesAddress))
-      throw refuse(this.agent.settings, `${basename(file)} is given its server in a form that cannot be redirected to a copy; use -h and -p, or a URL`);
+      throw refuse(
+        this.agent.settings,
+        `${basename(file)} is given its server in a form that cannot be redirected to a copy; use -h and -p, or a URL`,
+      );
     const { host, port } = server;
     const address: Address = host.startsWith('/')
       ? { path: `${host}/.s.PGSQL.${port}` }
       : { host: host || 'localhost', port: Number(port) };
-    const redirected = { PGHOST: '127.0.0.1', PGHOSTADDR: '127.0.0.1', PGPORT: String(this.native.portFor({ kind: 'postgres', address })) };
+    const redirected = {
+      PGHOST: '127.0.0.1',
+      PGHOSTADDR: '127.0.0.1',
+      PGPORT: String(this.native.portFor({ kind: 'postgres', address })),
+    };
     return { file, args: args.map((arg) => this.native.redirectUrls(arg)), env: { ...env, ...redirected } };
   }
 }

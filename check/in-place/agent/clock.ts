@@ -58,7 +58,11 @@ export class RunnerClock {
       globalThis.Date = new Proxy(Date, {
         construct: (RealDate, args, subclass) => {
           const hidden = args.length === 0 ? this.hiddenFromCaller() : 0;
-          return Reflect.construct(RealDate, hidden === 0 ? args : [RealDate.now() - hidden], subclass) as Date;
+          return Reflect.construct(
+            RealDate,
+            hidden === 0 ? args : [RealDate.now() - hidden],
+            subclass,
+          ) as Date;
         },
       });
       Date.prototype.constructor = Date;
@@ -71,7 +75,10 @@ export class RunnerClock {
   }
 
   /** A deadline whose time has overlapped with a pause starts again, as the same timer, so that it can still be cleared. */
-  private setTimeout([callback, delay, ...rest]: unknown[], original: (...args: unknown[]) => unknown): unknown {
+  private setTimeout(
+    [callback, delay, ...rest]: unknown[],
+    original: (...args: unknown[]) => unknown,
+  ): unknown {
     const threshold = liveContext()?.isCopy === false ? MIN_POSTPONED_MS : MIN_DEADLINE_MS;
     if (typeof callback !== 'function' || !(Number(delay) >= threshold) || this.isServing)
       return original(callback, delay, ...rest);

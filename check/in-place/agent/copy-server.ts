@@ -83,7 +83,9 @@ export class CopyServer {
       return;
     }
     const mark = JSON.parse(header) as CopyMark;
-    Object.defineProperty(request.socket, 'remoteAddress', { value: mark.client ?? application.remoteAddress });
+    Object.defineProperty(request.socket, 'remoteAddress', {
+      value: mark.client ?? application.remoteAddress,
+    });
     if (application.isEncrypted) Reflect.set(request.socket, 'encrypted', true);
     const context = newContext(mark.request, true);
     this.served.add(context);

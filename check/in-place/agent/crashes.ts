@@ -30,7 +30,8 @@ export class CrashGuard {
     const { isolation } = this.agent;
     patch(process, 'emit', (_self, args, emit) => {
       const [event, error] = args;
-      if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies) return emit(...args);
+      if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies)
+        return emit(...args);
       // The service's own listener is not called, since it may shut the service down.
       if (this.runsTests() || process.listenerCount(event) === 0) this.report(error);
       return true;

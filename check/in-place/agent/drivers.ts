@@ -6,7 +6,8 @@ const DRIVERS: readonly (readonly [RegExp, DatabaseKind])[] = [
   [/\/node_modules\/mongodb\//, 'mongodb'],
   [/\/node_modules\/(?:ioredis|iovalkey|redis|@(?:node-)?redis\/client)\//, 'redis'],
 ];
-const UNSUPPORTED_DRIVER = /\/node_modules\/(tedious|oracledb|cassandra-driver|neo4j-driver[\w-]*|rethinkdb\w*)\//;
+const UNSUPPORTED_DRIVER =
+  /\/node_modules\/(tedious|oracledb|cassandra-driver|neo4j-driver[\w-]*|rethinkdb\w*)\//;
 const USUAL_PORTS: Readonly<Record<number, DatabaseKind>> = {
   5432: 'postgres',
   3306: 'mariadb',
@@ -22,7 +23,8 @@ const SCHEMES: Readonly<Record<string, DatabaseKind>> = {
   redis: 'redis',
 };
 /** Tracing libraries wrap the functions of `node:net`. */
-const WRAPPER = /^node:(?:net|tls|_tls|internal\/tls)|\/node_modules\/(?:@opentelemetry|@sentry|dd-trace|newrelic)\//;
+const WRAPPER =
+  /^node:(?:net|tls|_tls|internal\/tls)|\/node_modules\/(?:@opentelemetry|@sentry|dd-trace|newrelic)\//;
 /** These clients replace a connection that has broken. */
 const POOL =
   /\/node_modules\/(?:pg-pool|postgres|knex|tarn|sequelize[\w-]*|generic-pool|mongodb|(?:mysql2?|mariadb)\/lib\/(?:base\/)?pool)\b/i;

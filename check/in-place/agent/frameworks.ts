@@ -48,7 +48,9 @@ export function installFrameworkHooks(requests: Requests): void {
   patch(fs, 'readFileSync', (_self, args, read) => {
     const content = read(...args);
     const [path] = args;
-    const change = Object.values(SOURCE_PATCHES).find(({ file }) => typeof path === 'string' && file.test(path));
+    const change = Object.values(SOURCE_PATCHES).find(
+      ({ file }) => typeof path === 'string' && file.test(path),
+    );
     if (change === undefined) return content;
     const source = String(content).replace(change.find, change.insert);
     return typeof content === 'string' ? source : Buffer.from(source);
@@ -77,7 +79,10 @@ function interceptInject(requests: Requests, inject: AnyFunction): AnyFunction {
   return new Proxy(inject, {
     apply(_inject, _self, [dispatch, options, ...rest]: unknown[]) {
       // A streamed payload reaches the test before the response has ended.
-      if (typeof dispatch !== 'function' || Reflect.get(Object(options) as object, 'payloadAsStream') === true)
+      if (
+        typeof dispatch !== 'function' ||
+        Reflect.get(Object(options) as object, 'payloadAsStream') === true
+      )
         return inject(dispatch, options, ...rest);
       const intercepted = new Proxy(dispatch, {
         apply: (_dispatch, _server, [request, response]: [IncomingMessage, ServerResponse]) =>
@@ -93,14 +98,29 @@ async function interceptFetch(requests: Requests, request: Request, fetch: Fetch
   const { origin, pathname, search } = new URL(url);
   const headers = Object.fromEntries(request.headers);
   const body = Buffer.from(await request.clone().arrayBuffer()).toString('latin1');
-  const application = { dispatch: dispatchToFetch(origin, fetch), remoteAddress: '127.0.0.1', isEncrypted: false };
+  const application = {
+    dispatch: dispatchToFetch(origin, fetch),
+    remoteAddress: '127.0.0.1',
+    isEncrypted: false,
+  };
   let result: Response = Response.error();
   await requests.watch(method, async (context) => {
     result = await contexts.run(context ?? undefined, () => fetch(request));
     if (context === null) return null;
-    const text = await Promise.race([result.clone().text().catch(() => null), sleep(MAX_RESPONSE_MS)]);
+    const text = await Promise.race([
+      result
+        .clone()
+        .text()
+        .catch(() => null),
+      sleep(MAX_RESPONSE_MS),
+    ]);
     if (typeof text !== 'string') return null;
-    return { request: { method, path: pathname + search, headers, body }, status: result.status, body: text, application };
+    return {
+      request: { method, path: pathname + search, headers, body },
+      status: result.status,
+      body: text,
+      application,
+    };
   });
   return result;
 }
@@ -113,7 +133,9 @@ function dispatchToFetch(origin: string, fetch: Fetch): Dispatch {
     );
     const body = await buffer(request);
     try {
-      const result = await fetch(new Request(origin + url, { method, headers, body: body.length === 0 ? null : body }));
+      const result = await fetch(
+        new Request(origin + url, { method, headers, body: body.length === 0 ? null : body }),
+      );
       const bytes = Buffer.from(await result.arrayBuffer());
       response.writeHead(result.status).end(bytes);
     } catch {

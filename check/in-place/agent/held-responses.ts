@@ -1,5 +1,4 @@
 import type { ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
 import { bytesOf, patch } from './patch.ts';
 
 /** Keeps a response from its client, while the application believes that it has been sent. Returns the function that releases it. */
@@ -9,7 +8,7 @@ type Callback = () => void;
 
 /** Holds a response in its socket. */
 export const holdInSocket: Hold = (response) => {
-  const socket = response.req.socket as Socket;
+  const { socket } = response.req;
   const chunks: Buffer[] = [];
   let finish: Callback | null = null;
   const replacements = {
@@ -65,7 +64,8 @@ export function collectBody(response: ServerResponse, written: () => void): () =
   for (const name of ['write', 'end'])
     patch(response, name, (_self, args, original) => {
       // The `end` of an injected response calls its `write`.
-      if (depth === 0 && length < MAX_BODY_BYTES) length += chunks[chunks.push(bytesOf(args)) - 1]?.length ?? 0;
+      if (depth === 0 && length < MAX_BODY_BYTES)
+        length += chunks[chunks.push(bytesOf(args)) - 1]?.length ?? 0;
       written();
       depth += 1;
       try {

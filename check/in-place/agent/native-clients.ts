@@ -17,6 +17,7 @@ const UNSUPPORTED_ADDONS: readonly (readonly [RegExp, string])[] = [
   [/[\\/]libpq[\\/]/, 'pg-native'],
   [/[\\/](?:oracledb|duckdb|msnodesqlv8|couchbase)[\\/]/, 'a native database driver'],
 ];
+const ADDRESS_IN_PARAMETER = /\b(?:postgres(?:ql)?|mysql):\/\/[^\s"']*[?&](?:host|hostaddr|port|socket)=/;
 const PRISMA_DATASOURCE = /datasource\s+\w+\s*\{[^}]*?provider\s*=\s*"(\w+)"/;
 const PRISMA_PROVIDERS = ['postgresql', 'postgres', 'mysql', 'mongodb'];
 
@@ -36,9 +37,14 @@ export class NativeClients {
   install(): void {
     patch(process, 'dlopen', (_self, args, load) => {
       const [module, file] = args as [{ exports: Record<string, unknown> }, string];
-      const unsupported = UNSUPPORTED_ADDONS.find(([pattern]) => pattern.test(file.replace(/.*node_modules/, '')))?.[1];
+      const unsupported = UNSUPPORTED_ADDONS.find(([pattern]) =>
+        pattern.test(file.replace(/.*node_modules/, '')),
+      )?.[1];
       if (unsupported !== undefined)
-        throw refuse(this.agent.settings, `the tests load ${unsupported}, which cannot be redirected to a copy`);
+        throw refuse(
+          this.agent.settings,
+          `the tests load ${unsupported}, which cannot be redirected to a copy`,
+        );
       load(...args);
       if (basename(file).includes('query_engine')) module.exports = this.redirectPrisma(module.exports);
     });
@@ -50,7 +56,10 @@ export class NativeClients {
     const key = JSON.stringify(target);
     const greeting: Greeting = { purpose: 'port', token: settings.token, ...identity, target };
     const ask = (): unknown =>
-      unpatchedSpawnSync(process.execPath, ['-e', ASK_HUB, String(settings.hubPort)], { input: encodeFrame(greeting), env: {} }).stdout;
+      unpatchedSpawnSync(process.execPath, ['-e', ASK_HUB, String(settings.hubPort)], {
+        input: encodeFrame(greeting),
+        env: {},
+      }).stdout;
     const port = this.ports.get(key) ?? Number(String(ask()));
     if (!(port > 0)) throw refuse(settings, 'a native database client cannot be redirected to a copy');
     this.ports.set(key, port);
@@ -59,8 +68,11 @@ export class NativeClients {
 
   /** Replaces the address in each database URL of a text. */
   redirectUrls(text: string): string {
-    if (/:\/\/[^\s"']*[?&](?:host|hostaddr|port|socket)=/.test(text) && text.search(DATABASE_URL) >= 0)
-      throw refuse(this.agent.settings, 'a native database client has the address of its server in a parameter of its URL, so it cannot be redirected to a copy');
+    if (ADDRESS_IN_PARAMETER.test(text))
+      throw refuse(
+        this.agent.settings,
+        'a native database client has the address of its server in a parameter of its URL, so it cannot be redirected to a copy',
+      );
     return text.replace(DATABASE_URL, (...match: string[]) => {
       const [, scheme, credentials = ''] = match;
       return `${scheme}://${credentials}127.0.0.1:${this.portFor(serverOfUrl(match))}`;
@@ -71,13 +83,20 @@ export class NativeClients {
   private redirectPrisma(exports: Record<string, unknown>): Record<string, unknown> {
     const { QueryEngine } = exports;
     if (typeof QueryEngine !== 'function') return exports;
-    const construct = (Engine: typeof QueryEngine, [options, logger, adapter, ...rest]: unknown[]): object => {
+    const construct = (
+      Engine: typeof QueryEngine,
+      [options, logger, adapter, ...rest]: unknown[],
+    ): object => {
       const given = JSON.stringify(options);
-      const [, provider = ''] = PRISMA_DATASOURCE.exec(String(Reflect.get(options as object, 'datamodel'))) ?? [];
+      const [, provider = ''] =
+        PRISMA_DATASOURCE.exec(String(Reflect.get(options as object, 'datamodel'))) ?? [];
       const hasAdapter = adapter !== undefined && adapter !== null;
       const redirected = hasAdapter ? given : this.redirectUrls(given);
       if (!hasAdapter && (!PRISMA_PROVIDERS.includes(provider) || redirected === given))
-        throw refuse(this.agent.settings, `Prisma's engine uses a database (${provider}) that cannot be redirected to a copy`);
+        throw refuse(
+          this.agent.settings,
+          `Prisma's engine uses a database (${provider}) that cannot be redirected to a copy`,
+        );
       return Reflect.construct(Engine, [JSON.parse(redirected), logger, adapter, ...rest]) as object;
     };
     return { ...exports, QueryEngine: new Proxy(QueryEngine, { construct }) };

@@ -19,12 +19,20 @@ export function patch<Self>(
     ...Object.getOwnPropertyDescriptors(original()),
     prototype: { value: undefined },
   });
-  Object.defineProperty(target, name, { value: patched, writable: true, configurable: true, enumerable: true });
+  Object.defineProperty(target, name, {
+    value: patched,
+    writable: true,
+    configurable: true,
+    enumerable: true,
+  });
 }
 
 /** The bytes in the arguments `(chunk, encoding)` of a stream's `write`, `end` or `push`. */
 export function bytesOf([chunk, encoding]: readonly unknown[]): Buffer {
   if (typeof chunk === 'string')
-    return Buffer.from(chunk, typeof encoding === 'string' && Buffer.isEncoding(encoding) ? encoding : 'utf8');
+    return Buffer.from(
+      chunk,
+      typeof encoding === 'string' && Buffer.isEncoding(encoding) ? encoding : 'utf8',
+    );
   return ArrayBuffer.isView(chunk) ? Buffer.from(chunk as Uint8Array) : Buffer.alloc(0);
 }

@@ -18,7 +18,9 @@ const READ_METHOD = /^(?:GET|HEAD|OPTIONS)$/;
 export const MAX_RESPONSE_MS = 300;
 
 /** What a request of the tests has turned out to be. Null: it cannot be copied. */
-export type Completion = (Pick<Exchange, 'request' | 'status' | 'body'> & { readonly application: Application }) | null;
+export type Completion =
+  | (Pick<Exchange, 'request' | 'status' | 'body'> & { readonly application: Application })
+  | null;
 
 /** Reports the requests of the tests to the hub, and holds their responses while it experiments. */
 export class Requests {
@@ -46,7 +48,8 @@ export class Requests {
   intercept(request: IncomingMessage, response: ServerResponse, dispatch: Dispatch, hold: Hold): void {
     intercepted.add(request);
     const [callerId, callerKind] = takeHeader(request, CONTEXT_HEADER)?.split(' ') ?? [];
-    const caller = callerId === undefined ? liveContext() : newContext(Number(callerId), callerKind === 'copy');
+    const caller =
+      callerId === undefined ? liveContext() : newContext(Number(callerId), callerKind === 'copy');
     if (caller !== undefined) {
       if (callerId !== undefined) response.once('close', () => (caller.isOver = true));
       dispatchIn(caller, request, () => dispatch(request, response));
@@ -54,7 +57,11 @@ export class Requests {
     }
     const { method = 'GET', url: path = '/', socket } = request;
     const headers = definedHeaders(request.headers);
-    const application = { dispatch, remoteAddress: socket?.remoteAddress, isEncrypted: 'encrypted' in Object(socket) };
+    const application = {
+      dispatch,
+      remoteAddress: socket?.remoteAddress,
+      isEncrypted: 'encrypted' in Object(socket),
+    };
     const received: Buffer[] = [];
     patch(request, 'push', (_self, args, push) => {
       received.push(bytesOf(args));
@@ -70,7 +77,10 @@ export class Requests {
         }
         release = hold(response);
         let timeout: Promise<void> | null = null;
-        const body = collectBody(response, () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(() => resolve(null))));
+        const body = collectBody(
+          response,
+          () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(() => resolve(null))),
+        );
         response.once('close', () => resolve(null));
         response.once('finish', () => {
           const sent = { method, path, headers, body: Buffer.concat(received).toString('latin1') };

@@ -70,7 +70,10 @@ export class Sockets {
   private listening(server: Server): void {
     const address = server.address();
     if (address === null) return;
-    const own = { port: typeof address === 'string' ? address : address.port, isHttp: server instanceof HttpServer };
+    const own = {
+      port: typeof address === 'string' ? address : address.port,
+      isHttp: server instanceof HttpServer,
+    };
     this.agent.isolation.addServer(own);
     void this.agent.hub.call('listening', own);
   }
@@ -80,7 +83,8 @@ export class Sockets {
     const { address, callback } = parseConnectArguments(args);
     if (address === null) return connect(...args);
     const files = callerFiles();
-    const connectTo = (port: number): unknown => connect({ host: '127.0.0.1', port, noDelay: true }, callback);
+    const connectTo = (port: number): unknown =>
+      connect({ host: '127.0.0.1', port, noDelay: true }, callback);
     const track = (route: Outgoing['route']): void =>
       void this.outgoing.set(socket, { route, context: contexts.getStore() });
 
@@ -90,7 +94,13 @@ export class Sockets {
     const kind = databaseKindOf(files, address, process.env);
     if (kind !== undefined) {
       if ('encrypted' in socket)
-        return fail(socket, refuse(settings, `the connection to ${formatAddress(address)} uses TLS, so it cannot be redirected to a copy`));
+        return fail(
+          socket,
+          refuse(
+            settings,
+            `the connection to ${formatAddress(address)} uses TLS, so it cannot be redirected to a copy`,
+          ),
+        );
       this.outgoing.delete(socket);
       connectTo(settings.hubPort);
       socket.write(encodeFrame(this.greeting({ kind, address }, isOpenedByPool(files))));
@@ -111,14 +121,26 @@ export class Sockets {
     if (isolation.applies && !isDiverted) return fail(socket, this.block(address));
     const isHttp2 = files.some((file) => /\/http2\/|\/grpc-js\//.test(file));
     const protocol = isMail ? 'smtp' : isHttp2 ? 'http2' : 'unknown';
-    const connection: ForeignConnection = { address, protocol, isDiverted, activeAt: now(), awaitsReply: true };
+    const connection: ForeignConnection = {
+      address,
+      protocol,
+      isDiverted,
+      activeAt: now(),
+      awaitsReply: true,
+    };
     track({ to: 'foreign server', connection });
     isolation.connections.set(socket, connection);
     return isDiverted ? connectTo(settings.mailPort) : connect(...args);
   }
 
   private greeting(target: Target, isPooled: boolean): Greeting {
-    return { purpose: 'database', token: this.agent.settings.token, ...this.agent.identity, target, isPooled };
+    return {
+      purpose: 'database',
+      token: this.agent.settings.token,
+      ...this.agent.identity,
+      target,
+      isPooled,
+    };
   }
 
   private write(socket: Socket, args: unknown[], write: AnyFunction): unknown {
@@ -131,12 +153,15 @@ export class Sockets {
       case 'database': {
         locate();
         const { context } = state;
-        const origin: WriteOrigin = context === undefined ? {} : { request: context.id, stack: context.stack };
+        const origin: WriteOrigin =
+          context === undefined ? {} : { request: context.id, stack: context.stack };
         return write(encodeFrame(origin, bytesOf(args)), callback);
       }
       case 'own server': {
         const context = liveContext();
-        return context === undefined || !route.isHttp ? write(...args) : write(withContext(bytesOf(args), context), callback);
+        return context === undefined || !route.isHttp
+          ? write(...args)
+          : write(withContext(bytesOf(args), context), callback);
       }
       case 'foreign server': {
         const error = this.objectionTo(route.connection, args);
@@ -155,13 +180,19 @@ export class Sockets {
       const bytes = bytesOf(args);
       const database = protocolOf(bytes);
       if (database !== undefined)
-        return refuse(settings, `a client that Lockstep does not know connects to ${database} at ${formatAddress(address)}, so it cannot be redirected to a copy`);
-      connection.protocol = REQUEST_LINE.test(bytes.toString('latin1', 0, MAX_REQUEST_LINE)) ? 'http' : 'other';
+        return refuse(
+          settings,
+          `a client that Lockstep does not know connects to ${database} at ${formatAddress(address)}, so it cannot be redirected to a copy`,
+        );
+      connection.protocol = REQUEST_LINE.test(bytes.toString('latin1', 0, MAX_REQUEST_LINE))
+        ? 'http'
+        : 'other';
     }
     connection.activeAt = now();
     connection.awaitsReply = true;
     const context = liveContext();
-    if (context !== undefined && connection.protocol === 'other') context.foreignServer = formatAddress(address);
+    if (context !== undefined && connection.protocol === 'other')
+      context.foreignServer = formatAddress(address);
     return null;
   }
 
@@ -185,7 +216,9 @@ export class Sockets {
   private block(address: Address): Error {
     const description = `a connection to ${formatAddress(address)}`;
     if (contexts.getStore()?.isCopy === true) void this.agent.hub.call('blocked', description);
-    return Object.assign(new Error(`Lockstep blocks ${description} during experiments`), { code: 'ECONNREFUSED' });
+    return Object.assign(new Error(`Lockstep blocks ${description} during experiments`), {
+      code: 'ECONNREFUSED',
+    });
   }
 }
 
@@ -197,11 +230,15 @@ function fail(socket: Socket, error: Error): Socket {
 }
 
 /** `net.connect` passes its arguments as one array. The address is null if Node is going to reject them. */
-function parseConnectArguments(args: readonly unknown[]): { readonly address: Address | null; readonly callback: unknown } {
+function parseConnectArguments(args: readonly unknown[]): {
+  readonly address: Address | null;
+  readonly callback: unknown;
+} {
   const list: readonly unknown[] = Array.isArray(args[0]) ? args[0] : args;
   const [first, second] = list;
   const callback = list.find((arg) => typeof arg === 'function');
-  const options = typeof first === 'object' ? first : Number(first) >= 0 ? { port: first, host: second } : { path: first };
+  const options =
+    typeof first === 'object' ? first : Number(first) >= 0 ? { port: first, host: second } : { path: first };
   const { path, host, port } = (options ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof path === 'string' && path !== '') return { address: { path }, callback };
   const address = { host: typeof host === 'string' && host !== '' ? host : 'localhost', port: Number(port) };

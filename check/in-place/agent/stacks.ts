@@ -36,7 +36,9 @@ export function callerFiles(limit = MAX_FRAMES): readonly string[] {
 }
 
 const isUsers = (file: string): boolean =>
-  /^(?:\/|file:|\w:)/.test(file) && !file.includes('node_modules') && !file.replaceAll('\\', '/').endsWith(OWN_FILE);
+  /^(?:\/|file:|\w:)/.test(file) &&
+  !file.includes('node_modules') &&
+  !file.replaceAll('\\', '/').endsWith(OWN_FILE);
 
 let stopLocating: (() => void) | null = null;
 /** Source lines by the positions in the compiled code. */

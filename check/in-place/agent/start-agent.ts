@@ -42,16 +42,27 @@ export function startAgent(settings: AgentSettings): void {
   };
   const agent: Agent = { settings, identity, isolation, hub: connectToHub(settings, identity, api) };
   const script = process.argv[1] ?? '';
-  const isVitest = /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
+  const isVitest =
+    /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
   const isMocha = /mocha/.test(script);
   const runsTests = (): boolean =>
-    isVitest || isMocha || identity.worker === identity.agent || /jest|\b(?:test|spec)s?\b[^/]*$/.test(script);
+    isVitest ||
+    isMocha ||
+    identity.worker === identity.agent ||
+    /jest|\b(?:test|spec)s?\b[^/]*$/.test(script);
   const crashes = new CrashGuard(agent, runsTests);
   const requests = new Requests(agent);
   const native = new NativeClients(agent);
 
   clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);
-  for (const part of [crashes, new Sockets(agent, crashes), requests, native, new ChildProcesses(agent, native)]) part.install();
+  for (const part of [
+    crashes,
+    new Sockets(agent, crashes),
+    requests,
+    native,
+    new ChildProcesses(agent, native),
+  ])
+    part.install();
   installFrameworkHooks(requests);
   syncBuiltinESMExports();
 }

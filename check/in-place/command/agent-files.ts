@@ -44,7 +44,9 @@ export async function writeAgentFiles(
 
 async function bundleAgent(settings: AgentSettings): Promise<string> {
   const { build } = await import('esbuild');
-  const entry = ENTRIES.map((path) => fileURLToPath(new URL(path, PACKAGE_ROOT))).find((path) => existsSync(path));
+  const entry = ENTRIES.map((path) => fileURLToPath(new URL(path, PACKAGE_ROOT))).find((path) =>
+    existsSync(path),
+  );
   const contents = `import { startAgent } from ${JSON.stringify(entry)}; startAgent(${JSON.stringify(settings)});`;
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: fileURLToPath(PACKAGE_ROOT) },

@@ -18,7 +18,13 @@ export class TestCommand {
   /** `line` is a line for the shell. */
   constructor(line: string, directory: string, env: Readonly<Record<string, string | undefined>>) {
     // Its own process group lets it be ended as a whole, and keeps Ctrl-C from it.
-    const child = spawn(line, { shell: true, cwd: directory, env, stdio: ['ignore', 'pipe', 'pipe'], detached: process.platform !== 'win32' });
+    const child = spawn(line, {
+      shell: true,
+      cwd: directory,
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: process.platform !== 'win32',
+    });
     this.pid = child.pid;
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => {
@@ -40,7 +46,8 @@ export class TestCommand {
   /** Kills whatever is left of it. */
   kill(): void {
     try {
-      if (this.pid !== undefined) process.kill(process.platform === 'win32' ? this.pid : -this.pid, 'SIGKILL');
+      if (this.pid !== undefined)
+        process.kill(process.platform === 'win32' ? this.pid : -this.pid, 'SIGKILL');
     } catch {
       // All of its processes have ended.
     }

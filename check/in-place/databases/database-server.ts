@@ -110,7 +110,9 @@ export class CopyTable<Copy> {
     const making = this.making.get(owner) ?? new Map<string, Promise<Copy>>();
     const start = async (): Promise<Copy> => {
       try {
-        const copy = await owner.hideTime(() => make(owner.parent === null ? undefined : this.of(owner.parent).get(name)));
+        const copy = await owner.hideTime(() =>
+          make(owner.parent === null ? undefined : this.of(owner.parent).get(name)),
+        );
         this.made.set(owner, new Map([...this.of(owner), [name, copy]]));
         return copy;
       } catch (error) {

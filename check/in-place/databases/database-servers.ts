@@ -28,11 +28,14 @@ export class DatabaseServers {
    * @throws {Refusal} if it is on another machine that the user has not named
    */
   async at({ kind, address }: Target): Promise<DatabaseServer> {
-    const isLocal = 'path' in address || (await lookup(address.host, { all: true })).every((each) => LOOPBACK.test(each.address));
+    const isLocal =
+      'path' in address ||
+      (await lookup(address.host, { all: true })).every((each) => LOOPBACK.test(each.address));
     if (!isLocal && !this.allowedHosts.includes(address.host.toLowerCase()))
-      throw new Refusal(`the tests connect to a database at ${formatAddress(address)}, which is not on this machine`, [
-        `If it is a server for tests, allow copies on it with --allow-host ${address.host}`,
-      ]);
+      throw new Refusal(
+        `the tests connect to a database at ${formatAddress(address)}, which is not on this machine`,
+        [`If it is a server for tests, allow copies on it with --allow-host ${address.host}`],
+      );
     const key = `${kind} ${isLocal ? formatAddress(address).replace(/^.*(?::|\.s\.PGSQL\.)/, '') : formatAddress(address)}`;
     const server = this.servers.get(key) ?? this.create(kind);
     this.servers.set(key, server);

@@ -20,7 +20,10 @@ export class Peer {
   /** The caller passes the socket's data to {@link push}. */
   constructor(socket: Socket) {
     this.socket = socket;
-    socket.setNoDelay().on('error', () => undefined).on('close', () => this.wake?.());
+    socket
+      .setNoDelay()
+      .on('error', () => undefined)
+      .on('close', () => this.wake?.());
   }
 
   /** A peer whose bytes are those of its socket. */

@@ -9,7 +9,12 @@ export class ScramClient {
   private readonly password: string;
   private readonly bare: string;
 
-  constructor(algorithm: ScramClient['algorithm'], user: string, password: string, nonce = randomBytes(18).toString('base64')) {
+  constructor(
+    algorithm: ScramClient['algorithm'],
+    user: string,
+    password: string,
+    nonce = randomBytes(18).toString('base64'),
+  ) {
     this.algorithm = algorithm;
     this.password = password.normalize('NFKC');
     this.bare = `n=${user.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${nonce}`;
@@ -26,11 +31,20 @@ export class ScramClient {
     const cacheKey = JSON.stringify([algorithm, password, salt, iterations]);
     const salted =
       saltedPasswords.get(cacheKey) ??
-      pbkdf2Sync(password, Buffer.from(salt, 'base64'), Number(iterations), algorithm === 'sha1' ? 20 : 32, algorithm);
+      pbkdf2Sync(
+        password,
+        Buffer.from(salt, 'base64'),
+        Number(iterations),
+        algorithm === 'sha1' ? 20 : 32,
+        algorithm,
+      );
     saltedPasswords.set(cacheKey, salted);
     const clientKey = hmac(salted, 'Client Key');
     const withoutProof = `c=biws,r=${nonce}`;
-    const signature = hmac(createHash(algorithm).update(clientKey).digest(), `${this.bare},${serverFirst},${withoutProof}`);
+    const signature = hmac(
+      createHash(algorithm).update(clientKey).digest(),
+      `${this.bare},${serverFirst},${withoutProof}`,
+    );
     const proof = Buffer.from(clientKey.map((byte, at) => byte ^ (signature[at] ?? 0)));
     return `${withoutProof},p=${proof.toString('base64')}`;
   }

@@ -28,7 +28,10 @@ export class Budget {
   }
 
   allows(isEssential: boolean): boolean {
-    return Math.max(this.elapsedMs / this.forMs, this.experiments / this.maxExperiments) < (isEssential ? 1 : OPTIONAL_SHARE);
+    return (
+      Math.max(this.elapsedMs / this.forMs, this.experiments / this.maxExperiments) <
+      (isEssential ? 1 : OPTIONAL_SHARE)
+    );
   }
 
   async spend(work: () => Promise<void>): Promise<void> {

@@ -12,7 +12,8 @@ const MAX_ATTEMPTS = 2;
 const TIME_FACTOR = 5;
 
 /** The finding itself if it is major, or else the major one that it becomes if a table turns out to be read. */
-const majorFormOf = (finding: CheckFinding): CheckFinding | undefined => (finding.harm > 0 ? finding : finding.ifRead?.finding);
+const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
+  finding.harm > 0 ? finding : finding.ifRead?.finding;
 
 /** Runs the probe of each major finding a second time, with generous timeouts and with source lines. */
 export class Confirmations {
@@ -31,7 +32,12 @@ export class Confirmations {
   }
 
   /** `isWanted` selects the ids that are worth a second run. */
-  async confirm(lab: InPlaceLab, probe: Probe, candidate: CheckFinding, isWanted: (id: string) => boolean): Promise<void> {
+  async confirm(
+    lab: InPlaceLab,
+    probe: Probe,
+    candidate: CheckFinding,
+    isWanted: (id: string) => boolean,
+  ): Promise<void> {
     const { id, trigger = null } = majorFormOf(candidate) ?? {};
     if (id === undefined || this.isSettled(id) || !isWanted(id)) return;
     this.attempts.set(id, (this.attempts.get(id) ?? 0) + 1);
@@ -40,14 +46,21 @@ export class Confirmations {
     const found = (again: CheckFinding): boolean => {
       const finding = majorFormOf(again);
       if (finding?.id !== id) return true;
-      const calls = finding.calls.map((call) => ({ ...call, source: call.source && relative(this.directory, call.source) }));
+      const calls = finding.calls.map((call) => ({
+        ...call,
+        source: call.source && relative(this.directory, call.source),
+      }));
       this.confirmed.set(id, reported({ finding: { ...finding, calls }, probe }));
       return false;
     };
     const known = [...this.confirmed.keys()].filter((each) => !each.startsWith('crash '));
     lab.isConfirming = true;
     try {
-      await runProbe(lab, { ...probe, timing, ...(trigger !== null && { first: trigger }) }, { found, known, wantsSources: true });
+      await runProbe(
+        lab,
+        { ...probe, timing, ...(trigger !== null && { first: trigger }) },
+        { found, known, wantsSources: true },
+      );
     } finally {
       lab.isConfirming = false;
     }

@@ -9,6 +9,7 @@ import { Routes } from '../../experiment/plan/routes.ts';
 import type { ProbeEnd } from '../../experiment/probes/probe.ts';
 import { runProbe } from '../../experiment/probes/run-probe.ts';
 import { survey } from '../../experiment/probes/survey.ts';
+import type { Survey } from '../../experiment/probes/survey.ts';
 import { isIgnored } from '../../experiment/verdict/effects.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
 import type { Accepted } from '../../accept-file.ts';
@@ -87,6 +88,7 @@ export class Explorer {
   private readonly visits = new Map<string, number>();
   /** Why no request of a kind could be replayed so far, by label. Null: one could. */
   private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
+  private keepsClient = false;
 
   constructor(setting: ExplorerSetting) {
     this.setting = setting;
@@ -107,7 +109,9 @@ export class Explorer {
     const { route, status, changed } = example;
     if (!isSuccess(status)) {
       const label = [...history.kinds].find(([, kind]) => kind.route === route)?.[0];
-      return label === undefined || !this.countVisit(`${route} refused`, MAX_VISITS) ? null : this.probeVisit(history, label);
+      return label === undefined || !this.countVisit(`${route} refused`, MAX_VISITS)
+        ? null
+        : this.probeVisit(history, label);
     }
     const label = [route, ...changed.toSorted()].join('\n');
     const skip = (reason: string): void => {
@@ -117,8 +121,13 @@ export class Explorer {
     if (observation.obstacle !== null || changed.length === 0) return null;
     if (!this.hasBudget(true)) skip(this.whyLeft);
     const known = history.kinds.get(label);
-    if (!this.hasBudget(true) || !this.countVisit(label, known === undefined && this.obstacles.get(label) ? MAX_SURVEYS : MAX_VISITS)) return null;
-    if (known === undefined) return { skip, run: (lab) => this.spend(() => this.explore(lab, history, label, example, skip)) };
+    if (
+      !this.hasBudget(true) ||
+      !this.countVisit(label, known === undefined && this.obstacles.get(label) ? MAX_SURVEYS : MAX_VISITS)
+    )
+      return null;
+    if (known === undefined)
+      return { skip, run: (lab) => this.spend(lab, () => this.explore(lab, history, label, example, skip)) };
     history.kinds.set(label, { ...known, examples: [...known.examples, example] });
     return this.probeVisit(history, label);
   }
@@ -139,7 +148,8 @@ export class Explorer {
     const example = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
     if (examples.push(example) > MAX_HISTORY) examples.shift();
-    if (!this.outcomes.has(example.route) || isSuccess(example.status)) this.outcomes.set(example.route, { ...example, before: {} });
+    if (!this.outcomes.has(example.route) || isSuccess(example.status))
+      this.outcomes.set(example.route, { ...example, before: {} });
     this.addReads(example.reads ?? []);
     return example;
   }
@@ -163,17 +173,26 @@ export class Explorer {
   /** Whether probes with these routes may show the wanted finding. The id of a crash names no route. */
   private concerns(routes: readonly string[]): boolean {
     const { only } = this.setting;
-    return only === null || only.startsWith('crash ') || routes.some((route) => `${only} `.includes(` ${route} `));
+    return (
+      only === null || only.startsWith('crash ') || routes.some((route) => `${only} `.includes(` ${route} `))
+    );
   }
 
-  private spend(work: () => Promise<void>): Promise<void> {
+  private spend(lab: InPlaceLab, work: () => Promise<void>): Promise<void> {
+    lab.rotatesClient = !this.keepsClient;
     return this.setting.budget.spend(work);
   }
 
   /** Experiments with the first request of a kind. */
-  private async explore(lab: InPlaceLab, history: History, label: string, example: Example, skip: Visit['skip']): Promise<void> {
+  private async explore(
+    lab: InPlaceLab,
+    history: History,
+    label: string,
+    example: Example,
+    skip: Visit['skip'],
+  ): Promise<void> {
     const { route } = example;
-    const replayed = await this.counted(lab, () => survey(lab, example, this.setting.accepted.ignore));
+    const replayed = await this.counted(lab, () => this.survey(lab, example));
     if (replayed instanceof LabError) return skip(replayed.message);
     const caveat =
       lab.blocked.size === 0
@@ -191,10 +210,21 @@ export class Explorer {
     await this.runProbes(lab, this.openProbes(history, label));
   }
 
+  /** A service may bind its sessions to the client's address. Then all further copies keep that address. */
+  private async survey(lab: InPlaceLab, example: Example): Promise<Survey> {
+    const { ignore } = this.setting.accepted;
+    const first = await survey(lab, example, ignore);
+    if (first.status === example.status || !lab.rotatesClient || lab.blocked.size > 0) return first;
+    lab.rotatesClient = false;
+    const second = await survey(lab, example, ignore);
+    this.keepsClient = second.status === example.status;
+    return second;
+  }
+
   private probeVisit(history: History, label: string): Visit | null {
     const items = this.openProbes(history, label);
     if (!items.some((item) => this.hasBudget(isEssential(item)))) return null;
-    return { skip: () => undefined, run: (lab) => this.spend(() => this.runProbes(lab, items)) };
+    return { skip: () => undefined, run: (lab) => this.spend(lab, () => this.runProbes(lab, items)) };
   }
 
   private openProbes({ kinds, examples }: History, label: string): readonly AgendaItem[] {
@@ -204,10 +234,14 @@ export class Explorer {
     const others = [...kinds.values()].filter((other) => other !== kind);
     const wanted = this.agenda
       .open(kind, label, others, examples, accepted.ignore)
-      .filter(({ probe }) => this.concerns(routesOf(probe)) && (only?.startsWith('race ') !== true || probe.kind === 'race'));
+      .filter(
+        ({ probe }) =>
+          this.concerns(routesOf(probe)) && (only?.startsWith('race ') !== true || probe.kind === 'race'),
+      );
     const own = wanted.filter(({ probe }) => shard === null || isInShard(probe, shard));
-    for (const item of wanted) if (own.includes(item)) this.agenda.plan(item);
-    else this.elsewhere.add(item.slot);
+    for (const item of wanted)
+      if (own.includes(item)) this.agenda.plan(item);
+      else this.elsewhere.add(item.slot);
     return own;
   }
 
@@ -216,10 +250,21 @@ export class Explorer {
     let optional = 0;
     for (const item of queue) {
       if (!this.agenda.isOpen(item) || !this.hasBudget(isEssential(item))) continue;
-      if (!isEssential(item) && this.setting.only === null && (optional += 1) > MAX_OPTIONAL_PROBES && item.probe.part !== 'rest') continue;
+      if (
+        !isEssential(item) &&
+        this.setting.only === null &&
+        (optional += 1) > MAX_OPTIONAL_PROBES &&
+        item.probe.part !== 'rest'
+      )
+        continue;
       const { hasRest = false } = await this.runProbe(lab, item);
       if (!hasRest) continue;
-      const rest = { key: `${item.key} rest`, slot: `${item.slot} rest`, probe: { ...item.probe, part: 'rest' as const }, priority: item.priority - 2 * PER_VARIANT };
+      const rest = {
+        key: `${item.key} rest`,
+        slot: `${item.slot} rest`,
+        probe: { ...item.probe, part: 'rest' as const },
+        priority: item.priority - 2 * PER_VARIANT,
+      };
       this.agenda.plan(rest);
       queue.push(rest);
     }
@@ -231,15 +276,26 @@ export class Explorer {
     const isWanted = (id: string): boolean => (only === null ? !accepted.accept.includes(id) : id === only);
     const probe = { ...item.probe, read: [...this.read] };
     const majorIds = results.major.flatMap(([worst]) => worst?.finding.id ?? []);
-    const known = [...results.known, ...majorIds].filter((id) => confirmations.isSettled(id) || !isWanted(id));
+    const known = [...results.known, ...majorIds].filter(
+      (id) => confirmations.isSettled(id) || !isWanted(id),
+    );
     const findings: CheckFinding[] = [];
-    const listener = { found: (finding: CheckFinding) => findings.push(finding) > 0, known, wantsSources: false };
+    const listener = {
+      found: (finding: CheckFinding) => findings.push(finding) > 0,
+      known,
+      wantsSources: false,
+    };
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
     const end = answer instanceof LabError ? { skipped: answer.message } : answer;
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
     const isStale = end.skipped !== null && !isEssential(item);
-    this.agenda.record(item, isStale ? { ...end, isInapplicable: true } : end, findings.filter(({ id }) => only === null || id === only));
-    for (const finding of findings) await this.counted(lab, () => confirmations.confirm(lab, probe, finding, isWanted));
+    this.agenda.record(
+      item,
+      isStale ? { ...end, isInapplicable: true } : end,
+      findings.filter(({ id }) => only === null || id === only),
+    );
+    for (const finding of findings)
+      await this.counted(lab, () => confirmations.confirm(lab, probe, finding, isWanted));
     setting.advanced();
     return end;
   }

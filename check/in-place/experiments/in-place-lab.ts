@@ -13,8 +13,18 @@ import { sendCopy } from './send-copy.ts';
 import type { WatchedData } from './watched-data.ts';
 
 /** The search must be quick. The confirmation of a finding must not mistake a slow service for a faulty one. */
-const SEARCH: Timeouts = { hang: 3 * SECOND, lock: 8 * MILLISECOND, aftermath: 100 * MILLISECOND, lateWork: 300 * MILLISECOND };
-const CONFIRMATION: Timeouts = { hang: 30 * SECOND, lock: 30 * MILLISECOND, aftermath: 500 * MILLISECOND, lateWork: 2 * SECOND };
+const SEARCH: Timeouts = {
+  hang: 3 * SECOND,
+  lock: 8 * MILLISECOND,
+  aftermath: 100 * MILLISECOND,
+  lateWork: 300 * MILLISECOND,
+};
+const CONFIRMATION: Timeouts = {
+  hang: 30 * SECOND,
+  lock: 30 * MILLISECOND,
+  aftermath: 500 * MILLISECOND,
+  lateWork: 2 * SECOND,
+};
 /** A call to a server that does not show its locks counts as blocked after this time. */
 const SLOW_CALL = 250 * MILLISECOND;
 const START_WINDOW = 50 * MILLISECOND;
@@ -44,6 +54,8 @@ export class InPlaceLab implements Lab {
   isDown = false;
   /** Whether a finding is being confirmed, which takes more time for each experiment. */
   isConfirming = false;
+  /** Whether each experiment comes from a new client address, so that it uses up nobody's rate limit. */
+  rotatesClient = true;
   /** What has been blocked for the copies of requests. */
   readonly blocked = new Set<string>();
   /** When the last response has arrived. */
@@ -54,8 +66,7 @@ export class InPlaceLab implements Lab {
   private justSent: Actor | null = null;
   private crash: string | null = null;
   private hasHung = false;
-  /** Whether each experiment comes from a new client address, and the address of the current one. */
-  private rotatesClient = false;
+  /** The client address of the current experiment. */
   private client: string | null = null;
   /** Requests wait for the messages to the agent that precede them. */
   private prepared: Promise<unknown> = Promise.resolve();
@@ -89,7 +100,10 @@ export class InPlaceLab implements Lab {
   /** Whether the copies have made calls after their last response. */
   get hasWorkedLate(): boolean {
     const { actors } = this.setting.workspace;
-    return Math.max(this.traffic.backgroundAt, ...[...actors.values()].map(({ movedAt }) => movedAt)) > this.respondedAt;
+    return (
+      Math.max(this.traffic.backgroundAt, ...[...actors.values()].map(({ movedAt }) => movedAt)) >
+      this.respondedAt
+    );
   }
 
   async sleep(time: Micros): Promise<void> {
@@ -119,16 +133,23 @@ export class InPlaceLab implements Lab {
 
   beginExperiment(): void {
     const { workspace, service, nextId } = this.setting;
-    if (this.traffic.calls.some(({ fault }) => fault !== null)) this.prepared = service.call('releaseConnections');
+    if (this.traffic.calls.some(({ fault }) => fault !== null))
+      this.prepared = service.call('releaseConnections');
     this.traffic.clear();
     this.experiments += 1;
     workspace.actors.clear();
     const number = nextId();
-    if (this.rotatesClient) this.client = `127.${1 + ((number >> 14) % 127)}.${(number >> 7) % 128}.${1 + (number % 128)}`;
+    const address = `127.${1 + ((number >> 14) % 127)}.${(number >> 7) % 128}.${1 + (number % 128)}`;
+    this.client = this.rotatesClient ? address : null;
   }
 
   /** @throws {LabError} if the service's process has ended */
-  send(actor: Actor, request: StepRequest, _instance: number, receive: (response: WholeResponse) => void): () => void {
+  send(
+    actor: Actor,
+    request: StepRequest,
+    _instance: number,
+    receive: (response: WholeResponse) => void,
+  ): () => void {
     const { workspace, service, copyPort, token, nextId } = this.setting;
     if (service.hasEnded) throw new LabError('the process of the tests has ended during the experiments');
     const id = nextId();
@@ -156,7 +177,9 @@ export class InPlaceLab implements Lab {
     const { workspace, data } = this.setting;
     if (call.server === 'redis' || call.server === 'mongodb')
       return !(await workspace.waitUntil(() => call.result !== null, SLOW_CALL));
-    const waits = await Promise.all(data.copies.filter(({ kind }) => kind === call.server).map((copy) => copy.hasLockWait()));
+    const waits = await Promise.all(
+      data.copies.filter(({ kind }) => kind === call.server).map((copy) => copy.hasLockWait()),
+    );
     return waits.includes(true) && call.result === null;
   }
 
@@ -187,7 +210,8 @@ export class InPlaceLab implements Lab {
   /** Breaks the connections on which copies have left a transaction open, as the end of the process would. */
   async restart(): Promise<void> {
     const { workspace, service } = this.setting;
-    for (const connection of workspace.connections) if (connection.opener.isPooled && connection.isBusy) connection.gate.cut();
+    for (const connection of workspace.connections)
+      if (connection.opener.isPooled && connection.isBusy) connection.gate.cut();
     await this.sleep(RECOVERY);
     await service.call('releaseConnections');
     await workspace.waitUntilQuiet(RECOVERY, SEARCH.lateWork);
@@ -209,7 +233,8 @@ export class InPlaceLab implements Lab {
   async finish(): Promise<void> {
     const { workspace, service } = this.setting;
     for (const abort of this.unanswered) abort.abort();
-    for (const actor of workspace.actors.values()) this.traffic.resume(Object.assign(actor, { pauseAfter: null, fault: null }));
+    for (const actor of workspace.actors.values())
+      this.traffic.resume(Object.assign(actor, { pauseAfter: null, fault: null }));
     if (!(await workspace.waitUntilQuiet(RECOVERY, SECOND))) await this.restart();
     await service.call('releaseConnections');
     workspace.actors.clear();
@@ -220,7 +245,9 @@ export class InPlaceLab implements Lab {
   private async startTogether(actors: readonly Actor[]): Promise<void> {
     const { workspace, duration } = this.setting;
     const hasArrived = (actor: Actor): boolean =>
-      actor.status !== null || actor.isHeld || [...workspace.connections].some(({ lastActor }) => lastActor === actor);
+      actor.status !== null ||
+      actor.isHeld ||
+      [...workspace.connections].some(({ lastActor }) => lastActor === actor);
     // The trial releases its paused requests as soon as it waits for their responses.
     await this.prepared;
     for (const actor of actors) actor.isPaused = true;

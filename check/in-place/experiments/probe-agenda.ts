@@ -42,15 +42,26 @@ export class ProbeAgenda {
    * Returns the open probes for a kind of request, alone and with each of the other kinds, the most promising first.
    * `label` tells the kinds of a route apart.
    */
-  open(kind: SurveyedKind, label: string, others: readonly SurveyedKind[], all: readonly Example[], ignore: readonly string[]): readonly AgendaItem[] {
+  open(
+    kind: SurveyedKind,
+    label: string,
+    others: readonly SurveyedKind[],
+    all: readonly Example[],
+    ignore: readonly string[],
+  ): readonly AgendaItem[] {
     const alone = planProbes([kind], all, ignore)
       .filter(({ probe }) => probe.kind !== 'kill')
       .map((planned) => {
         // Each example may be at a limit, such as the last item in stock, so each is raced against itself.
         const isLatest = planned.priority === PRIORITY.sameTable && planned.probe.subjects[1] === undefined;
-        return { ...planned, slot: `${label} ${planned.priority} ${planned.probe.kind} ${isLatest ? planned.key : ''}` };
+        return {
+          ...planned,
+          slot: `${label} ${planned.priority} ${planned.probe.kind} ${isLatest ? planned.key : ''}`,
+        };
       });
-    const own = new Set([kind, ...others].flatMap((each) => planProbes([each], [], ignore)).map(({ key }) => key));
+    const own = new Set(
+      [kind, ...others].flatMap((each) => planProbes([each], [], ignore)).map(({ key }) => key),
+    );
     const pairs = others
       .filter(({ survey }) => conflicts(survey, kind.survey).length > 0)
       .flatMap((other) => planProbes([other, kind], [], ignore))

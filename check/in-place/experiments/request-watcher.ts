@@ -64,14 +64,19 @@ export class RequestWatcher implements RequestHandler {
     return this.turn?.isHeld === true;
   }
 
-  async begin(service: RemoteAgent, { isRead }: { readonly isRead: boolean }): ReturnType<RequestHandler['begin']> {
+  async begin(
+    service: RemoteAgent,
+    { isRead }: { readonly isRead: boolean },
+  ): ReturnType<RequestHandler['begin']> {
     const { workspace } = this;
     const id = this.setting.nextId();
     const isFree = (): boolean => {
       const { turn } = this;
-      return turn === null || (!turn.isHeld && (turn.service.hasEnded || workspace.now > turn.beganAt + MAX_TURN));
+      return (
+        turn === null || (!turn.isHeld && (turn.service.hasEnded || workspace.now > turn.beganAt + MAX_TURN))
+      );
     };
-    for (let end = workspace.now + MAX_TURN_WAIT; !isFree(); ) {
+    for (let end = workspace.now + MAX_TURN_WAIT; !isFree();) {
       if (this.isHolding) {
         const heldAt = workspace.now;
         void service.call('pause', 'bystander');
@@ -105,7 +110,8 @@ export class RequestWatcher implements RequestHandler {
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
       const visit = this.setting.explorer.observe(workspace, await this.observe(turn, exchange));
-      if (visit !== null) await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
+      if (visit !== null)
+        await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
     } finally {
       if (turn?.id === id) {
         this.turn = null;
@@ -134,22 +140,37 @@ export class RequestWatcher implements RequestHandler {
     const step = { request, status, before: data.before, reads, changed: [], obstacle: null };
     actor.status = status;
     if (!isSuccess(status) || (isRead && !hasWritten)) return step;
-    if (hasWritten && inTransaction.some(({ lastActor }) => lastActor === actor)) return { ...step, obstacle: SHARED_TRANSACTION };
+    if (hasWritten && inTransaction.some(({ lastActor }) => lastActor === actor))
+      return { ...step, obstacle: SHARED_TRANSACTION };
     if (!hasWritten) await this.workspace.waitUntil(() => false, BEFORE_WRITE);
     await this.workspace.waitUntilQuiet(AFTER_WRITE, inTransaction.length > 0 ? 0 : MAX_LATE_WORK);
     const after = await data.stores.read().catch((error: unknown) => void (data.failure ??= error));
-    if (after === undefined || data.failure !== null) return { ...step, obstacle: `the data cannot be read: ${messageOf(data.failure)}` };
+    if (after === undefined || data.failure !== null)
+      return { ...step, obstacle: `the data cannot be read: ${messageOf(data.failure)}` };
     const changed = data.stores.changes(data.before, after).map(({ table }) => table);
     const usesForeignServer = foreignServer !== null && changed.length > 0;
-    return { ...step, changed, obstacle: usesForeignServer ? `it uses the server at ${foreignServer}, which must not get its copies` : null };
+    return {
+      ...step,
+      changed,
+      obstacle: usesForeignServer
+        ? `it uses the server at ${foreignServer}, which must not get its copies`
+        : null,
+    };
   }
 
-  private async experiment({ service, data }: Turn, { copyPort }: Exchange, duration: Micros, visit: Visit): Promise<void> {
+  private async experiment(
+    { service, data }: Turn,
+    { copyPort }: Exchange,
+    duration: Micros,
+    visit: Visit,
+  ): Promise<void> {
     const { workspace } = this;
     const isAlone = (): boolean => [...this.unwatched.values()].every(({ hasEnded }) => hasEnded);
-    if (!(await workspace.waitUntil(isAlone, MAX_SETTLE))) return visit.skip('another request of the tests was in progress');
+    if (!(await workspace.waitUntil(isAlone, MAX_SETTLE)))
+      return visit.skip('another request of the tests was in progress');
     await workspace.freeze(service, async () => {
-      if (!(await workspace.waitUntilQuiet(AFTER_WRITE, MAX_SETTLE))) return visit.skip('the tests or the service keep a transaction open');
+      if (!(await workspace.waitUntilQuiet(AFTER_WRITE, MAX_SETTLE)))
+        return visit.skip('the tests or the service keep a transaction open');
       try {
         await data.saveCheckpoint();
       } catch (error) {
@@ -164,7 +185,9 @@ export class RequestWatcher implements RequestHandler {
         this.lab = null;
         const failure = await data.restoreCheckpoint().then((tables) => tables.join(', '), messageOf);
         if (failure !== '' && !service.hasEnded)
-          workspace.note(`some tests may have failed, because their data were not restored after the experiments: ${failure}`);
+          workspace.note(
+            `some tests may have failed, because their data were not restored after the experiments: ${failure}`,
+          );
       }
     });
   }

@@ -10,7 +10,12 @@ const CLOSED: WholeResponse = { status: 0, headers: [], body: '' };
 const REPLACED = /^(?:connection|keep-alive|content-length|transfer-encoding|accept-encoding|expect)$/;
 
 /** Sends the copy of a request to an agent. The response has status 0 if the connection fails, or the signal aborts it. */
-export async function sendCopy(port: number, request: StepRequest, mark: CopyMark, signal: AbortSignal): Promise<WholeResponse> {
+export async function sendCopy(
+  port: number,
+  request: StepRequest,
+  mark: CopyMark,
+  signal: AbortSignal,
+): Promise<WholeResponse> {
   const { method, path, body } = request;
   const headers = {
     ...Object.fromEntries(Object.entries(request.headers).filter(([name]) => !REPLACED.test(name))),
@@ -21,10 +26,20 @@ export async function sendCopy(port: number, request: StepRequest, mark: CopyMar
   // An injected request may have characters in its path that HTTP does not allow.
   const escaped = path.replace(/[^!-\u00ff]+/g, encodeURIComponent);
   return new Promise<WholeResponse>((resolve, reject) => {
-    const options = { host: '127.0.0.1', port, method, path: escaped, headers, signal, agent: false, maxHeaderSize: 1 << 20 };
+    const options = {
+      host: '127.0.0.1',
+      port,
+      method,
+      path: escaped,
+      headers,
+      signal,
+      agent: false,
+      maxHeaderSize: 1 << 20,
+    };
     const sent = sendRequest(options, (response) => {
       buffer(response).then(
-        (bytes) => resolve({ status: response.statusCode ?? 0, headers: response.rawHeaders, body: bytes.toString() }),
+        (bytes) =>
+          resolve({ status: response.statusCode ?? 0, headers: response.rawHeaders, body: bytes.toString() }),
         reject,
       );
     });

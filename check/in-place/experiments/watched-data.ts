@@ -12,14 +12,18 @@ export class WatchedData implements Observer {
   failure: unknown = null;
   private readonly added = new Map<DatabaseCopy, Promise<void>>();
   /** The state in which the test continues, once experiments have begun. */
-  private checkpoint: { readonly data: Record<string, Tables>; readonly counters: (() => Promise<void>)[] } | null = null;
+  private checkpoint: {
+    readonly data: Record<string, Tables>;
+    readonly counters: (() => Promise<void>)[];
+  } | null = null;
 
   get copies(): readonly DatabaseCopy[] {
     return [...this.added.keys()];
   }
 
   addCopy(copy: DatabaseCopy): Promise<void> {
-    const adding = this.added.get(copy) ?? this.add(copy).catch((error: unknown) => void (this.failure ??= error));
+    const adding =
+      this.added.get(copy) ?? this.add(copy).catch((error: unknown) => void (this.failure ??= error));
     this.added.set(copy, adding);
     return adding;
   }
@@ -38,7 +42,9 @@ export class WatchedData implements Observer {
     const restored: Snapshot = await stores.restore(checkpoint.data);
     for (const restore of checkpoint.counters) await restore();
     // The keys of Redis are meant to differ in their expiry times.
-    return stores.changes(checkpoint.data, restored).flatMap(({ table, kind }) => (kind === 'redis' ? [] : table));
+    return stores
+      .changes(checkpoint.data, restored)
+      .flatMap(({ table, kind }) => (kind === 'redis' ? [] : table));
   }
 
   private async add(copy: DatabaseCopy): Promise<void> {

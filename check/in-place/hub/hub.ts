@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
-import { discardMail } from '../../record/mail-sink.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
 import { Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
@@ -52,7 +53,10 @@ export class Hub implements WorkspaceContext {
   }
 
   async start(): Promise<{ readonly hubPort: number; readonly mailPort: number }> {
-    return { hubPort: await this.listen((socket) => this.accept(socket)), mailPort: await this.listen(discardMail) };
+    return {
+      hubPort: await this.listen((socket) => this.accept(socket)),
+      mailPort: await this.listen(discardMail),
+    };
   }
 
   /** Closes all connections, which ends each process that still has an agent. */
@@ -95,9 +99,10 @@ export class Hub implements WorkspaceContext {
       } catch {
         socket.destroy();
       }
-      for (const frame of frames)
+      for (const frame of joinWrites(frames))
         if (receive !== null) receive(frame);
-        else if ((frame.header as Partial<Greeting> | null)?.token === this.token) receive = this.greet(socket, frame.header as Greeting);
+        else if ((frame.header as Partial<Greeting> | null)?.token === this.token)
+          receive = this.greet(socket, frame.header as Greeting);
         else socket.destroy();
     });
   }
@@ -111,7 +116,8 @@ export class Hub implements WorkspaceContext {
         this.agents.add(agent);
         void agent.ended.then(() => [this.agents.delete(agent), this.ownServers.delete(agent)]);
         void agent.call('addServers', [...this.ownServers.values()].flat());
-        return ({ header }) => void agent.channel.receive(header).catch((error: unknown) => this.owner.failed(error));
+        return ({ header }) =>
+          void agent.channel.receive(header).catch((error: unknown) => this.owner.failed(error));
       }
       case 'database': {
         const peer = new Peer(socket);
@@ -120,17 +126,20 @@ export class Hub implements WorkspaceContext {
       }
       case 'port': {
         const { target } = greeting;
-        void this.listen((native) => void this.redirect(Peer.of(native), target, identity, true)).then((port) => {
-          this.nativeTargets.set(port, target);
-          socket.end(String(port));
-        });
+        void this.listen((native) => void this.redirect(Peer.of(native), target, identity, true)).then(
+          (port) => {
+            this.nativeTargets.set(port, target);
+            socket.end(String(port));
+          },
+        );
         return () => undefined;
       }
     }
   }
 
   private apiFor(agent: RemoteAgent): HubApi {
-    const handler = (workspace = this.workspaceOf(agent)): RequestHandler | undefined => workspace && this.handlers.get(workspace);
+    const handler = (workspace = this.workspaceOf(agent)): RequestHandler | undefined =>
+      workspace && this.handlers.get(workspace);
     return {
       listening: (server) => {
         agent.servesHttp ||= server.isHttp;
@@ -152,7 +161,8 @@ export class Hub implements WorkspaceContext {
   private async redirect(peer: Peer, wanted: Target, identity: Identity, isPooled: boolean): Promise<void> {
     const target = this.resolve(wanted);
     const { kind, address } = target;
-    const onClose = (action: () => void): unknown => (peer.socket.closed ? action() : peer.socket.once('close', action));
+    const onClose = (action: () => void): unknown =>
+      peer.socket.closed ? action() : peer.socket.once('close', action);
     try {
       const workspace = await this.workspaces.assign(identity);
       const used = new Set<DatabaseCopy>();
@@ -166,7 +176,12 @@ export class Hub implements WorkspaceContext {
         peer.socket.end();
         return;
       }
-      const connection = new ProxiedConnection(peer, redirection, { kind, agent: identity.agent, isPooled }, workspace);
+      const connection = new ProxiedConnection(
+        peer,
+        redirection,
+        { kind, agent: identity.agent, isPooled },
+        workspace,
+      );
       workspace.connections.add(connection);
       onClose(() => workspace.connections.delete(connection));
     } catch (error) {
@@ -177,7 +192,20 @@ export class Hub implements WorkspaceContext {
 
   private resolve(target: Target): Target {
     const { address } = target;
-    const behind = 'port' in address && address.host === '127.0.0.1' ? this.nativeTargets.get(address.port) : undefined;
+    const behind =
+      'port' in address && address.host === '127.0.0.1' ? this.nativeTargets.get(address.port) : undefined;
     return behind === undefined ? target : this.resolve(behind);
   }
+}
+
+/** Joins the writes that a driver has made at once for the same cause. They may be a batch for two requests. */
+function joinWrites(frames: readonly Frame[]): readonly Frame[] {
+  const joined: Frame[] = [];
+  for (const frame of frames) {
+    const last = joined.at(-1);
+    if (last !== undefined && last.body.length > 0 && isDeepStrictEqual(last.header, frame.header))
+      joined[joined.length - 1] = { header: frame.header, body: Buffer.concat([last.body, frame.body]) };
+    else joined.push(frame);
+  }
+  return joined;
 }

@@ -60,7 +60,8 @@ export class ProxiedConnection {
       owner.moved();
     });
     client.flowTo((data, write) => this.received(data, write));
-    const onClose = ({ socket }: Peer, action: () => void): unknown => (socket.closed ? action() : socket.once('close', action));
+    const onClose = ({ socket }: Peer, action: () => void): unknown =>
+      socket.closed ? action() : socket.once('close', action);
     onClose(server, () => gate.close());
     onClose(client, () => void this.delayed.run(() => gate.ended()));
   }
@@ -68,7 +69,10 @@ export class ProxiedConnection {
   /** Whether a transaction or a statement is in progress. Clients of Redis and MongoDB also wait for replies when they are idle. */
   get isBusy(): boolean {
     const { gate, opener } = this;
-    return gate.isInTransaction || (gate.isAwaitingReply && (opener.kind === 'postgres' || opener.kind === 'mariadb'));
+    return (
+      gate.isInTransaction ||
+      (gate.isAwaitingReply && (opener.kind === 'postgres' || opener.kind === 'mariadb'))
+    );
   }
 
   private received(data: Buffer, write: WriteOrigin | null): void {

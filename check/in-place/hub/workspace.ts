@@ -66,8 +66,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
 
   /** Closes the stores' connections to copies that the tests no longer use. They may create a database for each test. */
   disconnectIdleCopies(): void {
-    for (const [copy, count] of this.copies)
-      if (count === 0 && this.copies.delete(copy)) copy.disconnect();
+    for (const [copy, count] of this.copies) if (count === 0 && this.copies.delete(copy)) copy.disconnect();
   }
 
   /** Waits for a condition, which is tested whenever something happens. Returns whether it was met before the timeout. */
@@ -81,7 +80,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
       };
       const test = (): void => (isMet() ? finish() : undefined);
       // Data that have arrived while this process was not scheduled are read before the timeout counts.
-      const timer = setTimeout(() => setImmediate(finish), Math.min(Math.ceil(timeout / MILLISECOND), 2 ** 31 - 1));
+      const timer = setTimeout(
+        () => setImmediate(finish),
+        Math.min(Math.ceil(timeout / MILLISECOND), 2 ** 31 - 1),
+      );
       this.waiters.add(test);
     });
     return isMet();
@@ -121,7 +123,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
       .filter((agent) => members.includes(agent) || agent.identity.worker === null)
       .map((agent) => {
         const isIsolated = service !== undefined && members.includes(agent);
-        return { agent, role: agent === service ? 'service' : isIsolated ? 'neighbour' : 'bystander' } as const;
+        return {
+          agent,
+          role: agent === service ? 'service' : isIsolated ? 'neighbour' : 'bystander',
+        } as const;
       });
     await service?.call('pause', 'service');
     const others = paused.filter(({ role }) => role !== 'service');
@@ -155,7 +160,9 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   /** An open transaction may go on, since it would otherwise keep its locks. */
   barrierFor(origin: Origin | null, { opener, isBusy }: ProxiedConnection): Promise<void> | null {
     const { frozen } = this;
-    return frozen === null || origin !== null || opener.agent === frozen.service || isBusy ? null : frozen.thawed;
+    return frozen === null || origin !== null || opener.agent === frozen.service || isBusy
+      ? null
+      : frozen.thawed;
   }
 
   /**
@@ -164,7 +171,8 @@ export class Workspace implements CopyOwner, ConnectionOwner {
    */
   private likeliestActor({ gate }: ProxiedConnection): Actor | undefined {
     const running = [...this.actors.values()].filter(({ isOver }) => !isOver);
-    const rank = (actor: Actor): number => Number(actor.pending !== undefined || actor.isHeld) * 2 + Number(actor.status !== null);
+    const rank = (actor: Actor): number =>
+      Number(actor.pending !== undefined || actor.isHeld) * 2 + Number(actor.status !== null);
     return gate.transactionOf ?? running.sort((a, b) => rank(a) - rank(b) || b.movedAt - a.movedAt)[0];
   }
 }

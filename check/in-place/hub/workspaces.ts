@@ -51,10 +51,15 @@ export class Workspaces {
     const { main } = this;
     // A service outside the workers must see the same data as they do.
     if (main.activeCopies.length > 0 || main.members.some(({ servesHttp }) => servesHttp)) return main;
-    const leastUsed = (): Workspace | undefined => this.reusable.toSorted((a, b) => a.members.length - b.members.length)[0];
+    const leastUsed = (): Workspace | undefined =>
+      this.reusable.toSorted((a, b) => a.members.length - b.members.length)[0];
     if ((leastUsed()?.members.length ?? 0) > 0) await sleep(EXIT_MS);
     const candidate = leastUsed();
-    if (candidate !== undefined && (candidate.members.length === 0 || this.reusable.length >= MAX_WORKER_WORKSPACES)) return candidate;
+    if (
+      candidate !== undefined &&
+      (candidate.members.length === 0 || this.reusable.length >= MAX_WORKER_WORKSPACES)
+    )
+      return candidate;
     const workspace = new Workspace(this.context, main);
     this.reusable.push(workspace);
     return workspace;

@@ -3,6 +3,16 @@ export const POSTGRES_PROGRAMS = ['psql', 'createdb', 'dropdb', 'pg_dump', 'pg_r
 
 /** The programs that are redirected if they are given a URL, and refused otherwise. */
 export const URL_PROGRAMS = [
-  ...['mysql', 'mariadb', 'mysqladmin', 'mariadb-admin', 'redis-cli', 'mongosh', 'mongo', 'mongorestore', 'mongoimport'],
+  ...[
+    'mysql',
+    'mariadb',
+    'mysqladmin',
+    'mariadb-admin',
+    'redis-cli',
+    'mongosh',
+    'mongo',
+    'mongorestore',
+    'mongoimport',
+  ],
   ...['dbmate', 'goose', 'atlas', 'migrate', 'flyway', 'liquibase', 'sqitch'],
 ];

@@ -2,10 +2,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { discardMail } from '../../record/mail-sink.ts';
+import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
 
 /** A server on a free loopback port for one test, which keeps what it receives. By default, it accepts mail. */
-export async function recordingServer(serve = discardMail): Promise<{ readonly port: number; count(text: string): number }> {
+export async function recordingServer(
+  serve = discardMail,
+): Promise<{ readonly port: number; count(text: string): number }> {
   let received = '';
   const server = createServer((socket) => {
     socket.on('error', () => undefined).on('data', (data) => (received += String(data)));

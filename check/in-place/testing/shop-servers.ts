@@ -1,7 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll } from 'vitest';
+import { afterAll, beforeAll, onTestFinished } from 'vitest';
 import { PostgresServer } from '../../../runner/campaign/queue/testing/postgres-server.ts';
 import { PASSWORD, RedisServer } from '../../../runner/campaign/queue/testing/redis-server.ts';
 import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
@@ -51,7 +52,20 @@ export class ShopServers {
   }
 
   sql(statements: string, database = 'shop'): string {
-    return execFileSync('psql', ['-XAtq', '-v', 'ON_ERROR_STOP=1', this.url(database), '-c', statements], { encoding: 'utf8' }).trim();
+    return execFileSync('psql', ['-XAtq', '-v', 'ON_ERROR_STOP=1', this.url(database), '-c', statements], {
+      encoding: 'utf8',
+    }).trim();
+  }
+
+  /** Keeps a session open in a database until the end of the test. */
+  async openSession(database: string): Promise<void> {
+    const psql = spawn('psql', ['-X', this.url(database)]);
+    psql.stdin.write('select 1;\n');
+    await once(psql.stdout, 'data');
+    onTestFinished(async () => {
+      psql.stdin.end();
+      await once(psql, 'exit');
+    });
   }
 
   redis(...command: string[]): string {
@@ -61,19 +75,34 @@ export class ShopServers {
 
   /** Everything in the shop's database, with the names of all databases and the numbers of Redis's keys. */
   dump(): string {
-    const tables = execFileSync('pg_dump', [this.url('shop')], { encoding: 'utf8' }).replace(/^\\(?:un)?restrict .*/gm, '');
-    return [tables, this.sql('select datname from pg_database order by 1'), this.redis('INFO', 'keyspace').replace(/,expires.*/g, '')].join('\n');
+    const tables = execFileSync('pg_dump', [this.url('shop')], { encoding: 'utf8' }).replace(
+      /^\\(?:un)?restrict .*/gm,
+      '',
+    );
+    return [
+      tables,
+      this.sql('select datname from pg_database order by 1'),
+      this.redis('INFO', 'keyspace').replace(/,expires.*/g, ''),
+    ].join('\n');
   }
 
   /** Checks a line for the shell in place. */
   async check(directory: string, line: string, ...options: string[]): Promise<CheckedInPlace> {
-    return (await checked(directory, '--in-place', ...options, '--', `${this.variables} ${line}`)) as CheckedInPlace;
+    return (await checked(
+      directory,
+      '--in-place',
+      ...options,
+      '--',
+      `${this.variables} ${line}`,
+    )) as CheckedInPlace;
   }
 }
 
 /** The output of the tests, unless they have passed. */
 export function failedOutput(directory: string, { testRun }: CheckedInPlace): string {
-  return testRun.exit === 'exit code 0' ? '' : `${testRun.exit}\n${readFileSync(join(directory, testRun.log), 'utf8')}`;
+  return testRun.exit === 'exit code 0'
+    ? ''
+    : `${testRun.exit}\n${readFileSync(join(directory, testRun.log), 'utf8')}`;
 }
 
 /** A project with the shop and this repository's packages. Its `test.cjs` runs `code` in an asynchronous function, and exits. */

@@ -6,7 +6,8 @@ const { httpServer, login, query } = require('./shop.cjs');
 async function testShop(post) {
   login.userOf = () => 'ann';
   await query('truncate orders restart identity; update items set stock = 1; update counters set value = 0');
-  const check = async (path, body, expected) => assert.equal(JSON.stringify(await post(path, body)), expected);
+  const check = async (path, body, expected) =>
+    assert.equal(JSON.stringify(await post(path, body)), expected);
   await check('/orders', { item: 'lamp' }, '[201,{"id":1}]');
   await check('/orders', { item: 'lamp' }, '[409,{}]');
   await check('/visits', {}, '[200,{"value":1}]');
@@ -17,7 +18,10 @@ async function testShop(post) {
 /** Returns a function that sends requests to a port. */
 function postTo(port) {
   return async (path, body = {}) => {
-    const response = await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body: JSON.stringify(body) });
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, {
+      method: 'POST',
+      body: JSON.stringify(body),
+    });
     return [response.status, await response.json()];
   };
 }

@@ -36,7 +36,10 @@ export class PostgresCopy implements DatabaseCopy {
     this.name = name;
     this.key = key;
     this.session = new PostgresSession(address, superuser, name, STORE_SETTINGS);
-    this.store = new PostgresStore({ kind: 'postgres', query: async (text) => [{ value: await this.session.query(text) }] });
+    this.store = new PostgresStore({
+      kind: 'postgres',
+      query: async (text) => [{ value: await this.session.query(text) }],
+    });
   }
 
   async saveCounters(): Promise<() => Promise<void>> {
@@ -68,12 +71,21 @@ export async function copyDatabase(session: PostgresSession, name: string, shown
   const source = (await session.query('select current_database()')) ?? '';
   const owner = (await session.query(`select pg_get_userbyid(datdba) ${ofSource}`)) ?? '';
   // Other tools are often connected to the maintenance database, which would prevent copying it.
-  const isBlank = source === 'postgres' && (await session.query(`select 1 from pg_depend where objid >= 16384 limit 1`)) === null;
+  const isBlank =
+    source === 'postgres' &&
+    (await session.query(`select 1 from pg_depend where objid >= 16384 limit 1`)) === null;
   try {
-    await session.query(`create database ${name} template ${isBlank ? 'template0' : quoteIdentifier(source)} owner ${quoteIdentifier(owner)}`);
+    await session.query(
+      `create database ${name} template ${isBlank ? 'template0' : quoteIdentifier(source)} owner ${quoteIdentifier(owner)}`,
+    );
   } catch (error) {
     if (!(error instanceof PostgresError)) throw error;
-    const notes = error.code === DATABASE_IN_USE ? ['PostgreSQL copies only an idle database. Close its other sessions, such as those of a running service or of psql.'] : [];
+    const notes =
+      error.code === DATABASE_IN_USE
+        ? [
+            'PostgreSQL copies only an idle database. Close its other sessions, such as those of a running service or of psql.',
+          ]
+        : [];
     throw new Refusal(`the database ${shownName} cannot be copied: ${error.message}`, notes);
   }
   const grants = await session.list(

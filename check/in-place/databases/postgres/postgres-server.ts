@@ -1,4 +1,8 @@
-import { encodeMessage, encodeStartupMessage, parseStartupPacket } from '../../../../programs/databases/postgres/messages.ts';
+import {
+  encodeMessage,
+  encodeStartupMessage,
+  parseStartupPacket,
+} from '../../../../programs/databases/postgres/messages.ts';
 import type { StartupPacket } from '../../../../programs/databases/postgres/messages.ts';
 import { PostgresProtocol } from '../../../experiment/protocols/postgres.ts';
 import type { Address } from '../../messages/messages.ts';
@@ -64,13 +68,18 @@ export class PostgresServer implements DatabaseServer {
     await this.inMaintenanceDatabase(this.admin.address, this.admin.role, async (session) => {
       for (const name of (await session.list(ALL_DATABASES)).filter((each) => this.names.isOwn(each))) {
         // Only the hub connects to a copy, so these are its own sessions, which are still running a statement.
-        await session.query(`select pg_terminate_backend(pid) from pg_stat_activity where datname = '${name}'`);
+        await session.query(
+          `select pg_terminate_backend(pid) from pg_stat_activity where datname = '${name}'`,
+        );
         await dropDatabase(session, name);
       }
     });
   }
 
-  private async redirect(client: Client, settings: Readonly<Record<string, string>>): Promise<Redirection | null> {
+  private async redirect(
+    client: Client,
+    settings: Readonly<Record<string, string>>,
+  ): Promise<Redirection | null> {
     const { peer, address, owner } = client;
     const { user = '', database = user } = settings;
     let password: Promise<string> | undefined;
@@ -91,7 +100,8 @@ export class PostgresServer implements DatabaseServer {
           changed.disconnect();
           return changed.name;
         },
-        forLookup: async (name) => (this.copies.has(owner, name) ? (await this.copyOf(client, role, name)).name : name),
+        forLookup: async (name) =>
+          this.copies.has(owner, name) ? (await this.copyOf(client, role, name)).name : name,
       });
       return { server, protocol, rewrite: (unit) => rewriter.rewrite(unit) };
     } catch (error) {
@@ -130,9 +140,10 @@ export class PostgresServer implements DatabaseServer {
     try {
       await this.inMaintenanceDatabase(address, role, async (session) => {
         if ((await session.query('show is_superuser')) !== 'on')
-          throw new Refusal(`the role ${role.user} is no superuser, so it cannot copy and restore the database`, [
-            `Make it one, or name one with ${SUPERUSER_VARIABLE}=user:password.`,
-          ]);
+          throw new Refusal(
+            `the role ${role.user} is no superuser, so it cannot copy and restore the database`,
+            [`Make it one, or name one with ${SUPERUSER_VARIABLE}=user:password.`],
+          );
         for (const name of (await session.list(ALL_DATABASES)).filter((each) => this.names.isLeftOver(each)))
           await dropDatabase(session, name).catch(() => undefined); // Somebody is looking at it.
       });
@@ -143,7 +154,11 @@ export class PostgresServer implements DatabaseServer {
     return { address, role };
   }
 
-  private async inMaintenanceDatabase(address: Address, role: Role, work: (session: PostgresSession) => Promise<void>): Promise<void> {
+  private async inMaintenanceDatabase(
+    address: Address,
+    role: Role,
+    work: (session: PostgresSession) => Promise<void>,
+  ): Promise<void> {
     for (const database of MAINTENANCE_DATABASES) {
       const session = new PostgresSession(address, role, database);
       try {
@@ -175,8 +190,14 @@ async function askForPassword(client: Peer): Promise<string> {
 async function verifyDatabase(server: Peer, name: string): Promise<void> {
   server.write(encodeMessage({ kind: 'Q', body: Buffer.from('select current_database()\0') }));
   let actual = '';
-  for (let message = await server.read(parseMessage); message.kind !== 'Z'; message = await server.read(parseMessage))
+  for (
+    let message = await server.read(parseMessage);
+    message.kind !== 'Z';
+    message = await server.read(parseMessage)
+  )
     if (message.kind === 'D') actual = message.body.toString('utf8', 6);
   if (actual !== name)
-    throw new Refusal(`a login to the copy has reached the database ${actual}`, ['Connect the tests to PostgreSQL itself, and not to a pooler.']);
+    throw new Refusal(`a login to the copy has reached the database ${actual}`, [
+      'Connect the tests to PostgreSQL itself, and not to a pooler.',
+    ]);
 }

@@ -9,7 +9,14 @@ import type { Parser } from '../peer.ts';
 import { ScramClient } from '../scram.ts';
 
 /** The codes of the server's authentication requests. */
-export const AUTHENTICATION = { ok: 0, cleartext: 3, md5: 5, sasl: 10, saslContinue: 11, saslFinal: 12 } as const;
+export const AUTHENTICATION = {
+  ok: 0,
+  cleartext: 3,
+  md5: 5,
+  sasl: 10,
+  saslContinue: 11,
+  saslFinal: 12,
+} as const;
 
 /** The `application_name` of Lockstep's own sessions. */
 export const APPLICATION_NAME = 'lockstep';
@@ -19,7 +26,9 @@ const HEADER_BYTES = 5;
 /** Parses one message. */
 export const parseMessage: Parser<Message> = (bytes) => {
   const end = bytes.length < HEADER_BYTES ? Infinity : 1 + Math.max(4, bytes.readInt32BE(1));
-  return end > bytes.length ? null : [{ kind: bytes.toString('latin1', 0, 1), body: bytes.subarray(HEADER_BYTES, end) }, end];
+  return end > bytes.length
+    ? null
+    : [{ kind: bytes.toString('latin1', 0, 1), body: bytes.subarray(HEADER_BYTES, end) }, end];
 };
 
 /** An ErrorResponse of the server. */
@@ -55,7 +64,8 @@ export async function logIn(
   settings: Readonly<Record<string, string>>,
 ): Promise<{ readonly peer: Peer; readonly welcome: Buffer }> {
   const peer = await Peer.connect(address);
-  const respond = (body: Buffer | string): void => peer.write(encodeMessage({ kind: 'p', body: Buffer.from(body) }));
+  const respond = (body: Buffer | string): void =>
+    peer.write(encodeMessage({ kind: 'p', body: Buffer.from(body) }));
   const welcome: Buffer[] = [];
   let scram: ScramClient | undefined;
   try {
@@ -66,15 +76,19 @@ export async function logIn(
       const request = kind === 'R' ? body.readInt32BE() : AUTHENTICATION.ok;
       if (request === AUTHENTICATION.ok) welcome.push(encodeMessage({ kind, body }));
       else if (request === AUTHENTICATION.cleartext) respond(`${await role.password()}\0`);
-      else if (request === AUTHENTICATION.md5) respond(`md5${md5(md5(await role.password(), role.user), body.subarray(4))}\0`);
+      else if (request === AUTHENTICATION.md5)
+        respond(`md5${md5(md5(await role.password(), role.user), body.subarray(4))}\0`);
       else if (request === AUTHENTICATION.sasl) {
         scram = new ScramClient('sha256', '', await role.password());
         const length = Buffer.alloc(4);
         length.writeInt32BE(scram.firstMessage.length);
         respond(Buffer.concat([Buffer.from('SCRAM-SHA-256\0'), length, Buffer.from(scram.firstMessage)]));
-      } else if (request === AUTHENTICATION.saslContinue) respond(scram?.finalMessage(body.toString('utf8', 4)) ?? '');
+      } else if (request === AUTHENTICATION.saslContinue)
+        respond(scram?.finalMessage(body.toString('utf8', 4)) ?? '');
       else if (request !== AUTHENTICATION.saslFinal)
-        throw new Refusal('PostgreSQL asks for an authentication method other than trust, password, MD5 and SCRAM');
+        throw new Refusal(
+          'PostgreSQL asks for an authentication method other than trust, password, MD5 and SCRAM',
+        );
       if (kind === 'Z') return { peer, welcome: Buffer.concat(welcome) };
     }
   } catch (error) {
@@ -89,8 +103,19 @@ export class PostgresSession {
   private readonly queue = new TaskQueue();
   private peer: Peer | null = null;
 
-  constructor(address: Address, role: Role, database: string, settings: Readonly<Record<string, string>> = {}) {
-    this.open = () => logIn(address, role, { database, application_name: APPLICATION_NAME, client_encoding: 'UTF8', ...settings });
+  constructor(
+    address: Address,
+    role: Role,
+    database: string,
+    settings: Readonly<Record<string, string>> = {},
+  ) {
+    this.open = () =>
+      logIn(address, role, {
+        database,
+        application_name: APPLICATION_NAME,
+        client_encoding: 'UTF8',
+        ...settings,
+      });
   }
 
   /**
@@ -105,7 +130,11 @@ export class PostgresSession {
       peer.write(encodeMessage({ kind: 'Q', body: Buffer.from(`${statements}\0`) }));
       let row: Buffer | undefined;
       let error: PostgresError | undefined;
-      for (let message = await peer.read(parseMessage); message.kind !== 'Z'; message = await peer.read(parseMessage)) {
+      for (
+        let message = await peer.read(parseMessage);
+        message.kind !== 'Z';
+        message = await peer.read(parseMessage)
+      ) {
         if (message.kind === 'D') row ??= message.body;
         if (message.kind === 'E') error ??= new PostgresError(message.body);
       }
@@ -117,7 +146,9 @@ export class PostgresSession {
 
   /** Runs a query, and returns its first column. */
   async list(query: string): Promise<readonly string[]> {
-    return JSON.parse((await this.query(`select json_agg(value) from (${query}) list (value)`)) ?? '[]') as string[];
+    return JSON.parse(
+      (await this.query(`select json_agg(value) from (${query}) list (value)`)) ?? '[]',
+    ) as string[];
   }
 
   close(): void {

@@ -21,9 +21,14 @@ const CHANGE = new RegExp(
   String.raw`${SKIPPED}|\b(?<before>(?:create|drop|alter|(?:grant|revoke|comment)\b[^;']*?\bon)${GAP}database${GAP}(?:if${GAP}exists${GAP})?)${NAME}(?<options>(?:'[^']*'|[^;'])*)`,
   'giu',
 );
-const OTHER_DATABASE = new RegExp(String.raw`(?<before>\btemplate\s*[=\s]\s*|^\s*rename\s+to\s+|^\s*,\s*)(?:${NAME}|'(?<literal>[^']*)')`, 'giu');
-const LOOKUP = /(?<before>(?:datname|\w_catalog)"?\)?\s*=\s*(?:lower\()?)(?:'(?<literal>[^']*)'|\$(?<parameter>\d+))/gi;
-const SIGNAL = /\b(?<call>pg_(?:terminate|cancel)_backend)\s*\((?:\s*(?<pid>[\w."$:]+|pg_backend_pid\(\))\s*(?=[,)]))?/gi;
+const OTHER_DATABASE = new RegExp(
+  String.raw`(?<before>\btemplate\s*[=\s]\s*|^\s*rename\s+to\s+|^\s*,\s*)(?:${NAME}|'(?<literal>[^']*)')`,
+  'giu',
+);
+const LOOKUP =
+  /(?<before>(?:datname|\w_catalog)"?\)?\s*=\s*(?:lower\()?)(?:'(?<literal>[^']*)'|\$(?<parameter>\d+))/gi;
+const SIGNAL =
+  /\b(?<call>pg_(?:terminate|cancel)_backend)\s*\((?:\s*(?<pid>[\w."$:]+|pg_backend_pid\(\))\s*(?=[,)]))?/gi;
 
 const unquote = (name: string): string =>
   name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name.toLowerCase();
@@ -43,7 +48,12 @@ export class PostgresRewriter {
     if (this.nameParameters.size === 0 && !MAY_NAME_DATABASE.test(unit.toString('latin1'))) return unit;
     const rewritten: Buffer[] = [];
     for (const { kind, body } of new MessageReader().take(unit)) {
-      const changed = kind === 'Q' || kind === 'P' ? await this.rewriteText(kind, body) : kind === 'B' ? await this.rewriteBind(body) : body;
+      const changed =
+        kind === 'Q' || kind === 'P'
+          ? await this.rewriteText(kind, body)
+          : kind === 'B'
+            ? await this.rewriteBind(body)
+            : body;
       rewritten.push(encodeMessage({ kind, body: changed }));
     }
     return Buffer.concat(rewritten);
@@ -52,19 +62,24 @@ export class PostgresRewriter {
   /** @throws {Refusal} if the statement may end a session of another program */
   async rewriteStatement(statement: string): Promise<string> {
     const { names } = this;
-    const changed = await replaceAsync(statement, CHANGE, async ({ before, name = '', options = '' }, whole) => {
-      if (before === undefined) return whole;
-      const rest = await replaceAsync(options, OTHER_DATABASE, async (other, text) => {
-        const source = other['literal'] ?? unquote(other['name'] ?? '');
-        return /^template[01]$/.test(source) ? text : `${other['before']}${await names.forChange(source)}`;
-      });
-      return `${before}${await names.forChange(unquote(name))}${rest}`;
-    });
+    const changed = await replaceAsync(
+      statement,
+      CHANGE,
+      async ({ before, name = '', options = '' }, whole) => {
+        if (before === undefined) return whole;
+        const rest = await replaceAsync(options, OTHER_DATABASE, async (other, text) => {
+          const source = other['literal'] ?? unquote(other['name'] ?? '');
+          return /^template[01]$/.test(source) ? text : `${other['before']}${await names.forChange(source)}`;
+        });
+        return `${before}${await names.forChange(unquote(name))}${rest}`;
+      },
+    );
     const lookedUp = await replaceAsync(changed, LOOKUP, async ({ before, literal }, whole) =>
       literal === undefined ? whole : `${before}'${await names.forLookup(literal)}'`,
     );
     return replaceAsync(lookedUp, SIGNAL, ({ call, pid }) => {
-      if (pid === undefined) throw new Refusal(`the tests call ${call} in a way that may reach sessions outside the copies`);
+      if (pid === undefined)
+        throw new Refusal(`the tests call ${call} in a way that may reach sessions outside the copies`);
       const own = `select pid from pg_stat_activity where datname like '${names.prefix}%' and application_name <> '${APPLICATION_NAME}'`;
       return `${call}(case when ${pid} = any(array(${own})) then ${pid} end`;
     });
@@ -76,12 +91,16 @@ export class PostgresRewriter {
     const text = body.toString('utf8', start, end);
     if (kind === 'P') {
       const name = body.toString('latin1', 0, start);
-      const parameters = [...text.matchAll(LOOKUP)].flatMap(({ groups }) => groups?.['parameter'] ?? []).map(Number);
+      const parameters = [...text.matchAll(LOOKUP)]
+        .flatMap(({ groups }) => groups?.['parameter'] ?? [])
+        .map(Number);
       if (parameters.length > 0) this.nameParameters.set(name, parameters);
       else this.nameParameters.delete(name);
     }
     const changed = MAY_NAME_DATABASE.test(text) ? await this.rewriteStatement(text) : text;
-    return changed === text ? body : Buffer.concat([body.subarray(0, start), Buffer.from(changed), body.subarray(end)]);
+    return changed === text
+      ? body
+      : Buffer.concat([body.subarray(0, start), Buffer.from(changed), body.subarray(end)]);
   }
 
   private async rewriteBind(body: Buffer): Promise<Buffer> {
@@ -95,7 +114,9 @@ export class PostgresRewriter {
     for (let number = 1; number <= count; number += 1) {
       const end = at + 4 + Math.max(0, body.readInt32BE(at));
       if (parameters.includes(number) && end > at + 4) {
-        const value = Buffer.from(`\0\0\0\0${await this.names.forLookup(body.toString('utf8', at + 4, end))}`);
+        const value = Buffer.from(
+          `\0\0\0\0${await this.names.forLookup(body.toString('utf8', at + 4, end))}`,
+        );
         value.writeInt32BE(value.length - 4);
         parts.push(value);
       } else parts.push(body.subarray(at, end));

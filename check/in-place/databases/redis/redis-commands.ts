@@ -31,18 +31,29 @@ export interface RedisIndexes {
  */
 export async function rewriteCommand(unit: Buffer, indexes: RedisIndexes): Promise<Buffer> {
   const value = unit.toString('latin1', 0, 1) === '*' ? parseValue(unit, 0)?.value : null;
-  if (!Array.isArray(value)) throw new Refusal('a Redis client sends inline commands, which cannot be redirected to a copy');
+  if (!Array.isArray(value))
+    throw new Refusal('a Redis client sends inline commands, which cannot be redirected to a copy');
   const args = value.map(String);
   const [name = '', first = ''] = args;
   const verb = name.toUpperCase();
   const unsafe =
-    UNSAFE_COMMAND.exec(`${args.slice(0, 5).join(' ')} `)?.[0] ?? (SCRIPT_COMMAND.test(verb) ? UNSAFE_SCRIPT.exec(args.join(' '))?.[1] : undefined);
+    UNSAFE_COMMAND.exec(`${args.slice(0, 5).join(' ')} `)?.[0] ??
+    (SCRIPT_COMMAND.test(verb) ? UNSAFE_SCRIPT.exec(args.join(' '))?.[1] : undefined);
   if (unsafe !== undefined)
-    throw new Refusal(`the tests use Redis's ${unsafe.trim().replace(/ \S+ \S+ .*/, '').toUpperCase()}, which would reach beyond the copy`);
-  if (verb === 'SELECT' && /^\d+$/.test(first)) return encodeCommand([verb, String(await indexes.select(Number(first)))]);
+    throw new Refusal(
+      `the tests use Redis's ${unsafe
+        .trim()
+        .replace(/ \S+ \S+ .*/, '')
+        .toUpperCase()}, which would reach beyond the copy`,
+    );
+  if (verb === 'SELECT' && /^\d+$/.test(first))
+    return encodeCommand([verb, String(await indexes.select(Number(first)))]);
   if (verb === 'FLUSHDB') return encodeCommand(['EVAL', FLUSH, '0']);
   if (verb === 'FLUSHALL') return encodeCommand(['EVAL', FLUSH, '0', ...indexes.all().map(String)]);
   // Tests may delete whatever KEYS returns. A name of the same length leaves the other bytes in place.
   if (!args.includes(MARKER_KEY)) return unit;
-  return Buffer.from(unit.toString('latin1').replaceAll(`\n${MARKER_KEY}\r`, `\n${MARKER_KEY.toUpperCase()}\r`), 'latin1');
+  return Buffer.from(
+    unit.toString('latin1').replaceAll(`\n${MARKER_KEY}\r`, `\n${MARKER_KEY.toUpperCase()}\r`),
+    'latin1',
+  );
 }

@@ -88,7 +88,8 @@ export class RedisCopy implements DatabaseCopy {
     this.session = session;
     this.index = index;
     this.key = `redis ${name}`;
-    const evaluate = async (script: string, argument: string): Promise<string> => (await session.evaluate(script, argument)) as string;
+    const evaluate = async (script: string, argument: string): Promise<string> =>
+      (await session.evaluate(script, argument)) as string;
     this.store = new RedisStore({ kind: 'redis', evaluate }, REDIS_NODE, Date.now, [index]);
   }
 

@@ -72,7 +72,11 @@ export class RedisServer implements DatabaseServer {
     };
     await exchange(server, ['SELECT', String(await select(opening.index))]);
     const all = (): readonly number[] => [...this.copies.of(owner).values()].map(({ index }) => index);
-    return { server, protocol: new RedisProtocol(REDIS_NODE), rewrite: (unit) => rewriteCommand(unit, { select, all }) };
+    return {
+      server,
+      protocol: new RedisProtocol(REDIS_NODE),
+      rewrite: (unit) => rewriteCommand(unit, { select, all }),
+    };
   }
 
   async removeCopies(): Promise<void> {
@@ -84,7 +88,11 @@ export class RedisServer implements DatabaseServer {
     }
   }
 
-  private copyOf({ owner, address }: Client, credentials: readonly string[], original: number): Promise<RedisCopy> {
+  private copyOf(
+    { owner, address }: Client,
+    credentials: readonly string[],
+    original: number,
+  ): Promise<RedisCopy> {
     return this.copies.get(owner, String(original), async (parent) => {
       const session = (this.session ??= new RedisSession(address, credentials));
       const name = this.names.next();
@@ -96,8 +104,16 @@ export class RedisServer implements DatabaseServer {
         // Database 0 is every client's default, and a database that a client has selected is in use, even if it is empty.
         for (let index = markers.length - 1; index > 0; index -= 1) {
           if (index === original || clients.includes(` db=${index} `)) continue;
-          const keys = Number(await session.evaluate(CLAIM, String(index), name, ...(source === undefined ? [] : [String(source)])));
-          if (keys > MAX_COPIED_KEYS) owner.note(`the ${keys} keys of Redis database ${original}: its copy started empty`);
+          const keys = Number(
+            await session.evaluate(
+              CLAIM,
+              String(index),
+              name,
+              ...(source === undefined ? [] : [String(source)]),
+            ),
+          );
+          if (keys > MAX_COPIED_KEYS)
+            owner.note(`the ${keys} keys of Redis database ${original}: its copy started empty`);
           if (keys >= 0) return new RedisCopy(session, index, name);
         }
       } catch (error) {
@@ -119,7 +135,10 @@ async function flushMarked(session: RedisSession, matches: (marker: string) => b
  * Relays a client's commands until the first one that may touch a key, and notes its credentials and the database that it
  * selects. Returns null if the server rejects the client.
  */
-async function relayOpening(client: Peer, server: Peer): Promise<{ readonly credentials: readonly string[]; readonly index: number } | null> {
+async function relayOpening(
+  client: Peer,
+  server: Peer,
+): Promise<{ readonly credentials: readonly string[]; readonly index: number } | null> {
   let credentials: readonly string[] = [];
   let index = 0;
   for (;;) {
