@@ -6,7 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 
 const LAUNCHER = join(import.meta.dirname, '../../cli/launch.mjs');
 const SYSTEM = join(import.meta.dirname, 'system.ts');
-const SCENARIO = join(import.meta.dirname, 'scenarios/two-leaders.yaml');
+const scenarioFile = (name: string): string => join(import.meta.dirname, `scenarios/${name}.yaml`);
 
 const out = mkdtempSync(join(tmpdir(), 'lockstep-raft-'));
 afterAll(() => rmSync(out, { recursive: true }));
@@ -20,17 +20,32 @@ function lockstep(...args: readonly string[]): { readonly status: number | null;
 }
 
 it('the stored scenario elects two leaders in one term, and its trace replays', () => {
-  const { status, output } = lockstep('--scenario', SCENARIO, '--no-shrink', '--out', out);
+  const { status, output } = lockstep('--scenario', scenarioFile('two-leaders'), '--no-shrink', '--out', out);
 
   expect(output).toContain('raft3 and raft1 have both become leader in term 3.');
   expect(status).toBe(1);
   expect(lockstep('replay', join(out, 'two-leaders-1/trace.jsonl')).output).toMatch(/^Reproduced/);
 });
 
-it('the same faults do no harm without the fast path for heartbeats', () => {
-  const file = join(out, 'without-fast-path.yaml');
+it('seeds with the default faults find a term that decreases, and the failure shrinks', () => {
+  const options = ['--seeds', '1..300', '--until-failure', '--shrink-for', '90s', '--out', out];
+  const { status, output } = lockstep('--system', SYSTEM, ...options);
+
+  expect(output).toMatch(/raft\d has overwritten its durable term \d+ with \d+/);
+  expect(output).toMatch(/seed \d+, shrunk to \d+ faults? of \d+/);
+  expect(status).toBe(1);
+});
+
+it('the stored failure of a seed decreases a term', () => {
+  const { output } = lockstep('--scenario', scenarioFile('term-decreases'), '--no-shrink', '--out', out);
+
+  expect(output).toContain('raft3 has overwritten its durable term 3 with 2.');
+});
+
+it.each(['two-leaders', 'term-decreases'])('the faults of %s do no harm without the fast path', (name) => {
+  const file = join(out, `${name}.yaml`);
   const system = join(import.meta.dirname, 'without-fast-path.ts');
-  writeFileSync(file, readFileSync(SCENARIO, 'utf8').replace('../system.ts', system));
+  writeFileSync(file, readFileSync(scenarioFile(name), 'utf8').replace('../system.ts', system));
 
   expect(lockstep('--scenario', file, '--out', out)).toMatchObject({ status: 0 });
 });

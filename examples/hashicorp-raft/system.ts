@@ -18,8 +18,6 @@ export function raftStore({ fastPath }: { readonly fastPath: boolean }): Defined
       // Garbage collection costs real time, and these heaps are small.
       env: { GOGC: '800' },
       state: (reported: Member) => reported,
-      // The library panics if it cannot save its term, as on a full disk.
-      restart: '1s',
     });
   // The group `service` keeps the clients out of the cluster, and they still reach it over TCP.
   const client = { process: program('./client.ts', { args: MEMBERS }), group: 'service' } as const;
@@ -43,6 +41,7 @@ export function raftStore({ fastPath }: { readonly fastPath: boolean }): Defined
       }).sort((a, b) => a.at - b.at),
     }),
     properties: [raftSafety, linearizable(keyValueStore)],
+    words: { label: ({ durableTerm }: Member) => (durableTerm === undefined ? undefined : `term ${durableTerm}`) },
   });
 }
 
