@@ -41,7 +41,9 @@ export function raftStore({ fastPath }: { readonly fastPath: boolean }): Defined
       }).sort((a, b) => a.at - b.at),
     }),
     properties: [raftSafety, linearizable(keyValueStore)],
-    words: { label: ({ durableTerm }: Member) => (durableTerm === undefined ? undefined : `term ${durableTerm}`) },
+    words: {
+      label: ({ durableTerm }: Member) => (durableTerm === undefined ? undefined : `term ${durableTerm}`),
+    },
   });
 }
 
