@@ -49,6 +49,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
+  'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.'],
   failover: ['programs/databases/failover/'],
   go: ['programs/go/', 'examples/hashicorp-raft/'],
