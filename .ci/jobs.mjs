@@ -50,7 +50,7 @@ const LONG_TESTS = {
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
   'in-place': ['check/in-place/'],
-  mongodb: ['programs/databases/mongodb/', 'check/mongodb.'],
+  mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
   go: ['programs/go/', 'examples/hashicorp-raft/'],
   oracle: ['dev/oracle/'],
@@ -193,6 +193,7 @@ export const LONG = [
     'search',
     'scenarios',
   ]),
+  longTests('in-place', 'check --in-place with each test runner, framework and SQL database', ['in-place']),
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
   {
     name: 'servers',

@@ -90,7 +90,7 @@ export async function checkInPlace(
 }
 
 function expectRequests(
-  { failure, exit, output, hasSeenDatabase }: RunEnd,
+  { failure, exit, output, hasSeenDatabase, connectionErrors }: RunEnd,
   requests: number,
   line: string,
   logFile: string,
@@ -109,7 +109,11 @@ function expectRequests(
       ? 'sent no HTTP request to a Node server'
       : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
   throw new CommandError('usage', `'${line}' has ${missing} (${exit ?? 'it was ended'})`, {
-    notes: [...lastLines.map((each) => `  ${each}`), `The whole output is in ${logFile}.`],
+    notes: [
+      ...lastLines.map((each) => `  ${each}`),
+      ...connectionErrors,
+      `The whole output is in ${logFile}.`,
+    ],
   });
 }
 

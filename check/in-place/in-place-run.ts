@@ -23,6 +23,8 @@ export interface RunEnd {
   readonly exit: string | null;
   readonly output: string;
   readonly hasSeenDatabase: boolean;
+  /** Why connections to databases have failed, each a sentence. */
+  readonly connectionErrors: readonly string[];
   /** Limits of the check, each a line for its report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
@@ -81,6 +83,10 @@ export class InPlaceRun implements HubOwner {
         exit,
         output: command.output,
         hasSeenDatabase: hub.hasSeenDatabase,
+        connectionErrors: Array.from(
+          hub.connectionErrors,
+          ([address, reason]) => `A connection to ${address} has failed: ${reason}.`,
+        ),
         notes: [...this.notes],
         failure: this.failure,
       };

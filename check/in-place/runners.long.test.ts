@@ -142,7 +142,7 @@ it.each([
 it('gives each worker of jest its own copy of what the global set-up has prepared', async () => {
   const before = servers.dump();
   const meet = (own: string, other: string): string => `it('meets the other worker', async () => {
-      const [{ name }] = await shop.query('select current_database() as name from prepared');
+      const [{ name }] = await shop.query('select oid::text as name from prepared, pg_database where datname = current_database()');
       const fs = require('node:fs');
       fs.writeFileSync('${own}', name);
       while (!fs.existsSync('${other}') || fs.statSync('${other}').size === 0) await new Promise((resolve) => setTimeout(resolve, 20));

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { LaunchedCommand } from '../../runner/campaign/queue/testing/launched-command.ts';
 import { lockstep } from '../testing/projects.ts';
 import { recordingServer } from './testing/recording-server.ts';
-import { ShopServers, failedOutput, shopProject } from './testing/shop-servers.ts';
+import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopProject } from './testing/shop-servers.ts';
 
 const servers = new ShopServers();
 const VISIT = "await withShop((post) => post('/visits'));";
@@ -98,7 +98,7 @@ it('redirects psql, and the statements that create and drop databases, and ends 
     await admin.query("select pg_terminate_backend(pid) from pg_stat_activity where datname = 'busy'");
     await admin.query('create database "Second" template shop');
     assert.equal((await admin.query('select 1 from pg_database where datname = $1', ['Second'])).rowCount, 1);
-    assert.equal((await query('select value from counters'))[0].value, 5);
+    assert.deepEqual(await query('select value, current_database() from counters'), [{ value: 5, current_database: 'shop' }]);
     ${VISIT}`,
     `dropdb ${server} shop && createdb ${server} shop && psql $DATABASE_URL -f shop.sql -c 'update counters set value = 5' && node test.cjs`,
   );
@@ -113,7 +113,7 @@ it('logs in with a password, and copies the settings of a database for a role th
     `copy (values ('host all app 127.0.0.1/32 scram-sha-256'), ('host all all 127.0.0.1/32 trust')) to '${rules}'; select pg_reload_conf()`,
   );
   const line = `DATABASE_URL=${servers.url('shop').replace('lockstep@', 'app:se%20cret@')} node test.cjs`;
-  expect(await refusal(VISIT, line)).toContain('the role app is no superuser');
+  expect(await refusal(VISIT, line)).toContain('the database shop cannot be copied: permission denied');
   process.env['LOCKSTEP_POSTGRES_SUPERUSER'] = 'lockstep';
   onTestFinished(() => void delete process.env['LOCKSTEP_POSTGRES_SUPERUSER']);
   const { checkedRoutes } = await passes(
@@ -121,6 +121,24 @@ it('logs in with a password, and copies the settings of a database for a role th
     line,
   );
   expect(checkedRoutes).toEqual(['POST /visits']);
+});
+
+it('restores tables with foreign keys and triggers as their owner, who is no superuser', async () => {
+  servers.sql('create role owner login createdb');
+  servers.sql('create database owned owner owner');
+  const schema = `${SHOP_FILES['shop.sql']}
+    alter table orders add foreign key (item) references items on delete cascade;
+    create function fail() returns trigger language plpgsql as 'begin raise exception $$deleted$$; end';
+    create trigger kept before delete on orders execute function fail()`;
+  servers.sql(`set role owner; ${schema}`, 'owned');
+  const line = `DATABASE_URL=${servers.url('owned').replace('lockstep@', 'owner@')} node test.cjs`;
+  const { ids } = await passes(
+    `await withShop(testShop);
+    await assert.rejects(query('delete from orders'), /deleted/);
+    await assert.rejects(query("insert into orders (item) values ('sofa')"), /foreign key/);`,
+    line,
+  );
+  expect(ids).toEqual([SHOP_RACE]);
 });
 
 it('refuses what it cannot copy or redirect, with the cause', async () => {

@@ -12,11 +12,6 @@ function machineId(): string {
   return createHash('sha256').update(`${hostname()} ${namespace}`).digest('hex').slice(0, 8);
 }
 
-/** Whether a name has Lockstep's marker. */
-export function isCopyName(name: string): boolean {
-  return MARKED.test(name);
-}
-
 /** Names the copies of one run, and recognises those that earlier runs have left behind. */
 export class CopyNames {
   private readonly machine = machineId();

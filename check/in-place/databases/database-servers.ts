@@ -4,7 +4,10 @@ import type { DatabaseKind, Target } from '../messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
 import { Refusal } from './database-server.ts';
 import type { DatabaseServer } from './database-server.ts';
-import { PostgresServer, SUPERUSER_VARIABLE } from './postgres/postgres-server.ts';
+import { MariadbServer } from './mariadb/mariadb-server.ts';
+import { MongodbServer } from './mongodb/mongodb-server.ts';
+import { SUPERUSER_VARIABLE } from './postgres/postgres-copy.ts';
+import { PostgresServer } from './postgres/postgres-server.ts';
 import { RedisServer } from './redis/redis-server.ts';
 
 const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.|0\.0\.0\.0$|::$)/;
@@ -54,8 +57,9 @@ export class DatabaseServers {
       case 'redis':
         return new RedisServer(this.names);
       case 'mariadb':
+        return new MariadbServer(this.names);
       case 'mongodb':
-        throw new Refusal('only PostgreSQL and Redis can be copied');
+        return new MongodbServer(this.names);
     }
   }
 }

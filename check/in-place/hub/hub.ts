@@ -4,12 +4,14 @@ import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
+import { messageOf } from '../../../runner/host/command-error.ts';
 import { Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
 import { Peer } from '../databases/peer.ts';
 import { FrameReader } from '../messages/frames.ts';
 import type { Frame } from '../messages/frames.ts';
+import { formatAddress } from '../messages/messages.ts';
 import type { Greeting, HubApi, Identity, OwnServer, Target, WriteOrigin } from '../messages/messages.ts';
 import { RemoteAgent } from './agents.ts';
 import { ProxiedConnection } from './proxied-connection.ts';
@@ -39,6 +41,8 @@ export class Hub implements WorkspaceContext {
   readonly agents = new Set<RemoteAgent>();
   /** Whether the tests have connected to any database. */
   hasSeenDatabase = false;
+  /** Why the last connection to a server has failed, by its address. The client only sees it being closed. */
+  readonly connectionErrors = new Map<string, string>();
   private readonly owner: HubOwner;
   private readonly workspaces = new Workspaces(this);
   private readonly handlers = new Map<Workspace, RequestHandler>();
@@ -75,7 +79,7 @@ export class Hub implements WorkspaceContext {
 
   /** Any other error of a connection closes it, and the client reports that as it would without Lockstep. */
   failed(error: unknown): void {
-    if (error instanceof Refusal) this.owner.failed(error);
+    if (error instanceof Refusal || error instanceof TypeError) this.owner.failed(error);
   }
 
   private async listen(accept: (socket: Socket) => void): Promise<number> {
@@ -186,6 +190,8 @@ export class Hub implements WorkspaceContext {
       onClose(() => workspace.connections.delete(connection));
     } catch (error) {
       this.failed(error);
+      if (!peer.socket.destroyed)
+        this.connectionErrors.set(formatAddress(address), messageOf(error) || 'it was refused');
       peer.socket.destroy();
     }
   }

@@ -13,11 +13,20 @@ import type { Checked } from '../../testing/projects.ts';
 /** The files of the shop in this folder, for a project. */
 export const SHOP_FILES: Readonly<Record<string, string>> = Object.fromEntries(
   readdirSync(import.meta.dirname)
-    .filter((name) => /\.(?:cjs|sql)$/.test(name))
+    .filter((name) => /^shop.*\.(?:cjs|sql)$/.test(name))
     .map((name) => [name, readFileSync(join(import.meta.dirname, name), 'utf8')]),
 );
 
 export const SHOP_RACE = 'race POST /orders (items)';
+
+/** Checks a line for the shell in place. */
+export async function checkedInPlace(
+  directory: string,
+  line: string,
+  ...options: string[]
+): Promise<CheckedInPlace> {
+  return (await checked(directory, '--in-place', ...options, '--', line)) as CheckedInPlace;
+}
 
 export interface CheckedInPlace extends Checked {
   readonly code: number | null;
@@ -86,15 +95,9 @@ export class ShopServers {
     ].join('\n');
   }
 
-  /** Checks a line for the shell in place. */
-  async check(directory: string, line: string, ...options: string[]): Promise<CheckedInPlace> {
-    return (await checked(
-      directory,
-      '--in-place',
-      ...options,
-      '--',
-      `${this.variables} ${line}`,
-    )) as CheckedInPlace;
+  /** Checks a line for the shell in place, with the variables that name these servers. */
+  check(directory: string, line: string, ...options: string[]): Promise<CheckedInPlace> {
+    return checkedInPlace(directory, `${this.variables} ${line}`, ...options);
   }
 }
 

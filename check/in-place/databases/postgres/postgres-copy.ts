@@ -1,28 +1,39 @@
 import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
+import { messageOf } from '../../../../runner/host/command-error.ts';
 import { PostgresStore } from '../../../experiment/state/postgres-store.ts';
 import type { Address } from '../../messages/messages.ts';
 import { MAX_DATABASE_BYTES, Refusal, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';
+import { asOwner } from './postgres-owner.ts';
 import { PostgresError, PostgresSession } from './postgres-session.ts';
 import type { Role } from './postgres-session.ts';
 
 /** The SQLSTATE of a login to a database that does not exist. */
 export const NO_SUCH_DATABASE = '3D000';
+/** The variable that names a superuser as `user:password`, for tests whose own role may not copy their database. */
+export const SUPERUSER_VARIABLE = 'LOCKSTEP_POSTGRES_SUPERUSER';
+
 const DATABASE_IN_USE = '55006';
 
 /** The store must not wait for the tests, and must read each value in a form that restores it exactly. */
 const STORE_SETTINGS = {
   lock_timeout: '500ms',
   statement_timeout: '0',
+  row_security: 'off',
   extra_float_digits: '3',
   default_transaction_read_only: 'off',
   default_transaction_isolation: 'read committed',
 };
-/** A copy need not survive a crash, and experiments provoke deadlocks. */
-const COPY_SETTINGS = ['synchronous_commit=off', 'deadlock_timeout=100ms'];
 const SEQUENCE_QUERIES = `select format('select format(''select setval(%%s, %%s, %%L)'', %s, last_value, is_called) from %s', oid, oid::regclass)
   from pg_class where relkind = 'S' and relpersistence <> 't'`;
 const HAS_LOCK_WAIT = `select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`;
+
+/** The role that makes and restores the copies of a server. */
+export interface Admin {
+  readonly address: Address;
+  readonly role: Role;
+  readonly isSuperuser: boolean;
+}
 
 /** The copy of a PostgreSQL database. The tests may drop it and create it again under the same name. */
 export class PostgresCopy implements DatabaseCopy {
@@ -32,13 +43,13 @@ export class PostgresCopy implements DatabaseCopy {
   readonly store: PostgresStore;
   private readonly session: PostgresSession;
 
-  constructor(address: Address, superuser: Role, name: string, key: string) {
+  constructor({ address, role, isSuperuser }: Admin, name: string) {
     this.name = name;
-    this.key = key;
-    this.session = new PostgresSession(address, superuser, name, STORE_SETTINGS);
+    this.key = `postgres ${name}`;
+    this.session = new PostgresSession(address, role, name, STORE_SETTINGS);
     this.store = new PostgresStore({
       kind: 'postgres',
-      query: async (text) => [{ value: await this.session.query(text) }],
+      query: async (text) => [{ value: await this.session.query(isSuperuser ? text : asOwner(text)) }],
     });
   }
 
@@ -70,13 +81,14 @@ export async function copyDatabase(session: PostgresSession, name: string, shown
   if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
   const source = (await session.query('select current_database()')) ?? '';
   const owner = (await session.query(`select pg_get_userbyid(datdba) ${ofSource}`)) ?? '';
+  const isSuperuser = (await session.query('show is_superuser')) === 'on';
   // Other tools are often connected to the maintenance database, which would prevent copying it.
   const isBlank =
     source === 'postgres' &&
     (await session.query(`select 1 from pg_depend where objid >= 16384 limit 1`)) === null;
   try {
     await session.query(
-      `create database ${name} template ${isBlank ? 'template0' : quoteIdentifier(source)} owner ${quoteIdentifier(owner)}`,
+      `create database ${name} template ${isBlank ? 'template0' : quoteIdentifier(source)} ${isSuperuser ? `owner ${quoteIdentifier(owner)}` : ''}`,
     );
   } catch (error) {
     if (!(error instanceof PostgresError)) throw error;
@@ -85,7 +97,9 @@ export async function copyDatabase(session: PostgresSession, name: string, shown
         ? [
             'PostgreSQL copies only an idle database. Close its other sessions, such as those of a running service or of psql.',
           ]
-        : [];
+        : [
+            `The tests' role must own it and have CREATEDB. Otherwise, name a superuser with ${SUPERUSER_VARIABLE}=user:password.`,
+          ];
     throw new Refusal(`the database ${shownName} cannot be copied: ${error.message}`, notes);
   }
   const grants = await session.list(
@@ -95,11 +109,17 @@ export async function copyDatabase(session: PostgresSession, name: string, shown
   const settings = await session.list(
     `select setrole::regrole || chr(10) || unnest(setconfig) from pg_db_role_setting where setdatabase = (select oid ${ofSource})`,
   );
+  // A copy need not survive a crash, and experiments provoke deadlocks.
+  const own = ['synchronous_commit=off', ...(isSuperuser ? ['deadlock_timeout=100ms'] : [])];
   // A list such as `search_path` keeps its meaning only if it is taken from the current value.
-  const alterations = [...COPY_SETTINGS.map((setting) => `-\n${setting}`), ...settings].map((text) => {
+  const alterations = [...own.map((setting) => `-\n${setting}`), ...settings].map((text) => {
     const [, role, setting = '', value = ''] = /^(.*?)\n(.*?)=(.*)$/s.exec(text) ?? [];
     const target = role === '-' ? `database ${name}` : `role ${role} in database ${name}`;
     return `select set_config(${quoteLiteral(setting)}, ${quoteLiteral(value)}, true); alter ${target} set ${quoteIdentifier(setting)} from current`;
   });
-  await session.query([...grants, ...alterations].join(';'));
+  try {
+    await session.query([...grants, ...alterations].join(';'));
+  } catch (error) {
+    throw new Refusal(`the settings of the database ${shownName} cannot be copied: ${messageOf(error)}`);
+  }
 }

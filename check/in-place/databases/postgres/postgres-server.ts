@@ -1,4 +1,5 @@
 import {
+  MessageReader,
   encodeMessage,
   encodeStartupMessage,
   parseStartupPacket,
@@ -11,15 +12,12 @@ import { CopyTable, Refusal } from '../database-server.ts';
 import type { Client, DatabaseServer, Redirection } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import type { Parser } from '../peer.ts';
-import { NO_SUCH_DATABASE, PostgresCopy, copyDatabase } from './postgres-copy.ts';
+import { NO_SUCH_DATABASE, PostgresCopy, SUPERUSER_VARIABLE, copyDatabase } from './postgres-copy.ts';
+import type { Admin } from './postgres-copy.ts';
 import { AUTHENTICATION, PostgresError, PostgresSession, logIn, parseMessage } from './postgres-session.ts';
 import type { Role } from './postgres-session.ts';
-import { PostgresRewriter } from './postgres-statements.ts';
+import { PostgresRewriter, withOriginalNames } from './postgres-statements.ts';
 
-/** The variable that names a superuser as `user:password`, for tests whose own role is none. */
-export const SUPERUSER_VARIABLE = 'LOCKSTEP_POSTGRES_SUPERUSER';
-
-const MAINTENANCE_DATABASES = ['postgres', 'template1'];
 const ALL_DATABASES = 'select datname from pg_database';
 
 const parseStartup: Parser<{ readonly packet: StartupPacket; readonly bytes: Buffer }> = (bytes) => {
@@ -35,7 +33,7 @@ export class PostgresServer implements DatabaseServer {
   /** Two sessions in the same source would keep each other from copying it. */
   private readonly copying = new TaskQueue();
   private readonly namedSuperuser: Role | null;
-  private admin: { readonly address: Address; readonly role: Role } | null = null;
+  private admin: Admin | null = null;
 
   /** `superuser` is the value of {@link SUPERUSER_VARIABLE}. */
   constructor(names: CopyNames, superuser: string | undefined) {
@@ -69,7 +67,7 @@ export class PostgresServer implements DatabaseServer {
       for (const name of (await session.list(ALL_DATABASES)).filter((each) => this.names.isOwn(each))) {
         // Only the hub connects to a copy, so these are its own sessions, which are still running a statement.
         await session.query(
-          `select pg_terminate_backend(pid) from pg_stat_activity where datname = '${name}'`,
+          `select pg_terminate_backend(pid) from pg_stat_activity where datname = '${name}' and pg_has_role(usesysid, 'usage')`,
         );
         await dropDatabase(session, name);
       }
@@ -103,7 +101,21 @@ export class PostgresServer implements DatabaseServer {
         forLookup: async (name) =>
           this.copies.has(owner, name) ? (await this.copyOf(client, role, name)).name : name,
       });
-      return { server, protocol, rewrite: (unit) => rewriter.rewrite(unit) };
+      const replies = new MessageReader();
+      const originalOf = (name: string): string =>
+        [...this.copies.of(owner)].find(([, each]) => each.name === name)?.[0] ?? name;
+      return {
+        server,
+        protocol,
+        rewrite: (unit) => rewriter.rewrite(unit),
+        regroup: (data) => [
+          Buffer.concat(
+            replies
+              .take(data)
+              .map((message) => encodeMessage(withOriginalNames(message, this.names.prefix, originalOf))),
+          ),
+        ],
+      };
     } catch (error) {
       if (!(error instanceof PostgresError)) throw error;
       const text = error.body.toString().replace(new RegExp(`${this.names.prefix}\\d+`, 'g'), () => database);
@@ -114,7 +126,7 @@ export class PostgresServer implements DatabaseServer {
 
   /** If the original does not exist, neither does its copy, until the tests create it. */
   private copyOf({ owner, address }: Client, role: Role, database: string): Promise<PostgresCopy> {
-    // `current_database()` tells the tests the name of their copy.
+    // The tests may have learnt the name of a copy from an error, or as part of a longer text.
     const named = [...this.copies.of(owner).values()].find(({ name }) => name === database);
     if (named !== undefined) return Promise.resolve(named);
     return this.copies.get(owner, database, (source) =>
@@ -130,45 +142,41 @@ export class PostgresServer implements DatabaseServer {
         } finally {
           session.close();
         }
-        return new PostgresCopy(admin.address, admin.role, name, `postgres ${name}`);
+        return new PostgresCopy(admin, name);
       }),
     );
   }
 
-  /** Checks that a role can restore data, and removes the copies that killed runs have left behind. */
-  private async findAdmin(address: Address, role: Role): Promise<NonNullable<PostgresServer['admin']>> {
+  /** Finds out what a role may do, and removes the copies that killed runs have left behind. */
+  private async findAdmin(address: Address, role: Role): Promise<Admin> {
     try {
-      await this.inMaintenanceDatabase(address, role, async (session) => {
-        if ((await session.query('show is_superuser')) !== 'on')
-          throw new Refusal(
-            `the role ${role.user} is no superuser, so it cannot copy and restore the database`,
-            [`Make it one, or name one with ${SUPERUSER_VARIABLE}=user:password.`],
-          );
+      return await this.inMaintenanceDatabase(address, role, async (session) => {
         for (const name of (await session.list(ALL_DATABASES)).filter((each) => this.names.isLeftOver(each)))
           await dropDatabase(session, name).catch(() => undefined); // Somebody is looking at it.
+        return { address, role, isSuperuser: (await session.query('show is_superuser')) === 'on' };
       });
     } catch (error) {
       if (!(error instanceof PostgresError) || role !== this.namedSuperuser) throw error;
       throw new Refusal(`the role in ${SUPERUSER_VARIABLE} cannot log in: ${error.message}`);
     }
-    return { address, role };
   }
 
-  private async inMaintenanceDatabase(
+  /** The database `postgres` may have been dropped. */
+  private async inMaintenanceDatabase<T>(
     address: Address,
     role: Role,
-    work: (session: PostgresSession) => Promise<void>,
-  ): Promise<void> {
-    for (const database of MAINTENANCE_DATABASES) {
-      const session = new PostgresSession(address, role, database);
-      try {
-        return await work(session);
-      } catch (error) {
-        const isMissing = error instanceof PostgresError && error.code === NO_SUCH_DATABASE;
-        if (!isMissing || database === MAINTENANCE_DATABASES.at(-1)) throw error;
-      } finally {
-        session.close();
-      }
+    work: (session: PostgresSession) => Promise<T>,
+    database = 'postgres',
+  ): Promise<T> {
+    const session = new PostgresSession(address, role, database);
+    try {
+      return await work(session);
+    } catch (error) {
+      if (!(error instanceof PostgresError) || error.code !== NO_SUCH_DATABASE || database !== 'postgres')
+        throw error;
+      return await this.inMaintenanceDatabase(address, role, work, 'template1');
+    } finally {
+      session.close();
     }
   }
 }

@@ -6,7 +6,7 @@ import type { Address } from '../../messages/messages.ts';
 import { Refusal } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import type { Parser } from '../peer.ts';
-import { ScramClient } from '../scram.ts';
+import { ScramClient } from './scram.ts';
 
 /** The codes of the server's authentication requests. */
 export const AUTHENTICATION = {
@@ -79,7 +79,7 @@ export async function logIn(
       else if (request === AUTHENTICATION.md5)
         respond(`md5${md5(md5(await role.password(), role.user), body.subarray(4))}\0`);
       else if (request === AUTHENTICATION.sasl) {
-        scram = new ScramClient('sha256', '', await role.password());
+        scram = new ScramClient('', await role.password());
         const length = Buffer.alloc(4);
         length.writeInt32BE(scram.firstMessage.length);
         respond(Buffer.concat([Buffer.from('SCRAM-SHA-256\0'), length, Buffer.from(scram.firstMessage)]));

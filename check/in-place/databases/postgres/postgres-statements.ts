@@ -1,4 +1,5 @@
 import { MessageReader, encodeMessage } from '../../../../programs/databases/postgres/messages.ts';
+import type { Message } from '../../../../programs/databases/postgres/messages.ts';
 import { Refusal } from '../database-server.ts';
 import { replaceAsync } from '../replace-async.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';
@@ -108,20 +109,53 @@ export class PostgresRewriter {
     const formatsAt = body.indexOf(0, nameAt) + 1;
     const parameters = this.nameParameters.get(body.toString('latin1', nameAt, formatsAt));
     if (parameters === undefined) return body;
-    let at = formatsAt + 2 + 2 * body.readUInt16BE(formatsAt) + 2;
-    const count = body.readUInt16BE(at - 2);
-    const parts = [body.subarray(0, at)];
-    for (let number = 1; number <= count; number += 1) {
-      const end = at + 4 + Math.max(0, body.readInt32BE(at));
-      if (parameters.includes(number) && end > at + 4) {
-        const value = Buffer.from(
-          `\0\0\0\0${await this.names.forLookup(body.toString('utf8', at + 4, end))}`,
-        );
-        value.writeInt32BE(value.length - 4);
-        parts.push(value);
-      } else parts.push(body.subarray(at, end));
-      at = end;
-    }
-    return Buffer.concat([...parts, body.subarray(at)]);
+    const countAt = formatsAt + 2 + 2 * body.readUInt16BE(formatsAt);
+    const { values, end } = parseValues(body, countAt);
+    const changed = await Promise.all(
+      values.map(async (value, at) =>
+        value !== null && parameters.includes(at + 1)
+          ? Buffer.from(await this.names.forLookup(String(value)))
+          : value,
+      ),
+    );
+    return Buffer.concat([body.subarray(0, countAt), encodeValues(changed), body.subarray(end)]);
   }
+}
+
+/** Gives the copies in a row of a result the names of their originals. Tests often verify `current_database()` before they delete anything. */
+export function withOriginalNames(
+  message: Message,
+  prefix: string,
+  originalOf: (name: string) => string,
+): Message {
+  if (message.kind !== 'D' || !message.body.includes(prefix)) return message;
+  const values = parseValues(message.body, 0).values.map((value) =>
+    value?.indexOf(prefix) === 0 ? Buffer.from(originalOf(value.toString('latin1'))) : value,
+  );
+  return { kind: 'D', body: encodeValues(values) };
+}
+
+/** Parses the list of values in a Bind or a DataRow message. */
+function parseValues(
+  body: Buffer,
+  countAt: number,
+): { readonly values: readonly (Buffer | null)[]; readonly end: number } {
+  let end = countAt + 2;
+  const values = Array.from({ length: body.readUInt16BE(countAt) }, () => {
+    const length = body.readInt32BE(end);
+    end += 4 + Math.max(0, length);
+    return length < 0 ? null : body.subarray(end - length, end);
+  });
+  return { values, end };
+}
+
+function encodeValues(values: readonly (Buffer | null)[]): Buffer {
+  const count = Buffer.alloc(2);
+  count.writeUInt16BE(values.length);
+  const encoded = values.flatMap((value) => {
+    const length = Buffer.alloc(4);
+    length.writeInt32BE(value?.length ?? -1);
+    return value === null ? [length] : [length, value];
+  });
+  return Buffer.concat([count, ...encoded]);
 }

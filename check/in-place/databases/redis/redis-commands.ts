@@ -4,7 +4,7 @@ import { MARKER_KEY } from './redis-copy.ts';
 
 /** These commands reach beyond the selected database, or end the connections of other programs. */
 const UNSAFE_COMMAND =
-  /^(?:(?:swapdb|move|migrate|reset|shutdown|debug|replicaof|slaveof|failover|sentinel) |cluster (?:slots|shards|nodes)|client (?:kill|pause)|function flush|copy \S+ \S+ (?:replace )?db )/i;
+  /^(?:(?:swapdb|move|migrate|reset|shutdown|debug|replicaof|slaveof|failover|sentinel) |cluster (?:slots|shards|nodes)|client (?:kill|pause)|function flush)/i;
 const SCRIPT_COMMAND = /^(?:eval|script|function)/i;
 const UNSAFE_SCRIPT = /call\s*\(\s*['"](select|flushall|flushdb|swapdb|move)['"]/i;
 
@@ -37,14 +37,12 @@ export async function rewriteCommand(unit: Buffer, indexes: RedisIndexes): Promi
   const [name = '', first = ''] = args;
   const verb = name.toUpperCase();
   const unsafe =
-    UNSAFE_COMMAND.exec(`${args.slice(0, 5).join(' ')} `)?.[0] ??
+    UNSAFE_COMMAND.exec(`${verb} ${first} `)?.[0] ??
+    (verb === 'COPY' && args.slice(3).some((option) => /^db$/i.test(option)) ? 'COPY with DB' : undefined) ??
     (SCRIPT_COMMAND.test(verb) ? UNSAFE_SCRIPT.exec(args.join(' '))?.[1] : undefined);
   if (unsafe !== undefined)
     throw new Refusal(
-      `the tests use Redis's ${unsafe
-        .trim()
-        .replace(/ \S+ \S+ .*/, '')
-        .toUpperCase()}, which would reach beyond the copy`,
+      `the tests use Redis's ${unsafe.trim().toUpperCase()}, which would reach beyond the copy`,
     );
   if (verb === 'SELECT' && /^\d+$/.test(first))
     return encodeCommand([verb, String(await indexes.select(Number(first)))]);

@@ -1,0 +1,70 @@
+import { encodeQuery, parseResponse, rowsOf } from '../../../../programs/databases/mariadb/protocol.ts';
+import type { Packet, ServerResponse } from '../../../../programs/databases/mariadb/protocol.ts';
+import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
+import type { Row } from '../../../experiment/state/store.ts';
+import { TaskQueue } from '../peer.ts';
+import type { Peer } from '../peer.ts';
+import { parsePacket } from './mariadb-login.ts';
+
+const [END, ERROR] = [0xfe, 0xff];
+const EOF_BYTES = 5;
+
+/** Returns the response if these packets complete it. Only the first packet, an error or an end marker can. */
+export function completeResponse(packets: readonly Packet[]): ServerResponse | null {
+  const last = packets.at(-1)?.body;
+  const marker = last?.[0];
+  // For some clients, a short end marker also follows the columns.
+  if (
+    marker === END &&
+    last?.length === EOF_BYTES &&
+    packets.find(({ body }) => body[0] === END)?.body === last
+  )
+    return null;
+  return packets.length === 1 || marker === END || marker === ERROR ? parseResponse(packets) : null;
+}
+
+/** A session of Lockstep's own. It cannot log in again, because the password is not known. */
+export class MariadbSession {
+  private readonly peer: Peer;
+  private readonly queue = new TaskQueue();
+
+  constructor(peer: Peer) {
+    this.peer = peer;
+  }
+
+  get isOpen(): boolean {
+    return this.peer.socket.writable;
+  }
+
+  /**
+   * Runs a statement, in a database if one is named, and returns its rows.
+   *
+   * @throws {Error} with the server's message
+   */
+  query(statement: string, database?: string): Promise<readonly Row[]> {
+    return this.queue.run(async () => {
+      if (database !== undefined) await this.exchange(`use ${quoteIdentifier(database)}`);
+      return this.exchange(statement);
+    });
+  }
+
+  /** Runs a query, and returns its values as text. */
+  async texts(statement: string, database?: string): Promise<readonly (readonly string[])[]> {
+    return (await this.query(statement, database)).map((row) => Object.values(row).map(String));
+  }
+
+  close(): void {
+    this.peer.socket.end();
+  }
+
+  private async exchange(statement: string): Promise<readonly Row[]> {
+    const packets: Packet[] = [];
+    this.peer.write(encodeQuery(statement));
+    for (;;) {
+      packets.push(await this.peer.read(parsePacket));
+      const response = completeResponse(packets);
+      if (response?.kind === 'error') throw new Error(response.message);
+      if (response !== null) return response.kind === 'rows' ? rowsOf(response) : [];
+    }
+  }
+}

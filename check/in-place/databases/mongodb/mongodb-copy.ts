@@ -1,0 +1,99 @@
+import { documentsOf } from '../../../../programs/databases/mongodb/collections.ts';
+import { bson } from '../../../../programs/databases/mongodb/protocol.ts';
+import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
+import { MongodbStore } from '../../../experiment/state/mongodb-store.ts';
+import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
+import type { DatabaseCopy } from '../database-server.ts';
+import type { MongodbSession } from './mongodb-session.ts';
+
+const BATCH_SIZE = 100;
+
+/** The id of the session in a command, or in an entry of `$currentOp`. */
+const sessionIdOf = ({ lsid }: Document): string =>
+  bson().EJSON.stringify((lsid as Document | undefined)?.['id'] ?? null);
+
+/** The copy of a MongoDB database. */
+export class MongodbCopy implements DatabaseCopy {
+  readonly kind = 'mongodb';
+  readonly key: string;
+  readonly name: string;
+  readonly store: MongodbStore;
+  private readonly session: MongodbSession;
+  /** The sessions that have had a transaction in this copy. */
+  private readonly sessionIds = new Set<string>();
+
+  constructor(session: MongodbSession, name: string) {
+    this.session = session;
+    this.name = name;
+    this.key = `mongodb ${name}`;
+    this.store = new MongodbStore({ kind: 'mongodb', run: (command) => this.runForStore(command) });
+  }
+
+  /** Takes a command that a client sends to this copy. */
+  observe(command: Document): void {
+    if (command['startTransaction'] === true) this.sessionIds.add(sessionIdOf(command));
+  }
+
+  /** MongoDB has no sequences. */
+  saveCounters(): Promise<() => Promise<void>> {
+    return Promise.resolve(() => Promise.resolve());
+  }
+
+  /** A write that conflicts with a transaction is retried inside the server, which shows no wait for it. */
+  hasLockWait(): Promise<boolean> {
+    return Promise.resolve(false);
+  }
+
+  /** All copies of a server share one connection. */
+  disconnect(): void {}
+
+  /** The store takes the whole server for its own. It must see no other database, and end no other session. */
+  private async runForStore(command: Document): Promise<Document> {
+    if ('listDatabases' in command) return { databases: [{ name: this.name }] };
+    const listsSessions = command['$db'] === 'admin' && 'aggregate' in command;
+    if (!listsSessions) return this.session.run(command);
+    const open = this.sessionIds.size === 0 ? [] : await documentsOf(this.session, command);
+    return {
+      cursor: {
+        id: bson().Long.ZERO,
+        firstBatch: open.filter((each) => this.sessionIds.has(sessionIdOf(each))),
+      },
+    };
+  }
+}
+
+/**
+ * Copies the collections and views of a database, with their options and indexes. `shownName` is the name that the tests use.
+ *
+ * @throws {Refusal} if it is too large
+ * @throws {Error} with the server's message
+ */
+export async function copyDatabase(
+  session: MongodbSession,
+  source: string,
+  name: string,
+  shownName: string,
+): Promise<void> {
+  const bytes = Number((await session.run({ dbStats: 1, $db: source }))['dataSize']);
+  if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
+  const filter = { name: { $not: { $regex: '^system\\.' } } };
+  for (const { name: collection, type, options } of await documentsOf(session, {
+    listCollections: 1,
+    filter,
+    $db: source,
+  })) {
+    await session.run({ create: collection, ...(options as Document), $db: name });
+    if (type === 'view') continue;
+    const indexes = await documentsOf(session, { listIndexes: collection, $db: source });
+    const further = indexes.filter((index) => index['name'] !== '_id_');
+    if (further.length > 0) await session.run({ createIndexes: collection, indexes: further, $db: name });
+    const documents = await documentsOf(session, { find: collection, $db: source });
+    for (let at = 0; at < documents.length; at += BATCH_SIZE)
+      await session.run({
+        insert: collection,
+        documents: documents.slice(at, at + BATCH_SIZE),
+        bypassDocumentValidation: true,
+        $db: name,
+      });
+  }
+}

@@ -1,0 +1,52 @@
+const assert = require('node:assert');
+const { once } = require('node:events');
+const { createServer } = require('node:http');
+const { MongoClient } = require('mongodb');
+
+const [url, step] = process.argv.slice(2);
+const client = new MongoClient(url);
+const shop = client.db('shop');
+const [items, orders] = [shop.collection('items'), shop.collection('orders')];
+
+async function createUser() {
+  await client.db('admin').command({ createUser: 'app', pwd: 'secret', roles: ['root'] });
+}
+
+async function create() {
+  await items.createIndex({ name: 1 }, { unique: true });
+  await items.insertMany([
+    { name: 'lamp', stock: 1 },
+    ...Array.from({ length: 150 }, (_, at) => ({ name: `item ${at}` })),
+  ]);
+}
+
+async function dump() {
+  const { databases } = await client.db('admin').command({ listDatabases: 1, nameOnly: true });
+  process.stdout.write(
+    JSON.stringify([databases, await items.find().toArray(), await orders.find().toArray()]),
+  );
+}
+
+async function order() {
+  if ((await items.findOne({ name: 'lamp' })).stock === 0) return 409;
+  await items.updateOne({ name: 'lamp' }, { $inc: { stock: -1 } });
+  await orders.insertOne({ item: 'lamp' });
+  return 201;
+}
+
+async function test() {
+  const server = createServer(async (_request, response) =>
+    response.writeHead(await order().catch(() => 500)).end(),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const post = async () =>
+    (await fetch(`http://127.0.0.1:${server.address().port}/orders`, { method: 'POST' })).status;
+  assert.equal((await items.find().toArray()).length, 151);
+  await assert.rejects(items.insertOne({ name: 'lamp' }), /duplicate key/);
+  assert.deepEqual([await post(), await post()], [201, 409]);
+  await orders.rename('archive');
+  assert.equal(await shop.collection('archive').countDocuments(), 1);
+  await shop.dropDatabase();
+}
+
+void { createUser, create, dump, test }[step]().then(() => process.exit());
