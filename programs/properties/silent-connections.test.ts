@@ -90,6 +90,25 @@ describe('a silent connection', () => {
     expect((await outcomeOf(guard, { faults: { also: ['blackhole'] } })).violated).toBe(property);
   });
 
+  it.each([
+    ['socket.setKeepAlive(true, 120_000);', undefined],
+    ['', 'answers-in-the-end'],
+  ])('after a power loss, fails a run only if keep-alive will not notice it: %j', async (guard, property) => {
+    // This server acknowledges a request, and responds a second later.
+    const hub = programWith(
+      HUB.replace('.pipe(socket)', `.on('data', () => setTimeout(() => socket.write('pong'), 1000))`),
+    );
+    const system = defineSystem({
+      nodes: { hub, meter: programWith(meter(guard)) },
+      requests: { meter: [{ call: 'measure' }] },
+    });
+    const { violation } = await observedRun(system, {
+      requests: [{ at: 58.5 * SECOND, node: 'meter', body: { call: 'measure' } }],
+      faults: [{ at: 59 * SECOND, fault: { kind: 'crash', node: 'hub', for: SECOND / 2 } }],
+    });
+    expect(violation?.property).toBe(property);
+  });
+
   it('stays silent when the server restarts, so that no RST ends it', async () => {
     const crash = { at: 3 * SECOND, fault: { kind: 'crash', node: 'hub', for: SECOND } } as const;
     const { findings } = await observedRun(systemWith(''), { faults: [...faults, crash] });

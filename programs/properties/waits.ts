@@ -1,8 +1,10 @@
 import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { ProcessTypes, WorldView } from '../../sim/index.ts';
 import { shortenStatements } from '../databases/shared/short-statement.ts';
-import { programOf } from '../runtime/program-states.ts';
 import { poolsOf } from '../node/net/database-pools.ts';
+import type { Connection } from '../os/tcp/connection.ts';
+import { programOf } from '../runtime/program-states.ts';
+import type { RunningProgram } from '../runtime/running-program.ts';
 import { formatIdle, openSessions, runningPrograms } from './running-nodes.ts';
 import type { OpenSession } from './running-nodes.ts';
 
@@ -47,16 +49,22 @@ function formatHolder(view: View, holder: OpenSession, isCertain: boolean): read
   ];
 }
 
-/** Describes the connections that clients still hold but servers no longer have. */
+/** Returns the connections that a program has opened and still holds, but that their servers no longer have. */
+export function halfOpenConnections(view: View, { kernel }: RunningProgram): readonly Connection[] {
+  return kernel.ports.established.filter(({ side, id, peer }) => {
+    const ends = programOf(view.state(peer))?.kernel.ports;
+    return (
+      side === 'client' &&
+      ends?.receiverOf({ kind: 'keep-alive', connection: id, to: 'server' }) === undefined
+    );
+  });
+}
+
+/** Describes the half-open connections of all programs. */
 function halfOpenSockets(view: View): readonly string[] {
-  return runningPrograms(view).flatMap(({ name, kernel }) => {
-    const dead = kernel.ports.established.filter(({ side, id, peer }) => {
-      const ends = programOf(view.state(peer))?.kernel.ports;
-      return (
-        side === 'client' &&
-        ends?.receiverOf({ kind: 'keep-alive', connection: id, to: 'server' }) === undefined
-      );
-    });
+  return runningPrograms(view).flatMap((program) => {
+    const { name } = program;
+    const dead = halfOpenConnections(view, program);
     const socket = dead.find(({ awaitsResponse }) => awaitsResponse) ?? dead[0];
     if (socket === undefined) return [];
     const use = socket.awaitsResponse ? 'awaits a response' : 'waits for data';

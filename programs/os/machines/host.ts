@@ -1,9 +1,9 @@
-import type { Disk as StoredDisk, HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
+import type { Disk as StoredDisk, HostOutbox, Micros, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
 import { Disk } from '../disk/disk.ts';
 import type { Watcher } from '../disk/file-store.ts';
 import type { InitialFiles } from '../disk/initial-files.ts';
-import type { Kernel } from '../../runtime/kernel.ts';
-import type { RunningProgram } from '../../runtime/running-program.ts';
 
 const FIRST_PID = 100;
 const DEFAULT_FOLDERS = ['/tmp', '/home/node'];
@@ -42,6 +42,8 @@ export class SimulatedHost {
   readonly servers = new Set<NodeIndex>();
   /** The ids of the machine's TCP connections whose packets the network drops for good. */
   readonly silentConnections = new Set<string>();
+  /** For each node, the machine's time at which a packet last came from it since the boot. It stands for the ARP cache. */
+  readonly lastHeardAt: (Micros | undefined)[] = [];
   /** The listeners for file operations (`fs.watch`). */
   readonly watchers = new Set<Watcher>();
   /**
@@ -73,6 +75,7 @@ export class SimulatedHost {
       this.disk = new Disk(found, kernel, this.sharedAs);
       this.programs.clear();
       this.watchers.clear();
+      this.lastHeardAt.length = 0;
       this.lastPid = 0;
       if (this.disk.isNew) this.installed.clear();
     }

@@ -32,9 +32,9 @@ export interface ConnectionHost {
   /** Whether a node is this one, so that the connection is over loopback. */
   isOwn(node: NodeIndex): boolean;
   /**
-   * Returns whether a node's machine has no power, and so does not respond to ARP. Absent if that is unknown.
+   * Returns whether a node is not in the ARP cache, and has no power to respond to ARP. Absent if that is unknown.
    */
-  isPoweredOff?(node: NodeIndex): boolean;
+  isUnresolved?(node: NodeIndex): boolean;
   /** Schedules {@link Connection.settle} for the end of the step. */
   settleLater(connection: Connection): void;
   /** Drops a broken connection: later segments for it are handled as for an unknown one. */
@@ -170,7 +170,7 @@ export class Connection implements Transport, SenderConnection {
     const { id: connection, port, sender } = this;
     this.link.send(this.peer, { kind: 'syn', connection, port, sender });
     this.handshakeTimer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** (attempt - 1), () => {
-      const isOff = this.link.isPoweredOff?.(this.peer) === true;
+      const isOff = this.link.isUnresolved?.(this.peer) === true;
       // ARP gives up after 3 s, which is the time of the second retransmission.
       if (isOff && wasOff) this.fail('EHOSTUNREACH');
       else if (attempt === MAX_SYN_ATTEMPTS) this.fail('ETIMEDOUT');
@@ -303,6 +303,11 @@ export class Connection implements Transport, SenderConnection {
   /** Whether the connection is established and its program has not closed it. */
   get isOpen(): boolean {
     return this.phase === 'open' && !this.isClosed;
+  }
+
+  /** The idle time before a keep-alive probe. It is Infinity while probes are off or data is unacknowledged. */
+  get keepAliveIdle(): Micros {
+    return this.queued === 0 ? (this.keepAliveSettings?.idle ?? Infinity) : Infinity;
   }
 
   /** Whether the program has half-closed the connection. */

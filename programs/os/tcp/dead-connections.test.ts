@@ -71,6 +71,17 @@ it('reports a machine without power as unreachable after 3 s', async () => {
   ]);
 });
 
+it('reports it only when its entry in the ARP cache has expired', async () => {
+  const logs = await logsAfter(async (world) => {
+    await openConnection(world, {});
+    await world.crash('server');
+    await openConnection(world, {});
+    await world.sleep('40s');
+    await openConnection(world, {});
+  });
+  expect(logs).toEqual(['connect 0', 'EHOSTUNREACH 3']);
+});
+
 it('drops and retransmits connection requests beyond the backlog of a stalled server', async () => {
   const logs = await logsAfter(async (world) => {
     await world.inject({ kind: 'pause', node: 'server', for: 200_000 });

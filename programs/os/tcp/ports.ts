@@ -1,3 +1,4 @@
+import { SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
@@ -9,6 +10,12 @@ import type { Datagram, Segment, Side } from './segment.ts';
 
 /** Latency of the loopback interface. */
 const LOOPBACK_MICROS = 20;
+/**
+ * How long Linux keeps sending to a neighbour that has gone quiet before it asks for its address again: on average,
+ * `base_reachable_time` plus `delay_first_probe_time` of arp(7).
+ */
+const ARP_CACHE_MICROS = 35 * SECOND;
+
 /** Node's default for the `backlog` of `listen`. */
 const DEFAULT_BACKLOG = 511;
 
@@ -69,8 +76,9 @@ export class Ports implements ConnectionHost {
     return node === this.kernel.self;
   }
 
-  isPoweredOff(node: NodeIndex): boolean {
-    return this.kernel.out.peer?.(node).isPoweredOff === true;
+  isUnresolved(node: NodeIndex): boolean {
+    const isCached = this.now - (this.kernel.host.lastHeardAt[node] ?? -Infinity) < ARP_CACHE_MICROS;
+    return !isCached && this.kernel.out.peer?.(node).isPoweredOff === true;
   }
 
   /**
@@ -331,6 +339,7 @@ export class Ports implements ConnectionHost {
   /** Handles a segment. Returns whether the program's code may have run: most ACKs concern only the kernel. */
   handleSegment(from: NodeIndex, segment: Segment): boolean {
     this.kernel.tap?.received(segment);
+    this.kernel.host.lastHeardAt[from] = this.now;
     if (segment.kind === 'datagram') {
       const receiver = this.datagrams.get(segment.port);
       receiver?.(from, segment);

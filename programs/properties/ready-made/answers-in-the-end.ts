@@ -1,24 +1,25 @@
-import { SECOND } from '../../../sim/index.ts';
+import { MINUTE, SECOND } from '../../../sim/index.ts';
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
-import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
-import { isServed } from '../responses.ts';
 import { formatTarget } from '../../runtime/requests/requests.ts';
 import { runsAfter } from '../../runtime/termination.ts';
+import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
+import { isServed } from '../responses.ts';
+import { runningPrograms } from '../running-nodes.ts';
+import { halfOpenConnections } from '../waits.ts';
 import {
-  formatOperationRequest,
   eventsOf,
-  hasSucceeded,
   formatOperation,
+  formatOperationRequest,
+  hasSucceeded,
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { REQUEST_WINDOW, DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, REQUEST_WINDOW } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
-import { runningPrograms } from '../running-nodes.ts';
 
 /** Options of {@link answersInTheEnd}. */
 export interface AnswersOptions extends QuietOptions {
@@ -33,6 +34,9 @@ const ID = 'answers-in-the-end';
  * on an idle connection that has broken.
  */
 const TRIES = 3;
+
+/** The longest delay of TCP keep-alive that counts as a way to recover. The default of Linux, two hours, does not. */
+const MAX_KEEP_ALIVE_IDLE = 10 * MINUTE;
 
 /** Returns the kind of a request. Requests that differ only in their arguments or body have the same kind. */
 function kindOf(request: unknown): string {
@@ -99,8 +103,8 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       const ended = new Set<number>();
       let checkAt = Infinity;
       /**
-       * Whether a server was still processing old requests, or TCP had yet to retransmit them, when the quiet
-       * period ended.
+       * Whether a server was still processing old requests, or TCP had yet to retransmit them or to probe a
+       * half-open connection, when the quiet period ended.
        */
       let hadBacklog: boolean | undefined;
       /** The time at which a request sent before the end of the quiet period last succeeded. */
@@ -125,7 +129,13 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       const scheduleCheck = (): void => {
         hadBacklog ??=
           nodesWithBacklog(view).length > 0 ||
-          runningPrograms(view).some(({ kernel }) => kernel.ports.isBackingOff);
+          runningPrograms(view).some(
+            (program) =>
+              program.kernel.ports.isBackingOff ||
+              halfOpenConnections(view, program).some(
+                ({ keepAliveIdle }) => keepAliveIdle <= MAX_KEEP_ALIVE_IDLE,
+              ),
+          );
         checkAt = view.now + DEFAULT_TIMEOUT;
         report.wakeAt(checkAt);
       };
