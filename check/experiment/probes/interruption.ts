@@ -40,7 +40,7 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   const once = await run.repeatUntilStable(alone, ['A']);
   const twice =
     once === null ? null : await run.repeatUntilStable(await run.sequence('A', 'B'), ['A', 'B'], true);
-  if (once === null || twice === null) return skipAsUnrepeatable(subject);
+  if (once === null || twice === null) return skipAsUnrepeatable(subject, run.instability);
   const undisturbed = { once, twice };
   if (run.probe.kind === 'break' && run.probe.part !== 'rest' && isIdempotent(subject.request))
     for (const finding of await run.evaluateFully((evidence) => [evaluateRepetition(evidence, undisturbed)]))

@@ -7,6 +7,7 @@ import { Trial } from '../lab/trial.ts';
 import type { Outcome } from '../lab/trial.ts';
 import { invalidVariants } from '../plan/variants.ts';
 import { differencesOf } from '../verdict/differences.ts';
+import type { Difference } from '../verdict/differences.ts';
 import { effectsOf } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { Evidence } from '../verdict/evidence.ts';
@@ -47,6 +48,8 @@ export class ProbeRun {
   readonly ignored: string[];
   /** Whether an experiment has been left out because of a rate limit. */
   wasLimited = false;
+  /** How two runs of the same requests have last differed, if they have. */
+  instability: string | null = null;
   /** The tables and servers that the requests have used. */
   readonly used = new Set<string>();
   private readonly listener: ProbeListener;
@@ -162,12 +165,18 @@ export class ProbeRun {
       const next = await this.repeat(() => this.sequence(...names), isShown);
       if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
       this.learn(last, next);
-      const isStable = (): boolean =>
+      const differences = (): readonly Difference[] =>
         filterSignificant(
           differencesOf(this.effects(next), this.effects(last)),
           this.tableRoles.roles(new Set()),
-        ).length === 0;
-      if (isStable() || ((await this.learnRoles()) && isStable())) return next;
+        );
+      if (differences().length > 0) await this.learnRoles();
+      const [difference] = differences();
+      this.instability =
+        difference === undefined
+          ? null
+          : `${difference.describe(this.effects(last))}, then ${difference.describe(this.effects(next))}`;
+      if (difference === undefined) return next;
       last = next;
     }
     return null;

@@ -66,9 +66,10 @@ export interface ProbeEnd {
 }
 
 /** Ends a probe whose requests have different results when they are repeated on the same data. */
-export function skipAsUnrepeatable({ route }: Subject): ProbeEnd {
+export function skipAsUnrepeatable({ route }: Subject, difference: string | null): ProbeEnd {
+  const detail = difference === null ? '' : ` (${difference})`;
   return {
-    skipped: `${route} has another result when it is repeated on the same data: the service may keep state in its memory`,
+    skipped: `${route} has another result when it is repeated on the same data${detail}: the service may keep state in its memory`,
   };
 }
 

@@ -36,7 +36,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? swapActors(AB) : await run.sequence('B', 'A') };
 
   if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B))
-    return skipAsUnrepeatable(run.subject('A'));
+    return skipAsUnrepeatable(run.subject('A'), run.instability);
 
   let hasLearned = false;
   let needsTwoInstances = false;
@@ -58,7 +58,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
       hasLearned = true;
       for (const order of isSelf ? (['AB'] as const) : (['AB', 'BA'] as const)) {
         const again = await run.repeatUntilStable(serial[order], order === 'AB' ? ['A', 'B'] : ['B', 'A']);
-        if (again === null) return skipAsUnrepeatable(run.subject('A'));
+        if (again === null) return skipAsUnrepeatable(run.subject('A'), run.instability);
         serial = { ...serial, [order]: again, ...(isSelf && { BA: swapActors(again) }) };
       }
     }

@@ -105,6 +105,13 @@ it('compares a time exactly if it does not follow the clock', () => {
   ]);
 });
 
+it('sees no change if a time is written back without its microseconds', () => {
+  const written = (at: string): TimedChanges =>
+    change('users', [{ id: 1, at: '2025-01-01 12:00:00.63445' }], [{ id: 1, at }]);
+  expect(compared(UNCHANGED, written('2025-01-01 12:00:00.634'))).toEqual([]);
+  expect(compared(UNCHANGED, written('2025-01-01 12:00:00.637'))).not.toEqual([]);
+});
+
 it('compares a time that follows the clock by its distance from the clock', () => {
   const after = (days: number, delay: number): TimedChanges => paidUntil(NOW + delay + days * DAY, delay);
   const generated = new GeneratedValues();

@@ -2,7 +2,7 @@ import type { DataKind, Row } from '../state/store.ts';
 import type { TableChange } from '../state/stores.ts';
 import { GENERATED, TIME, mapLeaves } from './generated-values.ts';
 import type { GeneratedValues, TimedChanges } from './generated-values.ts';
-import { parseTime } from './times.ts';
+import { isRoundedTime, parseTime } from './times.ts';
 
 /**
  * An update, a deletion or an insertion that an experiment has made. Generated values are replaced by
@@ -89,9 +89,10 @@ export function effectsOf(
   return effects;
 }
 
-/** Whether a masked value differs from the old one only where a time has become the current time. */
+/** Whether a masked value differs from the old one only where a time has become the current time, or was rounded. */
 function isOnlyTouched(old: unknown, masked: unknown): boolean {
   if (masked === TIME) return parseTime(old) !== null;
+  if (isRoundedTime(old, masked)) return true;
   if (typeof old !== 'object' || old === null || typeof masked !== 'object' || masked === null)
     return old === masked;
   const fields = Object.entries(masked);

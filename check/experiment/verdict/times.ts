@@ -23,6 +23,13 @@ export function parseTime(value: unknown): number | null {
   return Number.isNaN(parsed) ? null : parsed;
 }
 
+/** Whether a time is an earlier one without its microseconds, as an ORM writes it back after reading it into a `Date`. */
+export function isRoundedTime(earlier: unknown, later: unknown): boolean {
+  if (typeof earlier !== 'string' || typeof later !== 'string' || /\.\d{4}/.test(later)) return false;
+  const [one, other] = [parseTime(earlier), parseTime(later)];
+  return /\.\d{4}/.test(earlier) && one !== null && other !== null && Math.abs(one - other) <= 1;
+}
+
 /** Whether the clock showed this time during an experiment. It may have been truncated to the minute. */
 export function isDuring(time: number, { startedAt, endedAt }: TimeSpan): boolean {
   return (
