@@ -17,6 +17,7 @@ import type { RunEnd } from './in-place-run.ts';
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
+const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
 const SHOWN_LINES = 25;
 
 /** The options that only `check --in-place` has. */
@@ -78,9 +79,9 @@ export async function checkInPlace(
     ...{ system: '', source: 'in-place', requests: explorer.requests, acceptFile },
     ...findingsOf(explorer, request),
     ...explorer.results.report(explorer.whyLeft),
-    backgroundTables: [],
+    backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared],
-    notes: [...end.notes, ONLY_IN_SIMULATION],
+    notes: [...end.notes, ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []), ONLY_IN_SIMULATION],
     testRun: { exit: end.exit, log: logFile },
     experiments: budget.experiments,
     shard: shard === null ? null : { ...shard, probesElsewhere: explorer.elsewhere.size },

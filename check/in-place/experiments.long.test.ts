@@ -86,6 +86,24 @@ it('gets past a rate limit in memory, and past requests that the tests send at o
   });
 });
 
+it('compares the effects of a job, but not the bookkeeping of its queue', async () => {
+  const result = await check(`
+    const { Queue, Worker } = require('bullmq');
+    const connection = new (require('ioredis'))(process.env.REDIS_URL, { maxRetriesPerRequest: null });
+    const worker = new Worker('counts', () => query('update counters set value = value + 1'), { connection });
+    const queue = new Queue('counts', { connection });
+    await worker.waitUntilReady();
+    routes['/visits'] = async () => [202, (await queue.add('count', {})).id];
+    await withShop((post) => post('/visits'));
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    assert.equal((await query('select value from counters'))[0].value, 43);`);
+  expect(result).toMatchObject({
+    ids: [],
+    checkedRoutes: ['POST /visits'],
+    backgroundTables: ['redis.bull'],
+  });
+});
+
 it('points to the simulation if the tests roll back a shared transaction', async () => {
   const { code, unchecked } = await check(`
     const client = await pool.connect();

@@ -68,6 +68,12 @@ it('repeats no mail and no payment, on new and on open connections, and through 
   ]);
 });
 
+it('redirects a thread that has an environment of its own', () =>
+  passes(`const { Worker } = require('node:worker_threads');
+    const code = "require('./shop.cjs').query('update counters set value = 1')";
+    await require('node:events').once(new Worker(code, { eval: true, execArgv: [], env: { DATABASE_URL: process.env.DATABASE_URL } }), 'exit');
+    await withShop(async (post) => assert.deepEqual(await post('/visits'), [200, { value: 2 }]));`));
+
 it('keeps flushes and selected databases away from the keys of Redis', async () => {
   servers.redis('SET', 'kept', '1');
   servers.redis('-n', '15', 'SET', 'other', '2');

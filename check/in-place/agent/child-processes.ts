@@ -1,12 +1,13 @@
 import childProcess from 'node:child_process';
 import { basename, delimiter, dirname } from 'node:path';
 import type { Address } from '../messages/messages.ts';
-import { POSTGRES_PROGRAMS, URL_PROGRAMS } from '../messages/native-programs.ts';
+import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../messages/native-programs.ts';
 import type { Agent } from './agent.ts';
 import { contexts } from './context.ts';
 import { WORKER_VARIABLE, refuse } from './hub-link.ts';
 import type { NativeClients } from './native-clients.ts';
 import { patch } from './patch.ts';
+import threads from 'node:worker_threads';
 
 type Environment = Record<string, string | undefined>;
 
@@ -27,7 +28,7 @@ interface SpawnOptions {
 const PRISMA_ENGINE = /^(?:schema|migration|query)-engine/;
 const ASKS_FOR_HELP = /^(?:--version|-V|--help|-\?)$/;
 
-/** Makes each child process load the agent, redirects native database clients, and starts nothing during experiments. */
+/** Makes each child process and thread load the agent, redirects native database clients, and starts nothing during experiments. */
 export class ChildProcesses {
   private readonly agent: Agent;
   private readonly native: NativeClients;
@@ -60,6 +61,19 @@ export class ChildProcesses {
         return result;
       },
     );
+    const construct = (
+      Worker: typeof threads.Worker,
+      [file, options]: [string, threads.WorkerOptions?],
+      subclass: typeof Worker,
+    ): object => {
+      const { env } = options ?? {};
+      return Reflect.construct(
+        Worker,
+        [file, typeof env === 'object' ? { ...options, env: this.withAgent(env) } : options],
+        subclass,
+      ) as object;
+    };
+    Reflect.set(threads, 'Worker', new Proxy(threads.Worker, { construct }));
     for (const name of ['spawnSync', 'execFileSync', 'execSync'])
       patch(childProcess, name, (_self, [file, ...rest], run) => {
         const given = (rest.find(Array.isArray) ?? []) as string[];
@@ -76,19 +90,25 @@ export class ChildProcesses {
       });
   }
 
+  private withAgent(given: Environment): Environment {
+    const { settings, identity } = this.agent;
+    const env = { ...given };
+    const preload = `--require ${JSON.stringify(settings.agentFile)}`;
+    if (env['NODE_OPTIONS']?.includes(preload) !== true)
+      env['NODE_OPTIONS'] = `${preload} ${env['NODE_OPTIONS'] ?? ''}`;
+    if (identity.worker !== null) env[WORKER_VARIABLE] = identity.worker;
+    return env;
+  }
+
   private prepare(launch: Launch): Launch {
-    const { settings, identity, isolation, hub } = this.agent;
+    const { settings, isolation, hub } = this.agent;
     const program = basename(launch.file).replace(/\.exe$/, '');
     // Another program, such as sendmail or curl, could reach any server. A test runner may go on starting its workers.
     if (contexts.getStore()?.isCopy === true || (isolation.isActive && launch.file !== process.execPath)) {
       void hub.call('blocked', `the start of ${program}`);
       throw new Error(`Lockstep blocks the start of ${program} during experiments`);
     }
-    const env = { ...launch.env };
-    const preload = `--require ${JSON.stringify(settings.agentFile)}`;
-    if (env['NODE_OPTIONS']?.includes(preload) !== true)
-      env['NODE_OPTIONS'] = `${preload} ${env['NODE_OPTIONS'] ?? ''}`;
-    if (identity.worker !== null) env[WORKER_VARIABLE] = identity.worker;
+    const env = this.withAgent(launch.env);
     const folders = env['PATH']?.split(delimiter).filter((folder) => folder !== settings.shimFolder);
     if (folders !== undefined) env['PATH'] = [settings.shimFolder, ...folders].join(delimiter);
     const prepared = { ...launch, env };
@@ -96,6 +116,11 @@ export class ChildProcesses {
     const isShimmed =
       dirname(launch.file) === settings.shimFolder || (launch.file === program && folders !== undefined);
     if (isShimmed || launch.args.some((arg) => ASKS_FOR_HELP.test(arg))) return prepared;
+    if (OTHER_RUNTIMES.includes(program))
+      throw refuse(
+        settings,
+        `the test command runs ${program}, whose connections cannot be redirected to a copy; run the tests with Node`,
+      );
     if (POSTGRES_PROGRAMS.includes(program)) return this.redirectPostgres(prepared);
     if (!URL_PROGRAMS.includes(program) && !PRISMA_ENGINE.test(program)) return prepared;
     const redirected = this.redirectUrls(prepared);

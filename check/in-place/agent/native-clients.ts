@@ -18,6 +18,7 @@ const UNSUPPORTED_ADDONS: readonly (readonly [RegExp, string])[] = [
   [/[\\/](?:oracledb|duckdb|msnodesqlv8|couchbase)[\\/]/, 'a native database driver'],
 ];
 const ADDRESS_IN_PARAMETER = /\b(?:postgres(?:ql)?|mysql):\/\/[^\s"']*[?&](?:host|hostaddr|port|socket)=/;
+const PACKAGE_MANAGER = /\b(?:p?np[mx]|yarn|corepack)(?:-cli)?(?:\.[cm]?js)?$/;
 const PRISMA_DATASOURCE = /datasource\s+\w+\s*\{[^}]*?provider\s*=\s*"(\w+)"/;
 const PRISMA_PROVIDERS = ['postgresql', 'postgres', 'mysql', 'mongodb'];
 
@@ -35,6 +36,7 @@ export class NativeClients {
   }
 
   install(): void {
+    this.refuseBuiltInSqlite();
     patch(process, 'dlopen', (_self, args, load) => {
       const [module, file] = args as [{ exports: Record<string, unknown> }, string];
       const unsupported = UNSUPPORTED_ADDONS.find(([pattern]) =>
@@ -77,6 +79,21 @@ export class NativeClients {
       const [, scheme, credentials = ''] = match;
       return `${scheme}://${credentials}127.0.0.1:${this.portFor(serverOfUrl(match))}`;
     });
+  }
+
+  /** A package manager may keep its own data in SQLite. Loading the module must not print its warning. */
+  private refuseBuiltInSqlite(): void {
+    const emitWarning = Reflect.get(process, 'emitWarning');
+    process.emitWarning = () => undefined;
+    const sqlite = process.getBuiltinModule?.('node:sqlite') as
+      | { readonly DatabaseSync: { readonly prototype: object } }
+      | undefined;
+    process.emitWarning = emitWarning;
+    if (sqlite === undefined || PACKAGE_MANAGER.test(process.argv[1] ?? '')) return;
+    for (const name of ['exec', 'prepare'])
+      patch(sqlite.DatabaseSync.prototype, name, () => {
+        throw refuse(this.agent.settings, 'the tests use SQLite, which cannot be redirected to a copy');
+      });
   }
 
   /** Prisma's engine gets its URL in the schema, in a variable, or as an override. With a driver adapter, it opens no socket. */

@@ -1,4 +1,6 @@
 import { MILLISECOND } from '../../../sim/index.ts';
+import type { Accepted } from '../../accept-file.ts';
+import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
 import { formatStatus, isSuccess } from '../../experiment/flow/step.ts';
 import type { Step } from '../../experiment/flow/step.ts';
 import { LabError } from '../../experiment/lab/lab-error.ts';
@@ -12,15 +14,14 @@ import { survey } from '../../experiment/probes/survey.ts';
 import type { Survey } from '../../experiment/probes/survey.ts';
 import { isIgnored } from '../../experiment/verdict/effects.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
-import type { Accepted } from '../../accept-file.ts';
-import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
 import { Results } from '../../search/results.ts';
 import { whyUncheckable } from '../../search/search.ts';
 import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
+import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { Budget } from './budget.ts';
 import { Confirmations } from './confirmations.ts';
-import type { InPlaceLab } from './in-place-lab.ts';
+import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import { ProbeAgenda, isEssential } from './probe-agenda.ts';
 import type { AgendaItem } from './probe-agenda.ts';
 
@@ -75,6 +76,9 @@ export class Explorer {
   readonly results: Results;
   readonly confirmations: Confirmations;
   readonly uncompared = new Set<string>();
+  /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
+  readonly backgroundTables = new Set<string>();
+  readonly traits: ServiceTraits = { needsClient: false, hasHung: false, hasLeaked: false };
   requests = 0;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
@@ -88,7 +92,6 @@ export class Explorer {
   private readonly visits = new Map<string, number>();
   /** Why no request of a kind could be replayed so far, by label. Null: one could. */
   private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
-  private keepsClient = false;
 
   constructor(setting: ExplorerSetting) {
     this.setting = setting;
@@ -127,7 +130,10 @@ export class Explorer {
     )
       return null;
     if (known === undefined)
-      return { skip, run: (lab) => this.spend(lab, () => this.explore(lab, history, label, example, skip)) };
+      return {
+        skip,
+        run: (lab) => this.setting.budget.spend(() => this.explore(lab, history, label, example, skip)),
+      };
     history.kinds.set(label, { ...known, examples: [...known.examples, example] });
     return this.probeVisit(history, label);
   }
@@ -178,11 +184,6 @@ export class Explorer {
     );
   }
 
-  private spend(lab: InPlaceLab, work: () => Promise<void>): Promise<void> {
-    lab.rotatesClient = !this.keepsClient;
-    return this.setting.budget.spend(work);
-  }
-
   /** Experiments with the first request of a kind. */
   private async explore(
     lab: InPlaceLab,
@@ -200,6 +201,9 @@ export class Explorer {
         : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
     const reason = whyUncheckable({ ...example, caveat }, replayed, []);
     if (reason !== undefined) return skip(reason);
+    if (lab.hasRedisWorker)
+      for (const table of replayed.changed)
+        if (table.startsWith(`${REDIS_NODE}.`)) this.backgroundTables.add(table);
     const timing: Timing = {
       silence: 2 * replayed.timing.silence + SILENCE_MARGIN,
       aftermath: lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
@@ -214,17 +218,20 @@ export class Explorer {
   private async survey(lab: InPlaceLab, example: Example): Promise<Survey> {
     const { ignore } = this.setting.accepted;
     const first = await survey(lab, example, ignore);
-    if (first.status === example.status || !lab.rotatesClient || lab.blocked.size > 0) return first;
-    lab.rotatesClient = false;
+    if (first.status === example.status || this.traits.needsClient || lab.blocked.size > 0) return first;
+    this.traits.needsClient = true;
     const second = await survey(lab, example, ignore);
-    this.keepsClient = second.status === example.status;
+    this.traits.needsClient = second.status === example.status;
     return second;
   }
 
   private probeVisit(history: History, label: string): Visit | null {
     const items = this.openProbes(history, label);
     if (!items.some((item) => this.hasBudget(isEssential(item)))) return null;
-    return { skip: () => undefined, run: (lab) => this.spend(lab, () => this.runProbes(lab, items)) };
+    return {
+      skip: () => undefined,
+      run: (lab) => this.setting.budget.spend(() => this.runProbes(lab, items)),
+    };
   }
 
   private openProbes({ kinds, examples }: History, label: string): readonly AgendaItem[] {
@@ -274,7 +281,11 @@ export class Explorer {
     const { confirmations, results, setting } = this;
     const { accepted, only } = setting;
     const isWanted = (id: string): boolean => (only === null ? !accepted.accept.includes(id) : id === only);
-    const probe = { ...item.probe, read: [...this.read] };
+    const probe = {
+      ...item.probe,
+      read: [...this.read],
+      ignore: [...item.probe.ignore, ...this.backgroundTables],
+    };
     const majorIds = results.major.flatMap(([worst]) => worst?.finding.id ?? []);
     const known = [...results.known, ...majorIds].filter(
       (id) => confirmations.isSettled(id) || !isWanted(id),
@@ -285,6 +296,7 @@ export class Explorer {
       known,
       wantsSources: false,
     };
+    this.agenda.begin(item);
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
     const end = answer instanceof LabError ? { skipped: answer.message } : answer;
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
@@ -296,6 +308,9 @@ export class Explorer {
     );
     for (const finding of findings)
       await this.counted(lab, () => confirmations.confirm(lab, probe, finding, isWanted));
+    this.traits.hasLeaked ||= findings.some(
+      ({ id, kind }) => kind === 'no-recovery' && (only === null || id === only),
+    );
     setting.advanced();
     return end;
   }

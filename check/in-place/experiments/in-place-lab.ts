@@ -33,6 +33,16 @@ const RECOVERY = 20 * MILLISECOND;
 /** The copies use the sessions that the test has opened. */
 const TEST_SESSIONS: Sessions = { open: () => Promise.resolve(false), failedLoginOf: () => null, clear() {} };
 
+/** What the labs of a run have learnt about its service. */
+export interface ServiceTraits {
+  /** Whether it needs the tests' own client address. Otherwise each experiment has a new one, and uses up nobody's rate limit. */
+  needsClient: boolean;
+  /** Whether a request has hung for the full timeout. Further ones need not. */
+  hasHung: boolean;
+  /** Whether a leak of pooled connections has been found. Each further one would cost several timeouts, so it is repaired at once. */
+  hasLeaked: boolean;
+}
+
 /** Where the copies of requests go. */
 export interface LabSetting {
   readonly workspace: Workspace;
@@ -42,6 +52,7 @@ export interface LabSetting {
   /** How long the test's own request took. */
   readonly duration: Micros;
   readonly token: string;
+  readonly traits: ServiceTraits;
   /** Returns a number that no request of this run has had. */
   nextId(this: void): number;
 }
@@ -54,18 +65,16 @@ export class InPlaceLab implements Lab {
   isDown = false;
   /** Whether a finding is being confirmed, which takes more time for each experiment. */
   isConfirming = false;
-  /** Whether each experiment comes from a new client address, so that it uses up nobody's rate limit. */
-  rotatesClient = true;
   /** What has been blocked for the copies of requests. */
   readonly blocked = new Set<string>();
   /** When the last response has arrived. */
-  respondedAt: Micros = 0;
+  private respondedAt: Micros = 0;
   private readonly setting: LabSetting;
   private readonly unanswered = new Set<AbortController>();
   /** The request that has been sent since the last `await`. */
   private justSent: Actor | null = null;
+  private beganAt: Micros = 0;
   private crash: string | null = null;
-  private hasHung = false;
   /** The client address of the current experiment. */
   private client: string | null = null;
   /** Requests wait for the messages to the agent that precede them. */
@@ -83,10 +92,12 @@ export class InPlaceLab implements Lab {
     return Date.now();
   }
 
-  /** Once a request has hung for the full time, the repetitions need not. */
   get timeouts(): Timeouts {
     const usual = this.isConfirming ? CONFIRMATION : SEARCH;
-    return { ...usual, hang: (this.hasHung ? SEARCH : usual).hang + 5 * this.setting.duration };
+    return {
+      ...usual,
+      hang: (this.setting.traits.hasHung ? SEARCH : usual).hang + 2 * this.setting.duration,
+    };
   }
 
   get traffic(): Traffic {
@@ -103,6 +114,13 @@ export class InPlaceLab implements Lab {
     return (
       Math.max(this.traffic.backgroundAt, ...[...actors.values()].map(({ movedAt }) => movedAt)) >
       this.respondedAt
+    );
+  }
+
+  /** Whether something other than the copies, such as the worker of a queue, has used Redis during the last experiment. */
+  get hasRedisWorker(): boolean {
+    return [...this.setting.workspace.connections].some(
+      ({ opener, backgroundAt }) => opener.kind === 'redis' && backgroundAt > this.beganAt,
     );
   }
 
@@ -132,15 +150,15 @@ export class InPlaceLab implements Lab {
   }
 
   beginExperiment(): void {
-    const { workspace, service, nextId } = this.setting;
-    if (this.traffic.calls.some(({ fault }) => fault !== null))
-      this.prepared = service.call('releaseConnections');
+    const { workspace, nextId } = this.setting;
+    this.repairLeaks();
     this.traffic.clear();
     this.experiments += 1;
+    this.beganAt = this.now;
     workspace.actors.clear();
     const number = nextId();
     const address = `127.${1 + ((number >> 14) % 127)}.${(number >> 7) % 128}.${1 + (number % 128)}`;
-    this.client = this.rotatesClient ? address : null;
+    this.client = this.setting.traits.needsClient ? null : address;
   }
 
   /** @throws {LabError} if the service's process has ended */
@@ -150,8 +168,9 @@ export class InPlaceLab implements Lab {
     _instance: number,
     receive: (response: WholeResponse) => void,
   ): () => void {
-    const { workspace, service, copyPort, token, nextId } = this.setting;
+    const { workspace, service, copyPort, token, traits, nextId } = this.setting;
     if (service.hasEnded) throw new LabError('the process of the tests has ended during the experiments');
+    if (traits.hasLeaked) this.repairLeaks();
     const id = nextId();
     const abort = new AbortController();
     workspace.actors.set(id, actor);
@@ -168,7 +187,7 @@ export class InPlaceLab implements Lab {
         workspace.notify();
       });
     return () => {
-      this.hasHung ||= this.isConfirming;
+      traits.hasHung ||= this.isConfirming;
       abort.abort();
     };
   }
@@ -224,8 +243,8 @@ export class InPlaceLab implements Lab {
     return attempt();
   }
 
+  /** The next experiment comes from another client address anyway, if the service allows that. */
   escapeRateLimit(): Promise<void> {
-    this.rotatesClient = true;
     return Promise.resolve();
   }
 
@@ -239,6 +258,11 @@ export class InPlaceLab implements Lab {
     await service.call('releaseConnections');
     workspace.actors.clear();
     this.traffic.clear();
+  }
+
+  private repairLeaks(): void {
+    if (this.traffic.calls.some(({ fault }) => fault !== null))
+      this.prepared = this.setting.service.call('releaseConnections');
   }
 
   /** In real time, one of two requests that are sent at once may get far ahead. So their first calls wait for each other. */

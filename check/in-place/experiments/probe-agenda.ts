@@ -14,6 +14,8 @@ interface Slot {
   /** Stands for the combination in the results. */
   readonly planned: PlannedProbe;
   attempts: number;
+  /** Whether a worker is trying it, so that another one need not. */
+  isRunning: boolean;
   /** The end of its last attempt. Null: it has had none. */
   end: ProbeEnd | null;
 }
@@ -71,8 +73,8 @@ export class ProbeAgenda {
   }
 
   isOpen({ slot, key }: AgendaItem): boolean {
-    const { attempts = 0, end = null } = this.slots.get(slot) ?? {};
-    return !this.tried.has(key) && attempts < MAX_ATTEMPTS && end?.skipped !== null;
+    const { attempts = 0, end = null, isRunning = false } = this.slots.get(slot) ?? {};
+    return !isRunning && !this.tried.has(key) && attempts < MAX_ATTEMPTS && end?.skipped !== null;
   }
 
   /** Notes that a combination has to run for the check to be complete. */
@@ -80,15 +82,25 @@ export class ProbeAgenda {
     const known = this.slots.get(item.slot);
     if (known !== undefined) return known;
     // The results keep the probe until the end, but not its data.
-    const slot = { planned: { ...item, probe: { ...item.probe, state: {} } }, attempts: 0, end: null };
+    const slot = {
+      planned: { ...item, probe: { ...item.probe, state: {} } },
+      attempts: 0,
+      isRunning: false,
+      end: null,
+    };
     this.slots.set(item.slot, slot);
     this.results.plan(slot.planned);
     return slot;
   }
 
+  begin(item: AgendaItem): void {
+    this.plan(item).isRunning = true;
+  }
+
   record(item: AgendaItem, end: ProbeEnd, findings: readonly CheckFinding[]): void {
     const slot = this.plan(item);
     slot.attempts += 1;
+    slot.isRunning = false;
     slot.end = end;
     this.tried.add(item.key);
     this.results.record(item, null, findings);

@@ -176,7 +176,15 @@ export class RequestWatcher implements RequestHandler {
       } catch (error) {
         return visit.skip(`the data cannot be read: ${messageOf(error)}`);
       }
-      const lab = new InPlaceLab({ ...this.setting, workspace, data, service, copyPort, duration });
+      const lab = new InPlaceLab({
+        ...this.setting,
+        traits: this.setting.explorer.traits,
+        workspace,
+        data,
+        service,
+        copyPort,
+        duration,
+      });
       this.lab = lab;
       try {
         await visit.run(lab);

@@ -1,4 +1,5 @@
 import type { Bytes, ConnectionUser, Transport } from '../../../programs/os/tcp/connection.ts';
+import type { Micros } from '../../../sim/index.ts';
 import type { Actor, Origin } from '../../experiment/lab/actor.ts';
 import { Gate } from '../../experiment/lab/gate.ts';
 import type { Traffic } from '../../experiment/lab/traffic.ts';
@@ -9,6 +10,7 @@ import type { DatabaseKind, WriteOrigin } from '../messages/messages.ts';
 
 /** What a proxied connection reports to. */
 export interface ConnectionOwner {
+  readonly now: Micros;
   readonly traffic: Traffic;
   /** Attributes a write to a request. `write` is null for a native client, which does not say what has caused it. */
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null;
@@ -36,6 +38,8 @@ export class ProxiedConnection {
   readonly gate: Gate<Origin>;
   /** The request that has last sent a call on it. */
   lastActor: Actor | null = null;
+  /** When it has last carried a write that no request had caused. */
+  backgroundAt: Micros = 0;
   private readonly causes: { current: Origin | null } = { current: null };
   private readonly owner: ConnectionOwner;
   private readonly delayed = new TaskQueue();
@@ -81,6 +85,7 @@ export class ProxiedConnection {
     const deliver = (): void => {
       this.causes.current = origin;
       this.lastActor = origin?.actor ?? null;
+      if (origin === null) this.backgroundAt = owner.now;
       this.gate.received(data);
       owner.moved();
     };

@@ -16,3 +16,6 @@ export const URL_PROGRAMS = [
   ],
   ...['dbmate', 'goose', 'atlas', 'migrate', 'flyway', 'liquibase', 'sqitch'],
 ];
+
+/** These runtimes would run the tests without an agent. */
+export const OTHER_RUNTIMES = ['bun', 'bunx', 'deno'];

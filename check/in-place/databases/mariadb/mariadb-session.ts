@@ -27,6 +27,7 @@ export function completeResponse(packets: readonly Packet[]): ServerResponse | n
 export class MariadbSession {
   private readonly peer: Peer;
   private readonly queue = new TaskQueue();
+  private database: string | null = null;
 
   constructor(peer: Peer) {
     this.peer = peer;
@@ -43,7 +44,10 @@ export class MariadbSession {
    */
   query(statement: string, database?: string): Promise<readonly Row[]> {
     return this.queue.run(async () => {
-      if (database !== undefined) await this.exchange(`use ${quoteIdentifier(database)}`);
+      if (database !== undefined && database !== this.database) {
+        await this.exchange(`use ${quoteIdentifier(database)}`);
+        this.database = database;
+      }
       return this.exchange(statement);
     });
   }
