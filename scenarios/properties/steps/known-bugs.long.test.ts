@@ -23,7 +23,7 @@ const ENTRY = {
   resolveDir: fileURLToPath(new URL('../../', import.meta.url)),
   contents: `
     import { run } from '../sim/index.ts';
-    import { prepare } from './prepare.ts';
+    import { prepare } from './system/prepare.ts';
     export const violated = (generated, id) => run(prepare(generated, [id])).violation?.property;`,
 };
 
