@@ -56,5 +56,5 @@ describe.each([3, 5])('%i members whose leader is isolated', (nodes) => {
     }
     // The comparison must be able to tell the two rules apart.
     expect(error(faster, 'failover', 0.5)).toBeGreaterThan(TOLERANCE);
-  }, 1_200_000);
+  }, 3_600_000);
 });

@@ -64,7 +64,7 @@ const TABLE = {
   connections: {
     subject: 'connections between members',
     openziti:
-      'OpenZiti needs a round trip to open a Raft connection, so votes split more often in the first failovers after a start.',
+      'OpenZiti needs a round trip to open a Raft connection, which delays the first request to each peer.',
     lockstep: "Lockstep's messages need no connection, and `raftConnCount` is at most 1.",
     keys: ['raft.dialer'],
   },
