@@ -49,6 +49,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
+  check: ['check/check.', 'check/experiment/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
@@ -193,6 +194,7 @@ export const LONG = [
     'search',
     'scenarios',
   ]),
+  longTests('check', 'check on services with known wrong and correct routes', ['check']),
   longTests('in-place', 'check --in-place with each test runner, framework and SQL database', ['in-place']),
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
   {

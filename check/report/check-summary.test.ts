@@ -85,7 +85,7 @@ it.each<[string, CheckReport, string, string]>([
     'unproven race PUT /b (t)',
   ],
 ])('is incomplete if %s', (_name, report, extent, reason) => {
-  expect(summaryOf(report).split('\n')[0]).toBe(`INCOMPLETE no new major finding in ${extent}`);
+  expect(summaryOf(report).split('\n')[0]).toBe(`INCOMPLETE no new major finding; checked ${extent}`);
   expect(summaryOf(report)).toContain(reason);
   expect(checkDocument(report)).toMatchObject({ verdict: 'passed', complete: false });
   expect(passedCases(report)).toEqual(['PUT /a']);

@@ -123,13 +123,13 @@ function whyVacuous({ unchecked }: CheckReport): string {
     : `${reason} before any route was checked: raise ${BUDGET_OPTIONS[reason]}`;
 }
 
-/** `5 routes` if the check is complete, and otherwise `3 of 5 routes and 12 of 40 combinations`. */
+/** The end of the heading: ` in 5 routes` if the check is complete, or else `; checked 3 of 5 routes and 12 of 40 combinations`. */
 function extentOf(report: CheckReport): string {
   const { checkedRoutes, unchecked, probes } = report;
   const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
-  if (isComplete(report)) return routes;
+  if (isComplete(report)) return ` in ${routes}`;
   const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
-  return `${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
+  return `; checked ${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
 }
 
 /** One line for each reason why something was not checked. */
@@ -174,17 +174,17 @@ function notComparedLines({ backgroundTables, ignored, uncompared, acceptFile }:
 /** Formats the heading of the summary. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const { findings } = report;
-  const routes = extentOf(report);
+  const extent = extentOf(report);
   switch (verdictOf(report)) {
     case 'violated':
-      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(findings.length, 'finding')} in ${routes}`;
+      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(findings.length, 'finding')}${extent}`;
     case 'interrupted':
-      return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven in ${routes}`;
+      return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven${extent}`;
     case 'vacuous':
       return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${whyVacuous(report)}`;
     case 'incomplete':
     case 'passed':
-      return `${paint.bold(isComplete(report) ? paint.green('PASSED') : paint.yellow('INCOMPLETE'))}  no new major finding in ${routes}`;
+      return `${paint.bold(isComplete(report) ? paint.green('PASSED') : paint.yellow('INCOMPLETE'))}  no new major finding${extent}`;
   }
 }
 

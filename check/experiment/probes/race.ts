@@ -1,4 +1,4 @@
-import { isSuccess } from '../flow/step.ts';
+import { TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
@@ -9,6 +9,7 @@ import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
 import type { ProbeEnd } from './probe.ts';
+import { RateLimited } from './probe-run.ts';
 import type { ProbeRun } from './probe-run.ts';
 
 /**
@@ -29,7 +30,9 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const isSelf = run.probe.subjects[1] === undefined;
   const A = await run.sendAlone('A');
   if (!isSuccess(A.statuses.A)) return skipAsFailingAlone(run.subject('A'), A.statuses.A);
-  const B = isSelf ? swapActors(A) : await run.sendAlone('B');
+  const B = isSelf ? swapActors(A) : await run.sendAlone('B').catch(unlessRateLimited);
+  // The data of A may have used up a quota of B. Any other limit shows in the probes of B's own route.
+  if (B === null) return { ...skipAsFailingAlone(run.subject('B'), TOO_MANY_REQUESTS), isInapplicable: true };
   if (!isSuccess(B.statuses.B))
     return { ...skipAsFailingAlone(run.subject('B'), B.statuses.B), isInapplicable: true };
   const AB = await run.sequence('A', 'B');
@@ -84,6 +87,11 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     if (finding !== undefined && finding.id === evaluate(outcome)?.id && !run.report(finding)) break;
   }
   return { skipped: null, needsTwoInstances, hasRest: hasRest && left === Infinity };
+}
+
+function unlessRateLimited(error: unknown): null {
+  if (error instanceof RateLimited) return null;
+  throw error;
 }
 
 function schedulesOf(run: ProbeRun, serial: SerialOutcomes, isSelf: boolean): readonly Schedule[] {

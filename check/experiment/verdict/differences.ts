@@ -65,14 +65,8 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
       ];
     }
     if (deleted.has(table + effect.row)) return [];
-    const hasSiblings = [...seen.values(), ...expected.values()].some(
-      (other) =>
-        other.kind === 'update' &&
-        other.table === table &&
-        other.column === effect.column &&
-        other.row !== effect.row,
-    );
-    const column = `${table}.${effect.column}${hasSiblings ? ` of ${formatValue(effect.row)}` : ''}`;
+    const name = nameAmong(effect, [...seen.values(), ...expected.values()]);
+    const column = `${table}.${effect.column}${name === undefined ? '' : ` of ${formatValue(name)}`}`;
     const subject =
       data === 'redis'
         ? `${effect.column === 'expires' ? 'the expiry of ' : ''}key ${formatValue(effect.row)}`
@@ -99,6 +93,20 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
   const rank = ({ data, kind }: Difference): number =>
     (data === 'mock' ? 0 : data === 'sql' ? 10 : 20) + ORDER.indexOf(kind);
   return all.sort((a, b) => rank(a) - rank(b) || (a.table < b.table ? -1 : Number(a.table > b.table)));
+}
+
+/** If the same column is updated in another row, returns a value that tells the row of this update from that one. */
+function nameAmong(update: Effect & { readonly kind: 'update' }, all: readonly Effect[]): string | undefined {
+  const siblings = all.flatMap((other) =>
+    other.kind === 'update' && other.table === update.table && other.column === update.column ? other : [],
+  );
+  if (siblings.some(({ row }) => row !== update.row)) return update.row;
+  const values = Object.entries(update.before).map(
+    ([column, value]) => [column, JSON.stringify(value)] as const,
+  );
+  return values.find(([column, value]) =>
+    siblings.some(({ before }) => JSON.stringify(before[column]) !== value),
+  )?.[1];
 }
 
 function insertDifference(

@@ -12,6 +12,8 @@ export type Effect = { readonly table: string; readonly data: DataKind; readonly
   | {
       readonly kind: 'update';
       readonly row: string;
+      /** The whole row before the update. */
+      readonly before: Row;
       readonly column: string;
       readonly old: string;
       readonly value: string;
@@ -68,7 +70,15 @@ export function effectsOf(
         if (old === now) continue;
         const value = maskColumn(after, column);
         if (isOnlyTouched(JSON.parse(old), JSON.parse(value))) continue;
-        const effect = { ...about(after), kind: 'update', row: keyOf(before), column, old, value } as const;
+        const effect = {
+          ...about(after),
+          kind: 'update',
+          row: keyOf(before),
+          before,
+          column,
+          old,
+          value,
+        } as const;
         effects.set(`${table} ${identityOf(before)} ${column}`, effect);
       }
     }

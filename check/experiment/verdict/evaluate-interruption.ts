@@ -125,9 +125,10 @@ export function evaluateInterruption(
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
   // The report also shows one thing that was done and one that was left undone, besides the state after the
   // retry.
+  const partial = differencesOf(seen, new Map());
   const context = [
     ...significant(differencesOf(seen, done)).slice(0, 1),
-    ...significant(differencesOf(seen, new Map())).slice(0, 1),
+    ...[...significant(partial), ...partial].slice(0, 1),
   ].filter((each, at) => at === 0 || !reported.some(({ table }) => table === each.table));
   const described = new Map(
     [...reported.slice(0, 1), ...context, ...reported].map((each) => [each.describe(done), each]),

@@ -186,6 +186,23 @@ it.each<[string, Case, string | null]>([
   expect(finding && `${finding.harm > 0 ? 'major' : 'minor'} ${finding.id}`).toBe(expected);
 });
 
+it('names both rows of a write skew', () => {
+  const leaves = (doctor: string): TableChange => ({
+    ...inserted('staff', { shift: 1, doctor, on_call: false }),
+    removed: [{ shift: 1, doctor, on_call: true }],
+  });
+  const [ann, bob] = [leaves('ann'), leaves('bob')];
+  const finding = evaluateRace(evidence(subject('POST /r as ann'), subject('POST /r as bob')), {
+    outcome: outcome(BOTH, [ann, bob]),
+    serial: {
+      ...{ A: outcome({ A: 200 }, [ann]), B: outcome({ B: 200 }, [bob]) },
+      ...{ AB: outcome(FIRST, [ann]), BA: outcome({ A: 409, B: 200 }, [bob]) },
+    },
+    schedule: { first: 'A', pauseAfter: null },
+  });
+  expect(finding?.seen[0]?.state).toBe("staff.on_call of 'bob' is false, staff.on_call of 'ann' is false");
+});
+
 it('ranks a finding lower if its names sound unimportant', () => {
   expect(evaluate(lostUpdate('events', 'n'))?.harm).toBeLessThan(
     evaluate(lostUpdate('items', 'n'))?.harm ?? 0,

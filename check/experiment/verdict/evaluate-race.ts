@@ -94,6 +94,13 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
   const ofResponses = major.length === 0 ? evaluateResponses(evidence, race) : null;
   if (all.length === 0 || (ofResponses?.harm ?? 0) > 0) return ofResponses;
   const differences = major.length > 0 ? major : all;
+  // The differences from the nearest order may be how the other order ends, as in a write skew.
+  const hidesOther = (order: Outcome): boolean =>
+    describeAll(differences, effects(order)) === describeAll(differences, seen);
+  const ofOther = [serial.AB, serial.BA]
+    .filter(hidesOther)
+    .flatMap((order) => differencesOf(seen, effects(order)).slice(0, 1));
+  const shown = [...differences.slice(0, 2), ...ofOther, ...differences.slice(2)];
   const isHarmless =
     refused.length > 0 &&
     areHarmlessLeftovers(major, seen, [nearest.effects, effects(serial.A), effects(serial.B)]);
@@ -107,7 +114,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
     id: `race ${route} (${differences[0]?.table})`,
     kind: 'race',
     harm: isHarmless ? HARM.minor : harmOf(major, defaultHarm),
-    describe: (of) => describeAll(differences, of === outcome ? seen : effects(of)),
+    describe: (of) => describeAll(shown, of === outcome ? seen : effects(of)),
     tables: differences.map(({ table, data }) => resourceOf({ table, kind: data })),
     ...(alone !== undefined && { alone }),
   });

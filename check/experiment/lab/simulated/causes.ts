@@ -61,7 +61,10 @@ export class Causes {
     if (this.stopLocating === null || this.current === null) return;
     const sourceLocations = currentProgramOrNull()?.sourceLocations ?? null;
     const stack = sourceLocations === null ? [] : ownLines(sourceLocations);
-    if (stack.length > 0) this.current = { ...this.current, stack };
+    // A framework creates further promises after the handler has returned, when only the outer frames are left.
+    const outer = this.current.stack.slice(-stack.length);
+    const isOuterPart = stack.length < this.current.stack.length && String(stack) === String(outer);
+    if (stack.length > 0 && !isOuterPart) this.current = { ...this.current, stack };
   }
 }
 
