@@ -104,6 +104,19 @@ it('compares the effects of a job, but not the bookkeeping of its queue', async 
   });
 });
 
+it('lets a test read a streamed response, and lists its route as not checked', async () => {
+  const { unchecked } = await check(`
+    const server = require('node:http').createServer((_request, response) => {
+      void query('update counters set value = 1').then(() => response.write('started'));
+    }).listen(0, '127.0.0.1');
+    await require('node:events').once(server, 'listening');
+    const response = await fetch('http://127.0.0.1:' + server.address().port + '/exports', { method: 'POST' });
+    assert.equal(Buffer.from((await response.body.getReader().read()).value).toString(), 'started');`);
+  expect(unchecked).toEqual([
+    { route: 'POST /exports', reason: 'its response is a stream, or has not ended' },
+  ]);
+});
+
 it('points to the simulation if the tests roll back a shared transaction', async () => {
   const { code, unchecked } = await check(`
     const client = await pool.connect();

@@ -104,7 +104,7 @@ async function interceptFetch(requests: Requests, request: Request, fetch: Fetch
     isEncrypted: false,
   };
   let result: Response = Response.error();
-  await requests.watch(method, async (context) => {
+  await requests.watch({ method, path: pathname + search }, async (context) => {
     result = await contexts.run(context ?? undefined, () => fetch(request));
     if (context === null) return null;
     const text = await Promise.race([

@@ -1,7 +1,7 @@
 import { Server as HttpServer } from 'node:http';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { Server as HttpsServer } from 'node:https';
-import type { Exchange } from '../messages/messages.ts';
+import type { Exchange, RequestLine } from '../messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
 import type { Agent } from './agent.ts';
 import { sleep } from './clock.ts';
@@ -13,7 +13,6 @@ import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
 import { bytesOf, patch } from './patch.ts';
 
-const READ_METHOD = /^(?:GET|HEAD|OPTIONS)$/;
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
 export const MAX_RESPONSE_MS = 300;
 
@@ -88,13 +87,16 @@ export class Requests {
         });
         dispatchIn(context, request, () => dispatch(request, response));
       });
-    void this.watch(method, run).then(() => release());
+    void this.watch({ method, path }, run).then(() => release());
   }
 
   /** Lets a request run when the hub is ready, and resolves when its response may be released. A watched request gets a context. */
-  async watch(method: string, run: (context: RequestContext | null) => Promise<Completion>): Promise<void> {
+  async watch(
+    line: RequestLine,
+    run: (context: RequestContext | null) => Promise<Completion>,
+  ): Promise<void> {
     const { hub } = this.agent;
-    const { id, isWatched } = await hub.call('begin', { isRead: READ_METHOD.test(method) });
+    const { id, isWatched } = await hub.call('begin', line);
     const context = newContext(id, false);
     let exchange: Exchange | null = null;
     try {

@@ -19,6 +19,7 @@ import { whyUncheckable } from '../../search/search.ts';
 import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
+import type { RequestLine } from '../messages/messages.ts';
 import type { Budget } from './budget.ts';
 import { Confirmations } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
@@ -89,6 +90,7 @@ export class Explorer {
   private readonly read = new Set<string>();
   /** The first request of each route, or its first successful one. */
   private readonly outcomes = new Map<string, Example>();
+  private readonly missed = new Map<string, string>();
   private readonly visits = new Map<string, number>();
   /** Why no request of a kind could be replayed so far, by label. Null: one could. */
   private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
@@ -138,11 +140,23 @@ export class Explorer {
     return this.probeVisit(history, label);
   }
 
+  /** Takes a request that could not be watched. Its route counts as unchecked, unless another of its requests is watched. */
+  miss(workspace: object, line: RequestLine, reason: string): void {
+    const before = this.histories.get(workspace)?.examples.at(-1)?.before ?? {};
+    this.requests += 1;
+    this.missed.set(this.routes.of({ request: { ...line, headers: {}, body: '' }, before }), reason);
+  }
+
   /** Completes the results when the tests have ended. */
   close(): void {
     const { results } = this;
     const isWanted = (route: string): boolean => this.concerns([route]);
     this.agenda.close();
+    const watched = [...this.outcomes.keys()];
+    // The route of a GraphQL request also names its operation, which only its body shows.
+    for (const [route, reason] of this.missed)
+      if (isWanted(route) && !watched.some((each) => `${each} `.startsWith(`${route} `)))
+        results.skip(route, reason);
     for (const obstacle of this.obstacles.values())
       if (obstacle !== null && isWanted(obstacle.route)) results.skip(obstacle.route, obstacle.reason);
     for (const { route, status } of neverSuccessful([...this.outcomes.values()]))
@@ -300,7 +314,7 @@ export class Explorer {
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
     const end = answer instanceof LabError ? { skipped: answer.message } : answer;
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
-    const isStale = end.skipped !== null && !isEssential(item);
+    const isStale = end.skipped !== null && !lab.isCurrent(probe.state);
     this.agenda.record(
       item,
       isStale ? { ...end, isInapplicable: true } : end,

@@ -30,6 +30,9 @@ const SLOW_CALL = 250 * MILLISECOND;
 const START_WINDOW = 50 * MILLISECOND;
 const RECOVERY = 20 * MILLISECOND;
 
+/** Background work has ended after this silence. */
+export const BACKGROUND_SILENCE = 40 * MILLISECOND;
+
 /** The copies use the sessions that the test has opened. */
 const TEST_SESSIONS: Sessions = { open: () => Promise.resolve(false), failedLoginOf: () => null, clear() {} };
 
@@ -70,6 +73,7 @@ export class InPlaceLab implements Lab {
   /** When the last response has arrived. */
   private respondedAt: Micros = 0;
   private readonly setting: LabSetting;
+  private readonly createdAt: Micros;
   private readonly unanswered = new Set<AbortController>();
   /** The request that has been sent since the last `await`. */
   private justSent: Actor | null = null;
@@ -82,6 +86,7 @@ export class InPlaceLab implements Lab {
 
   constructor(setting: LabSetting) {
     this.setting = setting;
+    this.createdAt = this.now;
   }
 
   get now(): Micros {
@@ -124,6 +129,11 @@ export class InPlaceLab implements Lab {
     );
   }
 
+  /** Whether a state is that before the request whose response is held. */
+  isCurrent(state: Snapshot): boolean {
+    return state === this.setting.data.before;
+  }
+
   async sleep(time: Micros): Promise<void> {
     await this.waitUntil(() => false, time);
   }
@@ -137,7 +147,10 @@ export class InPlaceLab implements Lab {
     if (this.isConfirming) await this.sleep(SECOND + MILLISECOND - ((this.wallTime * MILLISECOND) % SECOND));
   }
 
-  read(): Promise<Snapshot> {
+  /** Background work, such as a job that a copy has queued, must end before the data are compared and restored. */
+  async read(): Promise<Snapshot> {
+    if (this.traffic.backgroundAt > this.createdAt)
+      await this.setting.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
     return this.retryAfterCut('read', () => this.stores.read());
   }
 
@@ -254,7 +267,7 @@ export class InPlaceLab implements Lab {
     for (const abort of this.unanswered) abort.abort();
     for (const actor of workspace.actors.values())
       this.traffic.resume(Object.assign(actor, { pauseAfter: null, fault: null }));
-    if (!(await workspace.waitUntilQuiet(RECOVERY, SECOND))) await this.restart();
+    if (!(await workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND))) await this.restart();
     await service.call('releaseConnections');
     workspace.actors.clear();
     this.traffic.clear();

@@ -7,9 +7,9 @@ import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
 import type { ProxiedConnection } from '../hub/proxied-connection.ts';
 import type { Workspace } from '../hub/workspace.ts';
-import type { Exchange } from '../messages/messages.ts';
+import type { Exchange, RequestLine } from '../messages/messages.ts';
 import type { Explorer, Visit } from './explorer.ts';
-import { InPlaceLab } from './in-place-lab.ts';
+import { BACKGROUND_SILENCE, InPlaceLab } from './in-place-lab.ts';
 import { WatchedData } from './watched-data.ts';
 
 /** A request waits this long for its turn. Then it runs unwatched, since the test may need both at once. */
@@ -22,6 +22,8 @@ const BEFORE_WRITE = 20 * MILLISECOND;
 const MAX_LATE_WORK = 300 * MILLISECOND;
 const MAX_SETTLE = 2 * SECOND;
 
+const READ_METHOD = /^(?:GET|HEAD|OPTIONS)$/;
+const OVERLAPPING = 'another request of the tests was in progress';
 const SHARED_TRANSACTION =
   'the tests run it inside their own transaction, where no race is possible; run check without --in-place';
 
@@ -36,6 +38,7 @@ export interface WatchSetting {
 interface Turn {
   readonly id: number;
   readonly service: RemoteAgent;
+  readonly line: RequestLine;
   readonly isRead: boolean;
   readonly actor: Actor;
   readonly data: WatchedData;
@@ -64,12 +67,10 @@ export class RequestWatcher implements RequestHandler {
     return this.turn?.isHeld === true;
   }
 
-  async begin(
-    service: RemoteAgent,
-    { isRead }: { readonly isRead: boolean },
-  ): ReturnType<RequestHandler['begin']> {
+  async begin(service: RemoteAgent, line: RequestLine): ReturnType<RequestHandler['begin']> {
     const { workspace } = this;
     const id = this.setting.nextId();
+    const isRead = READ_METHOD.test(line.method);
     const isFree = (): boolean => {
       const { turn } = this;
       return (
@@ -85,14 +86,28 @@ export class RequestWatcher implements RequestHandler {
         end += workspace.now - heldAt;
       } else if (workspace.now < end) await workspace.waitUntil(isFree, end - workspace.now);
       else {
-        if (!isRead) this.unwatched.set(id, service);
+        if (!isRead) {
+          this.unwatched.set(id, service);
+          this.setting.explorer.miss(workspace, line, OVERLAPPING);
+        }
         return { id, isWatched: false };
       }
     }
+    this.abandon(this.turn);
     const data = new WatchedData();
     const actor = new Actor('A', workspace.now);
     const inTransaction = [...workspace.connections].filter(({ gate }) => gate.isInTransaction);
-    this.turn = { id, service, isRead, actor, data, beganAt: workspace.now, inTransaction, isHeld: false };
+    this.turn = {
+      id,
+      line,
+      service,
+      isRead,
+      actor,
+      data,
+      beganAt: workspace.now,
+      inTransaction,
+      isHeld: false,
+    };
     workspace.observer = data;
     workspace.actors.clear();
     workspace.traffic.clear();
@@ -106,7 +121,8 @@ export class RequestWatcher implements RequestHandler {
     const { workspace, turn } = this;
     this.unwatched.delete(id);
     try {
-      if (turn?.id !== id || exchange === null) return;
+      if (turn?.id !== id) return;
+      if (exchange === null) return this.abandon(turn);
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
       const visit = this.setting.explorer.observe(workspace, await this.observe(turn, exchange));
@@ -128,6 +144,12 @@ export class RequestWatcher implements RequestHandler {
 
   blocked(description: string): void {
     this.lab?.blocked.add(description);
+  }
+
+  /** Notes a request that has written something, and whose complete response has not been seen. */
+  private abandon(turn: Turn | null): void {
+    if (turn?.actor.calls.some(({ writes }) => writes.length > 0) === true)
+      this.setting.explorer.miss(this.workspace, turn.line, 'its response is a stream, or has not ended');
   }
 
   /** Finds out what a request has changed, and whether anything rules out experiments with it. */
@@ -166,10 +188,9 @@ export class RequestWatcher implements RequestHandler {
   ): Promise<void> {
     const { workspace } = this;
     const isAlone = (): boolean => [...this.unwatched.values()].every(({ hasEnded }) => hasEnded);
-    if (!(await workspace.waitUntil(isAlone, MAX_SETTLE)))
-      return visit.skip('another request of the tests was in progress');
+    if (!(await workspace.waitUntil(isAlone, MAX_SETTLE))) return visit.skip(OVERLAPPING);
     await workspace.freeze(service, async () => {
-      if (!(await workspace.waitUntilQuiet(AFTER_WRITE, MAX_SETTLE)))
+      if (!(await workspace.waitUntilQuiet(BACKGROUND_SILENCE, MAX_SETTLE)))
         return visit.skip('the tests or the service keep a transaction open');
       try {
         await data.saveCheckpoint();

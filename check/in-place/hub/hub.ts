@@ -175,7 +175,13 @@ export class Hub implements WorkspaceContext {
         if (used.size < used.add(copy).size) onClose(await workspace.use(copy));
       };
       const server = await this.owner.databases.at(target);
-      const redirection = await server.accept({ peer, address, owner: workspace, use });
+      // Clients of Redis and MongoDB may stay idle in the middle of what counts as their login.
+      const logins = Number(kind === 'postgres' || kind === 'mariadb');
+      workspace.logins += logins;
+      const redirection = await server.accept({ peer, address, owner: workspace, use }).finally(() => {
+        workspace.logins -= logins;
+        workspace.moved();
+      });
       if (redirection === null) {
         peer.socket.end();
         return;

@@ -34,6 +34,8 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   observer: Observer | null = null;
   /** When data last passed on any connection. */
   movedAt: Micros = 0;
+  /** The number of connections to SQL databases that are logging in, and so are about to send a statement. */
+  logins = 0;
   private readonly context: WorkspaceContext;
   private readonly waiters = new Set<() => void>();
   private frozen: { readonly service: string; readonly thawed: Promise<void> } | null = null;
@@ -96,7 +98,8 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   /** Waits until no data have passed for `silence`, and no transaction is open. Returns false after `timeout`. */
   async waitUntilQuiet(silence: Micros, timeout: Micros): Promise<boolean> {
     const end = this.now + timeout;
-    const isBusy = (): boolean => [...this.connections].some((connection) => connection.isBusy);
+    const isBusy = (): boolean =>
+      this.logins > 0 || [...this.connections].some((connection) => connection.isBusy);
     while (isBusy() || this.now < this.movedAt + silence) {
       if (this.now > end) return !isBusy();
       await this.waitUntil(() => false, silence / 2);

@@ -56,6 +56,9 @@ export interface WriteOrigin {
   readonly stack?: readonly string[];
 }
 
+/** The start of a request. */
+export type RequestLine = Pick<StepRequest, 'method' | 'path'>;
+
 /** A request of the tests, and its response. */
 export interface Exchange {
   readonly request: StepRequest;
@@ -89,7 +92,7 @@ export interface OwnServer {
 export interface HubApi {
   listening(server: OwnServer): void;
   /** Resolves when a request of the tests may be dispatched. The response of a watched request must be held. */
-  begin(request: { readonly isRead: boolean }): Promise<{ readonly id: number; readonly isWatched: boolean }>;
+  begin(request: RequestLine): Promise<{ readonly id: number; readonly isWatched: boolean }>;
   /** Resolves when the response may be released. Without an exchange, the request cannot be copied. */
   end(request: { readonly id: number; readonly exchange: Exchange | null }): Promise<void>;
   /** An error that would have ended the process has occurred during experiments. */
