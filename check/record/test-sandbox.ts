@@ -1,16 +1,16 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HasTestServer, TestServer } from '../../programs/databases/shared/contents/test-server.ts';
 import { openGateway } from '../../programs/databases/shared/migration/gateway.ts';
 import type { Gateway } from '../../programs/databases/shared/migration/gateway.ts';
 import { Sandbox } from '../../programs/databases/shared/migration/sandbox.ts';
+import { createServerFolder } from '../../programs/databases/shared/server-folder.ts';
 import { ancestorsOf } from '../../programs/runtime/modules/project-layout.ts';
+import { discardMail } from '../../programs/services/smtp/mail-sink.ts';
 import type { Variables } from '../project/env-file.ts';
 import { portsOfServers } from '../project/server-ports.ts';
 import type { ServerRole } from '../project/server-variables.ts';
-import { discardMail } from '../../programs/services/smtp/mail-sink.ts';
 import { preloadCode } from './preload.ts';
 import { RequestCollector } from './request-collector.ts';
 
@@ -36,7 +36,7 @@ export async function inTestSandbox<T>(
   { directory, variables }: { readonly directory: string; readonly variables: Variables },
   work: (sandbox: TestSandbox) => Promise<T>,
 ): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
+  const folder = createServerFolder('lockstep-');
   const opened: { close(): void | Promise<void> }[] = [];
   const gatewayTo = async (accept: (client: Socket) => void): Promise<Gateway> => {
     const gateway = await openGateway(mkdtempSync(join(folder, 'g')), accept);

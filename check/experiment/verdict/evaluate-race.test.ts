@@ -140,6 +140,12 @@ it.each<[string, Case, string | null]>([
     { ...claimed, requests: ['POST /r as ann', 'POST /s as ann'] },
     'major race POST /r (status)',
   ],
+  ['an anonymous logout', { ...claimed, requests: ['POST /r'] }, 'minor race POST /r (status)'],
+  [
+    'an anonymous code that is handed out twice',
+    { ...claimed, requests: ['POST /r'], seen: outcome(BOTH, [paid], { bodies: { A: 'code', B: 'code' } }) },
+    'major race POST /r (status)',
+  ],
   ['a double click', claimed, 'minor race POST /r (status)'],
   [
     'two users who delete one row',

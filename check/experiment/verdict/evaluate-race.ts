@@ -86,7 +86,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
   const { all, major, alone } = nearest;
   if (major.length === 0 && !nearest.agrees) {
     const harm =
-      refused.length === 0 && promisesBoth(evidence) && !isAboutIgnoredData(evidence, race)
+      refused.length === 0 && promisesBoth(evidence, outcome) && !isAboutIgnoredData(evidence, race)
         ? HARM.bothSucceed
         : HARM.minor;
     return raceFinding(evidence, race, { id: `race ${route} (status)`, kind: 'race', harm });
@@ -156,11 +156,12 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
  * The data are as if one request had been refused, but both have succeeded. That is harmless only if one client has
  * sent the same request twice, or if what they wanted is gone anyway.
  */
-function promisesBoth({ subjects: { A, B } }: Evidence): boolean {
+function promisesBoth({ subjects: { A, B } }: Evidence, { bodies }: Outcome): boolean {
   const [a, b] = [A.request, B.request];
   if (a.method === 'DELETE' || b.method === 'DELETE') return false;
-  const isAnonymous = userOf(a) === '' && a.method === 'POST';
-  return isAnonymous || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
+  // Without credentials, the same request may come from two users. That matters if the response gives them something.
+  const mayBeTwoUsers = userOf(a) === '' && a.method === 'POST' && (bodies.A ?? '') !== '';
+  return mayBeTwoUsers || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
 }
 
 /** Whether every stale read of a race is in a table that the user has excluded, or one of whose columns is excluded. */
