@@ -117,6 +117,20 @@ it('lets a test read a streamed response, and lists its route as not checked', a
   ]);
 });
 
+it('reports nothing about a token that holds whole seconds', async () => {
+  const result = await check(`
+    routes['/logins'] = async () => {
+      await query('select value from counters');
+      await new Promise((resolve) => setTimeout(resolve, 60));
+      const token = require('node:crypto').createHash('sha1').update(String(Math.floor(Date.now() / 1000))).digest('hex');
+      return [201, await query('insert into tokens (token) values ($1)', token).then(() => query('select token from tokens'))];
+    };
+    await query('create table tokens (id serial, token text)');
+    await withShop((post) => post('/logins'));`);
+  expect(result).toMatchObject({ ids: [], unproven: [], checkedRoutes: ['POST /logins'] });
+  expect(result.minor.filter(({ id }) => id.startsWith('race '))).toEqual([]);
+});
+
 it('points to the simulation if the tests roll back a shared transaction', async () => {
   const { code, unchecked } = await check(`
     const client = await pool.connect();

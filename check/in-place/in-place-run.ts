@@ -1,7 +1,6 @@
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createServerFolder } from '../../programs/databases/shared/server-folder.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeAgentFiles } from './command/agent-files.ts';
 import { TestCommand } from './command/test-command.ts';
@@ -69,7 +68,7 @@ export class InPlaceRun implements HubOwner {
   /** Runs a line of the shell until it ends, or until `isStopped` returns true. */
   async run(line: string, isStopped: () => boolean): Promise<RunEnd> {
     const { hub, host } = this;
-    const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-in-place-')));
+    const folder = createServerFolder('lockstep-in-place-');
     let command: TestCommand | undefined;
     try {
       const { settings, environment } = await writeAgentFiles(

@@ -12,6 +12,11 @@ function machineId(): string {
   return createHash('sha256').update(`${hostname()} ${namespace}`).digest('hex').slice(0, 8);
 }
 
+/** Replaces the name of each copy in a text, such as an error of a server. */
+export function replaceCopyNames(text: string, originalOf: (name: string) => string): string {
+  return text.replace(/lockstep_copy_[\da-f]{8}_\d+_[\da-f]{8}_\d+/g, (name) => originalOf(name));
+}
+
 /** Names the copies of one run, and recognises those that earlier runs have left behind. */
 export class CopyNames {
   private readonly machine = machineId();

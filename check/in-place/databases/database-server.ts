@@ -100,6 +100,11 @@ export class CopyTable<Copy> {
     return this.made.get(owner) ?? new Map();
   }
 
+  /** The name of the original of an owner's copy. */
+  originalOf(owner: CopyOwner, matches: (copy: Copy) => boolean): string | undefined {
+    return [...this.of(owner)].find(([, copy]) => matches(copy))?.[0];
+  }
+
   /** Whether an owner has a copy, or would get it from its parent. */
   has(owner: CopyOwner, name: string): boolean {
     return this.of(owner).has(name) || (owner.parent !== null && this.has(owner.parent, name));

@@ -1,5 +1,8 @@
-/** The share of the budget that further combinations may use. The rest is kept for routes that the tests have yet to reach. */
-const OPTIONAL_SHARE = 0.5;
+/**
+ * Each kind of work ends when this share of the budget is used. The number of routes is not known in advance, so the rest is
+ * kept for those that the tests have yet to reach.
+ */
+export const SHARE = { firstRace: 1, interruption: 0.6, optional: 0.3 } as const;
 
 /** The time and the experiments that a check may use. The time of the tests themselves does not count. */
 export class Budget {
@@ -8,6 +11,7 @@ export class Budget {
   private readonly maxExperiments: number;
   private readonly clock: () => number;
   private spentMs = 0;
+  private exemptMs = 0;
   private users = 0;
   private since = 0;
 
@@ -27,11 +31,16 @@ export class Budget {
     return this.experiments / this.maxExperiments > this.elapsedMs / this.forMs;
   }
 
-  allows(isEssential: boolean): boolean {
+  allows(share: number): boolean {
     return (
-      Math.max(this.elapsedMs / this.forMs, this.experiments / this.maxExperiments) <
-      (isEssential ? 1 : OPTIONAL_SHARE)
+      Math.max((this.elapsedMs - this.exemptMs) / this.forMs, this.experiments / this.maxExperiments) < share
     );
+  }
+
+  /** Does work whose time does not count against the limit. */
+  async exempt<T>(work: () => Promise<T>): Promise<T> {
+    const began = this.clock();
+    return work().finally(() => (this.exemptMs += this.clock() - began));
   }
 
   async spend(work: () => Promise<void>): Promise<void> {

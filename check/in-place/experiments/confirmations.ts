@@ -12,12 +12,21 @@ const MAX_ATTEMPTS = 2;
 const TIME_FACTOR = 5;
 
 /** The finding itself if it is major, or else the major one that it becomes if a table turns out to be read. */
-const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
+export const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
   finding.harm > 0 ? finding : finding.ifRead?.finding;
 
-/** Runs the probe of each major finding a second time, with generous timeouts and with source lines. */
+/** The minor and the major form of a finding may have the same id. */
+const keyOf = (finding: CheckFinding): string => majorFormOf(finding)?.id ?? `minor ${finding.id}`;
+
+/**
+ * Runs the probe of a finding a second time, with generous timeouts and source lines, and with a new second for each
+ * repetition. The quick search takes a token that holds whole seconds for a constant, and so finds differences that are none.
+ */
 export class Confirmations {
+  /** The major findings that have appeared again, by id. */
   readonly confirmed = new Map<string, ReportedFinding>();
+  private readonly appeared = new Set<string>();
+  private readonly refuted = new Set<string>();
   private readonly attempts = new Map<string, number>();
   private readonly directory: string;
 
@@ -26,43 +35,47 @@ export class Confirmations {
     this.directory = directory;
   }
 
-  /** Whether a finding needs no further example. */
+  /** Whether a major finding needs no further example. */
   isSettled(id: string): boolean {
-    return this.confirmed.has(id) || (this.attempts.get(id) ?? 0) >= MAX_ATTEMPTS;
+    return this.appeared.has(id) || (this.attempts.get(id) ?? 0) >= MAX_ATTEMPTS;
   }
 
-  /** `isWanted` selects the ids that are worth a second run. */
-  async confirm(
-    lab: InPlaceLab,
-    probe: Probe,
-    candidate: CheckFinding,
-    isWanted: (id: string) => boolean,
-  ): Promise<void> {
-    const { id, trigger = null } = majorFormOf(candidate) ?? {};
-    if (id === undefined || this.isSettled(id) || !isWanted(id)) return;
-    this.attempts.set(id, (this.attempts.get(id) ?? 0) + 1);
+  /** Whether a second run has reached its end without a finding, and none has shown it. */
+  isRefuted(finding: CheckFinding): boolean {
+    return this.refuted.has(keyOf(finding)) && !this.appeared.has(keyOf(finding));
+  }
+
+  async confirm(lab: InPlaceLab, probe: Probe, candidate: CheckFinding): Promise<void> {
+    const key = keyOf(candidate);
+    const { trigger } = majorFormOf(candidate) ?? candidate;
+    if (this.isSettled(key)) return;
+    this.attempts.set(key, (this.attempts.get(key) ?? 0) + 1);
     const { silence, aftermath } = probe.timing;
     const timing = { silence: TIME_FACTOR * silence, aftermath: TIME_FACTOR * aftermath };
     const found = (again: CheckFinding): boolean => {
+      if (keyOf(again) !== key) return true;
+      this.appeared.add(key);
       const finding = majorFormOf(again);
-      if (finding?.id !== id) return true;
-      const calls = finding.calls.map((call) => ({
-        ...call,
-        source: call.source && relative(this.directory, call.source),
-      }));
-      this.confirmed.set(id, reported({ finding: { ...finding, calls }, probe }));
+      if (finding !== undefined)
+        this.confirmed.set(key, reported({ finding: this.withRelativeSources(finding), probe }));
       return false;
     };
-    const known = [...this.confirmed.keys()].filter((each) => !each.startsWith('crash '));
+    const known = [...this.confirmed.keys()].filter((id) => !id.startsWith('crash ') && id !== candidate.id);
     lab.isConfirming = true;
     try {
-      await runProbe(
-        lab,
-        { ...probe, timing, ...(trigger !== null && { first: trigger }) },
-        { found, known, wantsSources: true },
-      );
+      const again = { ...probe, timing, ...(trigger !== null && { first: trigger }) };
+      const { skipped, gap } = await runProbe(lab, again, { found, known, wantsSources: true });
+      if (skipped === null && gap === undefined) this.refuted.add(key);
     } finally {
       lab.isConfirming = false;
     }
+  }
+
+  private withRelativeSources(finding: CheckFinding): CheckFinding {
+    const calls = finding.calls.map((call) => ({
+      ...call,
+      source: call.source && relative(this.directory, call.source),
+    }));
+    return { ...finding, calls };
   }
 }

@@ -20,17 +20,18 @@ import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { RequestLine } from '../messages/messages.ts';
+import { SHARE } from './budget.ts';
 import type { Budget } from './budget.ts';
-import { Confirmations } from './confirmations.ts';
+import { Confirmations, majorFormOf } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
-import { ProbeAgenda, isEssential } from './probe-agenda.ts';
+import { ProbeAgenda, shareOf } from './probe-agenda.ts';
 import type { AgendaItem } from './probe-agenda.ts';
 
 /** Experiments follow at most so many successful requests of a kind, and so many refused requests of a route. */
 const MAX_VISITS = 4;
 /** So many requests of a kind are replayed until one responds as it did. */
 const MAX_SURVEYS = 3;
-/** So many combinations beyond the essential ones are tried after one request. */
+/** So many combinations beyond the first race and the interruptions are tried after one request. */
 const MAX_OPTIONAL_PROBES = 8;
 /** So many earlier requests of a workspace are kept, as sources of other users and of refusals. */
 const MAX_HISTORY = 200;
@@ -91,6 +92,7 @@ export class Explorer {
   /** The first request of each route, or its first successful one. */
   private readonly outcomes = new Map<string, Example>();
   private readonly missed = new Map<string, string>();
+  private readonly racedRoutes = new Set<string>();
   private readonly visits = new Map<string, number>();
   /** Why no request of a kind could be replayed so far, by label. Null: one could. */
   private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
@@ -124,10 +126,13 @@ export class Explorer {
     };
     if (observation.obstacle !== null) skip(observation.obstacle);
     if (observation.obstacle !== null || changed.length === 0) return null;
-    if (!this.hasBudget(true)) skip(this.whyLeft);
+    // Another kind of request for a route that has been raced must not keep a new route from its turn.
+    const isRaced = this.racedRoutes.has(route);
+    const share = isRaced ? SHARE.interruption : SHARE.firstRace;
+    if (!this.hasBudget(share)) skip(this.whyLeft);
     const known = history.kinds.get(label);
     if (
-      !this.hasBudget(true) ||
+      !this.hasBudget(share) ||
       !this.countVisit(label, known === undefined && this.obstacles.get(label) ? MAX_SURVEYS : MAX_VISITS)
     )
       return null;
@@ -185,9 +190,9 @@ export class Explorer {
     return count < max;
   }
 
-  private hasBudget(isEssential: boolean): boolean {
+  private hasBudget(share: number): boolean {
     const { setting } = this;
-    return !setting.isStopped() && setting.budget.allows(isEssential || setting.only !== null);
+    return !setting.isStopped() && setting.budget.allows(setting.only === null ? share : 1);
   }
 
   /** Whether probes with these routes may show the wanted finding. The id of a crash names no route. */
@@ -223,6 +228,7 @@ export class Explorer {
       aftermath: lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
     };
     this.obstacles.set(label, null);
+    this.racedRoutes.add(route);
     for (const name of lab.stores.uncompared) this.uncompared.add(name);
     history.kinds.set(label, { route, examples: [example], survey: { ...replayed, timing } });
     await this.runProbes(lab, this.openProbes(history, label));
@@ -241,7 +247,7 @@ export class Explorer {
 
   private probeVisit(history: History, label: string): Visit | null {
     const items = this.openProbes(history, label);
-    if (!items.some((item) => this.hasBudget(isEssential(item)))) return null;
+    if (!items.some((item) => this.hasBudget(shareOf(item)))) return null;
     return {
       skip: () => undefined,
       run: (lab) => this.setting.budget.spend(() => this.runProbes(lab, items)),
@@ -270,9 +276,9 @@ export class Explorer {
     const queue = [...items];
     let optional = 0;
     for (const item of queue) {
-      if (!this.agenda.isOpen(item) || !this.hasBudget(isEssential(item))) continue;
+      if (!this.agenda.isOpen(item) || !this.hasBudget(shareOf(item))) continue;
       if (
-        !isEssential(item) &&
+        shareOf(item) === SHARE.optional &&
         this.setting.only === null &&
         (optional += 1) > MAX_OPTIONAL_PROBES &&
         item.probe.part !== 'rest'
@@ -315,16 +321,17 @@ export class Explorer {
     const end = answer instanceof LabError ? { skipped: answer.message } : answer;
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
     const isStale = end.skipped !== null && !lab.isCurrent(probe.state);
-    this.agenda.record(
-      item,
-      isStale ? { ...end, isInapplicable: true } : end,
-      findings.filter(({ id }) => only === null || id === only),
-    );
-    for (const finding of findings)
-      await this.counted(lab, () => confirmations.confirm(lab, probe, finding, isWanted));
-    this.traits.hasLeaked ||= findings.some(
-      ({ id, kind }) => kind === 'no-recovery' && (only === null || id === only),
-    );
+    const relevant = findings.filter(({ id }) => only === null || id === only);
+    for (const finding of relevant) {
+      const confirm = (): Promise<unknown> =>
+        this.counted(lab, () => confirmations.confirm(lab, probe, finding));
+      const major = majorFormOf(finding);
+      if (major === undefined ? this.hasBudget(SHARE.interruption) : isWanted(major.id))
+        await (finding.harm > 0 ? setting.budget.exempt(confirm) : confirm());
+    }
+    const standing = relevant.filter((finding) => !confirmations.isRefuted(finding));
+    this.agenda.record(item, isStale ? { ...end, isInapplicable: true } : end, standing);
+    this.traits.hasLeaked ||= standing.some(({ kind }) => kind === 'no-recovery');
     setting.advanced();
     return end;
   }

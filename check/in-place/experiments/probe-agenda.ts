@@ -5,6 +5,7 @@ import type { ProbeEnd } from '../../experiment/probes/probe.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
 import type { Results } from '../../search/results.ts';
 import { routesOf } from '../../shard.ts';
+import { SHARE } from './budget.ts';
 
 /** A combination that does not apply to some requests is tried with so many others. */
 const MAX_ATTEMPTS = 3;
@@ -25,9 +26,10 @@ export interface AgendaItem extends PlannedProbe {
   readonly slot: string;
 }
 
-/** Whether a probe is one of those without which its route counts as unchecked. */
-export function isEssential({ priority }: PlannedProbe): boolean {
-  return priority >= PRIORITY.oneCommit;
+/** The share of the budget within which a probe may start. */
+export function shareOf({ priority }: PlannedProbe): number {
+  if (priority >= PRIORITY.againstItself) return SHARE.firstRace;
+  return priority >= PRIORITY.oneCommit ? SHARE.interruption : SHARE.optional;
 }
 
 /** Plans probes as the requests of the tests arrive, and keeps each combination from being tried twice. */

@@ -62,6 +62,7 @@ async function test() {
     "create database scratch; use scratch; create table t (n int); update shop.items set stock = 1 where name = 'lamp'",
   );
   assert.deepEqual(await query('select database() as name'), [{ name: 'shop' }]);
+  await assert.rejects(query('select * from missing'), /'shop\.missing'/);
   assert.deepEqual([await post('/orders'), await post('/orders'), await post('/locked')], [201, 409, 200]);
   await query("insert into orders (item) values ('desk')");
   assert.deepEqual(

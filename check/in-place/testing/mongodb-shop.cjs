@@ -42,7 +42,7 @@ async function test() {
   const post = async () =>
     (await fetch(`http://127.0.0.1:${server.address().port}/orders`, { method: 'POST' })).status;
   assert.equal((await items.find().toArray()).length, 151);
-  await assert.rejects(items.insertOne({ name: 'lamp' }), /duplicate key/);
+  await assert.rejects(items.insertOne({ name: 'lamp' }), /duplicate key error collection: shop\.items/);
   assert.deepEqual([await post(), await post()], [201, 409]);
   await orders.rename('archive');
   assert.equal(await shop.collection('archive').countDocuments(), 1);

@@ -1,6 +1,7 @@
 import { COMMAND, encodePacket, parsePackets } from '../../../../programs/databases/mariadb/protocol.ts';
 import type { Packet } from '../../../../programs/databases/mariadb/protocol.ts';
 import { MariadbProtocol } from '../../../experiment/protocols/mariadb.ts';
+import { replaceCopyNames } from '../copy-names.ts';
 import { Refusal } from '../database-server.ts';
 import type { Redirection } from '../database-server.ts';
 import type { Peer } from '../peer.ts';
@@ -11,6 +12,7 @@ import type { DatabaseNames } from './mariadb-statements.ts';
 const INIT_DB = 2;
 /** The first byte of the server's request for a local file. */
 const LOCAL_FILE = 0xfb;
+const ERROR = 0xff;
 const MAX_PACKET_BYTES = 0xff_ffff;
 
 /** A connection to MariaDB or MySQL after its login. */
@@ -61,7 +63,9 @@ export class MariadbConnection implements Redirection {
     for (const packet of packets) {
       const { response } = this;
       // The first packet may be an OK packet, which has further lengths around the name.
-      (response ?? ready).push((response?.length ?? 0) > 0 ? this.withOriginalNames(packet) : packet);
+      (response ?? ready).push(
+        (response?.length ?? 0) > 0 || packet.body[0] === ERROR ? this.withOriginalNames(packet) : packet,
+      );
       if (response === null || (completeResponse(response) === null && response[0]?.body[0] !== LOCAL_FILE))
         continue;
       for (const each of response) ready.push(each);
@@ -76,6 +80,11 @@ export class MariadbConnection implements Redirection {
     const lengthEncoded = (name: string): string =>
       String.fromCharCode(Buffer.byteLength(name)) + Buffer.from(name).toString('latin1');
     let text = packet.body.toString('latin1');
+    if (packet.body[0] === ERROR) {
+      const originalOf = (name: string): string =>
+        [...this.renamed()].find(([, copy]) => copy === name)?.[0] ?? name;
+      text = replaceCopyNames(text, (name) => Buffer.from(originalOf(name)).toString('latin1'));
+    }
     for (const [original, copy] of this.renamed())
       for (const prefix of ['', 'Tables_in_'])
         text = text.replaceAll(lengthEncoded(prefix + copy), () => lengthEncoded(prefix + original));

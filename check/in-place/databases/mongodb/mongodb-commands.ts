@@ -1,6 +1,7 @@
 import { accessOf } from '../../../../programs/databases/mongodb/commands.ts';
 import { bson, parseMessage } from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
+import { replaceCopyNames } from '../copy-names.ts';
 import { Refusal } from '../database-server.ts';
 
 const OP_MSG = 2013;
@@ -60,6 +61,23 @@ export async function rewriteMessage(message: Buffer, copyFor: CopyFor): Promise
   if (parseMessage(rewritten)?.body['$db'] !== copy)
     throw new Refusal(`a ${name} command of MongoDB cannot be redirected to a copy`);
   return rewritten;
+}
+
+/** Gives the copies in the errors of a response the names of their originals. A cursor keeps the name of its copy. */
+export function withOriginalNames(response: Buffer, originalOf: (name: string) => string): Buffer {
+  if (
+    !response.includes('errmsg') ||
+    !response.includes('lockstep_copy_') ||
+    response.readInt32LE(12) !== OP_MSG
+  )
+    return response;
+  return withBody(response, (body) => {
+    const document = bson().deserialize(body, { promoteValues: false, bsonRegExp: true });
+    for (const error of [document, ...((document['writeErrors'] ?? []) as Record<string, unknown>[])])
+      if (typeof error['errmsg'] === 'string')
+        error['errmsg'] = replaceCopyNames(error['errmsg'], originalOf);
+    return Buffer.from(bson().serialize(document));
+  });
 }
 
 function writesToOtherDatabase({ pipeline, out }: Document): boolean {

@@ -1,4 +1,8 @@
-import { encodeCommand, parseMessage } from '../../../../programs/databases/mongodb/protocol.ts';
+import {
+  MessageReader,
+  encodeCommand,
+  parseMessage,
+} from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { MongodbProtocol } from '../../../experiment/protocols/mongodb.ts';
@@ -7,7 +11,7 @@ import { CopyTable, Refusal } from '../database-server.ts';
 import type { Client, DatabaseServer, Redirection } from '../database-server.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
-import { OPENING_COMMAND, rewriteMessage } from './mongodb-commands.ts';
+import { OPENING_COMMAND, rewriteMessage, withOriginalNames } from './mongodb-commands.ts';
 import { MongodbCopy, copyDatabase } from './mongodb-copy.ts';
 import { MongodbSession, parseFrame } from './mongodb-session.ts';
 
@@ -42,8 +46,12 @@ export class MongodbServer implements DatabaseServer {
     const logsIn = 'saslSupportedMechs' in hello || 'speculativeAuthenticate' in hello;
     const first = await Peer.connect(client.address);
     const server = logsIn && this.session === null ? await this.borrowLogin(client, first) : first;
+    const responses = new MessageReader();
+    const originalOf = (name: string): string =>
+      this.copies.originalOf(client.owner, (copy) => copy.name === name) ?? name;
     return {
       server,
+      regroup: (data) => responses.frames(data).map((response) => withOriginalNames(response, originalOf)),
       protocol: new MongodbProtocol(),
       rewrite: (unit) => rewriteMessage(unit, (database, command) => this.use(client, database, command)),
     };

@@ -103,7 +103,7 @@ export class PostgresServer implements DatabaseServer {
       });
       const replies = new MessageReader();
       const originalOf = (name: string): string =>
-        [...this.copies.of(owner)].find(([, each]) => each.name === name)?.[0] ?? name;
+        this.copies.originalOf(owner, (each) => each.name === name) ?? name;
       return {
         server,
         protocol,

@@ -1,5 +1,6 @@
 import { MessageReader, encodeMessage } from '../../../../programs/databases/postgres/messages.ts';
 import type { Message } from '../../../../programs/databases/postgres/messages.ts';
+import { replaceCopyNames } from '../copy-names.ts';
 import { Refusal } from '../database-server.ts';
 import { replaceAsync } from '../replace-async.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';
@@ -122,13 +123,15 @@ export class PostgresRewriter {
   }
 }
 
-/** Gives the copies in a row of a result the names of their originals. Tests often verify `current_database()` before they delete anything. */
+/** Gives the copies in a row, an error or a notice the names of their originals. Tests often verify `current_database()` before they delete anything. */
 export function withOriginalNames(
   message: Message,
   prefix: string,
   originalOf: (name: string) => string,
 ): Message {
-  if (message.kind !== 'D' || !message.body.includes(prefix)) return message;
+  const { kind, body } = message;
+  if (!'DEN'.includes(kind) || !body.includes(prefix)) return message;
+  if (kind !== 'D') return { kind, body: Buffer.from(replaceCopyNames(body.toString(), originalOf)) };
   const values = parseValues(message.body, 0).values.map((value) =>
     value?.indexOf(prefix) === 0 ? Buffer.from(originalOf(value.toString('latin1'))) : value,
   );
