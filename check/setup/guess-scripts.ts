@@ -9,6 +9,8 @@ import type { Guess } from './guess.ts';
 export type Scripts = ReadonlyMap<string, string>;
 
 const START_SCRIPTS = ['start', 'dev', 'start:dev', 'develop', 'serve', 'start:prod'];
+/** Matches scripts that hand the service to a process manager, which would outlive the command. */
+const STARTS_DAEMON = /\b(?:pm2(?:-\w+)?|forever|docker|systemctl)\b/;
 const MIGRATE_SCRIPT =
   /^(?:(?:db|database|prisma|knex|typeorm|sequelize|drizzle)[:_-])?migrat(?:e|ions?)(?:[:_-](?:run|up|latest|deploy|apply|db))?$/;
 const PREPARES_DATA = /migrat|seed/;
@@ -53,7 +55,7 @@ export function guessStart(
   directory: string,
   scripts: Scripts,
 ): Pick<Guess, 'start' | 'startProblems' | 'startScripts'> {
-  const usual = START_SCRIPTS.filter((name) => scripts.has(name)).map(commandOf);
+  const usual = START_SCRIPTS.filter((name) => scripts.has(name) && !STARTS_DAEMON.test(scripts.get(name) ?? '')).map(commandOf);
   const problems: string[] = [];
   const commands = [
     ...usual,

@@ -170,6 +170,11 @@ it.each(['server.js', 'server.ts'])('starts %s if there is no start script', (fi
   expect(guessService(project({}, [], { [file]: '' })).start).toBe(`node ${file}`);
 });
 
+it('neither runs nor simulates a process manager', () => {
+  const guess = guessService(project({ start: 'pm2 start src/main.ts', dev: 'tsx src/main.ts' }, [], {}));
+  expect([guess.start, guess.startScripts]).toEqual(['npm run dev', ['npm run dev']]);
+});
+
 it('says why no script starts a service', () => {
   expect(guessService(project({ start: 'node dist/main.js' }, [], {}))).toMatchObject({
     start: null,

@@ -4,6 +4,7 @@ import type * as Net from 'node:net';
 
 /** A Node process that has begun to listen for HTTP requests. */
 export interface Listener {
+  /** The port that the service has asked for. */
   readonly port: number;
   readonly cwd: string;
   /** The entry file and its arguments. Tools such as ts-node have put the service's own file there by then. */
@@ -20,16 +21,15 @@ function reportListeners(load: NodeJS.Require, file: string): void {
   const listen = Reflect.get(prototype, 'listen') as (...args: unknown[]) => unknown;
   const env = { ...process.env };
   Reflect.set(prototype, 'listen', function (this: Http.Server, ...args: unknown[]) {
+    const [first, ...rest] = args;
+    const port = Number(typeof first === 'object' ? (first as Net.ListenOptions | null)?.port : first);
+    if (!Number.isInteger(port)) return listen.apply(this, args);
     this.once('listening', () => {
-      const { port } = Object(this.address()) as Partial<Net.AddressInfo>;
       const { argv, execArgv } = process;
-      if (port !== undefined)
-        appendFileSync(
-          file,
-          `${JSON.stringify({ port, cwd: process.cwd(), argv: argv.slice(1), execArgv, env })}\n`,
-        );
+      appendFileSync(file, `${JSON.stringify({ port, cwd: process.cwd(), argv: argv.slice(1), execArgv, env })}\n`);
     });
-    return listen.apply(this, args);
+    // The user's own instance of the service may have the port, so a free one on loopback is taken instead.
+    return listen.call(this, 0, '127.0.0.1', ...rest.filter((each) => typeof each === 'function'));
   });
 }
 
