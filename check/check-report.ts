@@ -11,6 +11,8 @@ export interface UncheckedRoute {
 
 /** The reason given for a route that was not checked within the time limit. */
 export const OUT_OF_TIME = 'the time ran out';
+/** The reason given for a route whose method promises a change that none of its requests has made. */
+export const NEVER_CHANGED = 'none of its requests changed any data';
 /** Like {@link OUT_OF_TIME}, for a budget in experiments. */
 export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
 

@@ -275,6 +275,14 @@ describe('with one bug', { timeout: 0 }, () => {
     expect(await checked(directory)).toMatchObject({ code: 4, verdict: 'incomplete', complete: false });
   });
 
+  it('names a DELETE that has never deleted anything', async () => {
+    const service = `import { serve } from './serve.mjs'; serve({ 'DELETE /notes/:id': () => 200, 'POST /search': () => 200 });`;
+    const flow = "await send('DELETE', '/notes/1'); await send('POST', '/search');";
+    expect((await checked(project(flow, { 'bank.mjs': service }))).unchecked).toEqual([
+      { route: 'DELETE /notes/:id', reason: 'none of its requests changed any data' },
+    ]);
+  });
+
   it('exits with 4, and says why, if nothing is checked', async () => {
     expect(await checked(project("await send('POST', '/members', { json: {} });"))).toMatchObject({
       code: 4,

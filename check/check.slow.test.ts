@@ -42,7 +42,6 @@ it('has one finding of each kind, and none in the correct routes', async () => {
     'crash (Error: read ECONNRESET)',
     'half-done POST /transfers',
     'hang POST /hanging',
-    'no-recovery POST /hanging',
     'no-recovery POST /leaking',
     'open-transaction POST /unfinished',
     'race POST /credits (billing.credits)',

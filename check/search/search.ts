@@ -1,4 +1,4 @@
-import { formatStatus, isSuccess } from '../experiment/flow/step.ts';
+import { formatStatus, isMeantToChange, isSuccess } from '../experiment/flow/step.ts';
 import type { Step } from '../experiment/flow/step.ts';
 import {
   PER_VARIANT,
@@ -13,6 +13,7 @@ import type { Survey } from '../experiment/probes/survey.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { Variables } from '../project/env-file.ts';
+import { NEVER_CHANGED } from '../check-report.ts';
 import { isInShard, routesOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
 import { chooseVariables, withPrefix, withSessions } from './adapt-steps.ts';
@@ -253,7 +254,8 @@ export function whyUncheckable(
     if (changed.some((table) => !background.includes(table))) return undefined;
     if (changed.length > 0 && writes.length > 0)
       return `it changes only ${changed.join(', ')}, which also changes without requests`;
-    if (example.changed.length === 0 && writes.length === 0) return undefined;
+    if (example.changed.length === 0 && writes.length === 0)
+      return isMeantToChange(example.request) ? NEVER_CHANGED : undefined;
     return 'its replay changes nothing, or only what is not compared';
   }
   const now = `${formatStatus(status)} ${body.replace(/\s+/g, ' ')}`.trim();

@@ -88,6 +88,11 @@ export function hasRepeatKey({ headers, isWebhook }: StepRequest): boolean {
   return isWebhook === true || Object.keys(headers).some((name) => REPEATABLE.test(name));
 }
 
+/** Whether the method of a request promises a change. A POST may only be a login or a search. */
+export function isMeantToChange({ method }: StepRequest): boolean {
+  return ['PUT', 'PATCH', 'DELETE'].includes(method);
+}
+
 /** Whether sending a request twice must have the effect of sending it once. */
 export function isIdempotent(request: StepRequest): boolean {
   return request.method === 'PUT' || request.method === 'DELETE' || hasRepeatKey(request);

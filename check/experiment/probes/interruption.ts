@@ -57,6 +57,8 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
       gap = 'its transactions were not interrupted, because the service has a crash to fix first';
       continue;
     }
+    // A request that hangs after one fault hangs after many, which says nothing about a leak.
+    if (planned.times > 1 && run.hasHung) continue;
     const attempt = (aftermath?: Micros): Promise<Interrupted | null> =>
       run.withinRateLimit(
         () => interrupt(run, planned, aftermath),

@@ -261,6 +261,12 @@ export class ProbeRun {
     );
   }
 
+  /** Whether the first request is known to hang. */
+  get hasHung(): boolean {
+    const id = `hang ${this.subject('A').route}`;
+    return this.listener.known.includes(id) || this.reported.has(id);
+  }
+
   /** Whether the service is known to crash. */
   get hasCrashed(): boolean {
     return [...this.listener.known, ...this.reported.keys()].some((id) => id.startsWith('crash '));

@@ -208,3 +208,16 @@ it.each<[string, string, TableChange[], Outcome['calls'], string | null]>([
     format(evaluateRepetition(evidence(subject(`${method} /r`), undefined, roles), { once, twice })),
   ).toBe(expected);
 });
+
+it('takes a spent token for minor, if the request has presented it and nothing else has changed', () => {
+  const secret = 'f'.repeat(32);
+  const spent = { ...token, removed: [{ id: 1, secret }] };
+  const done = outcome({ A: 200 }, [spent, moved('to', 5)]);
+  const harmWith = (body: string): unknown => {
+    const { route, request } = subject('POST /reset');
+    const fault = { kind: 'break-before', at: { shape: '', occurrence: 0 } } as const;
+    const interrupted = { fault, times: 1, outcome: failed([spent]), retried: retry(401, [spent]) };
+    return evaluateInterruption(evidence({ route, request: { ...request, body } }), interrupted, { once: done, twice: done }).map(format);
+  };
+  expect([harmWith(`{"token":"${secret}"}`), harmWith('{}')]).toEqual([['minor half-done'], ['major half-done']]);
+});

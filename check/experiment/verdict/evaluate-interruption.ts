@@ -1,4 +1,5 @@
 import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
+import type { StepRequest } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { Evidence } from './evidence.ts';
@@ -119,7 +120,7 @@ export function evaluateInterruption(
     isOptional() ||
     (!isFailed || isRetryServed
       ? isOnlyMail || areHarmlessLeftovers(major, after, [done])
-      : isOnlyMail && fault.kind !== 'break-before');
+      : (isOnlyMail && fault.kind !== 'break-before') || hasOnlySpentToken(subjects.A.request, outcome));
   const hasOnlyExtraRows = major.every(({ kind }) => kind === 'extra rows');
   const defaultHarm = !isFailed ? HARM.confirmedIncomplete : hasOnlyExtraRows ? HARM.leftover : HARM.halfDone;
   const harm = isMinor ? HARM.minor : harmOf(major, defaultHarm);
@@ -163,4 +164,19 @@ export function evaluateRepetition(
     calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0),
     trigger: null,
   };
+}
+
+/** A random token is at least this long. */
+const MIN_TOKEN_LENGTH = 24;
+
+/** Whether a request has only deleted the token that it presented. Its client has got an error, and can ask for a new token. */
+function hasOnlySpentToken({ method, path, body }: StepRequest, { changes }: Outcome): boolean {
+  const presented = `${path.replace(/^[^?]*/, '')} ${body}`;
+  const isPresented = ([column, value]: [string, unknown]): boolean =>
+    !/^_?id$|_id$|Id$/.test(column) && typeof value === 'string' && /^[\w.-]+$/.test(value) && value.length >= MIN_TOKEN_LENGTH && presented.includes(value);
+  return (
+    method !== 'DELETE' &&
+    changes.length === 1 &&
+    changes.every(({ added, removed }) => added.length === 0 && removed.some((row) => Object.entries(row).some(isPresented)))
+  );
 }

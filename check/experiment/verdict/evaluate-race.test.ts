@@ -143,7 +143,7 @@ it.each<[string, Case, string | null]>([
   ['an anonymous logout', { ...claimed, requests: ['POST /r'] }, 'minor race POST /r (status)'],
   [
     'an anonymous code that is handed out twice',
-    { ...claimed, requests: ['POST /r'], seen: outcome(BOTH, [paid], { bodies: { A: 'code', B: 'code' } }) },
+    { ...claimed, requests: ['POST /r'], seen: outcome({ A: 201, B: 201 }, [paid]) },
     'major race POST /r (status)',
   ],
   ['a double click', claimed, 'minor race POST /r (status)'],

@@ -156,11 +156,11 @@ function evaluateResponses(evidence: Evidence, race: Race): CheckFinding | null 
  * The data are as if one request had been refused, but both have succeeded. That is harmless only if one client has
  * sent the same request twice, or if what they wanted is gone anyway.
  */
-function promisesBoth({ subjects: { A, B } }: Evidence, { bodies }: Outcome): boolean {
+function promisesBoth({ subjects: { A, B } }: Evidence, { statuses }: Outcome): boolean {
   const [a, b] = [A.request, B.request];
   if (a.method === 'DELETE' || b.method === 'DELETE') return false;
-  // Without credentials, the same request may come from two users. That matters if the response gives them something.
-  const mayBeTwoUsers = userOf(a) === '' && a.method === 'POST' && (bodies.A ?? '') !== '';
+  // Without credentials, the same request may come from two users. That matters if something was created for each.
+  const mayBeTwoUsers = userOf(a) === '' && statuses.A === CREATED;
   return mayBeTwoUsers || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
 }
 

@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import { EventEmitter } from 'node:events';
 import { relative } from 'node:path';
 import type { Agent } from './agent.ts';
@@ -29,7 +30,9 @@ export class CrashGuard {
   install(): void {
     const { isolation } = this.agent;
     patch(process, 'emit', (_self, args, emit) => {
-      const [event, error] = args;
+      const [event, error, promise] = args;
+      // Bluebird emits this event itself, and only logs the error if nobody listens.
+      if (event === 'unhandledRejection' && !types.isPromise(promise) && isolation.applies) return true;
       if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies)
         return emit(...args);
       // The service's own listener is not called, since it may shut the service down.

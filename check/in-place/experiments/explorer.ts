@@ -1,7 +1,7 @@
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Accepted } from '../../accept-file.ts';
-import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
-import { formatStatus, isSuccess } from '../../experiment/flow/step.ts';
+import { NEVER_CHANGED, OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
+import { formatStatus, isMeantToChange, isSuccess } from '../../experiment/flow/step.ts';
 import type { Step } from '../../experiment/flow/step.ts';
 import { LabError } from '../../experiment/lab/lab-error.ts';
 import type { Timing } from '../../experiment/lab/trial.ts';
@@ -89,7 +89,7 @@ export class Explorer {
   private readonly routes = new Routes();
   private readonly histories = new Map<object, History>();
   private readonly read = new Set<string>();
-  /** The first request of each route, or its first successful one. */
+  /** The most telling request of each route: one that has changed data, or else a successful one, or else the first. */
   private readonly outcomes = new Map<string, Example>();
   private readonly missed = new Map<string, string>();
   private readonly racedRoutes = new Set<string>();
@@ -166,6 +166,9 @@ export class Explorer {
       if (obstacle !== null && isWanted(obstacle.route)) results.skip(obstacle.route, obstacle.reason);
     for (const { route, status } of neverSuccessful([...this.outcomes.values()]))
       if (isWanted(route)) results.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
+    for (const { route, request, status, changed } of this.outcomes.values())
+      if (isWanted(route) && isSuccess(status) && changed.length === 0 && isMeantToChange(request))
+        results.skip(route, NEVER_CHANGED);
   }
 
   private remember({ examples }: History, observation: Observation): Example {
@@ -173,7 +176,8 @@ export class Explorer {
     const example = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
     if (examples.push(example) > MAX_HISTORY) examples.shift();
-    if (!this.outcomes.has(example.route) || isSuccess(example.status))
+    const known = this.outcomes.get(example.route);
+    if (known === undefined || (isSuccess(example.status) && (changed.length > 0 || !isSuccess(known.status))))
       this.outcomes.set(example.route, { ...example, before: {} });
     this.addReads(example.reads ?? []);
     return example;
