@@ -55,7 +55,9 @@ export function guessStart(
   directory: string,
   scripts: Scripts,
 ): Pick<Guess, 'start' | 'startProblems' | 'startScripts'> {
-  const usual = START_SCRIPTS.filter((name) => scripts.has(name) && !STARTS_DAEMON.test(scripts.get(name) ?? '')).map(commandOf);
+  const usual = START_SCRIPTS.filter(
+    (name) => scripts.has(name) && !STARTS_DAEMON.test(scripts.get(name) ?? ''),
+  ).map(commandOf);
   const problems: string[] = [];
   const commands = [
     ...usual,

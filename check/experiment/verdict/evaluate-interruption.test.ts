@@ -217,7 +217,13 @@ it('takes a spent token for minor, if the request has presented it and nothing e
     const { route, request } = subject('POST /reset');
     const fault = { kind: 'break-before', at: { shape: '', occurrence: 0 } } as const;
     const interrupted = { fault, times: 1, outcome: failed([spent]), retried: retry(401, [spent]) };
-    return evaluateInterruption(evidence({ route, request: { ...request, body } }), interrupted, { once: done, twice: done }).map(format);
+    return evaluateInterruption(evidence({ route, request: { ...request, body } }), interrupted, {
+      once: done,
+      twice: done,
+    }).map(format);
   };
-  expect([harmWith(`{"token":"${secret}"}`), harmWith('{}')]).toEqual([['minor half-done'], ['major half-done']]);
+  expect([harmWith(`{"token":"${secret}"}`), harmWith('{}')]).toEqual([
+    ['minor half-done'],
+    ['major half-done'],
+  ]);
 });

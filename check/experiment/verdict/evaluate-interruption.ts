@@ -173,10 +173,17 @@ const MIN_TOKEN_LENGTH = 24;
 function hasOnlySpentToken({ method, path, body }: StepRequest, { changes }: Outcome): boolean {
   const presented = `${path.replace(/^[^?]*/, '')} ${body}`;
   const isPresented = ([column, value]: [string, unknown]): boolean =>
-    !/^_?id$|_id$|Id$/.test(column) && typeof value === 'string' && /^[\w.-]+$/.test(value) && value.length >= MIN_TOKEN_LENGTH && presented.includes(value);
+    !/^_?id$|_id$|Id$/.test(column) &&
+    typeof value === 'string' &&
+    /^[\w.-]+$/.test(value) &&
+    value.length >= MIN_TOKEN_LENGTH &&
+    presented.includes(value);
   return (
     method !== 'DELETE' &&
     changes.length === 1 &&
-    changes.every(({ added, removed }) => added.length === 0 && removed.some((row) => Object.entries(row).some(isPresented)))
+    changes.every(
+      ({ added, removed }) =>
+        added.length === 0 && removed.some((row) => Object.entries(row).some(isPresented)),
+    )
   );
 }

@@ -177,7 +177,10 @@ export class Explorer {
     this.requests += 1;
     if (examples.push(example) > MAX_HISTORY) examples.shift();
     const known = this.outcomes.get(example.route);
-    if (known === undefined || (isSuccess(example.status) && (changed.length > 0 || !isSuccess(known.status))))
+    if (
+      known === undefined ||
+      (isSuccess(example.status) && (changed.length > 0 || !isSuccess(known.status)))
+    )
       this.outcomes.set(example.route, { ...example, before: {} });
     this.addReads(example.reads ?? []);
     return example;

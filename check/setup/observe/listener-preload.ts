@@ -26,7 +26,10 @@ function reportListeners(load: NodeJS.Require, file: string): void {
     if (!Number.isInteger(port)) return listen.apply(this, args);
     this.once('listening', () => {
       const { argv, execArgv } = process;
-      appendFileSync(file, `${JSON.stringify({ port, cwd: process.cwd(), argv: argv.slice(1), execArgv, env })}\n`);
+      appendFileSync(
+        file,
+        `${JSON.stringify({ port, cwd: process.cwd(), argv: argv.slice(1), execArgv, env })}\n`,
+      );
     });
     // The user's own instance of the service may have the port, so a free one on loopback is taken instead.
     return listen.call(this, 0, '127.0.0.1', ...rest.filter((each) => typeof each === 'function'));

@@ -45,7 +45,11 @@ export function startForReal(
     const given = { ...inheritedEnv(), ...UNATTENDED, ...variables } as Variables;
     const running = runInSandbox({ kind: 'command', command, cwd: directory, env: {} }, sandbox, {
       // A script that reaches PM2 after all must not disturb the user's own daemon.
-      env: { ...given, PM2_HOME: join(sandbox.folder, 'tmp/pm2'), LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}` },
+      env: {
+        ...given,
+        PM2_HOME: join(sandbox.folder, 'tmp/pm2'),
+        LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}`,
+      },
       timeoutMs: TIMEOUT_MS,
       maxIdleMs: () => IDLE_MS,
       signal: stop.signal,
