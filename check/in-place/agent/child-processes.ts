@@ -26,6 +26,8 @@ interface SpawnOptions {
 }
 
 const PRISMA_ENGINE = /^(?:schema|migration|query)-engine/;
+/** A shell searches these folders if `PATH` is not set. It must find the shims first even then. */
+const DEFAULT_PATH = process.platform === 'win32' ? undefined : '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const ASKS_FOR_HELP = /^(?:--version|-V|--help|-\?)$/;
 
 /** Makes each child process and thread load the agent, redirects native database clients, and starts nothing during experiments. */
@@ -109,7 +111,7 @@ export class ChildProcesses {
       throw new Error(`Lockstep blocks the start of ${program} during experiments`);
     }
     const env = this.withAgent(launch.env);
-    const folders = env['PATH']?.split(delimiter).filter((folder) => folder !== settings.shimFolder);
+    const folders = (env['PATH'] ?? DEFAULT_PATH)?.split(delimiter).filter((folder) => folder !== settings.shimFolder);
     if (folders !== undefined) env['PATH'] = [settings.shimFolder, ...folders].join(delimiter);
     const prepared = { ...launch, env };
     // A program that is named without a folder is found as its shim, which comes back here with the whole path.

@@ -43,6 +43,19 @@ export function serverOfUrl([, scheme = '', , host = '', port]: readonly (string
   return { kind, address: { host: host.replace(/[[\]]/g, ''), port: Number(port ?? usualPort) } };
 }
 
+const LOOPBACK_MONGODB_URL = /\b(mongodb:\/\/(?:[^\s/"'?]*@)?127\.0\.0\.1:\d+)(\/[^\s"'?\\]*)?(?:\?([^\s"'\\]*))?/g;
+
+/**
+ * Adds `directConnection=true` to each redirected MongoDB URL in a text. Without it, a native client discovers the
+ * real addresses of a replica set's members, and connects to them instead of the hub.
+ */
+export function withDirectConnections(text: string): string {
+  return text.replace(LOOPBACK_MONGODB_URL, (_url, server: string, path?: string, query?: string) => {
+    const options = query?.split('&').filter((option) => !/^(?:directConnection=|$)/i.test(option)) ?? [];
+    return `${server}${path ?? '/'}?${[...options, 'directConnection=true'].join('&')}`;
+  });
+}
+
 const directCaller = (files: readonly string[]): string => files.find((file) => !WRAPPER.test(file)) ?? '';
 
 /** Recognises a connection to a database by the driver that opens it, or else by its port. `files` is the call stack. */

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { encodeFrame } from '../messages/frames.ts';
 import type { Greeting, Target } from '../messages/messages.ts';
 import type { Agent } from './agent.ts';
-import { DATABASE_URL, serverOfUrl } from './drivers.ts';
+import { DATABASE_URL, serverOfUrl, withDirectConnections } from './drivers.ts';
 import { refuse } from './hub-link.ts';
 import { patch } from './patch.ts';
 
@@ -75,10 +75,11 @@ export class NativeClients {
         this.agent.settings,
         'a native database client has the address of its server in a parameter of its URL, so it cannot be redirected to a copy',
       );
-    return text.replace(DATABASE_URL, (...match: string[]) => {
+    const redirected = text.replace(DATABASE_URL, (...match: string[]) => {
       const [, scheme, credentials = ''] = match;
       return `${scheme}://${credentials}127.0.0.1:${this.portFor(serverOfUrl(match))}`;
     });
+    return withDirectConnections(redirected);
   }
 
   /** A package manager may keep its own data in SQLite. Loading the module must not print its warning. */

@@ -50,6 +50,13 @@ describe('the statements of PostgreSQL', () => {
     expect(await rewriter.rewriteStatement(statement)).toBe(rewritten),
   );
 
+  it('updates the catalog row of a copy, even if the tests have not used that database yet', async () => {
+    const unused = new PostgresRewriter({ prefix: 'copy_', forChange: copyOf, forLookup: (name) => Promise.resolve(name) });
+    expect(await unused.rewriteStatement("UPDATE pg_database SET datallowconn = false WHERE datname = 'a'")).toBe(
+      "UPDATE pg_database SET datallowconn = false WHERE datname = 'copy_a'",
+    );
+  });
+
   it('refuses to end sessions that it cannot limit to the copies', () =>
     expect(rewriter.rewriteStatement('select pg_terminate_backend((select 1))')).rejects.toThrow(Refusal));
 
@@ -74,6 +81,11 @@ describe('the statements of MariaDB', () => {
 
   it.each([
     ['USE shop', 'USE `copy_shop`'],
+    ['-- The schema.\nUSE shop;', '-- The schema.\nUSE `copy_shop`;'],
+    ['--\nDROP DATABASE shop;', '--\nDROP DATABASE `copy_shop`;'],
+    ['drop database -- old\nshop', 'drop database -- old\n `copy_shop`'],
+    ['/**/ use shop; /* a */', '/**/ use `copy_shop`; /* a */'],
+    ['# use shop\nselect a.use from a use key (i)', '# use shop\nselect a.use from a use key (i)'],
     ['drop schema if exists`other`', 'drop schema if exists `copy_other`'],
     ['/*!40000 DROP DATABASE IF EXISTS `shop`*/', '/*!40000 DROP DATABASE IF EXISTS `copy_shop`*/'],
     ['delete a from a, `shop` . items', 'delete a from a, `copy_shop` . items'],

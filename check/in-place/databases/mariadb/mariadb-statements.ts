@@ -12,15 +12,19 @@ export interface DatabaseNames {
 
 const name = (group: string): string =>
   String.raw`(?<${group}>\x60(?:[^\x60]|\x60\x60)+\x60|[\w$\x80-\xff]+)`;
-const GAP = String.raw`(?:\s|/\*[^!][^]*?\*/|/\*!\d*|\*/)+`;
+/** The server runs the text of a comment that begins with `/*!` or `/*M!`, so that does not count as a comment. */
+const COMMENT = String.raw`(?:#|--(?=\s))[^\n]*(?![^\n])|/\*(?!M?!)(?:(?!\*/)[^])*\*/`;
+const GAP = String.raw`(?:\s|${COMMENT}|/\*M?!\d*|\*/)+`;
+/** `USE` is a reserved word, whose only other meaning is an index hint. */
+const USE = String.raw`(?<![.@])use(?!${GAP}(?:index|key)\b)`;
 const BEFORE_OBJECT =
   'from|join|into|update|table|tables|exists|references|view|trigger|procedure|function|event|sequence|call|truncate|to|like';
 /** The alternatives, in order: a comparison with the name of a database, what is skipped, a database, and a qualified name. */
 const TOKEN = new RegExp(
   [
     String.raw`(?<column>\x60?\b\w*schema(?:_name)?\x60?\s*=\s*|\bshow\s+(?:databases|schemas)\s+like\s+)['"](?<literal>[^'"\\]*)['"]`,
-    String.raw`'(?:[^'\\]|\\[^]|'')*'|"(?:[^"\\]|\\[^]|"")*"|(?:#|--\s)[^\n]*|/\*[^!][^]*?\*/`,
-    String.raw`(?<verb>(?:(?<=(?:^|;|\*/)\s*)use|\b(?:create(?:\s+or\s+replace)?|drop|alter)${GAP}(?:database|schema)(?:${GAP}if${GAP}(?:not${GAP})?exists)?|\bshow\s+(?:full\s+)?(?:tables|table\s+status|triggers)\s+(?:from|in))(?:${GAP}|(?=\x60)))${name('database')}`,
+    String.raw`'(?:[^'\\]|\\[^]|'')*'|"(?:[^"\\]|\\[^]|"")*"|${COMMENT}`,
+    String.raw`(?<verb>(?:${USE}|\b(?:create(?:\s+or\s+replace)?|drop|alter)${GAP}(?:database|schema)(?:${GAP}if${GAP}(?:not${GAP})?exists)?|\bshow\s+(?:full\s+)?(?:tables|table\s+status|triggers)\s+(?:from|in))(?:${GAP}|(?=\x60)))${name('database')}`,
     String.raw`(?<keyword>\b(?:${BEFORE_OBJECT})\s+)?${name('qualifier')}(?=\s*\.\s*${name('object')}(?<third>\s*\.)?)`,
     String.raw`\x60(?:[^\x60]|\x60\x60)*\x60|[\w$\x80-\xff]+`,
   ].join('|'),
@@ -46,7 +50,7 @@ export function rewriteStatement(statement: string, names: DatabaseNames): Promi
       if (database !== undefined)
         return /^(?:default|character|charset|collate)$/i.test(database)
           ? whole
-          : `${verb?.trimEnd()} \`${await names.copyOf(unquote(database))}\``;
+          : `${verb?.replace(/ +$/, '')} \`${await names.copyOf(unquote(database))}\``;
       if (qualifier === undefined || !names.exists(unquote(qualifier))) return whole;
       const isDatabase =
         keyword !== '' || third !== undefined || names.contains(unquote(qualifier), unquote(object));

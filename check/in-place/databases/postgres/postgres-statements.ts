@@ -29,6 +29,8 @@ const OTHER_DATABASE = new RegExp(
 );
 const LOOKUP =
   /(?<before>(?:datname|\w_catalog)"?\)?\s*=\s*(?:lower\()?)(?:'(?<literal>[^']*)'|\$(?<parameter>\d+))/gi;
+/** Scripts set `datallowconn` or `datistemplate` like this before they drop a database. */
+const CATALOG_UPDATE = /\bupdate\s+(?:pg_catalog\.)?pg_database\b/i;
 const SIGNAL =
   /\b(?<call>pg_(?:terminate|cancel)_backend)\s*\((?:\s*(?<pid>[\w."$:]+|pg_backend_pid\(\))\s*(?=[,)]))?/gi;
 
@@ -76,8 +78,9 @@ export class PostgresRewriter {
         return `${before}${await names.forChange(unquote(name))}${rest}`;
       },
     );
+    const lookUp = CATALOG_UPDATE.test(statement) ? 'forChange' : 'forLookup';
     const lookedUp = await replaceAsync(changed, LOOKUP, async ({ before, literal }, whole) =>
-      literal === undefined ? whole : `${before}'${await names.forLookup(literal)}'`,
+      literal === undefined ? whole : `${before}'${await names[lookUp](literal)}'`,
     );
     return replaceAsync(lookedUp, SIGNAL, ({ call, pid }) => {
       if (pid === undefined)
