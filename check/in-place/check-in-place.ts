@@ -22,13 +22,13 @@ const SHOWN_LINES = 25;
 
 /** The options that only `check --in-place` has. */
 export interface InPlaceOptions {
-  /** The id of the only finding to look for. Null: all. */
+  /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
   /** The hosts other than this machine on which databases may be copied. */
   readonly allowedHosts: readonly string[];
 }
 
-/** What a check in place is asked for. */
+/** The test command and all options of one run of `check --in-place`. */
 export interface InPlaceRequest extends InPlaceOptions {
   readonly tests: readonly string[];
   readonly forMs: number;
@@ -60,7 +60,7 @@ export async function checkInPlace(
     interrupt.pressed() || (only !== null && explorer.confirmations.confirmed.has(only));
   const explorer: Explorer = new Explorer({
     ...{ accepted, budget, shard, only, directory: host.directory, isStopped },
-    advanced: () =>
+    onProgress: () =>
       progress.update({
         done: budget.experiments,
         failures: explorer.results.major.length,

@@ -13,18 +13,21 @@ import type { HubOwner, RequestHandler } from './hub/hub.ts';
 import type { Workspace } from './hub/workspace.ts';
 
 const POLL_MS = 100;
-/** Tests that have sent requests, and then send and print nothing for this long, are over but do not exit. */
+/**
+ * A test command that has sent requests, and then sends and prints nothing for this long, is assumed to have finished
+ * without exiting.
+ */
 const MAX_SILENCE_MS = 30_000;
 
-/** How a test command has ended. */
+/** The outcome of running a test command. */
 export interface RunEnd {
-  /** Such as `exit code 1`. Null: Lockstep has ended it. */
+  /** A description of the command's exit, such as `exit code 1`, or null if Lockstep has ended it. */
   readonly exit: string | null;
   readonly output: string;
   readonly hasSeenDatabase: boolean;
-  /** Why connections to databases have failed, each a sentence. */
+  /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
-  /** Limits of the check, each a line for its report. */
+  /** The limitations of this check, each as a line for the report. */
   readonly notes: readonly string[];
   /** A {@link Refusal} or an internal error, if one has stopped the run. */
   readonly failure: { readonly error: unknown } | null;
@@ -65,7 +68,7 @@ export class InPlaceRun implements HubOwner {
     this.failure ??= { error };
   }
 
-  /** Runs a line of the shell until it ends, or until `isStopped` returns true. */
+  /** Runs a shell command until it ends, or until `isStopped` returns true. */
   async run(line: string, isStopped: () => boolean): Promise<RunEnd> {
     const { hub, host } = this;
     const folder = createServerFolder('lockstep-in-place-');

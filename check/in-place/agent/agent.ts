@@ -2,7 +2,7 @@ import type { Channel } from '../messages/channel.ts';
 import type { AgentSettings, HubApi, Identity } from '../messages/messages.ts';
 import type { Isolation } from './isolation.ts';
 
-/** What the parts of an agent share. */
+/** The state and the connections that all parts of an agent share. */
 export interface Agent {
   readonly settings: AgentSettings;
   readonly identity: Identity;

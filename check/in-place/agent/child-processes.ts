@@ -27,10 +27,14 @@ interface SpawnOptions {
 
 const PRISMA_ENGINE = /^(?:schema|migration|query)-engine/;
 /** A shell searches these folders if `PATH` is not set. It must find the shims first even then. */
-const DEFAULT_PATH = process.platform === 'win32' ? undefined : '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-const ASKS_FOR_HELP = /^(?:--version|-V|--help|-\?)$/;
+const DEFAULT_PATH =
+  process.platform === 'win32' ? undefined : '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const HELP_OPTION = /^(?:--version|-V|--help|-\?)$/;
 
-/** Makes each child process and thread load the agent, redirects native database clients, and starts nothing during experiments. */
+/**
+ * Makes each child process and thread load the agent, redirects native database clients, and blocks the start of
+ * programs during experiments.
+ */
 export class ChildProcesses {
   private readonly agent: Agent;
   private readonly native: NativeClients;
@@ -111,13 +115,15 @@ export class ChildProcesses {
       throw new Error(`Lockstep blocks the start of ${program} during experiments`);
     }
     const env = this.withAgent(launch.env);
-    const folders = (env['PATH'] ?? DEFAULT_PATH)?.split(delimiter).filter((folder) => folder !== settings.shimFolder);
+    const folders = (env['PATH'] ?? DEFAULT_PATH)
+      ?.split(delimiter)
+      .filter((folder) => folder !== settings.shimFolder);
     if (folders !== undefined) env['PATH'] = [settings.shimFolder, ...folders].join(delimiter);
     const prepared = { ...launch, env };
     // A program that is named without a folder is found as its shim, which comes back here with the whole path.
     const isShimmed =
       dirname(launch.file) === settings.shimFolder || (launch.file === program && folders !== undefined);
-    if (isShimmed || launch.args.some((arg) => ASKS_FOR_HELP.test(arg))) return prepared;
+    if (isShimmed || launch.args.some((arg) => HELP_OPTION.test(arg))) return prepared;
     if (OTHER_RUNTIMES.includes(program))
       throw refuse(
         settings,
@@ -142,7 +148,10 @@ export class ChildProcesses {
     return { file, args: args.map((arg) => redirect(arg)), env: Object.fromEntries(variables) };
   }
 
-  /** The options `-h` and `-p` move into the environment, where an address in a URL overrides them as it did before. */
+  /**
+   * Points a PostgreSQL client program to the hub. The options `-h` and `-p` become environment variables, so an
+   * address in a URL still takes precedence.
+   */
   private redirectPostgres({ file, args: given, env }: Launch): Launch {
     const server = { host: env['PGHOSTADDR'] ?? env['PGHOST'] ?? '', port: env['PGPORT'] ?? '5432' };
     const args: string[] = [];

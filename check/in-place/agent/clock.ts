@@ -3,16 +3,18 @@ import { liveContext } from './context.ts';
 import { patch } from './patch.ts';
 import { callerFiles } from './stacks.ts';
 
-/** Tests may replace the global functions with fake ones. */
+/** The timer functions are saved at startup, because tests may replace the global ones with fakes. */
 const { setTimeout: realSetTimeout } = timers;
 const realNow = performance.now.bind(performance);
 
-/** A shorter timer is taken for the service's own work, and not for a deadline. */
+/**
+ * A timer counts as a deadline only from this delay upwards. Shorter timers are assumed to be the service's own work.
+ */
 const MIN_DEADLINE_MS = 200;
-/** Work that a watched request has postponed by this much must wait until its data have been restored. */
+/** A timer that a watched request sets with at least this delay does not fire until the experiments are over. */
 const MIN_POSTPONED_MS = 20;
 const RUNNER_FILE = /\/(?:mocha\/lib|@vitest\/runner|vitest\/dist)\//;
-/** A clock is read by the runner directly, below the frames of the agent. */
+/** The number of stack frames that is enough to find the direct caller of a clock, below the agent's own frames. */
 const CLOCK_FRAMES = 8;
 
 /** A monotonic time in milliseconds, which tests cannot fake. */
@@ -27,7 +29,7 @@ export function sleep(ms: number): Promise<void> {
 
 /** Hides the time that experiments take from the test runner's timeouts. The service keeps the true time. */
 export class RunnerClock {
-  /** Whether this process serves copies, whose timers must run. */
+  /** Whether this process is serving copies of requests. Timers that are set meanwhile are not postponed. */
   isServing = false;
   private depth = 0;
   private pauses = 0;
@@ -74,7 +76,10 @@ export class RunnerClock {
     return hidden > 0 && RUNNER_FILE.test(callerFiles(CLOCK_FRAMES)[0] ?? '') ? hidden : 0;
   }
 
-  /** A deadline whose time has overlapped with a pause starts again, as the same timer, so that it can still be cleared. */
+  /**
+   * Sets a timer that restarts instead of firing if it has overlapped with a pause. It remains the same timer object,
+   * so it can still be cleared.
+   */
   private setTimeout(
     [callback, delay, ...rest]: unknown[],
     original: (...args: unknown[]) => unknown,

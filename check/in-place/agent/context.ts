@@ -2,15 +2,21 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 
 /** The request that has caused the running code. */
 export interface RequestContext {
-  /** The number that the hub has given it. */
+  /** The id that the hub has assigned to the request. */
   readonly id: number;
-  /** Whether Lockstep has sent it. Whatever a copy causes stays cut off from foreign servers, however late. */
+  /**
+   * Whether the request is a copy that Lockstep has sent. Code that a copy causes can never reach foreign servers, even
+   * after the experiments.
+   */
   readonly isCopy: boolean;
   /** Whether its response has been released. A long-lived resource may keep the context after that. */
   isOver: boolean;
-  /** The lines of the user's code that it has last passed, the innermost first. */
+  /** The most recent stack of the request in the user's code, with the innermost line first. */
   stack: readonly string[];
-  /** A server that it has used, and for which a copy would have no substitute. */
+  /**
+   * The address of a foreign server that the request has used with a protocol other than HTTP and SMTP, or null. Such a
+   * request is not copied.
+   */
   foreignServer: string | null;
 }
 

@@ -10,14 +10,14 @@ import { patch } from './patch.ts';
 /** Hands a request to an application. */
 export type Dispatch = (request: IncomingMessage, response: ServerResponse) => unknown;
 
-/** Where a request of the tests went, and what its connection looked like. */
+/** The application that has received a request of the tests, with the properties of that request's connection. */
 export interface Application {
   readonly dispatch: Dispatch;
   readonly remoteAddress: string | undefined;
   readonly isEncrypted: boolean;
 }
 
-/** Tests may send long tokens, and a server may allow that. */
+/** The header limit is generous, because the user's server may accept longer tokens than Node does by default. */
 const MAX_HEADER_BYTES = 1 << 20;
 
 /** Removes a header from a request, and returns its value. */
@@ -32,16 +32,22 @@ export function takeHeader(request: IncomingMessage, name: string): string | und
   return value;
 }
 
-/** The requests that have been intercepted. One server may pass a request on to another. */
+/**
+ * The requests that have been intercepted. A request that one server passes on to another must not be intercepted
+ * twice.
+ */
 export const intercepted = new WeakSet<IncomingMessage>();
 
-/** Dispatches a request in a context. The events of its body come from the parser, so they need it too. */
+/**
+ * Dispatches a request in a context. The events of its body are emitted by the HTTP parser, so they are bound to the
+ * context too.
+ */
 export function dispatchIn(context: RequestContext, request: IncomingMessage, dispatch: () => unknown): void {
   patch(request, 'emit', (_self, args, emit) => contexts.run(context, () => emit(...args)));
   contexts.run(context, dispatch);
 }
 
-/** Takes the copies of requests from the hub, and passes them to the application of the request whose response is held. */
+/** Receives the copies of requests from the hub, and passes them to the application whose response is being held. */
 export class CopyServer {
   application: Application | null = null;
   private readonly token: string;
@@ -52,7 +58,7 @@ export class CopyServer {
     this.token = token;
   }
 
-  /** Returns the loopback port, on which it starts to listen at the first call. */
+  /** Starts the server on the first call, and returns its loopback port. */
   listen(): Promise<number> {
     this.port ??= new Promise((resolve) => {
       const server: Server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, requireHostHeader: false });
@@ -68,7 +74,7 @@ export class CopyServer {
     return this.port;
   }
 
-  /** Ends the experiments. */
+  /** Stops accepting copies, and marks the contexts of the served ones as finished. */
   clear(): void {
     this.application = null;
     for (const context of this.served) context.isOver = true;

@@ -60,7 +60,10 @@ export class CrashGuard {
     }
   }
 
-  /** The pool of `pg` never takes back a connection that is not released, even a broken one. Later tests would starve. */
+  /**
+   * Releases the connections that copies have left checked out. The pool of `pg` never reclaims them, even if they are
+   * broken, so later tests would wait forever.
+   */
   releaseConnections(): void {
     for (const client of [...this.checkedOut]) {
       this.checkedOut.delete(client);
@@ -72,7 +75,10 @@ export class CrashGuard {
     }
   }
 
-  /** An `error` event without a listener would throw in the middle of the driver, and leave it unable to reconnect. */
+  /**
+   * Tracks pooled connections, and returns true for a driver's `error` event without a listener, which it reports as a
+   * crash. Emitting that event would throw inside the driver, and leave it unable to reconnect.
+   */
   private handles(emitter: EventEmitter, [event, first, second]: readonly unknown[]): boolean {
     if (event === 'acquire' && 'idleCount' in emitter && contexts.getStore()?.isCopy === true)
       this.checkedOut.add(first as PooledClient);

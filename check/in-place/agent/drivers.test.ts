@@ -9,5 +9,7 @@ describe('the MongoDB URL of a native client', () => {
       '{"url":"mongodb://a:b@127.0.0.1:4000/shop?replicaSet=rs0&directConnection=true"}',
     ],
     ['postgres://127.0.0.1:4000/shop', 'postgres://127.0.0.1:4000/shop'],
-  ])('does not lead to the members of a replica set: %s', (text, direct) => expect(withDirectConnections(text)).toBe(direct));
+  ])('does not lead to the members of a replica set: %s', (text, direct) =>
+    expect(withDirectConnections(text)).toBe(direct),
+  );
 });

@@ -22,10 +22,13 @@ const SCHEMES: Readonly<Record<string, DatabaseKind>> = {
   mongodb: 'mongodb',
   redis: 'redis',
 };
-/** Tracing libraries wrap the functions of `node:net`. */
+/**
+ * Matches the stack frames between a driver and its socket: those of Node, and of tracing libraries that wrap
+ * `node:net`.
+ */
 const WRAPPER =
   /^node:(?:net|tls|_tls|internal\/tls)|\/node_modules\/(?:@opentelemetry|@sentry|dd-trace|newrelic)\//;
-/** These clients replace a connection that has broken. */
+/** Matches the files of connection pools, which replace a connection that has broken. */
 const POOL =
   /\/node_modules\/(?:pg-pool|postgres|knex|tarn|sequelize[\w-]*|generic-pool|mongodb|(?:mysql2?|mariadb)\/lib\/(?:base\/)?pool)\b/i;
 
@@ -43,7 +46,8 @@ export function serverOfUrl([, scheme = '', , host = '', port]: readonly (string
   return { kind, address: { host: host.replace(/[[\]]/g, ''), port: Number(port ?? usualPort) } };
 }
 
-const LOOPBACK_MONGODB_URL = /\b(mongodb:\/\/(?:[^\s/"'?]*@)?127\.0\.0\.1:\d+)(\/[^\s"'?\\]*)?(?:\?([^\s"'\\]*))?/g;
+const LOOPBACK_MONGODB_URL =
+  /\b(mongodb:\/\/(?:[^\s/"'?]*@)?127\.0\.0\.1:\d+)(\/[^\s"'?\\]*)?(?:\?([^\s"'\\]*))?/g;
 
 /**
  * Adds `directConnection=true` to each redirected MongoDB URL in a text. Without it, a native client discovers the

@@ -15,7 +15,10 @@ import type { Requests } from './requests.ts';
 
 type Fetch = (request: Request) => Response | Promise<Response>;
 
-/** Jest gives each test file its own globals, but the same `URL`. So the patched sources find the agent there. */
+/**
+ * The expression by which patched sources reach the agent. Jest gives each test file its own globals, but they all
+ * share the `URL` class.
+ */
 const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
 
 /** These libraries pass a request to an application without a socket, so their sources are changed as they are loaded. */
@@ -74,7 +77,10 @@ function registerHonoHook(): void {
   register(`data:text/javascript,${encodeURIComponent(hooks)}`);
 }
 
-/** The copies go to the same dispatch function, which also holds options such as the credentials of hapi's `inject`. */
+/**
+ * Wraps an `inject` function. Copies are sent to the same dispatch function as the original request, which preserves
+ * options such as hapi's credentials.
+ */
 function interceptInject(requests: Requests, inject: AnyFunction): AnyFunction {
   return new Proxy(inject, {
     apply(_inject, _self, [dispatch, options, ...rest]: unknown[]) {

@@ -6,7 +6,7 @@ export type Hold = (response: ServerResponse) => () => void;
 
 type Callback = () => void;
 
-/** Holds a response in its socket. */
+/** Holds a response by buffering the writes to its socket. */
 export const holdInSocket: Hold = (response) => {
   const { socket } = response.req;
   const chunks: Buffer[] = [];
@@ -53,7 +53,7 @@ export const holdInjection: Hold = (response) => {
   };
 };
 
-/** Only the start of a body is needed, to see whether a 200 reports errors. */
+/** Only this much of a body is collected. That is enough to see whether a response with status 200 reports errors. */
 const MAX_BODY_BYTES = 1 << 20;
 
 /** Collects the body of a response, and calls `written` whenever a part of it is written. */

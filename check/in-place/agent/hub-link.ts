@@ -5,12 +5,14 @@ import { Channel } from '../messages/channel.ts';
 import { FrameReader, encodeFrame } from '../messages/frames.ts';
 import type { AgentApi, AgentSettings, HubApi, Identity } from '../messages/messages.ts';
 
-/** The variable by which the descendants of a test runner's worker know that worker. */
+/** The environment variable that tells a child process which worker of the test runner it descends from. */
 export const WORKER_VARIABLE = 'LOCKSTEP_IN_PLACE_WORKER';
 
 const WORKER_SCRIPT = /jest-worker.build|tinypool.dist.entry|vitest.dist.workers|mocha.lib.nodejs.worker/;
 
-/** Names this process or thread, and passes the name of its worker on to those that it starts. */
+/**
+ * Returns the identity of this process or thread. A worker also stores its id in the environment, for its descendants.
+ */
 export function identify(): Identity {
   const { env, argv, pid } = process;
   const agent = `${pid}.${threadId}`;

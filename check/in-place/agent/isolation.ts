@@ -13,11 +13,11 @@ const MAX_SETTLE_MS = 1500;
 /** An open connection to a server that is neither a database nor one of the tests' own. */
 export interface ForeignConnection {
   readonly address: Address;
-  /** What it speaks, as far as its first bytes or its opener show. */
+  /** The protocol of the connection, inferred from its first bytes or from the library that has opened it. */
   protocol: 'unknown' | 'http' | 'http2' | 'smtp' | 'other';
-  /** Whether it leads to the mail server that discards everything. */
+  /** Whether the connection has been diverted to Lockstep's mail server, which discards all mail. */
   readonly isDiverted: boolean;
-  /** When it last sent or received something. */
+  /** The time of the last write or read, in monotonic milliseconds. */
   activeAt: number;
   awaitsReply: boolean;
 }
@@ -25,7 +25,7 @@ export interface ForeignConnection {
 /** Keeps the copies of requests from reaching any server other than the tests' own, so that no mail or payment is repeated. */
 export class Isolation {
   readonly connections = new Map<Socket, ForeignConnection>();
-  /** The addresses that have greeted as mail servers. */
+  /** The addresses of the servers that have sent an SMTP greeting. */
   readonly mailServers = new Set<string>();
   private readonly ownServers = new Map<number | string, OwnServer>();
   private isOn = process.env[ISOLATED_VARIABLE] !== undefined;
@@ -50,7 +50,7 @@ export class Isolation {
     return LOOPBACK.test(address.host) ? this.ownServers.get(address.port) : undefined;
   }
 
-  /** Waits for what the last request is still sending, such as a mail after its response. */
+  /** Waits until the foreign connections are idle, because a request may still be sending a mail after its response. */
   async settle(): Promise<void> {
     const began = now();
     const isBusy = ({ awaitsReply, activeAt }: ForeignConnection): boolean =>
@@ -59,7 +59,10 @@ export class Isolation {
     while ([...this.connections.values()].some(isBusy) && now() - began < MAX_SETTLE_MS);
   }
 
-  /** A mail client then reconnects, and is diverted. The writes of HTTP/2 bypass JavaScript, so they could not be blocked later. */
+  /**
+   * Starts the isolation, and closes SMTP and HTTP/2 connections. A mail client then reconnects and is diverted. HTTP/2
+   * writes bypass JavaScript, so they could not be blocked later.
+   */
   begin(): void {
     this.isOn = true;
     process.env[ISOLATED_VARIABLE] = '1';

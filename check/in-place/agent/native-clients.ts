@@ -7,8 +7,11 @@ import { DATABASE_URL, serverOfUrl, withDirectConnections } from './drivers.ts';
 import { refuse } from './hub-link.ts';
 import { patch } from './patch.ts';
 
-/** The callers are synchronous, so another process asks the hub. It sends its input, and prints the response. */
-const ASK_HUB = `const hub = require('node:net').connect(process.argv[1], '127.0.0.1');
+/**
+ * A script that sends its standard input to the hub and prints the response. It runs in a child process, because its
+ * callers must block.
+ */
+const HUB_REQUEST_SCRIPT = `const hub = require('node:net').connect(process.argv[1], '127.0.0.1');
 hub.write(require('node:fs').readFileSync(0));
 hub.pipe(process.stdout);`;
 
@@ -22,10 +25,12 @@ const PACKAGE_MANAGER = /\b(?:p?np[mx]|yarn|corepack)(?:-cli)?(?:\.[cm]?js)?$/;
 const PRISMA_DATASOURCE = /datasource\s+\w+\s*\{[^}]*?provider\s*=\s*"(\w+)"/;
 const PRISMA_PROVIDERS = ['postgresql', 'postgres', 'mysql', 'mongodb'];
 
-/** The agent patches this function later. */
+/** The original `spawnSync`, saved before the agent patches it. */
 const unpatchedSpawnSync = spawnSync;
 
-/** Leads clients that open their sockets outside JavaScript to the copies, by replacing the addresses in their URLs. */
+/**
+ * Redirects clients that open their sockets outside JavaScript to the copies, by replacing the addresses in their URLs.
+ */
 export class NativeClients {
   private readonly agent: Agent;
   /** The ports of the hub, by target. */
@@ -57,12 +62,12 @@ export class NativeClients {
     const { settings, identity } = this.agent;
     const key = JSON.stringify(target);
     const greeting: Greeting = { purpose: 'port', token: settings.token, ...identity, target };
-    const ask = (): unknown =>
-      unpatchedSpawnSync(process.execPath, ['-e', ASK_HUB, String(settings.hubPort)], {
+    const requestPort = (): unknown =>
+      unpatchedSpawnSync(process.execPath, ['-e', HUB_REQUEST_SCRIPT, String(settings.hubPort)], {
         input: encodeFrame(greeting),
         env: {},
       }).stdout;
-    const port = this.ports.get(key) ?? Number(String(ask()));
+    const port = this.ports.get(key) ?? Number(String(requestPort()));
     if (!(port > 0)) throw refuse(settings, 'a native database client cannot be redirected to a copy');
     this.ports.set(key, port);
     return port;
@@ -82,7 +87,10 @@ export class NativeClients {
     return withDirectConnections(redirected);
   }
 
-  /** A package manager may keep its own data in SQLite. Loading the module must not print its warning. */
+  /**
+   * Makes any use of `node:sqlite` stop the run, except in a package manager, which may keep its own data there. The
+   * module's warning about being experimental is suppressed.
+   */
   private refuseBuiltInSqlite(): void {
     const emitWarning = Reflect.get(process, 'emitWarning');
     process.emitWarning = () => undefined;
@@ -97,7 +105,10 @@ export class NativeClients {
       });
   }
 
-  /** Prisma's engine gets its URL in the schema, in a variable, or as an override. With a driver adapter, it opens no socket. */
+  /**
+   * Wraps Prisma's query engine, and redirects the URLs in its schema, its variables and its overrides. An engine with
+   * a driver adapter opens no socket, so it is left unchanged.
+   */
   private redirectPrisma(exports: Record<string, unknown>): Record<string, unknown> {
     const { QueryEngine } = exports;
     if (typeof QueryEngine !== 'function') return exports;

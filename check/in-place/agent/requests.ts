@@ -16,7 +16,9 @@ import { bytesOf, patch } from './patch.ts';
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
 export const MAX_RESPONSE_MS = 300;
 
-/** What a request of the tests has turned out to be. Null: it cannot be copied. */
+/**
+ * A completed request of the tests, with its response and its application. It is null if the request cannot be copied.
+ */
 export type Completion =
   | (Pick<Exchange, 'request' | 'status' | 'body'> & { readonly application: Application })
   | null;
@@ -43,7 +45,7 @@ export class Requests {
       });
   }
 
-  /** Takes over a request that is about to reach an application. */
+  /** Intercepts a request before it reaches an application, so that its response can be held. */
   intercept(request: IncomingMessage, response: ServerResponse, dispatch: Dispatch, hold: Hold): void {
     intercepted.add(request);
     const [callerId, callerKind] = takeHeader(request, CONTEXT_HEADER)?.split(' ') ?? [];

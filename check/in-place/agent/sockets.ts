@@ -26,11 +26,14 @@ interface Outgoing {
     | { readonly to: 'database' }
     | { readonly to: 'own server'; readonly isHttp: boolean }
     | { readonly to: 'foreign server'; readonly connection: ForeignConnection };
-  /** The context of the last write. A reply continues in it, whoever has opened the connection. */
+  /**
+   * The context of the last write. The reply is handled in this context, regardless of which request opened the
+   * connection.
+   */
   context: RequestContext | undefined;
 }
 
-/** Leads connections to databases through the hub, and keeps experiments from reaching foreign servers. */
+/** Redirects database connections through the hub, and keeps experiments from reaching foreign servers. */
 export class Sockets {
   private readonly agent: Agent;
   private readonly crashes: CrashGuard;
@@ -62,7 +65,7 @@ export class Sockets {
     });
   }
 
-  /** A TLS socket that wraps another one counts as that one. */
+  /** Returns the state of an outgoing socket. A TLS socket shares the state of the socket that it wraps. */
   private stateOf(socket: Socket): Outgoing | undefined {
     return this.outgoing.get(socket) ?? this.outgoing.get(Reflect.get(socket, '_parent') as Socket);
   }
@@ -164,7 +167,7 @@ export class Sockets {
           : write(withContext(bytesOf(args), context), callback);
       }
       case 'foreign server': {
-        const error = this.objectionTo(route.connection, args);
+        const error = this.checkForeignWrite(route.connection, args);
         // Writing to a destroyed socket sends nothing, and reports the failure as usual.
         if (error !== null) socket.destroy(error);
         return write(...args);
@@ -172,7 +175,7 @@ export class Sockets {
     }
   }
 
-  private objectionTo(connection: ForeignConnection, args: readonly unknown[]): Error | null {
+  private checkForeignWrite(connection: ForeignConnection, args: readonly unknown[]): Error | null {
     const { settings, isolation } = this.agent;
     const { address } = connection;
     if (isolation.applies !== connection.isDiverted) return this.block(address);
@@ -229,7 +232,10 @@ function fail(socket: Socket, error: Error): Socket {
   return socket;
 }
 
-/** `net.connect` passes its arguments as one array. The address is null if Node is going to reject them. */
+/**
+ * Parses the arguments of `Socket.connect`, which `net.connect` passes as one array. The address is null if Node will
+ * reject them.
+ */
 function parseConnectArguments(args: readonly unknown[]): {
   readonly address: Address | null;
   readonly callback: unknown;

@@ -2,7 +2,9 @@ import { fileURLToPath } from 'node:url';
 import { promiseHooks } from 'node:v8';
 import { contexts } from './context.ts';
 
-/** Query builders put dozens of frames between the user's code and the socket. */
+/**
+ * The stack trace limit is high, because query builders put dozens of frames between the user's code and the socket.
+ */
 const MAX_FRAMES = 60;
 
 function captureStack(limit: number, format?: (error: Error, frames: NodeJS.CallSite[]) => unknown): unknown {
@@ -25,7 +27,7 @@ function callSites(limit: number): readonly NodeJS.CallSite[] {
 
 const fileOf = (site: NodeJS.CallSite): string => (site.getFileName() ?? '').replaceAll('\\', '/');
 
-/** The agent is one bundled file. */
+/** The path of the agent's bundle, which contains all of its stack frames. */
 const OWN_FILE = callSites(1).map(fileOf)[0] ?? '';
 
 /** The files of the calling code, the innermost first, without those of the agent. */
@@ -35,27 +37,30 @@ export function callerFiles(limit = MAX_FRAMES): readonly string[] {
     .filter((file) => file !== '' && file !== OWN_FILE);
 }
 
-const isUsers = (file: string): boolean =>
+const isUserFile = (file: string): boolean =>
   /^(?:\/|file:|\w:)/.test(file) &&
   !file.includes('node_modules') &&
   !file.replaceAll('\\', '/').endsWith(OWN_FILE);
 
 let stopLocating: (() => void) | null = null;
-/** Source lines by the positions in the compiled code. */
+/** Caches the source lines for each list of positions in the compiled code. */
 const mappedLines = new Map<string, readonly string[]>();
 
-/** Switches the search for source lines, which takes a stack trace for each promise of a request. */
+/**
+ * Turns the recording of source lines on or off. It is slow, because it captures a stack trace for each promise of a
+ * request.
+ */
 export function findSources(isOn: boolean): void {
   stopLocating?.();
   stopLocating = isOn ? (promiseHooks.onInit(locate) as () => void) : null;
 }
 
-/** Notes in the current request's context which lines of the user's code are running, or await what is running. */
+/** Records the user's part of the current asynchronous stack in the context of the current request. */
 export function locate(): void {
   const context = stopLocating === null ? undefined : contexts.getStore();
   if (context === undefined) return;
   const positions = callSites(MAX_FRAMES)
-    .filter((site) => isUsers(fileOf(site)))
+    .filter((site) => isUserFile(fileOf(site)))
     .map((site) => `${fileOf(site)}:${site.getLineNumber()}:${site.getColumnNumber()}`)
     .join();
   if (positions === '') return;
@@ -65,7 +70,10 @@ export function locate(): void {
   if (!`,${context.stack.join()}`.endsWith(`,${lines.join()}`)) context.stack = lines;
 }
 
-/** Test runners and loaders apply their source maps when a stack trace is formatted. */
+/**
+ * Returns the user's lines of the current stack. The stack is formatted first, because test runners and loaders apply
+ * their source maps at that point.
+ */
 function sourceLines(): readonly string[] {
   return userLinesIn(String(captureStack(MAX_FRAMES)));
 }
@@ -73,6 +81,6 @@ function sourceLines(): readonly string[] {
 /** The lines of the user's code in a formatted stack trace, such as `/shop/src/store.ts:41`. */
 export function userLinesIn(stack: string): readonly string[] {
   return [...stack.matchAll(/^ +at (?:async )?(?:[^(\n]* \()?(.+):(\d+):\d+\)?$/gm)]
-    .filter(([, file = '']) => isUsers(file))
+    .filter(([, file = '']) => isUserFile(file))
     .map(([, file = '', line]) => `${file.startsWith('file:') ? fileURLToPath(file) : file}:${line}`);
 }

@@ -2,20 +2,20 @@ import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const MAX_OUTPUT_CHARS = 10_000_000;
-/** The time in which the last output of an ended command arrives. */
+/** How long to wait for the remaining output after the command has exited. */
 const DRAIN_MS = 50;
 
 /** The running test command, with all processes that it starts. */
 export class TestCommand {
-  /** Resolves to how it has ended, such as `exit code 1`. */
+  /** Resolves to a description of the command's exit, such as `exit code 1`. */
   readonly ended: Promise<string>;
-  /** The end of what it has written to both of its outputs. */
+  /** The most recent part of the command's standard output and standard error, interleaved. */
   output = '';
-  /** When it has last written something, by `performance.now()`. */
+  /** The time of the command's last output, according to `performance.now()`. */
   wroteAt = performance.now();
   private readonly pid: number | undefined;
 
-  /** `line` is a line for the shell. */
+  /** Starts `line` as a shell command. */
   constructor(line: string, directory: string, env: Readonly<Record<string, string | undefined>>) {
     // Its own process group lets it be ended as a whole, and keeps Ctrl-C from it.
     const child = spawn(line, {
@@ -43,7 +43,7 @@ export class TestCommand {
     });
   }
 
-  /** Kills whatever is left of it. */
+  /** Kills all remaining processes of the command. */
   kill(): void {
     try {
       if (this.pid !== undefined)

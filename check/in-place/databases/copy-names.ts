@@ -2,11 +2,16 @@ import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 
-/** The name of a copy is its marker, so that no copy exists without one: the machine, the process, the run, and a number. */
+/**
+ * Matches the name of a copy, which consists of a machine id, a process id, a run id and a counter. The name is the
+ * marker, so no copy ever exists unmarked.
+ */
 const MARKED = /^lockstep_copy_([\da-f]{8})_(\d+)_[\da-f]{8}_\d+$/;
 const PID_NAMESPACE = '/proc/self/ns/pid';
 
-/** Identifies the processes whose ids mean the same as this one's. Containers may share a host name, but not their ids. */
+/**
+ * Returns an id for this host and PID namespace. Containers may share a host name without sharing their process ids.
+ */
 function machineId(): string {
   const namespace = existsSync(PID_NAMESPACE) ? readlinkSync(PID_NAMESPACE) : '';
   return createHash('sha256').update(`${hostname()} ${namespace}`).digest('hex').slice(0, 8);
@@ -20,7 +25,7 @@ export function replaceCopyNames(text: string, originalOf: (name: string) => str
 /** Names the copies of one run, and recognises those that earlier runs have left behind. */
 export class CopyNames {
   private readonly machine = machineId();
-  /** Begins the name of each copy of this run. */
+  /** The prefix of the names of this run's copies. */
   readonly prefix = `lockstep_copy_${this.machine}_${process.pid}_${randomBytes(4).toString('hex')}_`;
   private count = 0;
 
@@ -33,7 +38,7 @@ export class CopyNames {
     return name.startsWith(this.prefix);
   }
 
-  /** Whether a name has the marker, and its owner is known to have ended. That is never known for another machine. */
+  /** Whether a name is that of a copy whose process has ended. It is always false for copies from another machine. */
   isLeftOver(name: string): boolean {
     const [, machine, pid] = MARKED.exec(name) ?? [];
     if (machine !== this.machine) return false;

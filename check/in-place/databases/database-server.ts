@@ -6,9 +6,9 @@ import type { Peer } from './peer.ts';
 /** A copy is read as a whole, so a larger database is refused. */
 export const MAX_DATABASE_BYTES = 256 * 2 ** 20;
 
-/** The check cannot go on without risk to the user's data. The message names the cause. */
+/** An error that stops the check because continuing would put the user's data at risk. The message names the cause. */
 export class Refusal extends Error {
-  /** What the user can do, in whole sentences. */
+  /** Advice for the user, in whole sentences. */
   readonly notes: readonly string[];
 
   constructor(message: string, notes: readonly string[] = []) {
@@ -29,12 +29,15 @@ export function tooLarge(database: string, bytes: number): Refusal {
 /** The disposable copy of one database. */
 export interface DatabaseCopy {
   readonly kind: DatabaseKind;
-  /** Names it in snapshots. */
+  /** The key of this copy in snapshots. */
   readonly key: string;
   readonly store: Store;
-  /** Saves what a store does not set back, such as sequences and expiry times. Returns the function that sets it back. */
+  /**
+   * Saves the state that a store does not restore, such as sequences and expiry times. Returns a function that restores
+   * it.
+   */
   saveCounters(): Promise<() => Promise<void>>;
-  /** Whether a statement in it waits for a lock. */
+  /** Whether a statement in this copy is waiting for a lock. */
   hasLockWait(): Promise<boolean>;
   /** Closes the store's connection. The next use opens another one. */
   disconnect(): void;
@@ -42,28 +45,28 @@ export interface DatabaseCopy {
 
 /** The processes that share a set of copies. */
 export interface CopyOwner {
-  /** The owner whose copies are the sources of this one's. Null: the originals are. */
+  /** The owner from whose copies this owner's copies are made, or null if they are made from the originals. */
   readonly parent: CopyOwner | null;
-  /** Does slow work while the clocks of the test runner stand still. */
+  /** Runs slow work while the test runner's clocks are paused. */
   hideTime<T>(work: () => Promise<T>): Promise<T>;
-  /** Adds a limit of the check to its report. */
+  /** Adds a note about a limitation of the check to the report. */
   note(text: string): void;
 }
 
 /** A connection of the tests that is about to be redirected. */
 export interface Client {
   readonly peer: Peer;
-  /** The server that it wanted. */
+  /** The address to which the client tried to connect. */
   readonly address: Address;
   readonly owner: CopyOwner;
-  /** Must be awaited before the connection first uses a copy. */
+  /** Registers the connection as a user of a copy. It must be awaited before the connection first uses that copy. */
   use(copy: DatabaseCopy): Promise<void>;
 }
 
 /** A connection that has logged in to a copy. */
 export interface Redirection {
   readonly server: Peer;
-  /** Follows the connection from here on. */
+  /** Parses the traffic of the connection after the login. */
   readonly protocol: Protocol;
   /**
    * Changes a unit of the protocol so that it cannot reach an original.
@@ -95,12 +98,12 @@ export class CopyTable<Copy> {
     return [...this.made.values()].flatMap((copies) => [...copies.values()]);
   }
 
-  /** The copies that an owner has so far. */
+  /** Returns the existing copies of an owner, by the names of their originals. */
   of(owner: CopyOwner): ReadonlyMap<string, Copy> {
     return this.made.get(owner) ?? new Map();
   }
 
-  /** The name of the original of an owner's copy. */
+  /** Returns the name of the original database for the owner's copy that matches. */
   originalOf(owner: CopyOwner, matches: (copy: Copy) => boolean): string | undefined {
     return [...this.of(owner)].find(([, copy]) => matches(copy))?.[0];
   }
@@ -110,7 +113,10 @@ export class CopyTable<Copy> {
     return this.of(owner).has(name) || (owner.parent !== null && this.has(owner.parent, name));
   }
 
-  /** `make` gets the parent's copy, if that is the source. It is called again after a failure. */
+  /**
+   * Returns an owner's copy of a database, and calls `make` if there is none yet or the last attempt has failed. `make`
+   * receives the parent's copy as the source, if there is one.
+   */
   get(owner: CopyOwner, name: string, make: (source: Copy | undefined) => Promise<Copy>): Promise<Copy> {
     const making = this.making.get(owner) ?? new Map<string, Promise<Copy>>();
     const start = async (): Promise<Copy> => {

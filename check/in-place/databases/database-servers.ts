@@ -45,7 +45,10 @@ export class DatabaseServers {
     return server;
   }
 
-  /** A server that the tests have started may be gone by now. Whatever remains is removed by the next run. */
+  /**
+   * Removes this run's copies from all servers. Errors are ignored, since a server that the tests started may be gone,
+   * and the next run removes any leftovers.
+   */
   async removeCopies(): Promise<void> {
     await Promise.allSettled([...this.servers.values()].map((server) => server.removeCopies()));
   }

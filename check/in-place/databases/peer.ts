@@ -6,7 +6,7 @@ import type { Address, WriteOrigin } from '../messages/messages.ts';
 /** Parses a value at the start of some bytes. Returns it with its length, or null if it is incomplete. */
 export type Parser<T> = (bytes: Buffer) => readonly [value: T, length: number] | null;
 
-/** Takes the data of a peer. `origin` is null if the peer does not say what has caused them. */
+/** Receives the data of a peer. `origin` is null if the peer does not report which request has caused them. */
 export type Consumer = (data: Buffer, origin: WriteOrigin | null) => void;
 
 /** The other end of a connection. Its data are read message by message during a login, and flow freely after it. */
@@ -17,7 +17,7 @@ export class Peer {
   private consumer: Consumer | null = null;
   private wake: (() => void) | null = null;
 
-  /** The caller passes the socket's data to {@link push}. */
+  /** The caller must pass the socket's incoming data to {@link push}. */
   constructor(socket: Socket) {
     this.socket = socket;
     socket
@@ -26,7 +26,7 @@ export class Peer {
       .on('close', () => this.wake?.());
   }
 
-  /** A peer whose bytes are those of its socket. */
+  /** Creates a peer that reads directly from its socket, without frames. */
   static of(socket: Socket): Peer {
     const peer = new Peer(socket);
     socket.on('data', (data) => peer.push(data, null));

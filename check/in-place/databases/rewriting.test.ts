@@ -51,10 +51,14 @@ describe('the statements of PostgreSQL', () => {
   );
 
   it('updates the catalog row of a copy, even if the tests have not used that database yet', async () => {
-    const unused = new PostgresRewriter({ prefix: 'copy_', forChange: copyOf, forLookup: (name) => Promise.resolve(name) });
-    expect(await unused.rewriteStatement("UPDATE pg_database SET datallowconn = false WHERE datname = 'a'")).toBe(
-      "UPDATE pg_database SET datallowconn = false WHERE datname = 'copy_a'",
-    );
+    const unused = new PostgresRewriter({
+      prefix: 'copy_',
+      forChange: copyOf,
+      forLookup: (name) => Promise.resolve(name),
+    });
+    expect(
+      await unused.rewriteStatement("UPDATE pg_database SET datallowconn = false WHERE datname = 'a'"),
+    ).toBe("UPDATE pg_database SET datallowconn = false WHERE datname = 'copy_a'");
   });
 
   it('refuses to end sessions that it cannot limit to the copies', () =>

@@ -21,12 +21,12 @@ export class Budget {
     this.clock = clock;
   }
 
-  /** The time in which any worker has been experimenting. */
+  /** The total time during which at least one worker has been running experiments. */
   get elapsedMs(): number {
     return this.spentMs + (this.users > 0 ? this.clock() - this.since : 0);
   }
 
-  /** Whether the experiments limit the check more than the time does. */
+  /** Whether a larger share of the experiment limit than of the time limit has been used. */
   get isCounted(): boolean {
     return this.experiments / this.maxExperiments > this.elapsedMs / this.forMs;
   }
@@ -37,7 +37,7 @@ export class Budget {
     );
   }
 
-  /** Does work whose time does not count against the limit. */
+  /** Runs work whose duration does not count against the time limit. */
   async exempt<T>(work: () => Promise<T>): Promise<T> {
     const began = this.clock();
     return work().finally(() => (this.exemptMs += this.clock() - began));

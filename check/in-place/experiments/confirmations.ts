@@ -6,21 +6,28 @@ import type { ReportedFinding } from '../../check-report.ts';
 import { reported } from '../../search/results.ts';
 import type { InPlaceLab } from './in-place-lab.ts';
 
-/** So many examples of a finding are tried. */
+/** The maximum number of attempts to confirm a finding. */
 const MAX_ATTEMPTS = 2;
-/** The search for source lines slows the service down. */
+/** Timeouts are multiplied by this factor, because recording source lines slows the service down. */
 const TIME_FACTOR = 5;
 
-/** The finding itself if it is major, or else the major one that it becomes if a table turns out to be read. */
+/**
+ * Returns a finding if it is major. For a minor one, returns the major finding that it becomes if its table turns out
+ * to be read.
+ */
 export const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
   finding.harm > 0 ? finding : finding.ifRead?.finding;
 
-/** The minor and the major form of a finding may have the same id. */
+/**
+ * Returns the key under which a finding is tracked. The id alone is not enough, since a minor and a major finding may
+ * share it.
+ */
 const keyOf = (finding: CheckFinding): string => majorFormOf(finding)?.id ?? `minor ${finding.id}`;
 
 /**
- * Runs the probe of a finding a second time, with generous timeouts and source lines, and with a new second for each
- * repetition. The quick search takes a token that holds whole seconds for a constant, and so finds differences that are none.
+ * Runs the probe of a finding a second time, with generous timeouts and source lines, and starts each repetition in a
+ * new second. The quick search may mistake a token with a timestamp in seconds for a constant, and so report false
+ * differences.
  */
 export class Confirmations {
   /** The major findings that have appeared again, by id. */
@@ -35,12 +42,12 @@ export class Confirmations {
     this.directory = directory;
   }
 
-  /** Whether a major finding needs no further example. */
+  /** Whether a major finding has been confirmed, or has used up its attempts. */
   isSettled(id: string): boolean {
     return this.appeared.has(id) || (this.attempts.get(id) ?? 0) >= MAX_ATTEMPTS;
   }
 
-  /** Whether a second run has reached its end without a finding, and none has shown it. */
+  /** Whether a second run has completed without reproducing a finding, and no other run has reproduced it. */
   isRefuted(finding: CheckFinding): boolean {
     return this.refuted.has(keyOf(finding)) && !this.appeared.has(keyOf(finding));
   }

@@ -27,49 +27,58 @@ import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import { ProbeAgenda, shareOf } from './probe-agenda.ts';
 import type { AgendaItem } from './probe-agenda.ts';
 
-/** Experiments follow at most so many successful requests of a kind, and so many refused requests of a route. */
+/**
+ * The maximum number of successful requests of a kind, and of refused requests of a route, that are followed by
+ * experiments.
+ */
 const MAX_VISITS = 4;
-/** So many requests of a kind are replayed until one responds as it did. */
+/** The maximum number of requests of a kind that are replayed in search of one that reproduces its response. */
 const MAX_SURVEYS = 3;
-/** So many combinations beyond the first race and the interruptions are tried after one request. */
+/** The maximum number of optional probes after one request. The first race and the interruptions do not count. */
 const MAX_OPTIONAL_PROBES = 8;
-/** So many earlier requests of a workspace are kept, as sources of other users and of refusals. */
+/**
+ * The number of earlier requests that are kept for each workspace. They provide examples of other users and of refused
+ * requests.
+ */
 const MAX_HISTORY = 200;
-/** A request that makes no call after its response has finished this long after it. */
+/** How long to wait after the response of a request that is known to make no later database calls. */
 const SHORT_AFTERMATH = 2 * MILLISECOND;
-/** A request may have to open a connection, or to wait for the processor. */
+/**
+ * This margin is added to the silence timeout, because a request may have to open a connection or wait for the
+ * processor.
+ */
 const SILENCE_MARGIN = 40 * MILLISECOND;
 
 /** A request of the tests, with what it has changed. */
 export interface Observation extends Step {
-  /** Why it cannot be experimented with, although it changes data. */
+  /** The reason why a request that changes data cannot be used for experiments, or null. */
   readonly obstacle: string | null;
 }
 
 /** The experiments that are to follow a request of the tests. */
 export interface Visit {
   run(lab: InPlaceLab): Promise<void>;
-  /** Gives the experiments up. */
+  /** Skips the experiments, and records the reason. */
   skip(reason: string): void;
 }
 
-/** What an explorer works with. */
-export interface ExplorerSetting {
+/** The options and the callbacks of an {@link Explorer}. */
+export interface ExplorerOptions {
   readonly accepted: Accepted;
   readonly budget: Budget;
   readonly shard: CheckShard | null;
-  /** The id of the only finding to look for. Null: all. */
+  /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
   readonly directory: string;
-  /** Called after each probe. */
-  advanced(): void;
+  /** Reports progress. It is called after each probe. */
+  onProgress(): void;
   isStopped(): boolean;
 }
 
 /** The requests that the tests have sent to one set of copies. Their states can be restored only there. */
 interface History {
   readonly examples: Example[];
-  /** By label: the route, and the tables that it changes. */
+  /** The surveyed kinds of request, by a label that consists of the route and the tables that it changes. */
   readonly kinds: Map<string, SurveyedKind>;
 }
 
@@ -84,7 +93,7 @@ export class Explorer {
   requests = 0;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
-  private readonly setting: ExplorerSetting;
+  private readonly options: ExplorerOptions;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
   private readonly histories = new Map<object, History>();
@@ -94,21 +103,23 @@ export class Explorer {
   private readonly missed = new Map<string, string>();
   private readonly racedRoutes = new Set<string>();
   private readonly visits = new Map<string, number>();
-  /** Why no request of a kind could be replayed so far, by label. Null: one could. */
+  /** For each label, the reason why none of its requests could be replayed so far, or null if one was replayed. */
   private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
 
-  constructor(setting: ExplorerSetting) {
-    this.setting = setting;
-    this.results = new Results(setting.accepted);
+  constructor(options: ExplorerOptions) {
+    this.options = options;
+    this.results = new Results(options.accepted);
     this.agenda = new ProbeAgenda(this.results);
-    this.confirmations = new Confirmations(setting.directory);
+    this.confirmations = new Confirmations(options.directory);
   }
 
   get whyLeft(): string {
-    return this.setting.budget.isCounted ? OUT_OF_EXPERIMENTS : OUT_OF_TIME;
+    return this.options.budget.isCounted ? OUT_OF_EXPERIMENTS : OUT_OF_TIME;
   }
 
-  /** Takes a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
+  /**
+   * Records a request that the tests have sent to a workspace. Returns the experiments that are to follow it, if any.
+   */
   observe(workspace: object, observation: Observation): Visit | null {
     const history: History = this.histories.get(workspace) ?? { examples: [], kinds: new Map() };
     this.histories.set(workspace, history);
@@ -139,13 +150,16 @@ export class Explorer {
     if (known === undefined)
       return {
         skip,
-        run: (lab) => this.setting.budget.spend(() => this.explore(lab, history, label, example, skip)),
+        run: (lab) => this.options.budget.spend(() => this.explore(lab, history, label, example, skip)),
       };
     history.kinds.set(label, { ...known, examples: [...known.examples, example] });
     return this.probeVisit(history, label);
   }
 
-  /** Takes a request that could not be watched. Its route counts as unchecked, unless another of its requests is watched. */
+  /**
+   * Records a request that could not be watched. Its route counts as unchecked, unless another of its requests is
+   * watched.
+   */
   miss(workspace: object, line: RequestLine, reason: string): void {
     const before = this.histories.get(workspace)?.examples.at(-1)?.before ?? {};
     this.requests += 1;
@@ -172,7 +186,7 @@ export class Explorer {
   }
 
   private remember({ examples }: History, observation: Observation): Example {
-    const changed = observation.changed.filter((table) => !isIgnored(this.setting.accepted.ignore, table));
+    const changed = observation.changed.filter((table) => !isIgnored(this.options.accepted.ignore, table));
     const example = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
     if (examples.push(example) > MAX_HISTORY) examples.shift();
@@ -198,19 +212,19 @@ export class Explorer {
   }
 
   private hasBudget(share: number): boolean {
-    const { setting } = this;
-    return !setting.isStopped() && setting.budget.allows(setting.only === null ? share : 1);
+    const { options } = this;
+    return !options.isStopped() && options.budget.allows(options.only === null ? share : 1);
   }
 
   /** Whether probes with these routes may show the wanted finding. The id of a crash names no route. */
   private concerns(routes: readonly string[]): boolean {
-    const { only } = this.setting;
+    const { only } = this.options;
     return (
       only === null || only.startsWith('crash ') || routes.some((route) => `${only} `.includes(` ${route} `))
     );
   }
 
-  /** Experiments with the first request of a kind. */
+  /** Surveys the first request of a kind, and runs its probes. */
   private async explore(
     lab: InPlaceLab,
     history: History,
@@ -241,9 +255,12 @@ export class Explorer {
     await this.runProbes(lab, this.openProbes(history, label));
   }
 
-  /** A service may bind its sessions to the client's address. Then all further copies keep that address. */
+  /**
+   * Replays a request. If it reproduces its status only from the tests' own client address, all further copies use that
+   * address, since a service may bind sessions to it.
+   */
   private async survey(lab: InPlaceLab, example: Example): Promise<Survey> {
-    const { ignore } = this.setting.accepted;
+    const { ignore } = this.options.accepted;
     const first = await survey(lab, example, ignore);
     if (first.status === example.status || this.traits.needsClient || lab.blocked.size > 0) return first;
     this.traits.needsClient = true;
@@ -257,12 +274,12 @@ export class Explorer {
     if (!items.some((item) => this.hasBudget(shareOf(item)))) return null;
     return {
       skip: () => undefined,
-      run: (lab) => this.setting.budget.spend(() => this.runProbes(lab, items)),
+      run: (lab) => this.options.budget.spend(() => this.runProbes(lab, items)),
     };
   }
 
   private openProbes({ kinds, examples }: History, label: string): readonly AgendaItem[] {
-    const { accepted, shard, only } = this.setting;
+    const { accepted, shard, only } = this.options;
     const kind = kinds.get(label);
     if (kind === undefined) return [];
     const others = [...kinds.values()].filter((other) => other !== kind);
@@ -286,7 +303,7 @@ export class Explorer {
       if (!this.agenda.isOpen(item) || !this.hasBudget(shareOf(item))) continue;
       if (
         shareOf(item) === SHARE.optional &&
-        this.setting.only === null &&
+        this.options.only === null &&
         (optional += 1) > MAX_OPTIONAL_PROBES &&
         item.probe.part !== 'rest'
       )
@@ -305,8 +322,8 @@ export class Explorer {
   }
 
   private async runProbe(lab: InPlaceLab, item: AgendaItem): Promise<ProbeEnd> {
-    const { confirmations, results, setting } = this;
-    const { accepted, only } = setting;
+    const { confirmations, results, options } = this;
+    const { accepted, only } = options;
     const isWanted = (id: string): boolean => (only === null ? !accepted.accept.includes(id) : id === only);
     const probe = {
       ...item.probe,
@@ -334,12 +351,12 @@ export class Explorer {
         this.counted(lab, () => confirmations.confirm(lab, probe, finding));
       const major = majorFormOf(finding);
       if (major === undefined ? this.hasBudget(SHARE.interruption) : isWanted(major.id))
-        await (finding.harm > 0 ? setting.budget.exempt(confirm) : confirm());
+        await (finding.harm > 0 ? options.budget.exempt(confirm) : confirm());
     }
     const standing = relevant.filter((finding) => !confirmations.isRefuted(finding));
     this.agenda.record(item, isStale ? { ...end, isInapplicable: true } : end, standing);
     this.traits.hasLeaked ||= standing.some(({ kind }) => kind === 'no-recovery');
-    setting.advanced();
+    options.onProgress();
     return end;
   }
 
@@ -351,7 +368,7 @@ export class Explorer {
       if (error instanceof LabError) return error;
       throw error;
     } finally {
-      this.setting.budget.experiments += lab.experiments - before;
+      this.options.budget.experiments += lab.experiments - before;
     }
   }
 }

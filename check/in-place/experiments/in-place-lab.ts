@@ -12,7 +12,10 @@ import type { Workspace } from '../hub/workspace.ts';
 import { sendCopy } from './send-copy.ts';
 import type { WatchedData } from './watched-data.ts';
 
-/** The search must be quick. The confirmation of a finding must not mistake a slow service for a faulty one. */
+/**
+ * The timeouts of the search are short, for speed. Those of a confirmation are long, so that a slow service is not
+ * mistaken for a faulty one.
+ */
 const SEARCH: Timeouts = {
   hang: 3 * SECOND,
   lock: 8 * MILLISECOND,
@@ -33,21 +36,24 @@ const RECOVERY = 20 * MILLISECOND;
 /** Background work has ended after this silence. */
 export const BACKGROUND_SILENCE = 40 * MILLISECOND;
 
-/** The copies use the sessions that the test has opened. */
+/** Copies reuse the login sessions of the test, so no session is ever opened or cleared. */
 const TEST_SESSIONS: Sessions = { open: () => Promise.resolve(false), failedLoginOf: () => null, clear() {} };
 
-/** What the labs of a run have learnt about its service. */
+/** The facts about the service that the labs of a run have discovered so far. */
 export interface ServiceTraits {
-  /** Whether it needs the tests' own client address. Otherwise each experiment has a new one, and uses up nobody's rate limit. */
+  /**
+   * Whether the service requires the tests' own client address. Otherwise each experiment uses a new address, which
+   * avoids rate limits.
+   */
   needsClient: boolean;
-  /** Whether a request has hung for the full timeout. Further ones need not. */
+  /** Whether a request has hung for the full confirmation timeout. Later confirmations then use the shorter one. */
   hasHung: boolean;
   /** Whether a leak of pooled connections has been found. Each further one would cost several timeouts, so it is repaired at once. */
   hasLeaked: boolean;
 }
 
-/** Where the copies of requests go. */
-export interface LabSetting {
+/** The service that receives the copies of one request, and the data that they use. */
+export interface InPlaceLabOptions {
   readonly workspace: Workspace;
   readonly data: WatchedData;
   readonly service: RemoteAgent;
@@ -68,29 +74,29 @@ export class InPlaceLab implements Lab {
   isDown = false;
   /** Whether a finding is being confirmed, which takes more time for each experiment. */
   isConfirming = false;
-  /** What has been blocked for the copies of requests. */
+  /** Descriptions of the connections and programs that have been blocked for the copies of requests. */
   readonly blocked = new Set<string>();
-  /** When the last response has arrived. */
+  /** The time at which the last response arrived. */
   private respondedAt: Micros = 0;
-  private readonly setting: LabSetting;
+  private readonly options: InPlaceLabOptions;
   private readonly createdAt: Micros;
-  private readonly unanswered = new Set<AbortController>();
+  private readonly pendingRequests = new Set<AbortController>();
   /** The request that has been sent since the last `await`. */
   private justSent: Actor | null = null;
   private beganAt: Micros = 0;
   private crash: string | null = null;
   /** The client address of the current experiment. */
   private client: string | null = null;
-  /** Requests wait for the messages to the agent that precede them. */
+  /** The last pending message to the agent. A request is not sent until the agent has handled it. */
   private prepared: Promise<unknown> = Promise.resolve();
 
-  constructor(setting: LabSetting) {
-    this.setting = setting;
+  constructor(options: InPlaceLabOptions) {
+    this.options = options;
     this.createdAt = this.now;
   }
 
   get now(): Micros {
-    return this.setting.workspace.now;
+    return this.options.workspace.now;
   }
 
   get wallTime(): number {
@@ -101,21 +107,21 @@ export class InPlaceLab implements Lab {
     const usual = this.isConfirming ? CONFIRMATION : SEARCH;
     return {
       ...usual,
-      hang: (this.setting.traits.hasHung ? SEARCH : usual).hang + 2 * this.setting.duration,
+      hang: (this.options.traits.hasHung ? SEARCH : usual).hang + 2 * this.options.duration,
     };
   }
 
   get traffic(): Traffic {
-    return this.setting.workspace.traffic;
+    return this.options.workspace.traffic;
   }
 
   get stores(): Stores {
-    return this.setting.data.stores;
+    return this.options.data.stores;
   }
 
   /** Whether the copies have made calls after their last response. */
   get hasWorkedLate(): boolean {
-    const { actors } = this.setting.workspace;
+    const { actors } = this.options.workspace;
     return (
       Math.max(this.traffic.backgroundAt, ...[...actors.values()].map(({ movedAt }) => movedAt)) >
       this.respondedAt
@@ -124,14 +130,14 @@ export class InPlaceLab implements Lab {
 
   /** Whether something other than the copies, such as the worker of a queue, has used Redis during the last experiment. */
   get hasRedisWorker(): boolean {
-    return [...this.setting.workspace.connections].some(
+    return [...this.options.workspace.connections].some(
       ({ opener, backgroundAt }) => opener.kind === 'redis' && backgroundAt > this.beganAt,
     );
   }
 
-  /** Whether a state is that before the request whose response is held. */
+  /** Whether a snapshot is the state from just before the request whose response is being held. */
   isCurrent(state: Snapshot): boolean {
-    return state === this.setting.data.before;
+    return state === this.options.data.before;
   }
 
   async sleep(time: Micros): Promise<void> {
@@ -139,18 +145,21 @@ export class InPlaceLab implements Lab {
   }
 
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
-    return this.setting.workspace.waitUntil(isMet, timeout);
+    return this.options.workspace.waitUntil(isMet, timeout);
   }
 
-  /** It is enough that a token with a time in whole seconds differs. */
+  /**
+   * Waits for the next whole second during a confirmation, so that tokens with timestamps in seconds differ between
+   * runs.
+   */
   async separateRuns(): Promise<void> {
     if (this.isConfirming) await this.sleep(SECOND + MILLISECOND - ((this.wallTime * MILLISECOND) % SECOND));
   }
 
-  /** Background work, such as a job that a copy has queued, must end before the data are compared and restored. */
+  /** Reads the data after background work, such as a job that a copy has queued, has ended. */
   async read(): Promise<Snapshot> {
     if (this.traffic.backgroundAt > this.createdAt)
-      await this.setting.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
+      await this.options.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
     return this.retryAfterCut('read', () => this.stores.read());
   }
 
@@ -163,7 +172,7 @@ export class InPlaceLab implements Lab {
   }
 
   beginExperiment(): void {
-    const { workspace, nextId } = this.setting;
+    const { workspace, nextId } = this.options;
     this.repairLeaks();
     this.traffic.clear();
     this.experiments += 1;
@@ -171,7 +180,7 @@ export class InPlaceLab implements Lab {
     workspace.actors.clear();
     const number = nextId();
     const address = `127.${1 + ((number >> 14) % 127)}.${(number >> 7) % 128}.${1 + (number % 128)}`;
-    this.client = this.setting.traits.needsClient ? null : address;
+    this.client = this.options.traits.needsClient ? null : address;
   }
 
   /** @throws {LabError} if the service's process has ended */
@@ -181,20 +190,20 @@ export class InPlaceLab implements Lab {
     _instance: number,
     receive: (response: WholeResponse) => void,
   ): () => void {
-    const { workspace, service, copyPort, token, traits, nextId } = this.setting;
+    const { workspace, service, copyPort, token, traits, nextId } = this.options;
     if (service.hasEnded) throw new LabError('the process of the tests has ended during the experiments');
     if (traits.hasLeaked) this.repairLeaks();
     const id = nextId();
     const abort = new AbortController();
     workspace.actors.set(id, actor);
-    this.unanswered.add(abort);
+    this.pendingRequests.add(abort);
     if (this.justSent !== null) void this.startTogether([this.justSent, actor]);
     this.justSent = actor;
     queueMicrotask(() => (this.justSent = null));
     void this.prepared
       .then(() => sendCopy(copyPort, request, { token, request: id, client: this.client }, abort.signal))
       .then((response) => {
-        this.unanswered.delete(abort);
+        this.pendingRequests.delete(abort);
         receive(response);
         this.respondedAt = this.now;
         workspace.notify();
@@ -206,7 +215,7 @@ export class InPlaceLab implements Lab {
   }
 
   async isBlocked(call: Call): Promise<boolean> {
-    const { workspace, data } = this.setting;
+    const { workspace, data } = this.options;
     if (call.server === 'redis' || call.server === 'mongodb')
       return !(await workspace.waitUntil(() => call.result !== null, SLOW_CALL));
     const waits = await Promise.all(
@@ -216,17 +225,20 @@ export class InPlaceLab implements Lab {
   }
 
   findSources(isOn: boolean): void {
-    if (this.isConfirming) this.prepared = this.setting.service.call('findSources', isOn);
+    if (this.isConfirming) this.prepared = this.options.service.call('findSources', isOn);
   }
 
-  /** There is no trace. */
+  /** Does nothing, because experiments in place record no trace. */
   note(): void {}
 
-  /** An error would have ended the service. Its clients see what they would have seen, but the process goes on. */
+  /**
+   * Records an error that would have ended the service, and aborts the pending requests as a crash would. The process
+   * keeps running.
+   */
   crashed(message: string): void {
     this.crash ??= message;
     this.isDown = true;
-    for (const abort of this.unanswered) abort.abort();
+    for (const abort of this.pendingRequests) abort.abort();
   }
 
   takeCrash(): string | null {
@@ -241,7 +253,7 @@ export class InPlaceLab implements Lab {
 
   /** Breaks the connections on which copies have left a transaction open, as the end of the process would. */
   async restart(): Promise<void> {
-    const { workspace, service } = this.setting;
+    const { workspace, service } = this.options;
     for (const connection of workspace.connections)
       if (connection.opener.isPooled && connection.isBusy) connection.gate.cut();
     await this.sleep(RECOVERY);
@@ -251,20 +263,20 @@ export class InPlaceLab implements Lab {
     this.isDown = false;
   }
 
-  /** The process cannot be restarted. */
+  /** Runs the attempt once, because the process of the tests cannot be restarted. */
   retryAfterRestart<T>(_state: Snapshot, attempt: () => Promise<T>): Promise<T> {
     return attempt();
   }
 
-  /** The next experiment comes from another client address anyway, if the service allows that. */
+  /** Does nothing, because the next experiment uses another client address anyway if the service allows that. */
   escapeRateLimit(): Promise<void> {
     return Promise.resolve();
   }
 
   /** Ends the experiments, and waits until the copies have stopped working. */
   async finish(): Promise<void> {
-    const { workspace, service } = this.setting;
-    for (const abort of this.unanswered) abort.abort();
+    const { workspace, service } = this.options;
+    for (const abort of this.pendingRequests) abort.abort();
     for (const actor of workspace.actors.values())
       this.traffic.resume(Object.assign(actor, { pauseAfter: null, fault: null }));
     if (!(await workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND))) await this.restart();
@@ -275,12 +287,15 @@ export class InPlaceLab implements Lab {
 
   private repairLeaks(): void {
     if (this.traffic.calls.some(({ fault }) => fault !== null))
-      this.prepared = this.setting.service.call('releaseConnections');
+      this.prepared = this.options.service.call('releaseConnections');
   }
 
-  /** In real time, one of two requests that are sent at once may get far ahead. So their first calls wait for each other. */
+  /**
+   * Delays the first database calls of simultaneous requests until all have arrived. In real time, one request could
+   * otherwise get far ahead of the other.
+   */
   private async startTogether(actors: readonly Actor[]): Promise<void> {
-    const { workspace, duration } = this.setting;
+    const { workspace, duration } = this.options;
     const hasArrived = (actor: Actor): boolean =>
       actor.status !== null ||
       actor.isHeld ||
@@ -292,7 +307,9 @@ export class InPlaceLab implements Lab {
     for (const actor of actors) this.traffic.resume(actor);
   }
 
-  /** Only a lock that the service holds keeps the data from being read or restored twice in a row. */
+  /**
+   * Runs a read or a restore. After a failure, it breaks the busy connections, which may hold a lock, and retries once.
+   */
   private async retryAfterCut(done: string, work: () => Promise<Snapshot>): Promise<Snapshot> {
     try {
       return await work().catch(() => this.restart().then(work));

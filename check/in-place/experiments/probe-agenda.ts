@@ -7,17 +7,17 @@ import type { Results } from '../../search/results.ts';
 import { routesOf } from '../../shard.ts';
 import { SHARE } from './budget.ts';
 
-/** A combination that does not apply to some requests is tried with so many others. */
+/** The maximum number of example requests with which a combination is tried while its probe is skipped. */
 const MAX_ATTEMPTS = 3;
 
 /** One combination of routes. Later requests of the tests offer other examples for it. */
 interface Slot {
-  /** Stands for the combination in the results. */
+  /** The probe that represents the combination in the results. */
   readonly planned: PlannedProbe;
   attempts: number;
-  /** Whether a worker is trying it, so that another one need not. */
+  /** Whether a worker is currently running the combination, so that other workers skip it. */
   isRunning: boolean;
-  /** The end of its last attempt. Null: it has had none. */
+  /** The outcome of the last attempt, or null before the first one. */
   end: ProbeEnd | null;
 }
 
@@ -79,7 +79,7 @@ export class ProbeAgenda {
     return !isRunning && !this.tried.has(key) && attempts < MAX_ATTEMPTS && end?.skipped !== null;
   }
 
-  /** Notes that a combination has to run for the check to be complete. */
+  /** Registers a combination as required for a complete check, and returns its slot. */
   plan(item: AgendaItem): Slot {
     const known = this.slots.get(item.slot);
     if (known !== undefined) return known;
@@ -108,7 +108,7 @@ export class ProbeAgenda {
     this.results.record(item, null, findings);
   }
 
-  /** Passes the last answer for each combination to the results. */
+  /** Records the last outcome of each combination in the results. */
   close(): void {
     for (const { planned, end } of this.slots.values()) this.results.record(planned, end, []);
   }

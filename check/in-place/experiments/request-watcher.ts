@@ -16,7 +16,10 @@ import { WatchedData } from './watched-data.ts';
 const MAX_TURN_WAIT = 500 * MILLISECOND;
 /** A request that has had no response for this long, such as a long poll, loses its turn to the next one. */
 const MAX_TURN = 3 * SECOND;
-/** The silence after which a request has finished: if it has written something, and if it may still be about to. */
+/**
+ * A request counts as finished after `AFTER_WRITE` without database traffic. One that has not written yet first gets
+ * `BEFORE_WRITE` to do so.
+ */
 const AFTER_WRITE = 3 * MILLISECOND;
 const BEFORE_WRITE = 20 * MILLISECOND;
 const MAX_LATE_WORK = 300 * MILLISECOND;
@@ -27,14 +30,14 @@ const OVERLAPPING = 'another request of the tests was in progress';
 const SHARED_TRANSACTION =
   'the tests run it inside their own transaction, where no race is possible; run check without --in-place';
 
-/** What the watchers of a run share. */
-export interface WatchSetting {
+/** The objects that all request watchers of a run share. */
+export interface RequestWatcherOptions {
   readonly explorer: Explorer;
   readonly token: string;
   nextId(this: void): number;
 }
 
-/** A request of the tests whose calls and changes are followed. */
+/** The request that is currently being watched, with its database calls and the data before it. */
 interface Turn {
   readonly id: number;
   readonly service: RemoteAgent;
@@ -43,7 +46,7 @@ interface Turn {
   readonly actor: Actor;
   readonly data: WatchedData;
   readonly beganAt: Micros;
-  /** The connections that were in a transaction before it began. */
+  /** The connections that were already in a transaction when the request began. */
   readonly inTransaction: readonly ProxiedConnection[];
   isHeld: boolean;
 }
@@ -51,15 +54,15 @@ interface Turn {
 /** Watches the requests of one workspace, one at a time, and runs experiments before their responses are released. */
 export class RequestWatcher implements RequestHandler {
   private readonly workspace: Workspace;
-  private readonly setting: WatchSetting;
+  private readonly options: RequestWatcherOptions;
   private turn: Turn | null = null;
   private lab: InPlaceLab | null = null;
-  /** The requests in progress that may change data, and have not had a turn. */
+  /** The requests in progress that may change data but are not being watched, by id. */
   private readonly unwatched = new Map<number, RemoteAgent>();
 
-  constructor(workspace: Workspace, setting: WatchSetting) {
+  constructor(workspace: Workspace, options: RequestWatcherOptions) {
     this.workspace = workspace;
-    this.setting = setting;
+    this.options = options;
   }
 
   /** Whether the response to a request is being held. */
@@ -69,7 +72,7 @@ export class RequestWatcher implements RequestHandler {
 
   async begin(service: RemoteAgent, line: RequestLine): ReturnType<RequestHandler['begin']> {
     const { workspace } = this;
-    const id = this.setting.nextId();
+    const id = this.options.nextId();
     const isRead = READ_METHOD.test(line.method);
     const isFree = (): boolean => {
       const { turn } = this;
@@ -88,7 +91,7 @@ export class RequestWatcher implements RequestHandler {
       else {
         if (!isRead) {
           this.unwatched.set(id, service);
-          this.setting.explorer.miss(workspace, line, OVERLAPPING);
+          this.options.explorer.miss(workspace, line, OVERLAPPING);
         }
         return { id, isWatched: false };
       }
@@ -125,7 +128,7 @@ export class RequestWatcher implements RequestHandler {
       if (exchange === null) return this.abandon(turn);
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
-      const visit = this.setting.explorer.observe(workspace, await this.observe(turn, exchange));
+      const visit = this.options.explorer.observe(workspace, await this.observe(turn, exchange));
       if (visit !== null)
         await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
     } finally {
@@ -146,10 +149,10 @@ export class RequestWatcher implements RequestHandler {
     this.lab?.blocked.add(description);
   }
 
-  /** Notes a request that has written something, and whose complete response has not been seen. */
+  /** Reports a request as unchecked if it has written data and its complete response has not been seen. */
   private abandon(turn: Turn | null): void {
     if (turn?.actor.calls.some(({ writes }) => writes.length > 0) === true)
-      this.setting.explorer.miss(this.workspace, turn.line, 'its response is a stream, or has not ended');
+      this.options.explorer.miss(this.workspace, turn.line, 'its response is a stream, or has not ended');
   }
 
   /** Finds out what a request has changed, and whether anything rules out experiments with it. */
@@ -198,8 +201,8 @@ export class RequestWatcher implements RequestHandler {
         return visit.skip(`the data cannot be read: ${messageOf(error)}`);
       }
       const lab = new InPlaceLab({
-        ...this.setting,
-        traits: this.setting.explorer.traits,
+        ...this.options,
+        traits: this.options.explorer.traits,
         workspace,
         data,
         service,

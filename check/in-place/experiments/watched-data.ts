@@ -6,9 +6,9 @@ import type { Observer } from '../hub/workspace.ts';
 /** The data of the copies that one request of the tests may use. A copy joins as soon as a connection is about to use it. */
 export class WatchedData implements Observer {
   readonly stores = new Stores();
-  /** What each copy held before the request could change it. */
+  /** The contents of each copy before the request could change it. */
   readonly before: Record<string, Tables> = {};
-  /** Why a copy could not be read, if one could not. */
+  /** The first error from reading a copy, or null. */
   failure: unknown = null;
   private readonly added = new Map<DatabaseCopy, Promise<void>>();
   /** The state in which the test continues, once experiments have begun. */
@@ -34,7 +34,7 @@ export class WatchedData implements Observer {
     this.checkpoint = { data: { ...(await this.stores.read()) }, counters };
   }
 
-  /** Returns to the saved state. Returns the tables that still differ from it. */
+  /** Restores the saved state, and returns the names of the tables that still differ from it. */
   async restoreCheckpoint(): Promise<readonly string[]> {
     const { stores, checkpoint } = this;
     if (checkpoint === null) return [];

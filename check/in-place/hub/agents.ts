@@ -3,7 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Channel } from '../messages/channel.ts';
 import type { AgentApi, HubApi, Identity } from '../messages/messages.ts';
 
-/** A process that is busy or blocked cannot respond. It handles the message before it sends anything else. */
+/**
+ * How long a notification waits for its acknowledgement. A busy process cannot respond, but it handles the message
+ * before it sends anything else.
+ */
 const ACKNOWLEDGEMENT_MS = 100;
 
 /** The hub's end of the control connection to an agent. */

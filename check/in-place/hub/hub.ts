@@ -26,7 +26,7 @@ export interface RequestHandler {
   blocked(description: string): void;
 }
 
-/** What a hub works for. */
+/** The run that a hub belongs to, which provides the database servers and the request handlers. */
 export interface HubOwner {
   readonly databases: DatabaseServers;
   handlerFor(workspace: Workspace): RequestHandler;
@@ -41,7 +41,10 @@ export class Hub implements WorkspaceContext {
   readonly agents = new Set<RemoteAgent>();
   /** Whether the tests have connected to any database. */
   hasSeenDatabase = false;
-  /** Why the last connection to a server has failed, by its address. The client only sees it being closed. */
+  /**
+   * The last connection error for each server address. It is kept for the report, because the client only sees its
+   * connection close.
+   */
   readonly connectionErrors = new Map<string, string>();
   private readonly owner: HubOwner;
   private readonly workspaces = new Workspaces(this);
@@ -77,7 +80,10 @@ export class Hub implements WorkspaceContext {
     this.owner.note(text);
   }
 
-  /** Any other error of a connection closes it, and the client reports that as it would without Lockstep. */
+  /**
+   * Stops the run for a {@link Refusal} or a `TypeError`. Any other error only closes its connection, which the client
+   * reports as usual.
+   */
   failed(error: unknown): void {
     if (error instanceof Refusal || error instanceof TypeError) this.owner.failed(error);
   }
@@ -210,7 +216,10 @@ export class Hub implements WorkspaceContext {
   }
 }
 
-/** Joins the writes that a driver has made at once for the same cause. They may be a batch for two requests. */
+/**
+ * Merges consecutive frames that have the same origin. Frames with different origins stay apart, because a driver may
+ * batch the writes of two requests.
+ */
 function joinWrites(frames: readonly Frame[]): readonly Frame[] {
   const joined: Frame[] = [];
   for (const frame of frames) {

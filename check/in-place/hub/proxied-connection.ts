@@ -8,7 +8,7 @@ import { TaskQueue } from '../databases/peer.ts';
 import type { Peer } from '../databases/peer.ts';
 import type { DatabaseKind, WriteOrigin } from '../messages/messages.ts';
 
-/** What a proxied connection reports to. */
+/** The workspace of a proxied connection, which attributes its writes to requests and may delay them. */
 export interface ConnectionOwner {
   readonly now: Micros;
   readonly traffic: Traffic;
@@ -16,17 +16,17 @@ export interface ConnectionOwner {
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null;
   /** Returns a promise if the write must wait until the experiments are over. */
   barrierFor(origin: Origin | null, connection: ProxiedConnection): Promise<void> | null;
-  /** Data have passed in either direction. */
+  /** Reports that data have passed in either direction. */
   moved(): void;
   failed(error: unknown): void;
 }
 
-/** Who has opened a connection. */
+/** Describes the client that has opened a connection. */
 export interface Opener {
   readonly kind: DatabaseKind;
-  /** The agent of its process, or of the process that has started its native client. */
+  /** The agent id of the client's process, or of the parent process if the client is native. */
   readonly agent: string;
-  /** Whether its client replaces it if it breaks. */
+  /** Whether the client replaces the connection if it breaks. */
   readonly isPooled: boolean;
 }
 
@@ -36,9 +36,9 @@ const ignore = (): void => undefined;
 export class ProxiedConnection {
   readonly opener: Opener;
   readonly gate: Gate<Origin>;
-  /** The request that has last sent a call on it. */
+  /** The request that has most recently sent a call on this connection. */
   lastActor: Actor | null = null;
-  /** When it has last carried a write that no request had caused. */
+  /** The time of the last write on this connection that no request had caused. */
   backgroundAt: Micros = 0;
   private readonly causes: { current: Origin | null } = { current: null };
   private readonly owner: ConnectionOwner;
@@ -117,7 +117,10 @@ function clientSide(client: Peer): Transport {
   };
 }
 
-/** Each unit is rewritten before the server gets it. If that fails, the server gets nothing more. */
+/**
+ * Creates the server's side of a gate, which rewrites each protocol unit before sending it. If rewriting fails, the
+ * connection is closed.
+ */
 function serverSide(redirection: Redirection, failed: (error: unknown) => void): ConnectionUser {
   const { server } = redirection;
   const queue = new TaskQueue();

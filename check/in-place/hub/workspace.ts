@@ -7,7 +7,7 @@ import type { WriteOrigin } from '../messages/messages.ts';
 import type { RemoteAgent } from './agents.ts';
 import type { ConnectionOwner, ProxiedConnection } from './proxied-connection.ts';
 
-/** What a workspace needs from its run. */
+/** The parts of the hub that a workspace depends on. */
 export interface WorkspaceContext {
   /** The agents of all running processes. */
   readonly agents: ReadonlySet<RemoteAgent>;
@@ -16,9 +16,9 @@ export interface WorkspaceContext {
   failed(error: unknown): void;
 }
 
-/** The request of the tests that is being watched, or experimented with. */
+/** Tracks the copies that the currently watched request may use. */
 export interface Observer {
-  /** Takes a copy that a connection is about to use for the first time. */
+  /** Registers a copy before a connection uses it for the first time. */
   addCopy(copy: DatabaseCopy): Promise<void>;
 }
 
@@ -27,12 +27,12 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   readonly parent: Workspace | null;
   readonly traffic = new Traffic({ now: () => this.now, event: () => 0, changed: () => this.notify() });
   readonly connections = new Set<ProxiedConnection>();
-  /** The requests in progress whose calls are followed, by the number that their agent knows. */
+  /** The requests in progress whose database calls are tracked, by request id. */
   readonly actors = new Map<number, Actor>();
   /** The number of open connections to each copy that has been used. */
   readonly copies = new Map<DatabaseCopy, number>();
   observer: Observer | null = null;
-  /** When data last passed on any connection. */
+  /** The time at which data last passed on any connection. */
   movedAt: Micros = 0;
   /** The number of connections to SQL databases that are logging in, and so are about to send a statement. */
   logins = 0;
@@ -107,7 +107,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     return true;
   }
 
-  /** Holds back what processes other than the service send to the copies on their own, while some work is done. */
+  /** Runs `work`, and meanwhile delays the background writes of all processes other than the service. */
   async freeze<T>(service: RemoteAgent, work: () => Promise<T>): Promise<T> {
     let thaw = (): void => undefined;
     this.frozen = { service: service.identity.agent, thawed: new Promise((resolve) => (thaw = resolve)) };
@@ -119,7 +119,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     }
   }
 
-  /** Stops the clocks of its processes, and of the test runner's own. With a `service`, its processes are also isolated. */
+  /**
+   * Runs `work` while the clocks of this workspace's processes and of the test runner are paused. If `service` is
+   * given, the workspace's processes are also cut off from foreign servers.
+   */
   async hideTime<T>(work: () => Promise<T>, service?: RemoteAgent): Promise<T> {
     const { members } = this;
     const paused = [...this.context.agents]
@@ -160,7 +163,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     return actor === undefined || actor.isOver ? null : { actor, stack: write?.stack ?? [] };
   }
 
-  /** An open transaction may go on, since it would otherwise keep its locks. */
+  /**
+   * Returns a promise that delays a background write while the workspace is frozen. An open transaction is never
+   * delayed, because it would keep its locks.
+   */
   barrierFor(origin: Origin | null, { opener, isBusy }: ProxiedConnection): Promise<void> | null {
     const { frozen } = this;
     return frozen === null || origin !== null || opener.agent === frozen.service || isBusy

@@ -4,9 +4,14 @@ import type { Identity } from '../messages/messages.ts';
 import { Workspace } from './workspace.ts';
 import type { WorkspaceContext } from './workspace.ts';
 
-/** Redis has only 16 databases. Further workers share a workspace, and take turns. */
+/**
+ * The number of workspaces is limited, because Redis has only 16 databases by default. Further workers share a
+ * workspace, and take turns.
+ */
 const MAX_WORKER_WORKSPACES = 6;
-/** A runner may start the worker for the next file while the last one is still exiting. */
+/**
+ * How long to wait for a worker to exit. A runner may start the next worker while the previous one is still exiting.
+ */
 const EXIT_MS = 200;
 
 /**
@@ -17,7 +22,10 @@ export class Workspaces {
   private readonly context: WorkspaceContext;
   private readonly main: Workspace;
   private readonly byWorker = new Map<string, Workspace>();
-  /** The workspaces of workers whose copies are not older than the last use of the main one. */
+  /**
+   * The workers' workspaces that a new worker may take over, because their copies are newer than the last use of the
+   * main workspace.
+   */
   private reusable: Workspace[] = [];
   private readonly assigning = new TaskQueue();
 
@@ -46,7 +54,10 @@ export class Workspaces {
     );
   }
 
-  /** A worker takes over the copies of one that has ended, so test files that run in sequence see each other's data. */
+  /**
+   * Chooses the workspace for a new worker. It takes over that of a worker that has ended, so test files that run in
+   * sequence see each other's data.
+   */
   private async choose(): Promise<Workspace> {
     const { main } = this;
     // A service outside the workers must see the same data as they do.

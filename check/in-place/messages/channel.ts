@@ -21,7 +21,7 @@ export class Channel<Remote extends Functions<Remote>> {
     this.local = local;
   }
 
-  /** The promise never settles if the other process ends first. */
+  /** Calls a function in the other process. The promise never settles if that process ends first. */
   call<Name extends keyof Remote & string>(
     name: Name,
     ...[argument]: Parameters<Remote[Name]>

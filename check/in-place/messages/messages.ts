@@ -17,7 +17,9 @@ export interface Target {
   readonly address: Address;
 }
 
-/** What an agent, which is Lockstep's code in a process of the tests, knows about its run. */
+/**
+ * The settings that an agent receives from its run. An agent is Lockstep's code in a process or a thread of the tests.
+ */
 export interface AgentSettings {
   /** The loopback port of the hub. */
   readonly hubPort: number;
@@ -33,10 +35,10 @@ export interface AgentSettings {
   readonly refusalFile: string;
 }
 
-/** Names a process or a thread of the tests. */
+/** The identity of a process or a thread of the tests. */
 export interface Identity {
   readonly agent: string;
-  /** The agent of the test runner's worker that this is, or that has started this. Null outside of workers. */
+  /** The agent id of the test runner's worker that this agent runs in or descends from, or null outside of workers. */
   readonly worker: string | null;
 }
 
@@ -49,14 +51,14 @@ export type Greeting = Identity & { readonly token: string } & (
     | { readonly purpose: 'port'; readonly target: Target }
   );
 
-/** What has caused a write to a database. */
+/** The request and the source lines that have caused a write to a database connection. */
 export interface WriteOrigin {
-  /** The number of a request. It is absent for background work, and for the tests' own statements. */
+  /** The id of the request. It is absent for background work, and for the tests' own statements. */
   readonly request?: number;
   readonly stack?: readonly string[];
 }
 
-/** The start of a request. */
+/** The method and the path of a request. */
 export type RequestLine = Pick<StepRequest, 'method' | 'path'>;
 
 /** A request of the tests, and its response. */
@@ -64,9 +66,9 @@ export interface Exchange {
   readonly request: StepRequest;
   readonly status: number;
   readonly body: string;
-  /** The loopback port on which the agent takes copies of requests for the same application. */
+  /** The loopback port on which the agent accepts copies of requests for the same application. */
   readonly copyPort: number;
-  /** A server that the request has used, and that must not get its copies. */
+  /** The address of a foreign server that the request has used and that copies must not reach, or null. */
   readonly foreignServer: string | null;
 }
 
@@ -77,7 +79,7 @@ export const COPY_HEADER = 'x-lockstep-copy';
 export interface CopyMark {
   readonly token: string;
   readonly request: number;
-  /** The client address that the service sees. Null: that of the original request. */
+  /** The client address that the service sees, or null to keep that of the original request. */
   readonly client: string | null;
 }
 
@@ -95,13 +97,16 @@ export interface HubApi {
   begin(request: RequestLine): Promise<{ readonly id: number; readonly isWatched: boolean }>;
   /** Resolves when the response may be released. Without an exchange, the request cannot be copied. */
   end(request: { readonly id: number; readonly exchange: Exchange | null }): Promise<void>;
-  /** An error that would have ended the process has occurred during experiments. */
+  /** Reports an error during experiments that would have ended the process. */
   crashed(message: string): void;
-  /** A connection or a child process has been blocked during experiments. */
+  /** Reports that a connection or a child process has been blocked during experiments. */
   blocked(description: string): void;
 }
 
-/** How a process takes part in a pause: it serves the copies, it shares their databases, or it only waits. */
+/**
+ * The role of a process during a pause. The `service` serves the copies of requests, a `neighbour` shares its
+ * databases, and a `bystander` only waits.
+ */
 export type PauseRole = 'service' | 'neighbour' | 'bystander';
 
 /** The functions that the hub calls. */

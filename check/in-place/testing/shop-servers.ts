@@ -19,7 +19,7 @@ export const SHOP_FILES: Readonly<Record<string, string>> = Object.fromEntries(
 
 export const SHOP_RACE = 'race POST /orders (items)';
 
-/** Checks a line for the shell in place. */
+/** Runs `check --in-place` with a shell command. */
 export async function checkedInPlace(
   directory: string,
   line: string,
@@ -51,7 +51,7 @@ export class ShopServers {
     afterAll(() => Promise.all(this.servers?.map((server) => server.remove()) ?? []));
   }
 
-  /** The variables that name the servers, as the start of a line for the shell. */
+  /** The assignments of the variables that name the servers, as a prefix for a shell command. */
   get variables(): string {
     return `export DATABASE_URL=${this.url('shop')} REDIS_URL=${this.servers?.[1].url};`;
   }
@@ -95,13 +95,13 @@ export class ShopServers {
     ].join('\n');
   }
 
-  /** Checks a line for the shell in place, with the variables that name these servers. */
+  /** Runs `check --in-place` with a shell command, and with the variables that name these servers. */
   check(directory: string, line: string, ...options: string[]): Promise<CheckedInPlace> {
     return checkedInPlace(directory, `${this.variables} ${line}`, ...options);
   }
 }
 
-/** The output of the tests, unless they have passed. */
+/** Returns the output of the tests if they have failed. */
 export function failedOutput(directory: string, { testRun }: CheckedInPlace): string {
   return testRun.exit === 'exit code 0'
     ? ''

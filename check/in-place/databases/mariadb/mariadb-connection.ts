@@ -22,7 +22,7 @@ export class MariadbConnection implements Redirection {
   private readonly names: DatabaseNames;
   private readonly renamed: () => Iterable<readonly [original: string, copy: string]>;
   private unread: Buffer = Buffer.alloc(0);
-  /** The packets so far of the response to a statement. Null: none is expected. */
+  /** The packets of the current statement's response that have arrived so far, or null if no response is expected. */
   private response: Packet[] | null = null;
 
   constructor(server: Peer, names: DatabaseNames, renamed: MariadbConnection['renamed']) {
@@ -55,7 +55,7 @@ export class MariadbConnection implements Redirection {
     });
   }
 
-  /** Passes the response to a statement on in one piece. */
+  /** Buffers the server's data, and returns the response to a statement only when it is complete. */
   regroup(data: Buffer): readonly Buffer[] {
     const { packets, rest } = parsePackets(Buffer.concat([this.unread, data]));
     this.unread = rest;
@@ -74,7 +74,10 @@ export class MariadbConnection implements Redirection {
     return ready.length === 0 ? [] : [Buffer.concat(ready.map(encodePacket))];
   }
 
-  /** Clients compare the result of `database()` and of the information schema with the name that they have configured. */
+  /**
+   * Replaces the names of copies in a packet with those of their originals. Clients compare the results of `database()`
+   * and of the information schema with their configured name.
+   */
   private withOriginalNames(packet: Packet): Packet {
     if (!packet.body.includes('lockstep_copy_')) return packet;
     const lengthEncoded = (name: string): string =>

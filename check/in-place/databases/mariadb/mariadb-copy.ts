@@ -11,7 +11,10 @@ const ROUTINES = `select routine_type, routine_name from information_schema.rout
 const TRIGGERS = `select 'trigger', trigger_name from information_schema.triggers where trigger_schema = database() order by action_order`;
 const CHARACTER_SET = `select @@character_set_database, @@collation_database`;
 const COUNTERS = `select table_name, auto_increment from information_schema.tables where table_schema = database() and auto_increment is not null`;
-/** The tables of InnoDB's locks are cached for too long, so this counts the row locks of the whole server. */
+/**
+ * This query counts the row lock waits of the whole server, because InnoDB's more precise lock tables are cached for
+ * too long.
+ */
 const ROW_LOCK_WAITS = `show global status like 'Innodb_row_lock_current_waits'`;
 const OTHER_LOCK_WAITS = `select 1 from information_schema.processlist where db = database() and id <> connection_id() and state like '% lock%'`;
 
@@ -45,12 +48,19 @@ export class MariadbCopy implements DatabaseCopy {
     return Number(waits) > 0 || (await this.session.query(OTHER_LOCK_WAITS, this.name)).length > 0;
   }
 
-  /** All copies of a server share one session. The tests may change the schema before they connect again. */
+  /**
+   * Discards the store's cached schema, which the tests may change before they reconnect. The session stays open,
+   * because all copies of a server share it.
+   */
   disconnect(): void {
     this.store = this.newStore();
   }
 
-  /** Other copies need the shared session to stay writable. MySQL cannot replace a trigger, but the store has dropped it. */
+  /**
+   * Creates a store on the shared session. It skips the store's switch to read-only mode, which would affect other
+   * copies. It also omits `or replace`, which MySQL lacks for triggers and which is not needed after the store has
+   * dropped them.
+   */
   private newStore(): MariadbStore {
     return new MariadbStore({
       kind: 'mariadb',

@@ -9,7 +9,7 @@ const FAST_AUTHENTICATION = 3;
 const HEADER_BYTES = 32;
 const [ATTRIBUTES, LENGTH_ENCODED_AUTH, ZSTD, QUERY_ATTRIBUTES] = [1 << 20, 1 << 21, 1 << 26, 1 << 27];
 /** These features would hide the statements and the results from the proxy. */
-const HIDING = CAPABILITY.tls | CAPABILITY.compress | ZSTD | QUERY_ATTRIBUTES;
+const OPAQUE_CAPABILITIES = CAPABILITY.tls | CAPABILITY.compress | ZSTD | QUERY_ATTRIBUTES;
 const UTF8MB4 = 45;
 
 /** Parses one packet. */
@@ -20,7 +20,7 @@ export const parsePacket: Parser<Packet> = (bytes) => {
 
 /** A client's response to the server's greeting. */
 export interface Login {
-  /** The capabilities and the character set. */
+  /** The fixed-length start of the packet, which holds the capabilities and the character set. */
   readonly header: Buffer;
   readonly user: string;
   /** The response to the challenge, and the name of the method that has computed it. */
@@ -34,8 +34,8 @@ export function plainGreeting(body: Buffer): Buffer {
   if (body[0] === ERROR) return body;
   const plain = Buffer.from(body);
   const lowerAt = body.indexOf(0, 1) + 14;
-  plain.writeUInt16LE(plain.readUInt16LE(lowerAt) & ~HIDING & 0xffff, lowerAt);
-  plain.writeUInt16LE(plain.readUInt16LE(lowerAt + 5) & (~HIDING >>> 16), lowerAt + 5);
+  plain.writeUInt16LE(plain.readUInt16LE(lowerAt) & ~OPAQUE_CAPABILITIES & 0xffff, lowerAt);
+  plain.writeUInt16LE(plain.readUInt16LE(lowerAt + 5) & (~OPAQUE_CAPABILITIES >>> 16), lowerAt + 5);
   return plain.fill(0, lowerAt + 14, lowerAt + 18);
 }
 
@@ -59,13 +59,14 @@ export function parseLogin(body: Buffer): Login {
 /** Encodes a login, without the attributes of its connection. */
 export function encodeLogin({ header, user, proof, method, database }: Login): Buffer {
   const head = Buffer.from(header).fill(0, 9);
-  const kept = head.readInt32LE() & ~(HIDING | ATTRIBUTES | LENGTH_ENCODED_AUTH | CAPABILITY.withDatabase);
+  const kept =
+    head.readInt32LE() & ~(OPAQUE_CAPABILITIES | ATTRIBUTES | LENGTH_ENCODED_AUTH | CAPABILITY.withDatabase);
   head.writeInt32LE(kept | CAPABILITY.namedMethod | (database === '' ? 0 : CAPABILITY.withDatabase));
   const rest = `${database === '' ? '' : `${database}\0`}${method}\0`;
   return Buffer.concat([head, Buffer.from(`${user}\0`), Buffer.of(proof.length), proof, Buffer.from(rest)]);
 }
 
-/** The same login for a session of Lockstep's own. */
+/** Adapts a client's login for Lockstep's own session, with fixed capabilities and no database. */
 export function asOwnLogin(login: Login): Login {
   const header = Buffer.alloc(HEADER_BYTES);
   header.writeUInt32LE(CAPABILITY.protocol41 | CAPABILITY.secureConnection | CAPABILITY.multiResults);
@@ -73,12 +74,15 @@ export function asOwnLogin(login: Login): Login {
   return { ...login, header, database: '' };
 }
 
-/** The same login with a method that no server knows, so that the server sends a new challenge. */
+/** Replaces a login's authentication method with an unknown one, so that the server sends a new challenge. */
 export function withoutProof(login: Login): Login {
   return { ...login, proof: Buffer.alloc(0), method: 'lockstep_asks_again' };
 }
 
-/** A client during its login. It may answer the challenges of several connections, so Lockstep never learns its password. */
+/**
+ * Relays the authentication between a client and the server. The client may respond to the challenges of several
+ * connections, so Lockstep never learns its password.
+ */
 export class LoginRelay {
   private readonly client: Peer;
   private sequence = -1;

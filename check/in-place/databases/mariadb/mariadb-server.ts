@@ -17,7 +17,10 @@ import type { Login } from './mariadb-login.ts';
 import { MariadbSession } from './mariadb-session.ts';
 
 const SYSTEM_DATABASE = /^(?:mysql|sys|information_schema|performance_schema)$/i;
-/** The session must not wait for the tests. MariaDB lacks the last setting, without which MySQL caches its counters. */
+/**
+ * The settings of Lockstep's own session, which must not wait for the tests' locks. The last one keeps MySQL from
+ * caching counters, and does not exist in MariaDB.
+ */
 const SETTINGS = [
   'foreign_key_checks = 0',
   'lock_wait_timeout = 1',
@@ -85,7 +88,9 @@ export class MariadbServer implements DatabaseServer {
     }
   }
 
-  /** A server may ignore the letter case of names. */
+  /**
+   * Returns the exact name of an original database. The lookup falls back to ignoring letter case, as some servers do.
+   */
   private originalOf(name: string): string | undefined {
     return this.originals.has(name)
       ? name

@@ -9,7 +9,10 @@ import { parsePacket } from './mariadb-login.ts';
 const [END, ERROR] = [0xfe, 0xff];
 const EOF_BYTES = 5;
 
-/** Returns the response if these packets complete it. Only the first packet, an error or an end marker can. */
+/**
+ * Returns the response if the packets form a complete one, and null otherwise. A response can end only with its first
+ * packet, an error or an EOF packet.
+ */
 export function completeResponse(packets: readonly Packet[]): ServerResponse | null {
   const last = packets.at(-1)?.body;
   const marker = last?.[0];
@@ -23,7 +26,10 @@ export function completeResponse(packets: readonly Packet[]): ServerResponse | n
   return packets.length === 1 || marker === END || marker === ERROR ? parseResponse(packets) : null;
 }
 
-/** A session of Lockstep's own. It cannot log in again, because the password is not known. */
+/**
+ * Lockstep's own session with a MariaDB or MySQL server. It cannot reconnect, because Lockstep does not know the
+ * password.
+ */
 export class MariadbSession {
   private readonly peer: Peer;
   private readonly queue = new TaskQueue();

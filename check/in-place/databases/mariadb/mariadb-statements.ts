@@ -19,7 +19,10 @@ const GAP = String.raw`(?:\s|${COMMENT}|/\*M?!\d*|\*/)+`;
 const USE = String.raw`(?<![.@])use(?!${GAP}(?:index|key)\b)`;
 const BEFORE_OBJECT =
   'from|join|into|update|table|tables|exists|references|view|trigger|procedure|function|event|sequence|call|truncate|to|like';
-/** The alternatives, in order: a comparison with the name of a database, what is skipped, a database, and a qualified name. */
+/**
+ * Matches one token of a statement. The alternatives are, in order: a comparison with a database name, a string or a
+ * comment, a clause that names a database, a qualified name, and any other identifier.
+ */
 const TOKEN = new RegExp(
   [
     String.raw`(?<column>\x60?\b\w*schema(?:_name)?\x60?\s*=\s*|\bshow\s+(?:databases|schemas)\s+like\s+)['"](?<literal>[^'"\\]*)['"]`,
@@ -31,7 +34,7 @@ const TOKEN = new RegExp(
   'gi',
 );
 
-/** The statement has one character for each byte. */
+/** Removes the backticks from an identifier, and decodes it as UTF-8. `text` has one character for each byte. */
 const unquote = (text: string): string =>
   Buffer.from(text.startsWith('`') ? text.slice(1, -1).replaceAll('``', '`') : text, 'latin1').toString();
 

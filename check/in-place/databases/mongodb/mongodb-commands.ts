@@ -103,7 +103,10 @@ function withBody(message: Buffer, change: (body: Buffer) => Buffer): Buffer {
   return changed;
 }
 
-/** Drivers put `$db` after the user's documents, in which a reference may have a field of the same name. */
+/**
+ * Replaces the last `$db` field of a command. Drivers append theirs after the user's documents, in which a DBRef may
+ * have a field of the same name.
+ */
 function withDatabase(body: Buffer, name: string): Buffer {
   const lengthAt = body.lastIndexOf(DATABASE_FIELD) + DATABASE_FIELD.length;
   const value = Buffer.from(`\0\0\0\0${name}\0`);

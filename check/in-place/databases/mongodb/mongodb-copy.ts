@@ -29,25 +29,31 @@ export class MongodbCopy implements DatabaseCopy {
     this.store = new MongodbStore({ kind: 'mongodb', run: (command) => this.runForStore(command) });
   }
 
-  /** Takes a command that a client sends to this copy. */
+  /** Records the session of a client's command if that command starts a transaction in this copy. */
   observe(command: Document): void {
     if (command['startTransaction'] === true) this.sessionIds.add(sessionIdOf(command));
   }
 
-  /** MongoDB has no sequences. */
+  /** Saves nothing, because MongoDB has no sequences. */
   saveCounters(): Promise<() => Promise<void>> {
     return Promise.resolve(() => Promise.resolve());
   }
 
-  /** A write that conflicts with a transaction is retried inside the server, which shows no wait for it. */
+  /**
+   * Always returns false. The server retries a write that conflicts with a transaction, and does not report that as a
+   * lock wait.
+   */
   hasLockWait(): Promise<boolean> {
     return Promise.resolve(false);
   }
 
-  /** All copies of a server share one connection. */
+  /** Does nothing, because all copies of a server share one connection. */
   disconnect(): void {}
 
-  /** The store takes the whole server for its own. It must see no other database, and end no other session. */
+  /**
+   * Runs a command of the store, and hides all other databases and sessions from it. The store would otherwise restore
+   * the whole server, and end the sessions of other programs.
+   */
   private async runForStore(command: Document): Promise<Document> {
     if ('listDatabases' in command) return { databases: [{ name: this.name }] };
     const listsSessions = command['$db'] === 'admin' && 'aggregate' in command;

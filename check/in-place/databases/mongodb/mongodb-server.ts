@@ -94,7 +94,10 @@ export class MongodbServer implements DatabaseServer {
     return session;
   }
 
-  /** A cursor names the copy itself. */
+  /**
+   * Returns the name of a database's copy, and makes the copy on first use. A command that continues a cursor already
+   * names the copy.
+   */
   private async use(client: Client, database: string, command: Document): Promise<string> {
     if (this.names.isOwn(database)) return database;
     const copy = await this.copies.get(client.owner, database, async (parent) => {

@@ -12,7 +12,7 @@ export const parseFrame: Parser<Buffer> = (bytes) => {
   return length > bytes.length ? null : [bytes.subarray(0, length), length];
 };
 
-/** A connection of Lockstep's own. */
+/** Lockstep's own connection to a MongoDB server. */
 export class MongodbSession implements MongodbAdmin {
   readonly kind = 'mongodb';
   private readonly peer: Peer;

@@ -15,7 +15,10 @@ export const SUPERUSER_VARIABLE = 'LOCKSTEP_POSTGRES_SUPERUSER';
 
 const DATABASE_IN_USE = '55006';
 
-/** The store must not wait for the tests, and must read each value in a form that restores it exactly. */
+/**
+ * The settings of the store's session. It must not wait for the tests' locks, and must read each value in a form that
+ * restores it exactly.
+ */
 const STORE_SETTINGS = {
   lock_timeout: '500ms',
   statement_timeout: '0',

@@ -30,7 +30,7 @@ const parseStartup: Parser<{ readonly packet: StartupPacket; readonly bytes: Buf
 export class PostgresServer implements DatabaseServer {
   private readonly names: CopyNames;
   private readonly copies = new CopyTable<PostgresCopy>();
-  /** Two sessions in the same source would keep each other from copying it. */
+  /** Copies are made one at a time, because PostgreSQL cannot copy a database in which another session is open. */
   private readonly copying = new TaskQueue();
   private readonly namedSuperuser: Role | null;
   private admin: Admin | null = null;
@@ -81,7 +81,7 @@ export class PostgresServer implements DatabaseServer {
     const { peer, address, owner } = client;
     const { user = '', database = user } = settings;
     let password: Promise<string> | undefined;
-    const role: Role = { user, password: () => (password ??= askForPassword(peer)) };
+    const role: Role = { user, password: () => (password ??= requestPassword(peer)) };
     try {
       const copy = await this.copyOf(client, role, database);
       const { peer: server, welcome } = await logIn(address, role, { ...settings, database: copy.name });
@@ -124,7 +124,10 @@ export class PostgresServer implements DatabaseServer {
     }
   }
 
-  /** If the original does not exist, neither does its copy, until the tests create it. */
+  /**
+   * Returns the client's copy of a database. If the original does not exist, neither does its copy, until the tests
+   * create it.
+   */
   private copyOf({ owner, address }: Client, role: Role, database: string): Promise<PostgresCopy> {
     // The tests may have learnt the name of a copy from an error, or as part of a longer text.
     const named = [...this.copies.of(owner).values()].find(({ name }) => name === database);
@@ -161,7 +164,7 @@ export class PostgresServer implements DatabaseServer {
     }
   }
 
-  /** The database `postgres` may have been dropped. */
+  /** Runs work in the database `postgres`, or in `template1` if that has been dropped. */
   private async inMaintenanceDatabase<T>(
     address: Address,
     role: Role,
@@ -181,20 +184,23 @@ export class PostgresServer implements DatabaseServer {
   }
 }
 
-/** The tests may have marked their database as a template, which cannot be dropped. */
+/**
+ * Drops a copy. Its template flag is cleared first, because the tests may have set it, and a template cannot be
+ * dropped.
+ */
 async function dropDatabase(session: PostgresSession, name: string): Promise<void> {
   await session.query(`alter database ${name} is_template false`).catch(() => undefined);
   await session.query(`drop database if exists ${name}`);
 }
 
-/** The password travels over loopback only, and stays in memory. */
-async function askForPassword(client: Peer): Promise<string> {
+/** Requests the client's password in cleartext. It travels only over loopback, and is kept only in memory. */
+async function requestPassword(client: Peer): Promise<string> {
   client.write(encodeMessage({ kind: 'R', body: Buffer.of(0, 0, 0, AUTHENTICATION.cleartext) }));
   const { body } = await client.read(parseMessage);
   return body.toString('utf8', 0, body.length - 1);
 }
 
-/** A connection pooler may lead every login to the same database, whichever it names. */
+/** Verifies that a login has reached the named database. A connection pooler may route all logins to the same one. */
 async function verifyDatabase(server: Peer, name: string): Promise<void> {
   server.write(encodeMessage({ kind: 'Q', body: Buffer.from('select current_database()\0') }));
   let actual = '';

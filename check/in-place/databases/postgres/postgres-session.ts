@@ -44,7 +44,7 @@ export class PostgresError extends Error {
   }
 }
 
-/** A role. Its password is only asked for if the server wants one. */
+/** A PostgreSQL role. Its password is requested from the client only if the server requires one. */
 export interface Role {
   readonly user: string;
   password(): Promise<string>;
@@ -97,7 +97,9 @@ export async function logIn(
   }
 }
 
-/** A session of Lockstep's own. It connects when it is needed, and again after it has been closed. */
+/**
+ * Lockstep's own session with a PostgreSQL server. It connects on first use, and reconnects after it has been closed.
+ */
 export class PostgresSession {
   private readonly open: () => Promise<{ readonly peer: Peer }>;
   private readonly queue = new TaskQueue();

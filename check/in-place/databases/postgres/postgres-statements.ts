@@ -7,7 +7,7 @@ import { APPLICATION_NAME } from './postgres-session.ts';
 
 /** Maps the names of databases to those of their copies. */
 export interface DatabaseNames {
-  /** Begins the name of each copy. */
+  /** The prefix of the names of this run's copies. */
   readonly prefix: string;
   /** Returns the name of the copy for a statement that creates, changes or drops a database. */
   forChange(name: string): Promise<string>;
@@ -29,7 +29,7 @@ const OTHER_DATABASE = new RegExp(
 );
 const LOOKUP =
   /(?<before>(?:datname|\w_catalog)"?\)?\s*=\s*(?:lower\()?)(?:'(?<literal>[^']*)'|\$(?<parameter>\d+))/gi;
-/** Scripts set `datallowconn` or `datistemplate` like this before they drop a database. */
+/** Matches an update of `pg_database`, with which scripts set `datallowconn` before they drop a database. */
 const CATALOG_UPDATE = /\bupdate\s+(?:pg_catalog\.)?pg_database\b/i;
 const SIGNAL =
   /\b(?<call>pg_(?:terminate|cancel)_backend)\s*\((?:\s*(?<pid>[\w."$:]+|pg_backend_pid\(\))\s*(?=[,)]))?/gi;
@@ -47,7 +47,7 @@ export class PostgresRewriter {
     this.names = names;
   }
 
-  /** `unit` holds whole messages. */
+  /** Rewrites the statements and the bound parameters in `unit`, which must consist of whole messages. */
   async rewrite(unit: Buffer): Promise<Buffer> {
     if (this.nameParameters.size === 0 && !MAY_NAME_DATABASE.test(unit.toString('latin1'))) return unit;
     const rewritten: Buffer[] = [];

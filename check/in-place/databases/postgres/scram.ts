@@ -1,6 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 
-/** Deriving a key takes milliseconds, and a pool logs in many times with the same salt. */
+/** Caches derived keys, because a derivation takes milliseconds and a pool logs in many times with the same salt. */
 const saltedPasswords = new Map<string, Buffer>();
 
 /** The client's side of SCRAM-SHA-256 (RFC 7677) without channel binding. The server is not authenticated, as it is the user's own. */

@@ -8,7 +8,10 @@ const UNSAFE_COMMAND =
 const SCRIPT_COMMAND = /^(?:eval|script|function)/i;
 const UNSAFE_SCRIPT = /call\s*\(\s*['"](select|flushall|flushdb|swapdb|move)['"]/i;
 
-/** Empties the databases in its arguments, or else the selected one, but keeps their markers. */
+/**
+ * A Lua script that deletes all keys except the marker, in the databases given as arguments, or in the selected one if
+ * there are none.
+ */
 const FLUSH = `for at = 1, math.max(1, #ARGV) do
   if ARGV[at] then redis.call('SELECT', ARGV[at]) end
   for _, key in ipairs(redis.call('KEYS', '*')) do

@@ -18,7 +18,7 @@ export const parseReply: Parser<{ readonly value: Value; readonly bytes: Buffer 
   return parsed === null ? null : [{ value: parsed.value, bytes: bytes.subarray(0, parsed.end) }, parsed.end];
 };
 
-/** A connection of Lockstep's own. It connects when it is needed. */
+/** Lockstep's own connection to a Redis server. It connects on first use. */
 export class RedisSession {
   private readonly address: Address;
   private readonly credentials: readonly string[];
@@ -63,7 +63,7 @@ export async function exchange(server: Peer, args: readonly string[]): Promise<V
   return value;
 }
 
-/** Returns the remaining time of each key that expires, by its name in hexadecimal. */
+/** A Lua script that returns the TTL of each expiring key, by the key's name in hexadecimal. */
 const READ_EXPIRY = `redis.call('SELECT', ARGV[1])
 local times = {}
 for _, key in ipairs(redis.call('KEYS', '*')) do
@@ -76,7 +76,7 @@ for key, time in pairs(cjson.decode(ARGV[2])) do
   redis.call('PEXPIRE', (key:gsub('..', function(pair) return string.char(tonumber(pair, 16)) end)), time)
 end`;
 
-/** A numbered database of Redis that was empty, and now stands in for another one. */
+/** A numbered Redis database that was empty, and now holds the copy of another one. */
 export class RedisCopy implements DatabaseCopy {
   readonly kind = 'redis';
   readonly key: string;
@@ -93,18 +93,18 @@ export class RedisCopy implements DatabaseCopy {
     this.store = new RedisStore({ kind: 'redis', evaluate }, REDIS_NODE, Date.now, [index]);
   }
 
-  /** The test continues with the remaining times that it had before the experiments. */
+  /** Saves the TTLs, so that the test continues with those that it had before the experiments. */
   async saveCounters(): Promise<() => Promise<void>> {
     const index = String(this.index);
     const times = (await this.session.evaluate(READ_EXPIRY, index)) as string;
     return async () => void (await this.session.evaluate(WRITE_EXPIRY, index, times));
   }
 
-  /** Redis has no locks, and a blocking command soon counts as blocked anyway. */
+  /** Always returns false, because Redis has no locks. A blocking command is detected by a timeout instead. */
   hasLockWait(): Promise<boolean> {
     return Promise.resolve(false);
   }
 
-  /** All copies of a server share one connection. */
+  /** Does nothing, because all copies of a server share one connection. */
   disconnect(): void {}
 }

@@ -11,20 +11,23 @@ import { MARKER_KEY, REDIS_NODE, RedisCopy, RedisSession, exchange, parseReply }
 
 /** These commands touch no key, so they may reach the server before a copy is selected. */
 const OPENING_COMMAND = /^(?:auth|hello|info|ping|quit|client (?:setinfo|setname|id|maint_notifications))\b/i;
-/** All keys are read before each request, so a larger database starts empty. */
+/** The copy of a database with more keys than this starts empty, because all keys are read before each request. */
 const MAX_COPIED_KEYS = 2000;
 
-/** Returns the marker of each database, and an empty string for one that has none. */
+/** A Lua script that returns the marker of each database, or an empty string for a database without one. */
 const READ_MARKERS = `local markers = {}
 while #markers < 256 and not redis.pcall('SELECT', #markers).err do
   local marker = redis.pcall('GET', '${MARKER_KEY}')
   markers[#markers + 1] = type(marker) == 'string' and marker or ''
 end
 return markers`;
-/** Takes an index and a marker. The check and the flush are atomic. */
+/** A Lua script that atomically flushes database `ARGV[1]` if its marker equals `ARGV[2]`. */
 const FLUSH_IF_MARKED = `redis.call('SELECT', ARGV[1])
 if redis.call('GET', '${MARKER_KEY}') == ARGV[2] then redis.call('FLUSHDB') end`;
-/** Takes an index, a marker and the index of the source, if any. Returns the number of the source's keys, or -1 if the database is not empty. */
+/**
+ * A Lua script that claims database `ARGV[1]` with the marker `ARGV[2]`, and copies database `ARGV[3]` into it if that
+ * is given. It returns the number of keys in the source, or -1 if the database to claim is not empty.
+ */
 const CLAIM = `redis.call('SELECT', ARGV[1])
 if redis.call('DBSIZE') > 0 then return -1 end
 redis.call('SET', '${MARKER_KEY}', ARGV[2])
