@@ -43,6 +43,7 @@ it('has one finding of each kind, and none in the correct routes', async () => {
     'half-done POST /transfers',
     'hang POST /hanging',
     'no-recovery POST /leaking',
+    'no-recovery POST /unfinished',
     'open-transaction POST /unfinished',
     'race POST /credits (billing.credits)',
     'race POST /withdrawals (entries)',
