@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { command } from '../../cli/command.ts';
-import { createBackend } from '../../runner/create-backend.ts';
 import { commandLine } from '../../live/testing/long-command.ts';
 import { inRepository } from '../../live/testing/repository.ts';
+import { createBackend } from '../../runner/create-backend.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, releasedTexts } from './testing/released-project.ts';
 
@@ -28,6 +29,24 @@ async function typed(argv: readonly string[]): Promise<{ code: number | null; st
   return { code, stdout: sandbox.stdout };
 }
 
+/**
+ * The fields about failed requests appear only if a request fails. In the release, one did so during a short outage.
+ * Now it succeeds there, as on Linux, because the server is still in the ARP cache. So this run has a long outage.
+ */
+async function runWithFailedRequest(): Promise<string> {
+  const request = (at: string, node: string): object => ({ at, node, body: { url: 'http://server:8080' } });
+  const scenario = {
+    name: 'long-outage',
+    summary: 'The server is down for longer than the ARP cache lasts',
+    system: './server-system.ts',
+    duration: '2m',
+    faults: [{ at: '1s', crash: 'server', for: '110s' }],
+    requests: [request('0.5s', 'bob'), request('90s', 'ann')],
+  };
+  writeFileSync(join(sandbox.directory, 'long-outage.yaml'), JSON.stringify(scenario));
+  return launched(['--scenario', './long-outage.yaml', '--seed', '1', '--no-shrink', '--json']).stdout;
+}
+
 const linesOf = (name: string): string[] => releasedTexts(name).flatMap((text) => text.trim().split('\n'));
 
 const LINE = /^lockstep (?<words>.*?)(?: > (?<file>\S+))? # (?<code>\d+)$/;
@@ -36,7 +55,11 @@ const commands = linesOf('commands.sh').map((line) => LINE.exec(line)?.groups ??
 it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
   const found = await typed(words.split(' '));
   expect(found.code, found.stdout + sandbox.stderr).toBe(Number(code));
-  if (file !== undefined) expect(missingOutput(file, found.stdout)).toEqual([]);
+  if (file === undefined) return;
+  const missing = missingOutput(file, found.stdout);
+  const hasRequests = file.endsWith('violated-programs.json');
+  const alsoMissing = hasRequests ? missingOutput(file, await runWithFailedRequest()) : missing;
+  expect(missing.filter((field) => alsoMissing.includes(field))).toEqual([]);
 });
 
 it('the exit code is 130 after Ctrl-C, and 5 for an internal error', async () => {
