@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { checked } from '../../check/testing/projects.ts';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import routes from './routes.json' with { type: 'json' };
 
 /** The wrong routes for which `check` reports no major finding. */
@@ -32,7 +33,8 @@ it('reports major findings for the wrong routes, and for no others', { timeout: 
     import.meta.dirname,
     '--system',
     `${import.meta.dirname}/system.ts`,
-    '--json',
+    '--out',
+    temporaryProject({}),
     '--for',
     '30m',
   );
