@@ -167,8 +167,13 @@ function promisesBoth({ subjects: { A, B } }: Evidence, { statuses }: Outcome): 
 /** Whether every stale read of a race is in a table that the user has excluded, or one of whose columns is excluded. */
 function isAboutIgnoredData({ ignored }: Evidence, race: Race): boolean {
   const names = ignored.flatMap((name) => name.toLowerCase().split('.'));
+  const { calls } = race.outcome;
   const stale = [...staleReads(race).keys()];
-  return stale.length > 0 && stale.every(({ reads }) => reads.some((table) => names.includes(table)));
+  // The results of SQLite's statements are unknown, so there every read of a written table may be stale.
+  const written = calls.flatMap(({ writes }) => writes);
+  const suspects =
+    stale.length > 0 ? stale : calls.filter(({ reads }) => reads.some((table) => written.includes(table)));
+  return suspects.length > 0 && suspects.every(({ reads }) => reads.some((table) => names.includes(table)));
 }
 
 /**
