@@ -33,7 +33,7 @@ async function typed(argv: readonly string[]): Promise<{ code: number | null; st
  * The fields about failed requests appear only if a request fails. In the release, one did so during a short outage.
  * Now it succeeds there, as on Linux, because the server is still in the ARP cache. So this run has a long outage.
  */
-async function runWithFailedRequest(): Promise<string> {
+function runWithFailedRequest(): string {
   const request = (at: string, node: string): object => ({ at, node, body: { url: 'http://server:8080' } });
   const scenario = {
     name: 'long-outage',
@@ -58,7 +58,7 @@ it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
   if (file === undefined) return;
   const missing = missingOutput(file, found.stdout);
   const hasRequests = file.endsWith('violated-programs.json');
-  const alsoMissing = hasRequests ? missingOutput(file, await runWithFailedRequest()) : missing;
+  const alsoMissing = hasRequests ? missingOutput(file, runWithFailedRequest()) : missing;
   expect(missing.filter((field) => alsoMissing.includes(field))).toEqual([]);
 });
 

@@ -22,7 +22,7 @@ function reportListeners(load: NodeJS.Require, file: string): void {
   const env = { ...process.env };
   Reflect.set(prototype, 'listen', function (this: Http.Server, ...args: unknown[]) {
     const [first, ...rest] = args;
-    const port = Number(typeof first === 'object' ? (first as Net.ListenOptions | null)?.port : first);
+    const port = Number((Object(first) as Net.ListenOptions).port ?? first);
     if (!Number.isInteger(port)) return listen.apply(this, args);
     this.once('listening', () => {
       const { argv, execArgv } = process;
