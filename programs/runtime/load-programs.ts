@@ -36,7 +36,7 @@ function loadOtherPrograms(system: DefinedSystem, folderOf?: FolderOf, earlier?:
     // The run's plan was generated before this load, and so without the node's part in the deployment.
     if (earlier !== undefined || (process.change?.() ?? null) !== null)
       throw new ProgramError(
-        `the node ${name} is created anew for each value of the settings, so it cannot take part in an upgrade. ` +
+        `the node ${name} is created separately for each value of the settings, so it cannot take part in an upgrade. ` +
           'Create its process once, outside the function `nodes`.',
         null,
       );

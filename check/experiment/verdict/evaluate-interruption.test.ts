@@ -117,7 +117,7 @@ it.each<[string, Case, string[]]>([
     ['minor half-done'],
   ],
   [
-    'a token that is used up in vain',
+    'a token that a failed request has consumed',
     {
       once: [token, moved('to', 5)],
       twice: [token, moved('to', 5)],

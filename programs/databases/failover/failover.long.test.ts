@@ -103,7 +103,7 @@ describe.each(Object.entries(CLUSTERS))('the failover of %s', (name, create) => 
   const writer = program(join(PROGRAMS, 'writer.mjs'), { args: [name, ...kind.survivors], restart: '1s' });
   const system = defineSystem({
     nodes: { ...kind.nodes, writer },
-    properties: [always('the run goes on', () => true)],
+    properties: [always('the run continues', () => true)],
   });
 
   it.for(Object.keys(FAULTS) as FaultName[])(

@@ -8,7 +8,7 @@ const SERVERS: Readonly<Record<number, string>> = {
   587: 'SMTP',
   1025: 'SMTP',
   2379: 'etcd',
-  3306: 'MariaDB, which stands in for MySQL,',
+  3306: 'MariaDB, the substitute for MySQL,',
   4222: 'NATS',
   5432: 'PostgreSQL',
   5672: 'RabbitMQ',
