@@ -168,6 +168,30 @@ describe('an interrupted campaign', () => {
   });
 });
 
+describe('shards that share an output folder', () => {
+  const shard = (part: string, seeds = '1..40'): Promise<number> =>
+    run('--seeds', seeds, '--shard', part, '--out', 'results', '--resume');
+
+  beforeEach(async () => {
+    bench.outcome = (seed) => resultOf(seed, false);
+    pressAtRun(5);
+    await shard('1/2');
+    sandbox.onYield = () => undefined;
+  });
+
+  it("ignore each other's records", async () => {
+    expect(await shard('2/2')).toBe(0);
+    expect(sandbox.stdout).toContain('nothing to resume');
+    expect(await shard('1/2')).toBe(0);
+    expect(sandbox.stdout).toContain('resuming after');
+  });
+
+  it('refuse their own record with other options, and that of another number of shards', async () => {
+    expect(await shard('1/2', '1..60')).toBe(2);
+    expect(await shard('2/3')).toBe(2);
+  });
+});
+
 describe('--resume is refused, with exit code 2,', () => {
   beforeEach(async () => {
     pressAtRun(10);

@@ -88,11 +88,7 @@ export class CampaignRecord {
   read(): CampaignProgressFile | null {
     const content = readRecord(join(this.directory, this.name), this.shown);
     if (content === null) {
-      const other = this.latestOther();
-      if (other === null) return null;
-      const content = readRecord(join(this.directory, other), join(this.out, other));
-      if (content !== null)
-        throw this.mismatchError(join(this.out, other), differences(content.options, this.known.options));
+      this.rejectOtherCampaigns();
       return null;
     }
     const { code, scenario } = this.known;
@@ -144,13 +140,23 @@ export class CampaignRecord {
     rmSync(join(this.directory, this.name), { force: true });
   }
 
-  private latestOther(): string | null {
-    if (!existsSync(this.directory)) return null;
+  /**
+   * Throws for the latest record of this scenario with other options, because the user probably meant to resume
+   * that campaign. The records of sibling shards are ignored, so that shards can share an output directory.
+   */
+  private rejectOtherCampaigns(): void {
+    if (!existsSync(this.directory)) return;
     const records = readdirSync(this.directory)
       .filter((name) => name.startsWith(this.prefix) && name.endsWith('.record'))
-      .map((name) => ({ name, at: statSync(join(this.directory, name)).mtimeMs }))
+      // A sibling shard removes its record when it ends, which can be at any moment.
+      .map((name) => ({ name, at: statSync(join(this.directory, name), { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
       .sort((a, b) => b.at - a.at);
-    return records[0]?.name ?? null;
+    for (const { name } of records) {
+      const shown = join(this.out, name);
+      const other = readRecord(join(this.directory, name), shown);
+      if (other !== null && !areSiblingShards(other.options, this.known.options))
+        throw this.mismatchError(shown, differences(other.options, this.known.options));
+    }
   }
 
   private mismatchError(shown: string, differ: readonly string[]): CommandError {
@@ -198,6 +204,13 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
 
 function optionText(value: number | string | readonly string[] | null): string {
   return value === null ? 'not given' : String(value);
+}
+
+/** Whether two sets of options name different shards of the same number of shards, such as 1/16 and 2/16. */
+function areSiblingShards(a: Readonly<Record<string, string>>, b: Readonly<Record<string, string>>): boolean {
+  const [numberA, totalA] = a['--shard']?.split('/') ?? [];
+  const [numberB, totalB] = b['--shard']?.split('/') ?? [];
+  return totalA === totalB && numberA !== numberB;
 }
 
 function differences(
