@@ -149,7 +149,10 @@ export class CampaignRecord {
     const records = readdirSync(this.directory)
       .filter((name) => name.startsWith(this.prefix) && name.endsWith('.record'))
       // A sibling shard removes its record when it ends, which can be at any moment.
-      .map((name) => ({ name, at: statSync(join(this.directory, name), { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
+      .map((name) => ({
+        name,
+        at: statSync(join(this.directory, name), { throwIfNoEntry: false })?.mtimeMs ?? 0,
+      }))
       .sort((a, b) => b.at - a.at);
     for (const { name } of records) {
       const shown = join(this.out, name);
