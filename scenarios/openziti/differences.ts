@@ -37,7 +37,7 @@ const TABLE = {
     inRuns: "a join names an address that is not the node's",
   },
   'join-suffrage': {
-    subject: 'a member joins with another suffrage',
+    subject: 'a member joins again with another role',
     openziti: 'OpenZiti removes the member, and adds it again.',
     lockstep: 'Lockstep refuses the join; it promotes and demotes members instead.',
     inRuns: 'a voter is asked to join as a learner, or a learner as a voter',
@@ -111,7 +111,7 @@ const TABLE = {
   'mixed-versions': {
     subject: 'mixed versions',
     openziti: 'OpenZiti becomes read-only, and emits `state.ro` and `state.rw`.',
-    lockstep: "Lockstep's joins reject other versions, so no run emits these events.",
+    lockstep: "Lockstep's joins reject other major versions, so no run emits these events.",
   },
   'rejected-values': {
     subject: 'values that only Lockstep rejects',
