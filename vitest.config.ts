@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
 
@@ -12,7 +13,10 @@ const SLOW = '**/*.slow.test.ts';
 /** Test files that take minutes, install packages, or need Chromium or MariaDB. The long jobs run them. */
 const LONG = '**/*.long.test.ts';
 
-const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+// The command runs the simulator with these V8 flags; see `cli/lockstep.mjs` and `cli/launch.mjs`. Set here, they
+// apply to the worker threads.
+setFlagsFromString('--max-semi-space-size=32');
+if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
 
 function project(
   name: string,
@@ -20,16 +24,6 @@ function project(
   exclude: readonly string[] = [],
 ): TestProjectInlineConfiguration {
   return {
-    // Resolve the package's own name to the current sources, because the README's examples import it by name.
-    resolve: {
-      alias: [
-        { find: /^lockstep$/, replacement: source('exports/index.ts') },
-        { find: /^lockstep\/assert$/, replacement: source('exports/assert.ts') },
-        { find: /^lockstep\/controllers$/, replacement: source('exports/controllers.ts') },
-        { find: /^lockstep\/raft$/, replacement: source('exports/raft.ts') },
-        { find: /^lockstep\/vitest$/, replacement: source('gates/index.ts') },
-      ],
-    },
     test: {
       name,
       include: [include],
@@ -38,8 +32,9 @@ function project(
       // Lint rules ensure that modules keep no state between runs, so a worker can load them once for all of
       // its files.
       isolate: false,
-      // Transforming the sources is most of the start-up time. Later runs and other shards reuse the result.
-      experimental: { fsModuleCache: true },
+      // Node imports the modules itself, which is faster than Vite's module runner. `vi.mock` is not available.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+      environment: fileURLToPath(new URL('dev/vitest/environment.mjs', import.meta.url)),
       // The tests of lint rules share one linter process if they run concurrently.
       maxConcurrency: 200,
       // The timeouts only catch tests that hang. They are generous, because the machine may be slow or busy.

@@ -16,8 +16,7 @@ describe("the README's example of a fast-check gate", () => {
   /** Returns vitest's message for the failed test, up to the source location. */
   function failure(stdout: string): string[] {
     const told = /^ FAIL [^]*?(?=^ ❯ )/m.exec(stdout)?.[0] ?? stdout;
-    // This checkout has two projects of tests, and vitest names the one.
-    return timeless(told.replace('|quick| ', ''));
+    return timeless(told);
   }
 
   it('fails, shrinks, and shows what the README shows; the command that it prints makes the same run again', () => {

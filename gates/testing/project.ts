@@ -13,10 +13,15 @@ import { join } from 'node:path';
 import { ROOT } from '../../dev/documents/testing/readme.ts';
 
 /** The files and folders of the checkout that are linked into a test project. */
-const LINKED_PATHS = [
-  ...['core', 'sim', 'scenarios', 'cli', 'gates', 'node_modules', 'package.json'],
-  'vitest.config.ts',
-];
+const LINKED_PATHS = ['core', 'sim', 'scenarios', 'cli', 'gates', 'node_modules', 'package.json'];
+
+/** The project's vitest configuration. Unlike the checkout, it loads modules in vitest's default way, as users do. */
+const CONFIG = {
+  resolve: {
+    alias: { 'lockstep/vitest': join(ROOT, 'gates/index.ts'), lockstep: join(ROOT, 'exports/index.ts') },
+  },
+  test: { pool: 'threads', isolate: false, testTimeout: 120_000, experimental: { fsModuleCache: true } },
+};
 
 /** The output and exit status of a shell command. */
 export interface ShellResult {
@@ -35,6 +40,7 @@ export class Project {
     const reports = readdirSync(join(ROOT, 'reports')).filter((name) => name !== 'out');
     for (const name of [...LINKED_PATHS, ...reports.map((each) => join('reports', each))])
       symlinkSync(join(ROOT, name), join(this.directory, name));
+    this.write('vitest.config.mjs', `export default ${JSON.stringify(CONFIG)};`);
     for (const [name, text] of Object.entries(files)) this.write(name, text);
   }
 

@@ -27,7 +27,7 @@ const MODULES = [
 /** The tooling files that are copied unchanged into the small repository. */
 const TOOLING = [
   ...['.ci', '.gitignore', '.oxfmtrc.json', 'oxlint.config.js', 'package.json', 'package-lock.json'],
-  ...['tsconfig.json', 'dev/tsconfig', 'vitest.config.ts'],
+  ...['tsconfig.json', 'dev/tsconfig', 'dev/vitest', 'vitest.config.ts'],
   ...['dev/bundle/build-package.mjs', 'dev/bundle/build.mjs', 'dev/bundle/bundle.mjs', 'cli/launch.mjs'],
   ...[
     'reports/page/viewer-build.json',
