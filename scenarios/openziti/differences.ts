@@ -32,7 +32,7 @@ const TABLE = {
   'join-address': {
     subject: 'a join under another address',
     openziti:
-      'OpenZiti dials the given address, and adds the node there under the address that it advertises. It first removes a member that has the same id at another address.',
+      'OpenZiti dials the given address, but stores the address that the node advertises. A member with the same id at another address is removed first.',
     lockstep: "Lockstep refuses a join unless the address is the node's own, and never moves a member.",
     inRuns: "a join names an address that is not the node's",
   },
@@ -51,14 +51,14 @@ const TABLE = {
     subject: 'a leader without a lease',
     openziti:
       "OpenZiti's leader returns 200 at the leader endpoint until it steps down, so two controllers can do so at once.",
-    lockstep: "Lockstep's returns 429.",
+    lockstep: "Lockstep's leader returns 429.",
     inRuns: 'a leader returns 429',
   },
   'vote-guard': {
     subject: 'elections with `voteGuard: timeout`',
     openziti:
       "OpenZiti's voters ignore candidates until they have forgotten their leader, so failovers take longer.",
-    lockstep: "Lockstep's ignore them only for `heartbeatTimeout` with this setting.",
+    lockstep: "Lockstep's voters ignore candidates for only one `heartbeatTimeout`.",
     inRuns: 'the controllers have this setting',
   },
   connections: {
@@ -71,7 +71,7 @@ const TABLE = {
   'contact-interval': {
     subject: 'contact with idle followers',
     openziti:
-      'OpenZiti contacts them after one to two times `commitTimeout`, and after one to two tenths of `heartbeatTimeout`. It ignores `heartbeatInterval`.',
+      'OpenZiti uses two timers: one based on `commitTimeout`, and one on a tenth of `heartbeatTimeout`. It ignores `heartbeatInterval`.',
     lockstep: 'Lockstep contacts them every `heartbeatInterval`, and ignores `commitTimeout`.',
     keys: ['raft.heartbeatInterval', 'raft.commitTimeout'],
   },
@@ -84,7 +84,7 @@ const TABLE = {
   'non-members': {
     subject: 'a connected node that does not join',
     openziti: "OpenZiti's leader disconnects it after `nonMemberGrace`.",
-    lockstep: "Lockstep's only reports it, after a minute (`peer.not_member`).",
+    lockstep: "Lockstep's leader only reports it, after a minute (`peer.not_member`).",
     keys: ['raft.nonMemberGrace'],
     inRuns: 'a leader reports such a node',
   },
