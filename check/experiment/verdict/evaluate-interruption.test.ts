@@ -188,6 +188,7 @@ it.each<[string, string, TableChange[], Outcome['calls'], string | null]>([
     SAME_WRITES,
     'major repeat',
   ],
+  ['a toggle', 'PUT', [], SAME_WRITES, 'minor repeat'],
   ['a second line in a log', 'PUT', [set, rows('notes', 2)], SAME_WRITES, 'minor repeat'],
   ['a second row from a webhook', 'POST', [set, rows('notes', 2)], SAME_WRITES, 'major repeat'],
   [

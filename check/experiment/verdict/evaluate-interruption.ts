@@ -2,13 +2,13 @@ import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
-import type { Evidence } from './evidence.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
+import type { Evidence } from './evidence.ts';
 import { crashId, responsesOf, selectReportedCalls } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
-import { HARM, areHarmlessLeftovers, harmOf, filterSignificant } from './harm.ts';
+import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 
 /** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
 export interface Interrupted {
@@ -158,7 +158,7 @@ export function evaluateRepetition(
     id: `repeat ${route}`,
     kind: 'repeat',
     title: route,
-    harm: isMinor ? HARM.minor : harmOf(major, HARM.duplicate),
+    harm: isMinor || isToggle(done, again) ? HARM.minor : harmOf(major, HARM.duplicate),
     expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(reported, done) }],
     seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(reported, again) }],
     calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0),

@@ -103,6 +103,11 @@ const failing = (rest: Partial<Outcome>, B = 500): Case => ({
   ...claimed,
   seen: outcome({ A: 200, B }, [paid], rest),
 });
+const toggled = (seen: TableChange[]): Case => ({
+  once: [paid],
+  twice: outcome(BOTH, []),
+  seen: outcome(BOTH, seen),
+});
 const list = (...items: string[]) => [updated('carts', { items: [] }, { items })];
 
 it.each<[string, Case, string | null]>([
@@ -145,6 +150,17 @@ it.each<[string, Case, string | null]>([
     'an anonymous code that is handed out twice',
     { ...claimed, requests: ['POST /r'], seen: outcome({ A: 201, B: 201 }, [paid]) },
     'major race POST /r (status)',
+  ],
+  ['a double click on a toggle', toggled([paid]), 'minor race POST /r (orders)'],
+  [
+    'two users of a toggle',
+    { ...toggled([paid]), requests: ['POST /r as ann', 'POST /r as bob'] },
+    'major race POST /r (orders)',
+  ],
+  [
+    'a toggle whose count drifts',
+    toggled([paid, ...count('posts', 'likes', 2)]),
+    'major race POST /r (orders)',
   ],
   ['a double click', claimed, 'minor race POST /r (status)'],
   [

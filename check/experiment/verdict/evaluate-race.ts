@@ -11,7 +11,7 @@ import type { Evidence } from './evidence.ts';
 import { crashId } from './finding.ts';
 import type { CheckFinding } from './finding.ts';
 import { formatValue } from './format-values.ts';
-import { HARM, areHarmlessLeftovers, harmOf, filterSignificant } from './harm.ts';
+import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 import { raceFinding, staleReads } from './race-finding.ts';
 import type { Race } from './race-finding.ts';
 import { fieldOf, findSharedField } from './responses.ts';
@@ -113,7 +113,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
   return raceFinding(evidence, race, {
     id: `race ${route} (${differences[0]?.table})`,
     kind: 'race',
-    harm: isHarmless ? HARM.minor : harmOf(major, defaultHarm),
+    harm: isHarmless || isDoubleToggle(evidence, race) ? HARM.minor : harmOf(major, defaultHarm),
     describe: (of) => describeAll(shown, of === outcome ? seen : effects(of)),
     tables: differences.map(({ table, data }) => resourceOf({ table, kind: data })),
     ...(alone !== undefined && { alone }),
@@ -162,6 +162,12 @@ function promisesBoth({ subjects: { A, B } }: Evidence, { statuses }: Outcome): 
   // Without credentials, the same request may come from two users. That matters if something was created for each.
   const mayBeTwoUsers = userOf(a) === '' && statuses.A === CREATED;
   return mayBeTwoUsers || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
+}
+
+/** Whether one user has sent a toggle twice, and it has been applied once. That is as likely to be what the user wanted. */
+function isDoubleToggle({ subjects, effects }: Evidence, { outcome, serial }: Race): boolean {
+  const once = effects(serial.A);
+  return subjects.A === subjects.B && areSame(effects(outcome), once) && isToggle(once, effects(serial.AB));
 }
 
 /** Whether every stale read of a race is in a table that the user has excluded, or one of whose columns is excluded. */

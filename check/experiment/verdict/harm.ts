@@ -43,6 +43,23 @@ export function areHarmlessLeftovers(
   );
 }
 
+/**
+ * Whether a request undoes itself when it is repeated, as a button that likes and unlikes does. That does not happen by
+ * accident. A row that is deleted and inserted again may have another id.
+ */
+export function isToggle(once: Effects, twice: Effects): boolean {
+  const isNeutral = (effects: Effects): boolean => {
+    const growth = new Map<string, number>();
+    for (const effect of effects.values()) {
+      if (effect.kind === 'update') return false;
+      const change = effect.kind === 'insert' ? effect.count : -1;
+      growth.set(effect.table, (growth.get(effect.table) ?? 0) + change);
+    }
+    return [...growth.values()].every((rows) => rows === 0);
+  };
+  return !isNeutral(once) && isNeutral(twice);
+}
+
 /** The severity of each class of finding. Minor findings have 0. */
 export const HARM = {
   /** An effect on a third party, such as a second charge. */
