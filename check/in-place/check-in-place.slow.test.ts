@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lockstep } from '../testing/projects.ts';
-import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopProject } from './testing/shop-servers.ts';
+import { SHOP_RACE, ShopServers, failedOutput, shopLineOf, shopProject } from './testing/shop-servers.ts';
 
 const servers = new ShopServers();
 
@@ -20,13 +20,11 @@ it('finds a race behind a stubbed login, lets the tests pass, and leaves the ori
     checkedRoutes: ['POST /orders', 'POST /visits'],
     unchecked: [],
   });
-  const lineOf = (text: string): string =>
-    `shop.cjs:${SHOP_FILES['shop.cjs']?.split(text)[0]?.split('\n').length}`;
   expect(result.findings[0]?.calls.map(({ by, source }) => `${by} ${source}`)).toEqual([
-    `A ${lineOf('select stock')}`,
-    `B ${lineOf('select stock')}`,
-    `B ${lineOf('const [order]')}`,
-    `A ${lineOf('const [order]')}`,
+    `A ${shopLineOf('select stock')}`,
+    `B ${shopLineOf('select stock')}`,
+    `B ${shopLineOf('const [order]')}`,
+    `A ${shopLineOf('const [order]')}`,
   ]);
   expect(result.findings[0]?.repeat).toContain(`check --in-place --only '${SHOP_RACE}' -- `);
   expect(servers.dump()).toBe(before);

@@ -5,13 +5,13 @@ import { beforeAll, expect, it } from 'vitest';
 import { clientFolder } from '../../programs/databases/shared/testing/install-clients.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
-import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput } from './testing/shop-servers.ts';
+import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopLineOf } from './testing/shop-servers.ts';
 
 // Jest cannot load a dependency of Fastify 5.
 const PACKAGES = [
   ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
-  ...['pg@8.23.1', 'postgres@3', 'redis@5'],
+  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17'],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -114,13 +114,14 @@ const NODE_TEST = "import { it } from 'node:test';";
 
 it.each([
   ['supertest', JEST, 'cjs', ''],
-  ['fastify', JEST, 'cjs', ''],
+  ['fastify', `${JEST} --coverage`, 'cjs', ''],
   ['hono', JEST, 'cjs', "jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });"],
   ['supertest', `vitest ${VITEST} --pool forks`, 'esm', FAKE_TIMERS],
   ['hono', `vitest ${VITEST} --pool threads`, 'esm', ''],
   ['fastify', `node ${VITEST_4} ${VITEST} --pool threads`, 'esm', ''],
   ['hono', `node ${VITEST_4} ${VITEST}`, 'esm', ''],
   ['hapi', 'mocha --timeout 2000 shop.test.*', 'cjs', ''],
+  ['supertest', 'nyc --cache=false mocha --timeout 2000 shop.test.*', 'cjs', ''],
   ['hono', 'node --test shop.test.mjs', 'esm', NODE_TEST],
 ] as const)(
   'finds the race with %s under %s, and the tests pass',
@@ -135,7 +136,33 @@ it.each([
       checkedRoutes: ['POST /orders', 'POST /visits'],
       unchecked: [],
     });
-    expect(result.findings[0]?.calls[0]?.source).toMatch(/^shop\.cjs:\d+$/);
+    expect(result.findings[0]?.calls[0]?.source).toBe(shopLineOf('select stock'));
+  },
+);
+
+it.each([`vitest ${VITEST}`, `node ${VITEST_4} ${VITEST}`])(
+  'shows the lines of TypeScript under %s',
+  async (line) => {
+    const directory = projectWith({
+      'counter.ts': `import { setImmediate } from 'node:timers/promises';
+      interface Counter {
+        value: number;
+      }
+      export const count = (query: (text: string) => Promise<Counter[]>) => async () => {
+        const [{ value }] = await query('select value from counters');
+        await setImmediate();
+        return [200, await query('update counters set value = ' + (value + 1))];
+      };`,
+      'counter.test.ts': `import { createRequire } from 'node:module';
+      import { count } from './counter';
+      const require = createRequire(import.meta.url), shop = require('./shop.cjs');
+      shop.routes['/counts'] = count(shop.query);
+      it('counts', () => require('./shop-test.cjs').withShop((post) => post('/counts')));`,
+    });
+    const { findings } = await servers.check(directory, line, '--only', 'race POST /counts (counters)');
+    expect(findings[0]?.calls.map(({ source }) => source)).toEqual(
+      [6, 6, 8, 8].map((at) => `counter.ts:${at}`),
+    );
   },
 );
 

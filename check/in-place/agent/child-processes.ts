@@ -103,6 +103,9 @@ export class ChildProcesses {
     if (env['NODE_OPTIONS']?.includes(preload) !== true)
       env['NODE_OPTIONS'] = `${preload} ${env['NODE_OPTIONS'] ?? ''}`;
     if (identity.worker !== null) env[WORKER_VARIABLE] = identity.worker;
+    // By default, nyc instruments the code without a source map, so findings would have no source lines.
+    if (env['NYC_CONFIG'] !== undefined)
+      env['NYC_CONFIG'] = env['NYC_CONFIG'].replace('"produceSourceMap":false', '"produceSourceMap":true');
     return env;
   }
 

@@ -154,10 +154,9 @@ export class Sockets {
     state.context = contexts.getStore();
     switch (route.to) {
       case 'database': {
-        locate();
         const { context } = state;
         const origin: WriteOrigin =
-          context === undefined ? {} : { request: context.id, stack: context.stack };
+          context === undefined ? {} : { request: context.id, stack: locate(context) };
         return write(encodeFrame(origin, bytesOf(args)), callback);
       }
       case 'own server': {

@@ -1,28 +1,29 @@
-import { fileURLToPath } from 'node:url';
-import { promiseHooks } from 'node:v8';
+import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { contexts } from './context.ts';
+import type { RequestContext } from './context.ts';
+import { SourceLines, pathOf } from './source-lines.ts';
+import type { Position } from './source-lines.ts';
 
 /**
  * The stack trace limit is high, because query builders put dozens of frames between the user's code and the socket.
  */
 const MAX_FRAMES = 60;
 
-function captureStack(limit: number, format?: (error: Error, frames: NodeJS.CallSite[]) => unknown): unknown {
+/** The formatter of stack traces before any test runner or loader has replaced it. */
+const NODE_FORMATTER: unknown = Reflect.get(Error, 'prepareStackTrace');
+
+function callSites(limit: number): readonly NodeJS.CallSite[] {
   const usualFormat = Reflect.get(Error, 'prepareStackTrace');
   const usualLimit = Error.stackTraceLimit;
   Error.stackTraceLimit = limit;
-  if (format !== undefined) Error.prepareStackTrace = format;
+  Error.prepareStackTrace = (_error, sites) => sites;
   try {
-    return new Error('called here').stack;
+    const frames: unknown = new Error('called here').stack;
+    return Array.isArray(frames) ? (frames as NodeJS.CallSite[]) : [];
   } finally {
     Error.prepareStackTrace = usualFormat;
     Error.stackTraceLimit = usualLimit;
   }
-}
-
-function callSites(limit: number): readonly NodeJS.CallSite[] {
-  const frames = captureStack(limit, (_error, sites) => sites);
-  return Array.isArray(frames) ? (frames as NodeJS.CallSite[]) : [];
 }
 
 const fileOf = (site: NodeJS.CallSite): string => (site.getFileName() ?? '').replaceAll('\\', '/');
@@ -37,50 +38,79 @@ export function callerFiles(limit = MAX_FRAMES): readonly string[] {
     .filter((file) => file !== '' && file !== OWN_FILE);
 }
 
+/** The file and the function of the calling code, separated by a space. */
+export function callerName(limit: number): string {
+  const site = callSites(limit).find((each) => ![OWN_FILE, ''].includes(fileOf(each)));
+  return site === undefined ? '' : `${fileOf(site)} ${site.getFunctionName()}`;
+}
+
 const isUserFile = (file: string): boolean =>
   /^(?:\/|file:|\w:)/.test(file) &&
   !file.includes('node_modules') &&
   !file.replaceAll('\\', '/').endsWith(OWN_FILE);
 
-let stopLocating: (() => void) | null = null;
-/** Caches the source lines for each list of positions in the compiled code. */
-const mappedLines = new Map<string, readonly string[]>();
+/** The types of async resource that continue one piece of work. A socket, by contrast, serves many. */
+const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout']);
+
+const sources = new SourceLines(isUserFile);
+/** The user's lines that have led to each continuation. A request may have several chains of them at once. */
+const origins = new WeakMap<
+  object,
+  { readonly context: RequestContext; readonly lines: readonly string[] }
+>();
+const hook = createHook({
+  init(_id, type, _trigger, resource: object) {
+    const context = CONTINUATIONS.has(type) ? contexts.getStore() : undefined;
+    const lines = context === undefined ? undefined : linesFor(context);
+    if (context !== undefined && lines !== undefined) origins.set(resource, { context, lines });
+  },
+});
+let isFinding = false;
 
 /**
- * Turns the recording of source lines on or off. It is slow, because it captures a stack trace for each promise of a
- * request.
+ * Turns the recording of source lines on or off. It is slow, because it captures a stack trace for each promise and
+ * callback of a request.
  */
 export function findSources(isOn: boolean): void {
-  stopLocating?.();
-  stopLocating = isOn ? (promiseHooks.onInit(locate) as () => void) : null;
+  isFinding = isOn;
+  if (isOn) sources.prepare();
+  if (isOn) hook.enable();
+  else hook.disable();
 }
 
-/** Records the user's part of the current asynchronous stack in the context of the current request. */
-export function locate(): void {
-  const context = stopLocating === null ? undefined : contexts.getStore();
-  if (context === undefined) return;
-  const positions = callSites(MAX_FRAMES)
-    .filter((site) => isUserFile(fileOf(site)))
-    .map((site) => `${fileOf(site)}:${site.getLineNumber()}:${site.getColumnNumber()}`)
-    .join();
-  if (positions === '') return;
-  const lines = mappedLines.get(positions) ?? sourceLines();
-  mappedLines.set(positions, lines);
+/** Returns the user's lines that have led to the running code of a request, the innermost first. */
+export function locate(context: RequestContext): readonly string[] {
+  return isFinding ? (linesFor(context) ?? context.stack) : [];
+}
+
+/** Returns the user's lines on the current stack, or else those that have led to the running continuation. */
+function linesFor(context: RequestContext): readonly string[] | undefined {
+  const lines = callSites(MAX_FRAMES)
+    .map((site) => ({
+      file: fileOf(site),
+      line: site.getLineNumber() ?? 0,
+      column: site.getColumnNumber() ?? 0,
+    }))
+    .flatMap((position) => (isUserFile(position.file) ? (sources.lineAt(position) ?? []) : []));
+  const origin = origins.get(executionAsyncResource());
+  const inherited = origin?.context === context ? origin.lines : undefined;
+  if (lines.length === 0) return inherited;
   // The callers of a query create their own promises before it is sent. They must not displace its line.
-  if (!`,${context.stack.join()}`.endsWith(`,${lines.join()}`)) context.stack = lines;
+  if (!endsWith(context.stack, lines)) context.stack = lines;
+  return inherited !== undefined && endsWith(inherited, lines) ? inherited : lines;
 }
 
-/**
- * Returns the user's lines of the current stack. The stack is formatted first, because test runners and loaders apply
- * their source maps at that point.
- */
-function sourceLines(): readonly string[] {
-  return userLinesIn(String(captureStack(MAX_FRAMES)));
-}
+const endsWith = (stack: readonly string[], callers: readonly string[]): boolean =>
+  `,${stack.join()}`.endsWith(`,${callers.join()}`);
 
 /** The lines of the user's code in a formatted stack trace, such as `/shop/src/store.ts:41`. */
 export function userLinesIn(stack: string): readonly string[] {
-  return [...stack.matchAll(/^ +at (?:async )?(?:[^(\n]* \()?(.+):(\d+):\d+\)?$/gm)]
-    .filter(([, file = '']) => isUserFile(file))
-    .map(([, file = '', line]) => `${file.startsWith('file:') ? fileURLToPath(file) : file}:${line}`);
+  // Test runners and loaders apply their source maps when they format a stack.
+  const isMapped = Reflect.get(Error, 'prepareStackTrace') !== NODE_FORMATTER || process.sourceMapsEnabled;
+  return [...stack.matchAll(/^ +at (?:async )?(?:[^(\n]* \()?(.+):(\d+):(\d+)\)?$/gm)]
+    .map(([, file = '', line, column]): Position => ({ file, line: Number(line), column: Number(column) }))
+    .filter(({ file }) => isUserFile(file))
+    .flatMap((position) =>
+      isMapped ? `${pathOf(position.file)}:${position.line}` : (sources.lineAt(position) ?? []),
+    );
 }

@@ -19,6 +19,10 @@ export const SHOP_FILES: Readonly<Record<string, string>> = Object.fromEntries(
 
 export const SHOP_RACE = 'race POST /orders (items)';
 
+/** Returns the first line of the shop that has some text, as a finding shows it. */
+export const shopLineOf = (text: string): string =>
+  `shop.cjs:${SHOP_FILES['shop.cjs']?.split(text)[0]?.split('\n').length}`;
+
 /** Runs `check --in-place` with a shell command. */
 export async function checkedInPlace(
   directory: string,

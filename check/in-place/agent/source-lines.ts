@@ -1,0 +1,108 @@
+import { readFileSync } from 'node:fs';
+import { Session } from 'node:inspector';
+import type { Debugger } from 'node:inspector';
+import { SourceMap } from 'node:module';
+import type { SourceMapPayload, SourceMapping } from 'node:module';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** A position in the code that runs, as a stack trace shows it. Lines and columns count from 1. */
+export interface Position {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Returns the source line of a position in one script, or null if it has none. */
+type Mapper = (position: Position) => string | null;
+
+const UNMAPPED: Mapper = () => null;
+
+/** Converts a `file:` URL to a path, and leaves a path as it is. */
+export const pathOf = (file: string): string =>
+  file.startsWith('file:') ? fileURLToPath(file) : resolve(file);
+
+/**
+ * Maps positions in transpiled or instrumented code to the user's source lines. It gets the code and its source maps
+ * from V8, as a debugger does, so it does not depend on the loader.
+ */
+export class SourceLines {
+  private readonly isWanted: (file: string) => boolean;
+  /** The mapper of each script, by its path. */
+  private readonly mappers = new Map<string, () => Mapper>();
+
+  /** `isWanted` selects the files whose positions may be asked for. */
+  constructor(isWanted: (file: string) => boolean) {
+    this.isWanted = isWanted;
+  }
+
+  /** Reads the scripts for the first time. That is slow, so it should not happen in the middle of an experiment. */
+  prepare(): void {
+    if (this.mappers.size === 0) this.readScripts();
+  }
+
+  /** Returns a line such as `/shop/src/store.ts:41`, or null for code that a compiler has added, or that has no map. */
+  lineAt(position: Position): string | null {
+    const path = pathOf(position.file);
+    if (!this.mappers.has(path)) this.readScripts();
+    let mapper = UNMAPPED;
+    try {
+      mapper = this.mappers.get(path)?.() ?? UNMAPPED;
+    } catch {
+      // The file or its source map is missing or invalid.
+    }
+    this.mappers.set(path, () => mapper);
+    return mapper(position);
+  }
+
+  /** Registers the scripts that have been loaded so far. A session in the same thread responds synchronously. */
+  private readScripts(): void {
+    const scripts = new Map<string, Debugger.ScriptParsedEventDataType>();
+    const session = new Session();
+    session.connect();
+    session.on('Debugger.scriptParsed', ({ params }) => {
+      if (this.isWanted(params.url)) scripts.set(pathOf(params.url), params);
+    });
+    session.post('Debugger.enable');
+    for (const [path, { scriptId, sourceMapURL = '' }] of scripts) {
+      if (this.mappers.has(path)) continue;
+      if (sourceMapURL !== '') this.mappers.set(path, () => throughMap(path, sourceMapURL));
+      else
+        session.post('Debugger.getScriptSource', { scriptId }, (error, result) => {
+          if (error === null) this.mappers.set(path, () => ifUnchanged(path, result.scriptSource));
+        });
+    }
+    session.disconnect();
+  }
+}
+
+function throughMap(path: string, url: string): Mapper {
+  const [, inline] = /^data:[^,]*;base64,(.*)$/s.exec(url) ?? [];
+  const mapFile = inline === undefined ? resolve(dirname(path), decodeURIComponent(url)) : path;
+  const text = (inline === undefined ? readFileSync(mapFile) : Buffer.from(inline, 'base64')).toString();
+  const payload = JSON.parse(text) as Partial<SourceMapPayload>;
+  const map = new SourceMap(payload as SourceMapPayload);
+  return ({ line, column }) => {
+    const entry: Partial<SourceMapping> = map.findEntry(line - 1, column - 1);
+    const { generatedLine, originalSource: source, originalLine } = entry;
+    // For a line without mappings, the entry is the last one of an earlier line.
+    if (generatedLine !== line - 1 || source === undefined || originalLine === undefined) return null;
+    const file = source.startsWith('file:')
+      ? pathOf(source)
+      : resolve(dirname(mapFile), payload.sourceRoot ?? '', source);
+    return `${file}:${originalLine + 1}`;
+  };
+}
+
+/** Without a source map, a line counts only if it is the same as in the file. A loader may have wrapped it. */
+function ifUnchanged(path: string, code: string): Mapper {
+  const [running, stored] = [code.split('\n'), readFileSync(path, 'utf8').split('\n')];
+  return ({ line }) => {
+    const [own = '', original = ''] = [running[line - 1], stored[line - 1]?.trim()];
+    // Node replaces the types of TypeScript with spaces.
+    const isStripped = own.length === stored[line - 1]?.length && running.length - stored.length <= 3;
+    const isSame =
+      original !== '' && (line === 1 ? own.includes(original) : own.trim() === original || isStripped);
+    return isSame ? `${path}:${line}` : null;
+  };
+}
