@@ -66,6 +66,27 @@ it('survives a crash and a leak of pooled connections, and reports both', async 
   expect(ids).toEqual([expect.stringMatching(/^crash /), expect.stringMatching(/^no-recovery /)]);
 });
 
+it('reports a request that never responds after an error, but none that waits before it responds', async () => {
+  const { ids, unproven } = await check(`
+    const count = (onError) => () => query('update counters set value = value + 1').then(() => [200, {}], onError);
+    routes['/silent'] = count(() => new Promise(() => {}));
+    routes['/slow'] = count(() => require('node:timers/promises').setTimeout(700, [503, {}]));
+    await withShop(async (post) => [await post('/silent'), await post('/slow')]);`);
+  expect({ ids, unproven }).toEqual({ ids: ['hang POST /silent'], unproven: [] });
+});
+
+it('compares what a request writes after its response', async () => {
+  const { ids } = await check(`
+    const hash = require('node:util').promisify(require('node:crypto').pbkdf2);
+    routes['/later'] = async () => {
+      const [{ value }] = await query('update items set stock = stock + 1 returning (select value from counters)');
+      hash('secret', 'salt', 2000, 8, 'sha1').then(() => query('update counters set value = $1', value + 1)).catch(() => {});
+      return [202, {}];
+    };
+    await withShop((post) => post('/later'));`);
+  expect(ids).toEqual(['half-done POST /later', 'race POST /later (counters)']);
+});
+
 it('gets past a rate limit in memory, and past requests that the tests send at once', async () => {
   const { ids, checkedRoutes } = await check(`
     const counts = new Map(), shop = require('./shop.cjs').httpServer();

@@ -48,15 +48,24 @@ export interface Lab {
   /** Whether the service has exited. */
   readonly isDown: boolean;
   readonly hasSqlite: boolean;
+  /**
+   * When an experiment is repeated in another second than its first run. Only that shows that a token with a timestamp
+   * in seconds is generated, but a lab in real time has to wait for it.
+   */
+  readonly separatesRuns: 'always' | 'if needed' | 'never';
   /** The number of experiments that have begun. */
   readonly experiments: number;
 
   sleep(time: Micros): Promise<void>;
   /** Waits for a condition on the state of actors. Returns whether it was met before the timeout. */
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean>;
-  /** Lets the service's clock advance between two runs of an experiment. A lab in real time does so only while it confirms a finding. */
-  separateRuns(time: Micros): Promise<void>;
-
+  /**
+   * Waits like {@link waitUntil}, but stops early if the lab sees that these requests will do nothing more before the
+   * timeout, and returns whether it has. Such a lab also waits a little longer for work that it sees in progress.
+   */
+  waitUnlessIdle(actors: readonly Actor[], isMet: () => boolean, timeout: Micros): Promise<boolean>;
+  /** Lets the service's clock advance to a later second than that of `time`, in milliseconds since 1970. */
+  leaveSecond(time: number): Promise<void>;
   /**
    * Takes a snapshot of the data.
    *

@@ -116,20 +116,25 @@ export class Trial {
         continue;
       }
       const { status } = actor;
-      await lab.waitUntil(() => actor.isHeld || actor.status !== status, left);
+      const hasChanged = (): boolean => actor.isHeld || actor.status !== status;
+      if (status === null || pending !== undefined) await lab.waitUntil(hasChanged, left);
+      else if (await lab.waitUnlessIdle([actor], hasChanged, left)) return 'finished';
     }
   }
 
-  /** Lets all requests run to their end. */
-  async finish(silence = this.timing.aftermath): Promise<void> {
+  /**
+   * Lets all requests run to their end. If `silence` is given, it is waited for even when the requests are idle, since
+   * other parts of the service may complete their work.
+   */
+  async finish(silence?: Micros): Promise<void> {
     const { lab } = this;
-    const aftermath = Math.min(silence, lab.timeouts.aftermath);
+    const aftermath = Math.min(silence ?? this.timing.aftermath, lab.timeouts.aftermath);
     const actors = [...this.actors.keys()].filter(({ isOver }) => !isOver);
     for (const actor of actors) {
       actor.pauseAfter = null;
       if (actor.isPaused) lab.traffic.resume(actor);
     }
-    await lab.waitUntil(() => actors.every(({ status }) => status !== null), lab.timeouts.hang);
+    await lab.waitUnlessIdle(actors, () => actors.every(({ status }) => status !== null), lab.timeouts.hang);
     for (const actor of actors.filter(({ status }) => status === null)) {
       actor.status = NO_RESPONSE;
       this.actors.get(actor)?.();
@@ -138,7 +143,10 @@ export class Trial {
     const quietAt = (): Micros =>
       (lab.traffic.hasTransaction(actors) ? lab.now : Math.max(...actors.map(({ movedAt }) => movedAt))) +
       aftermath;
-    while (lab.now < Math.min(end, quietAt())) await lab.sleep(quietAt() - lab.now);
+    while (lab.now < Math.min(end, quietAt())) {
+      if (silence !== undefined) await lab.sleep(quietAt() - lab.now);
+      else if (await lab.waitUnlessIdle(actors, () => false, quietAt() - lab.now)) break;
+    }
   }
 
   /** Finishes the requests, restarts a service that is down or stuck, and reads the data. */

@@ -1,16 +1,17 @@
+import { endsTransaction } from '../../../programs/databases/postgres/statements.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { endsTransaction } from '../../../programs/databases/postgres/statements.ts';
 import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
+import type { Outcome } from '../lab/trial.ts';
 import { evaluateInterruption, evaluateRepetition } from '../verdict/evaluate-interruption.ts';
 import type { Interrupted } from '../verdict/evaluate-interruption.ts';
 import type { Evidence } from '../verdict/evidence.ts';
 import { isCommit } from './footprint.ts';
+import type { ProbeRun } from './probe-run.ts';
 import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
 import type { ProbeEnd } from './probe.ts';
-import type { ProbeRun } from './probe-run.ts';
 
 /**
  * How often a connection is broken in a row to reveal a leak. That is one more than the usual size of a
@@ -31,6 +32,8 @@ interface PlannedFault {
   /** Whether the fault is injected between two commits, or at the start of the first transaction. */
   readonly isPromising: boolean;
 }
+
+const lastOutcomeOf = ({ outcome, retried }: Interrupted): Outcome => retried ?? outcome;
 
 /** Breaks the connection at each call of a request, or kills the service after each commit, and then retries the request. */
 export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
@@ -60,10 +63,7 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     // A request that hangs after one fault hangs after many, which says nothing about a leak.
     if (planned.times > 1 && run.hasHung) continue;
     const attempt = (aftermath?: Micros): Promise<Interrupted | null> =>
-      run.withinRateLimit(
-        () => interrupt(run, planned, aftermath),
-        ({ outcome, retried }) => retried ?? outcome,
-      );
+      run.withinRateLimit(() => interrupt(run, planned, aftermath), lastOutcomeOf);
     const seen = await attempt();
     if (seen === null) continue;
     const candidates = run.evaluate(verdictOn(seen)).filter((candidate) => !run.isKnown(candidate));
@@ -72,7 +72,12 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
       knowsStart = true;
       run.ignored.push(...(await tablesWrittenAtStart(run)));
     }
-    const again = await run.repeat(() => attempt(RECOVERY_TIME), true);
+    const again = await run.repeat(
+      lastOutcomeOf(seen),
+      () => attempt(RECOVERY_TIME),
+      (each) => (each === null ? undefined : lastOutcomeOf(each)),
+      true,
+    );
     if (again === null) continue;
     run.learn(seen.outcome, again.outcome);
     if (seen.retried !== null && again.retried !== null) run.learn(seen.retried, again.retried);

@@ -1,4 +1,3 @@
-import { SECOND } from '../../../sim/index.ts';
 import { TOO_MANY_REQUESTS, hasRepeatKey, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
@@ -15,14 +14,10 @@ import type { CheckFinding } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
 import { filterSignificant } from '../verdict/harm.ts';
 import { TableRoles } from '../verdict/table-roles.ts';
+import { suspectedTimestamps } from './hidden-timestamps.ts';
 import { resourceOf } from './footprint.ts';
 import type { Probe, ProbeListener, Subject } from './probe.ts';
 
-/**
- * The delay before an experiment is repeated. Tokens hold whole seconds, so they differ only if more than a
- * second has passed.
- */
-const REPEAT_DELAY = 1.1 * SECOND;
 /**
  * The number of interleavings or faults in the part `best`. It keeps a request with hundreds of calls from
  * using up the budget.
@@ -57,6 +52,10 @@ export class ProbeRun {
   private hasLearnedRoles = false;
   /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
   private refusesWith429 = false;
+  /** Whether two runs within one second have written the same value, which may hold a timestamp. */
+  private mayWriteTimestamps = false;
+  /** The requests and the state of the probe as text, once that is needed. */
+  private inputs: string | undefined;
   private readonly generated = new GeneratedValues();
   /** The highest rank that has been reported for each id. */
   private readonly reported = new Map<string, number>();
@@ -138,17 +137,24 @@ export class ProbeRun {
   }
 
   /**
-   * Runs an experiment again, after a delay. If `isLast`, its calls may be reported, so their source lines
-   * are recorded.
+   * Runs the experiment that has produced `earlier` again, in another second if the lab separates runs. If `isLast`,
+   * its calls may be reported, so their source lines are recorded.
    */
-  async repeat<T>(experiment: () => Promise<T>, isLast = false): Promise<T> {
-    await this.lab.separateRuns(REPEAT_DELAY);
-    this.lab.findSources(isLast && this.listener.wantsSources);
-    try {
-      return await experiment();
-    } finally {
-      this.lab.findSources(false);
-    }
+  async repeat<T>(
+    earlier: Outcome,
+    experiment: () => Promise<T>,
+    outcomeOf: (result: T) => Outcome | undefined,
+    isLast = false,
+  ): Promise<T> {
+    const { lab } = this;
+    const isSeparated = lab.separatesRuns === 'always' || this.mayWriteTimestamps;
+    if (isSeparated) await lab.leaveSecond(earlier.endedAt);
+    lab.findSources(isLast && this.listener.wantsSources);
+    const result = await experiment().finally(() => lab.findSources(false));
+    const later = outcomeOf(result);
+    if (isSeparated || lab.separatesRuns === 'never' || later === undefined) return result;
+    this.mayWriteTimestamps = this.suspectedTimestamps(earlier, later).length > 0;
+    return this.mayWriteTimestamps ? this.repeat(earlier, experiment, outcomeOf, isLast) : result;
   }
 
   /**
@@ -162,7 +168,12 @@ export class ProbeRun {
   ): Promise<Outcome | null> {
     let last = first;
     for (let repeats = 0; repeats < MAX_REPEATS; repeats += 1) {
-      const next = await this.repeat(() => this.sequence(...names), isShown);
+      const next = await this.repeat(
+        last,
+        () => this.sequence(...names),
+        (each) => each,
+        isShown,
+      );
       if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
       this.learn(last, next);
       const differences = (): readonly Difference[] =>
@@ -184,7 +195,7 @@ export class ProbeRun {
 
   /** Learns which values are generated, from two outcomes of the same experiment. */
   learn(first: Outcome, second: Outcome): void {
-    this.generated.learn(first, second);
+    this.generated.learn(first, second, this.suspectedTimestamps(first, second));
   }
 
   /**
@@ -201,7 +212,8 @@ export class ProbeRun {
           ['B', subject],
         ]);
       const once = await this.inSequence([['A', subject]]);
-      const [first, second] = [await twice(), await this.repeat(twice)];
+      const first = await twice();
+      const second = await this.repeat(first, twice, (each) => each);
       this.learn(first, second);
       this.tableRoles.observeRepetition(
         this.effects(once),
@@ -277,6 +289,11 @@ export class ProbeRun {
     if (this.isKnown(finding)) return true;
     this.reported.set(finding.id, rankOf(finding));
     return this.listener.found(finding);
+  }
+
+  private suspectedTimestamps(earlier: Outcome, later: Outcome): readonly string[] {
+    const inputs = (): string => (this.inputs ??= JSON.stringify([this.requests, this.probe.state]));
+    return suspectedTimestamps(earlier, later, inputs);
   }
 
   private observe(outcome: Outcome): void {

@@ -78,7 +78,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     // generated.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
       serial = { ...serial, [name]: (await run.repeatUntilStable(serial[name], [name])) ?? serial[name] };
-    const again = await run.repeat(attempt, true);
+    const again = await run.repeat(outcome, attempt, (each) => each ?? undefined, true);
     if (again === null) continue;
     run.learn(outcome, again);
     const [finding] = await run.evaluateFully((evidence) => [

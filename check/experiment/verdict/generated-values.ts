@@ -46,16 +46,17 @@ export class GeneratedValues {
   /** One example for each distance from the clock that has been seen at a path. */
   private readonly distances = new Map<string, (ObservedTime & { readonly label: string })[]>();
 
-  learn(first: TimedChanges, second: TimedChanges): void {
+  /** `uncertain` lists the values that may differ in a later run, even if both of these have them. */
+  learn(first: TimedChanges, second: TimedChanges, uncertain: readonly string[] = []): void {
     const [one, other] = [leavesOf(first), leavesOf(second)];
     for (const [own, others] of [
       [one, other],
       [other, one],
     ] as const) {
       const times = [...others.values()].filter(({ time }) => time !== null);
-      for (const [key, { path, time }] of own) {
+      for (const [key, { path, text, time }] of own) {
         if (others.has(key)) {
-          this.stable.add(key);
+          if (!uncertain.includes(text)) this.stable.add(key);
           continue;
         }
         this.generatedPaths.add(path);
@@ -93,6 +94,7 @@ export class GeneratedValues {
 
 interface Leaf {
   readonly path: string;
+  readonly text: string;
   readonly time: ObservedTime | null;
 }
 
@@ -103,6 +105,7 @@ function leavesOf({ changes, startedAt, endedAt }: TimedChanges): ReadonlyMap<st
     const time = parseTime(leaf);
     leaves.set(JSON.stringify([path, leaf]), {
       path,
+      text: String(leaf),
       time: time === null ? null : { time, startedAt, endedAt },
     });
     return leaf;

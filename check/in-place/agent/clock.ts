@@ -1,7 +1,7 @@
 import timers from 'node:timers';
 import { liveContext } from './context.ts';
 import { patch } from './patch.ts';
-import { callerFiles } from './stacks.ts';
+import { callerFiles, callerName } from './stacks.ts';
 
 /** The timer functions are saved at startup, because tests may replace the global ones with fakes. */
 const { setTimeout: realSetTimeout } = timers;
@@ -13,6 +13,8 @@ const realNow = performance.now.bind(performance);
 const MIN_DEADLINE_MS = 200;
 /** A timer that a watched request sets with at least this delay does not fire until the experiments are over. */
 const MIN_POSTPONED_MS = 20;
+/** MongoDB's driver waits this long after a broken connection before it checks the server again, in this function. */
+const MONGODB_RECHECK = { ms: 500, caller: /\/node_modules\/mongodb\/lib\/\S+ _?reschedule$/ };
 const RUNNER_FILE = /\/(?:mocha\/lib|@vitest\/runner|vitest\/dist)\//;
 /** The number of stack frames that is enough to find the direct caller of a clock, below the agent's own frames. */
 const CLOCK_FRAMES = 8;
@@ -84,6 +86,13 @@ export class RunnerClock {
     [callback, delay, ...rest]: unknown[],
     original: (...args: unknown[]) => unknown,
   ): unknown {
+    // The server is known to be up, and each injected fault would cost half a second.
+    if (
+      this.isServing &&
+      Number(delay) <= MONGODB_RECHECK.ms &&
+      MONGODB_RECHECK.caller.test(callerName(CLOCK_FRAMES))
+    )
+      return original(callback, 0, ...rest);
     const threshold = liveContext()?.isCopy === false ? MIN_POSTPONED_MS : MIN_DEADLINE_MS;
     if (typeof callback !== 'function' || !(Number(delay) >= threshold) || this.isServing)
       return original(callback, delay, ...rest);

@@ -19,6 +19,8 @@ import { callerFiles, locate } from './stacks.ts';
 const MAIL_PORTS = [25, 587, 1025, 2525];
 const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/;
 const MAX_REQUEST_LINE = 8192;
+/** The field of the command with which MongoDB's driver monitors a server. No request waits for its reply. */
+const MONGODB_HEARTBEAT = 'maxAwaitTimeMS';
 
 /** A connection that this process has opened. */
 interface Outgoing {
@@ -56,6 +58,7 @@ export class Sockets {
     patch<Socket>(prototype, 'emit', (socket, args, emit) => this.emit(socket, args, emit));
     patch<Socket>(prototype, 'push', (socket, args, push) => {
       const route = this.stateOf(socket)?.route;
+      this.agent.work.received(socket);
       if (route?.to === 'foreign server') this.received(route.connection, bytesOf(args));
       return push(...args);
     });
@@ -152,6 +155,7 @@ export class Sockets {
     const { route } = state;
     const callback = args.find((arg) => typeof arg === 'function');
     state.context = contexts.getStore();
+    if (route.to !== 'database' || !bytesOf(args).includes(MONGODB_HEARTBEAT)) this.agent.work.sent(socket);
     switch (route.to) {
       case 'database': {
         const { context } = state;
@@ -209,7 +213,10 @@ export class Sockets {
   private emit(socket: Socket, args: unknown[], emit: AnyFunction): unknown {
     const state = this.stateOf(socket);
     if (state === undefined) return emit(...args);
-    if (args[0] === 'close') this.agent.isolation.connections.delete(socket);
+    if (args[0] === 'close') {
+      this.agent.isolation.connections.delete(socket);
+      this.agent.work.received(socket);
+    }
     return contexts.run(state.context, () =>
       state.route.to === 'database' ? this.crashes.inDriver(() => emit(...args)) : emit(...args),
     );

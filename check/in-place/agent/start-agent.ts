@@ -8,6 +8,7 @@ import { installFrameworkHooks } from './frameworks.ts';
 import { connectToHub, identify } from './hub-link.ts';
 import { Isolation } from './isolation.ts';
 import { NativeClients } from './native-clients.ts';
+import { PendingWork } from './pending-work.ts';
 import { Requests } from './requests.ts';
 import { Sockets } from './sockets.ts';
 import { findSources } from './stacks.ts';
@@ -16,6 +17,7 @@ import { findSources } from './stacks.ts';
 export function startAgent(settings: AgentSettings): void {
   const identity = identify();
   const isolation = new Isolation();
+  const work = new PendingWork();
   const clock = new RunnerClock();
   const api: AgentApi = {
     addServers(servers) {
@@ -25,7 +27,10 @@ export function startAgent(settings: AgentSettings): void {
       clock.pause();
       if (role === 'bystander') return;
       clock.isServing = role === 'service';
-      if (role === 'service') await isolation.settle();
+      if (role === 'service') {
+        await isolation.settle();
+        work.start();
+      }
       isolation.begin();
     },
     async resume(role) {
@@ -33,14 +38,16 @@ export function startAgent(settings: AgentSettings): void {
         await isolation.settle();
         clock.isServing = false;
         requests.copies.clear();
+        work.stop();
       }
       if (role !== 'bystander') isolation.end();
       clock.resume();
     },
     findSources,
+    isIdle: (query) => work.isIdle(query),
     releaseConnections: () => crashes.releaseConnections(),
   };
-  const agent: Agent = { settings, identity, isolation, hub: connectToHub(settings, identity, api) };
+  const agent: Agent = { settings, identity, isolation, work, hub: connectToHub(settings, identity, api) };
   const script = process.argv[1] ?? '';
   const isVitest =
     /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);

@@ -2,7 +2,7 @@
  * Each kind of work ends when this share of the budget is used. The number of routes is not known in advance, so the rest is
  * kept for those that the tests have yet to reach.
  */
-export const SHARE = { firstRace: 1, interruption: 0.6, optional: 0.3 } as const;
+export const SHARE = { firstRace: 1, interruption: 0.8, optional: 0.3 } as const;
 
 /** The time and the experiments that a check may use. The time of the tests themselves does not count. */
 export class Budget {

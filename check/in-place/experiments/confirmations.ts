@@ -25,9 +25,9 @@ export const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
 const keyOf = (finding: CheckFinding): string => majorFormOf(finding)?.id ?? `minor ${finding.id}`;
 
 /**
- * Runs the probe of a finding a second time, with generous timeouts and source lines, and starts each repetition in a
- * new second. The quick search may mistake a token with a timestamp in seconds for a constant, and so report false
- * differences.
+ * Runs the probe of a finding a second time, with generous timeouts and source lines. The quick search may mistake a
+ * token with a timestamp in seconds for a constant, and so report false differences. Here, such a request is repeated
+ * in another second.
  */
 export class Confirmations {
   /** The major findings that have appeared again, by id. */
@@ -68,6 +68,8 @@ export class Confirmations {
       return false;
     };
     const known = [...this.confirmed.keys()].filter((id) => !id.startsWith('crash ') && id !== candidate.id);
+    // A token must not equal one that the test has made, or it would count as a copy of that.
+    await lab.leaveSecond(lab.openedAt);
     lab.isConfirming = true;
     try {
       const again = { ...probe, timing, ...(trigger !== null && { first: trigger }) };

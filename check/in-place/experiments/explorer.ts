@@ -41,7 +41,7 @@ const MAX_OPTIONAL_PROBES = 8;
  * requests.
  */
 const MAX_HISTORY = 200;
-/** How long to wait after the response of a request that is known to make no later database calls. */
+/** How long to wait after the response of a request that has made no later calls, if its work cannot be observed. */
 const SHORT_AFTERMATH = 2 * MILLISECOND;
 /**
  * This margin is added to the silence timeout, because a request may have to open a connection or wait for the
@@ -89,7 +89,12 @@ export class Explorer {
   readonly uncompared = new Set<string>();
   /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
   readonly backgroundTables = new Set<string>();
-  readonly traits: ServiceTraits = { needsClient: false, hasHung: false, hasLeaked: false };
+  readonly traits: ServiceTraits = {
+    needsClient: false,
+    hasHung: false,
+    hasLeaked: false,
+    hasBackgroundWork: false,
+  };
   requests = 0;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
@@ -241,12 +246,13 @@ export class Explorer {
         : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
     const reason = whyUncheckable({ ...example, caveat }, replayed, []);
     if (reason !== undefined) return skip(reason);
+    this.traits.hasBackgroundWork ||= lab.hasSeenBackgroundWork;
     if (lab.hasRedisWorker)
       for (const table of replayed.changed)
         if (table.startsWith(`${REDIS_NODE}.`)) this.backgroundTables.add(table);
     const timing: Timing = {
       silence: 2 * replayed.timing.silence + SILENCE_MARGIN,
-      aftermath: lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
+      aftermath: lab.seesAllWork || lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
     };
     this.obstacles.set(label, null);
     this.racedRoutes.add(route);

@@ -9,6 +9,7 @@ import type { Traffic } from '../../experiment/lab/traffic.ts';
 import type { Stores, TableChange } from '../../experiment/state/stores.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { Workspace } from '../hub/workspace.ts';
+import { waitUnlessIdle } from './idle-requests.ts';
 import { sendCopy } from './send-copy.ts';
 import type { WatchedData } from './watched-data.ts';
 
@@ -30,6 +31,9 @@ const CONFIRMATION: Timeouts = {
 };
 /** A call to a server that does not show its locks counts as blocked after this time. */
 const SLOW_CALL = 250 * MILLISECOND;
+/** A request that has no response and no work left hangs after this silence, in the search and in a confirmation. */
+const STALL = 150 * MILLISECOND;
+const CONFIRMED_STALL = SECOND;
 const START_WINDOW = 50 * MILLISECOND;
 const RECOVERY = 20 * MILLISECOND;
 
@@ -50,6 +54,8 @@ export interface ServiceTraits {
   hasHung: boolean;
   /** Whether a leak of pooled connections has been found. Each further one would cost several timeouts, so it is repaired at once. */
   hasLeaked: boolean;
+  /** Whether the replay of a request has been accompanied by calls that it has not made itself, such as those of a job. */
+  hasBackgroundWork: boolean;
 }
 
 /** The service that receives the copies of one request, and the data that they use. */
@@ -70,6 +76,8 @@ export interface InPlaceLabOptions {
 export class InPlaceLab implements Lab {
   readonly sessions = TEST_SESSIONS;
   readonly hasSqlite = false;
+  /** The wall time before the first experiment. All recorded requests and snapshots are older. */
+  readonly openedAt = Date.now();
   experiments = 0;
   isDown = false;
   /** Whether a finding is being confirmed, which takes more time for each experiment. */
@@ -79,11 +87,11 @@ export class InPlaceLab implements Lab {
   /** The time at which the last response arrived. */
   private respondedAt: Micros = 0;
   private readonly options: InPlaceLabOptions;
-  private readonly createdAt: Micros;
   private readonly pendingRequests = new Set<AbortController>();
   /** The request that has been sent since the last `await`. */
   private justSent: Actor | null = null;
-  private beganAt: Micros = 0;
+  private beganAt: Micros;
+  private hadBackgroundWork = false;
   private crash: string | null = null;
   /** The client address of the current experiment. */
   private client: string | null = null;
@@ -92,7 +100,7 @@ export class InPlaceLab implements Lab {
 
   constructor(options: InPlaceLabOptions) {
     this.options = options;
-    this.createdAt = this.now;
+    this.beganAt = this.now;
   }
 
   get now(): Micros {
@@ -109,6 +117,22 @@ export class InPlaceLab implements Lab {
       ...usual,
       hang: (this.options.traits.hasHung ? SEARCH : usual).hang + 2 * this.options.duration,
     };
+  }
+
+  /** The search never waits for another second, so a confirmation has to refute the false findings that result. */
+  get separatesRuns(): Lab['separatesRuns'] {
+    return this.isConfirming ? 'if needed' : 'never';
+  }
+
+  /** Whether calls that no copy has caused, such as those of a job, have been seen in this lab. */
+  get hasSeenBackgroundWork(): boolean {
+    return this.hadBackgroundWork || this.traffic.backgroundAt > this.beganAt;
+  }
+
+  /** Whether the agent sees all work for the copies, because neither a native client nor a background job takes part. */
+  get seesAllWork(): boolean {
+    const { workspace, traits } = this.options;
+    return !workspace.hasNativeClient && !traits.hasBackgroundWork && !this.hasSeenBackgroundWork;
   }
 
   get traffic(): Traffic {
@@ -148,22 +172,30 @@ export class InPlaceLab implements Lab {
     return this.options.workspace.waitUntil(isMet, timeout);
   }
 
-  /**
-   * Waits for the next whole second during a confirmation, so that tokens with timestamps in seconds differ between
-   * runs.
-   */
-  async separateRuns(): Promise<void> {
-    if (this.isConfirming) await this.sleep(SECOND + MILLISECOND - ((this.wallTime * MILLISECOND) % SECOND));
+  waitUnlessIdle(actors: readonly Actor[], isMet: () => boolean, timeout: Micros): Promise<boolean> {
+    const { workspace, service, duration } = this.options;
+    const stall = (this.isConfirming ? CONFIRMED_STALL : STALL) + 2 * duration;
+    const isObservable = (): boolean => this.seesAllWork;
+    return waitUnlessIdle(
+      { workspace, service, actors, stall, grace: this.timeouts.lateWork, isObservable },
+      isMet,
+      timeout,
+    );
+  }
+
+  async leaveSecond(time: number): Promise<void> {
+    const next = (Math.floor(time / 1000) + 1) * 1000;
+    while (this.wallTime < next) await this.sleep((next - this.wallTime) * MILLISECOND);
   }
 
   /** Reads the data after background work, such as a job that a copy has queued, has ended. */
   async read(): Promise<Snapshot> {
-    if (this.traffic.backgroundAt > this.createdAt)
-      await this.options.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
+    if (this.hasSeenBackgroundWork) await this.options.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
     return this.retryAfterCut('read', () => this.stores.read());
   }
 
-  restore(snapshot: Snapshot): Promise<Snapshot> {
+  async restore(snapshot: Snapshot): Promise<Snapshot> {
+    await this.prepared;
     return this.retryAfterCut('restored', () => this.stores.restore(snapshot));
   }
 
@@ -173,6 +205,8 @@ export class InPlaceLab implements Lab {
 
   beginExperiment(): void {
     const { workspace, nextId } = this.options;
+    // After a fault, a driver may send a request's statement from the context in which it has reconnected.
+    if (!this.hasInjectedFault) this.hadBackgroundWork = this.hasSeenBackgroundWork;
     this.repairLeaks();
     this.traffic.clear();
     this.experiments += 1;
@@ -209,7 +243,7 @@ export class InPlaceLab implements Lab {
         workspace.notify();
       });
     return () => {
-      traits.hasHung ||= this.isConfirming;
+      traits.hasHung ||= this.isConfirming && this.now - actor.movedAt > SEARCH.hang;
       abort.abort();
     };
   }
@@ -285,9 +319,12 @@ export class InPlaceLab implements Lab {
     this.traffic.clear();
   }
 
+  private get hasInjectedFault(): boolean {
+    return this.traffic.calls.some(({ fault }) => fault !== null);
+  }
+
   private repairLeaks(): void {
-    if (this.traffic.calls.some(({ fault }) => fault !== null))
-      this.prepared = this.options.service.call('releaseConnections');
+    if (this.hasInjectedFault) this.prepared = this.options.service.call('releaseConnections');
   }
 
   /**

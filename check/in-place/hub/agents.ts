@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Channel } from '../messages/channel.ts';
-import type { AgentApi, HubApi, Identity } from '../messages/messages.ts';
+import type { AgentApi, HubApi, Identity, IdleQuery } from '../messages/messages.ts';
 
 /**
  * How long a notification waits for its acknowledgement. A busy process cannot respond, but it handles the message
@@ -33,6 +33,11 @@ export class RemoteAgent {
   /** Calls a function, and waits until it has returned or the process has ended. */
   async call<Name extends keyof AgentApi>(name: Name, ...args: Parameters<AgentApi[Name]>): Promise<void> {
     await Promise.race([this.channel.call(name, ...args), this.ended]);
+  }
+
+  /** Whether the copies of some requests have no work left. That is unknown, and so false, if the process has ended. */
+  async isIdle(query: IdleQuery): Promise<boolean> {
+    return !this.hasEnded && (await Promise.race([this.channel.call('isIdle', query), this.ended])) === true;
   }
 
   /** Calls a function, and waits only briefly for it. */

@@ -36,6 +36,8 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   movedAt: Micros = 0;
   /** The number of connections to SQL databases that are logging in, and so are about to send a statement. */
   logins = 0;
+  /** Whether a native client has sent anything during a request. No agent sees the work inside such a client. */
+  hasNativeClient = false;
   private readonly context: WorkspaceContext;
   private readonly waiters = new Set<() => void>();
   private frozen: { readonly service: string; readonly thawed: Promise<void> } | null = null;
@@ -159,6 +161,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   }
 
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null {
+    this.hasNativeClient ||= write === null && this.actors.size > 0;
     const actor = write === null ? this.likeliestActor(connection) : this.actors.get(write.request ?? NaN);
     return actor === undefined || actor.isOver ? null : { actor, stack: write?.stack ?? [] };
   }

@@ -109,6 +109,14 @@ export interface HubApi {
  */
 export type PauseRole = 'service' | 'neighbour' | 'bystander';
 
+/** Asks whether the copies with these request ids will do anything within some time. */
+export interface IdleQuery {
+  readonly requests: readonly number[];
+  /** The first request id of the current experiment. The work of earlier copies is forgotten. */
+  readonly since: number;
+  readonly withinMs: number;
+}
+
 /** The functions that the hub calls. */
 export interface AgentApi {
   addServers(servers: readonly OwnServer[]): void;
@@ -116,6 +124,7 @@ export interface AgentApi {
   pause(role: PauseRole): Promise<void>;
   resume(role: PauseRole): Promise<void>;
   findSources(isOn: boolean): void;
+  isIdle(query: IdleQuery): Promise<boolean>;
   /** Returns to their pools the connections that copies have left checked out. */
   releaseConnections(): void;
 }

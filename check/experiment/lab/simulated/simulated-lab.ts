@@ -29,6 +29,8 @@ const LOCK_RETRIES = [20, 100, 500].map((ms) => ms * MILLISECOND);
 const MAX_FUTILE_RESTARTS = 2;
 
 const RATE_LIMIT_WINDOW = 61 * SECOND;
+/** The delay before an experiment is repeated. */
+const REPEAT_DELAY = 1.1 * SECOND;
 
 /** One world in which experiments run. Its asynchronous functions are for the script on the `check` node. */
 export class SimulatedLab implements Lab {
@@ -38,6 +40,7 @@ export class SimulatedLab implements Lab {
     aftermath: Infinity,
     lateWork: 5 * SECOND,
   };
+  readonly separatesRuns = 'always';
   readonly services = new Services();
   readonly sessions = new SimulatedSessions(this.services, () => this.scheduler);
   readonly traffic = new Traffic({
@@ -110,8 +113,14 @@ export class SimulatedLab implements Lab {
     return this.scheduler.waitUntil(isMet, timeout);
   }
 
-  separateRuns(time: Micros): Promise<void> {
-    return this.sleep(time);
+  /** Always waits for the condition or the timeout, because virtual time is free. */
+  async waitUnlessIdle(_actors: readonly Actor[], isMet: () => boolean, timeout: Micros): Promise<boolean> {
+    await this.waitUntil(isMet, timeout);
+    return false;
+  }
+
+  leaveSecond(): Promise<void> {
+    return this.sleep(REPEAT_DELAY);
   }
 
   beginExperiment(): void {

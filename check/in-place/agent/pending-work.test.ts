@@ -1,0 +1,50 @@
+import { pbkdf2, pbkdf2Sync } from 'node:crypto';
+import { Socket } from 'node:net';
+import { expect, it, onTestFinished } from 'vitest';
+import { contexts, newContext } from './context.ts';
+import { PendingWork } from './pending-work.ts';
+
+const HOUR_MS = 3_600_000;
+
+function track() {
+  const work = new PendingWork();
+  work.start();
+  onTestFinished(() => work.stop());
+  return {
+    work,
+    inCopy: <T>(code: () => T): T => contexts.run(newContext(1, true), code),
+    isIdle: (withinMs = 0, request = 1) => work.isIdle({ requests: [request], since: 1, withinMs }),
+  };
+}
+
+it('counts a timer only for its own request, while it is set, and if it is due in time', async () => {
+  const { inCopy, isIdle } = track();
+  const timer = inCopy(() => setTimeout(() => undefined, HOUR_MS));
+  const whileSet = [await isIdle(2 * HOUR_MS), await isIdle(HOUR_MS / 2), await isIdle(2 * HOUR_MS, 2)];
+  clearTimeout(timer);
+  expect([...whileSet, await isIdle(2 * HOUR_MS)]).toEqual([false, true, true, true]);
+});
+
+it('counts jobs in the thread pool until they have ended, but no synchronous job', async () => {
+  const { inCopy, isIdle } = track();
+  inCopy(() => pbkdf2Sync('secret', 'salt', 1, 8, 'sha1'));
+  expect(await isIdle()).toBe(true);
+  let isWanted = true;
+  const ended = new Promise<void>((resolve) => {
+    const hash = (): void => (isWanted ? pbkdf2('secret', 'salt', 1, 8, 'sha1', hash) : resolve());
+    inCopy(hash);
+  });
+  expect(await isIdle()).toBe(false);
+  isWanted = false;
+  await ended;
+  expect(await isIdle()).toBe(true);
+});
+
+it('counts a write to a socket until the reply', async () => {
+  const { work, inCopy, isIdle } = track();
+  const socket = new Socket();
+  inCopy(() => work.sent(socket));
+  expect(await isIdle()).toBe(false);
+  work.received(socket);
+  expect(await isIdle()).toBe(true);
+});

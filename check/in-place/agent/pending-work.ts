@@ -1,0 +1,88 @@
+import { AsyncResource, createHook } from 'node:async_hooks';
+import type { Socket } from 'node:net';
+import { setImmediate as realSetImmediate } from 'node:timers';
+import type { IdleQuery } from '../messages/messages.ts';
+import { now } from './clock.ts';
+import { contexts } from './context.ts';
+
+/** The function is saved at startup, because tests may replace it with a fake. */
+const defer = realSetImmediate;
+
+/** These resources have all run before the agent handles its next message, or only wait for other work. */
+const NO_WORK = new Set(['PROMISE', 'TickObject', 'Microtask']);
+
+/** An asynchronous resource that the copy of a request has created. */
+interface Work {
+  readonly request: number;
+  readonly type: string;
+  readonly resource: object;
+  /** When it was created or, for a timer, has last fired. */
+  startedAt: number;
+}
+
+/** Tracks what can still make the copy of a request continue: its timers, its jobs in the thread pool, and the replies that it awaits. */
+export class PendingWork {
+  /** The resources by their async id. */
+  private readonly resources = new Map<number, Work>();
+  /** The request that has written to each socket since it last received data. */
+  private readonly awaited = new Map<Socket, number>();
+  private readonly hook = createHook({
+    init: (id, type, _trigger, resource: object) => {
+      if (NO_WORK.has(type) || resource instanceof AsyncResource) return;
+      const context = contexts.getStore();
+      if (context?.isCopy === true && !context.isOver)
+        this.resources.set(id, { request: context.id, type, resource, startedAt: now() });
+    },
+    after: (id) => {
+      const work = this.resources.get(id);
+      if (work?.type === 'Timeout') work.startedAt = now();
+      else this.resources.delete(id);
+    },
+  });
+
+  start(): void {
+    this.hook.enable();
+  }
+
+  stop(): void {
+    this.hook.disable();
+    this.resources.clear();
+    this.awaited.clear();
+  }
+
+  /** Records that the running code has written to a socket. */
+  sent(socket: Socket): void {
+    const context = contexts.getStore();
+    if (context?.isCopy === true && !context.isOver) this.awaited.set(socket, context.id);
+  }
+
+  /** Records that a socket has received data, or has closed. */
+  received(socket: Socket): void {
+    this.awaited.delete(socket);
+  }
+
+  /** Whether these requests have nothing in progress, and no timer that is due in time. */
+  async isIdle({ requests, since, withinMs }: IdleQuery): Promise<boolean> {
+    // Replies that have arrived together with the query are handled first.
+    await new Promise((resolve) => contexts.run(undefined, () => defer(resolve)));
+    for (const [id, { request }] of this.resources) if (request < since) this.resources.delete(id);
+    const deadline = now() + withinMs;
+    return (
+      ![...this.awaited.values()].some((request) => requests.includes(request)) &&
+      ![...this.resources.values()].some((work) => requests.includes(work.request) && isDue(work, deadline))
+    );
+  }
+}
+
+/** Whether a resource may call back before a deadline. Node has no public interface for the state of a timer. */
+function isDue({ type, resource, startedAt }: Work, deadline: number): boolean {
+  if (type === 'Timeout' || type === 'Immediate')
+    return (
+      Reflect.get(resource, '_destroyed') !== true &&
+      startedAt + Number(Reflect.get(resource, '_idleTimeout') ?? 0) <= deadline
+    );
+  // Node's own types are in capitals. The others are jobs of addons, such as the hashing of a password.
+  if (type !== type.toUpperCase() || type === 'FSREQPROMISE' || type === 'ZLIB') return true;
+  // Handles such as sockets, and jobs that have run synchronously, have neither callback.
+  return 'oncomplete' in resource || 'ondone' in resource;
+}
