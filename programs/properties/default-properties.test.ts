@@ -3,6 +3,7 @@ import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { httpClient } from '../runtime/program.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
 import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
+import { confirmedIsKept } from './ready-made/confirmed-is-kept.ts';
 
 const ASK = { url: 'http://app/' };
 const serving = (handler: string) => ({
@@ -92,6 +93,19 @@ describe('answersInTheEnd', () => {
       expect(violation?.remedy).toContain(`quiet: '${longer}'`);
     },
   );
+
+  it.each([
+    ['answersInTheEnd', () => answersInTheEnd()],
+    ['confirmedIsKept', () => confirmedIsKept({ write: { url: 'http://app/{value}' }, read: ASK })],
+  ])("%s names the option timeout if a final request exceeds the request's own", async (_name, property) => {
+    const slowsDown = serving(
+      'setTimeout(() => response.end(), performance.now() < 20_000 ? 0 : 8000);',
+    );
+    const system = defineSystem({ ...slowsDown, chaos: 10 * SECOND, properties: [property()] });
+    const { violation } = await observedRun(system);
+    expect(violation?.seen).toContain('no answer within 5000 ms');
+    expect(violation?.remedy).toContain('timeout: 15000');
+  });
 
   it('does not mistake TCP backoff after a long partition for a hang', async () => {
     const system = defineSystem({

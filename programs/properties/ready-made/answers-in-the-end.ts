@@ -12,6 +12,7 @@ import {
   formatOperation,
   formatOperationRequest,
   hasSucceeded,
+  timeoutHint,
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
@@ -124,7 +125,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           expected,
           seen: formatOperation(failed),
           evidence: eventsOf(...others, failed),
-          remedy: quiet.hint,
+          remedy: [timeoutHint(failed), quiet.hint].filter((hint) => hint !== null).join(' '),
         });
       const scheduleCheck = (): void => {
         hadBacklog ??=

@@ -9,6 +9,7 @@ import {
   formatOperation,
   hasResponse,
   isAcknowledged,
+  timeoutHint,
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
@@ -29,6 +30,8 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
 }
 
 const ID = 'confirmed-is-kept';
+
+const POWER_LOSS_HINT = "If the program promises nothing about power loss, kill only its process: faults: ['kill'].";
 
 /** A write operation and the value that it stores. */
 interface Write {
@@ -100,6 +103,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           acknowledgedWrites.findLast((later) => precedes(operation, later.operation));
         if (found.some((each) => replacing(each) === undefined)) return;
         const lost = (found[0] && replacing(found[0])) ?? last;
+        const remedy = timeoutHint(reading) ?? (hasLostPower ? POWER_LOSS_HINT : null);
         report.violate(ID, {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
@@ -110,10 +114,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
             ...interruptions.since(lost.operation),
           ],
-          ...(hasLostPower && {
-            remedy:
-              "If the program promises nothing about power loss, kill only its process: faults: ['kill'].",
-          }),
+          ...(remedy !== null && { remedy }),
         });
       };
       /** Checks a final read. A read without a key is checked against all keys. */

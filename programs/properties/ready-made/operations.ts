@@ -6,6 +6,9 @@ import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
 
+/** The request timeout that a hint suggests. It is below the 20 s for which the properties wait for a response. */
+const SUGGESTED_TIMEOUT_MS = 15_000;
+
 /**
  * A workload request and its response. Event numbers increase, so they give the order of requests and
  * responses.
@@ -120,6 +123,16 @@ export function formatOperation(operation: Operation): string {
 /** Formats an operation's request: `get("key1")`. */
 export function formatOperationRequest({ request }: Operation): string {
   return shorten(formatRequest(request) ?? JSON.stringify(request));
+}
+
+/**
+ * Returns the hint for an HTTP request that has exceeded its own `timeout`, or null for any other operation. A longer
+ * quiet period does not help a server that is always slower than that timeout.
+ */
+export function timeoutHint(operation: Operation): string | null {
+  const [, timeout] = /^no answer within (\d+) ms/.exec(outcomeOf(operation).error ?? '') ?? [];
+  if (timeout === undefined || Number(timeout) >= SUGGESTED_TIMEOUT_MS) return null;
+  return `If a response may take longer than ${timeout} ms, give the request more time, as with timeout: ${SUGGESTED_TIMEOUT_MS}.`;
 }
 
 /** Returns the request and response events of the operations, as evidence for a report. */

@@ -16,7 +16,10 @@ export interface QuietOptions {
 
 /** The time over which the final requests of a run are spread, in microseconds. */
 export const REQUEST_WINDOW = 5 * SECOND;
-/** The time allowed for the response to each final request, in microseconds. */
+/**
+ * The time for which a property waits for the response to a final request, in microseconds. An HTTP request fails
+ * earlier if its own `timeout` is shorter.
+ */
 export const DEFAULT_TIMEOUT = 20 * SECOND;
 
 /**
