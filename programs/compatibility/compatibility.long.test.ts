@@ -10,13 +10,10 @@ import { asCode, libraryFiles, rowOf } from './testing/compatibility-table.ts';
 
 const DOCUMENT = resolve('docs/compatibility.md');
 
-const HEAD = `# Compatibility
+const PAGE = readFileSync(DOCUMENT, 'utf8');
 
-Each npm package below is tested in [Node programs](programs.md): a server and a client exchange data in two runs of one seed, which must have the same hash. \`npx vitest run --project long programs/compatibility --update\` regenerates the table from \`programs/compatibility/libraries/\`.
-
-Calling something that is not simulated ends the run, with its name, the source line and a hint. Importing it is harmless.
-
-## Packages
+/** The page's introduction is written by hand. */
+const HEAD = `${PAGE.slice(0, PAGE.indexOf('## Packages'))}## Packages
 
 | packages | works | remarks |
 | --- | --- | --- |
@@ -38,7 +35,7 @@ ${unsupportedModuleHints()
 
 New keys, and the random parts of signatures and encryption, follow from the seed.
 
-${/^## What differs from Node\n[^]*/m.exec(readFileSync(DOCUMENT, 'utf8'))?.[0] ?? ''}`;
+${/^## What differs from Node\n[^]*/m.exec(PAGE)?.[0] ?? ''}`;
 
 const INSTALLED = resolve('build/compatibility');
 beforeAll(() => {

@@ -98,9 +98,7 @@ describe('answersInTheEnd', () => {
     ['answersInTheEnd', () => answersInTheEnd()],
     ['confirmedIsKept', () => confirmedIsKept({ write: { url: 'http://app/{value}' }, read: ASK })],
   ])("%s names the option timeout if a final request exceeds the request's own", async (_name, property) => {
-    const slowsDown = serving(
-      'setTimeout(() => response.end(), performance.now() < 20_000 ? 0 : 8000);',
-    );
+    const slowsDown = serving('setTimeout(() => response.end(), performance.now() < 20_000 ? 0 : 8000);');
     const system = defineSystem({ ...slowsDown, chaos: 10 * SECOND, properties: [property()] });
     const { violation } = await observedRun(system);
     expect(violation?.seen).toContain('no answer within 5000 ms');

@@ -9,7 +9,7 @@ import { exchange, outcome } from './exchange.mjs';
 
 export { outcome };
 
-/** Over a thread that writes the log, in a service that has a child process. */
+/** Over `pino/file`, as a transport. */
 function serve() {
   const log = pino({
     transport: {

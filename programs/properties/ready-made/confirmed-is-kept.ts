@@ -31,7 +31,8 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
 
 const ID = 'confirmed-is-kept';
 
-const POWER_LOSS_HINT = "If the program promises nothing about power loss, kill only its process: faults: ['kill'].";
+const POWER_LOSS_HINT =
+  "If the program promises nothing about power loss, kill only its process: faults: ['kill'].";
 
 /** A write operation and the value that it stores. */
 interface Write {
