@@ -151,10 +151,15 @@ it.each<[string, Case, string | null]>([
     { ...claimed, requests: ['POST /r'], seen: outcome({ A: 201, B: 201 }, [paid]) },
     'major race POST /r (status)',
   ],
+  [
+    'a toggle in two sessions',
+    { ...toggled([paid]), requests: ['POST /r as ann1', 'POST /r as ann2'] },
+    'minor race POST /r (orders)',
+  ],
   ['a double click on a toggle', toggled([paid]), 'minor race POST /r (orders)'],
   [
-    'two users of a toggle',
-    { ...toggled([paid]), requests: ['POST /r as ann', 'POST /r as bob'] },
+    'two routes that undo each other',
+    { ...toggled([paid]), requests: ['POST /r as ann', 'POST /s as ann'] },
     'major race POST /r (orders)',
   ],
   [

@@ -164,10 +164,15 @@ function promisesBoth({ subjects: { A, B } }: Evidence, { statuses }: Outcome): 
   return mayBeTwoUsers || userOf(a) !== userOf(b) || a.path !== b.path || a.body !== b.body;
 }
 
-/** Whether one user has sent a toggle twice, and it has been applied once. That is as likely to be what the user wanted. */
+/**
+ * Whether a toggle has been sent twice, and applied once. That is as likely to be what its user wanted. The credentials
+ * may differ, as with two sessions: the serial order shows that both requests operate the same toggle.
+ */
 function isDoubleToggle({ subjects, effects }: Evidence, { outcome, serial }: Race): boolean {
   const once = effects(serial.A);
-  return subjects.A === subjects.B && areSame(effects(outcome), once) && isToggle(once, effects(serial.AB));
+  const [a, b] = [subjects.A.request, subjects.B.request];
+  const isSame = a.method === b.method && a.path === b.path && a.body === b.body;
+  return isSame && areSame(effects(outcome), once) && isToggle(once, effects(serial.AB));
 }
 
 /** Whether every stale read of a race is in a table that the user has excluded, or one of whose columns is excluded. */
