@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync, existsSync } from 'node:fs';
 import { createHash } from 'node:crypto';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { descriptionOf } from './mutate.mjs';
+import { descriptionOf, mutating } from './mutate.mjs';
 
 /** The absolute path of the repository's root folder. */
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -203,24 +203,6 @@ function withViewer() {
         contents: `const code = ${JSON.stringify(await viewerCode())};\nexport const viewerCode = async () => code;`,
         loader: 'js',
       }));
-    },
-  };
-}
-
-/**
- * Returns an esbuild plugin that loads a mutant's patched sources instead of the files on disk.
- *
- * @param {ReadonlyMap<string, string>} sources by path from the root
- * @returns {import('esbuild').Plugin}
- */
-function mutating(sources) {
-  return {
-    name: 'mutating',
-    setup({ onLoad }) {
-      onLoad({ filter: /\.ts$/ }, ({ path }) => {
-        const contents = sources.get(relative(ROOT, path).replaceAll('\\', '/'));
-        return contents === undefined ? undefined : { contents, loader: 'ts' };
-      });
     },
   };
 }

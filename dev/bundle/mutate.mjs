@@ -63,3 +63,22 @@ export function mutatedSources(id) {
   }
   return sources;
 }
+
+/**
+ * Returns an esbuild plugin that loads a known bug's patched sources instead of the files on disk.
+ *
+ * @param {ReadonlyMap<string, string>} sources by path from the root
+ * @returns {import('esbuild').Plugin}
+ */
+export function mutating(sources) {
+  return {
+    name: 'mutating',
+    setup({ onLoad }) {
+      // The filter matches only the patched file, because each match costs a message from esbuild's process.
+      for (const [file, contents] of sources) {
+        const filter = new RegExp(`^${join(ROOT, file).replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`);
+        onLoad({ filter }, () => ({ contents, loader: 'ts' }));
+      }
+    },
+  };
+}

@@ -6,6 +6,9 @@ const root = new URL('../../..', import.meta.url).pathname;
 /** A cache of parsed library, package and repository files, which all compiler programs share read-only. */
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
+/** Each module's configuration, and its latest program, from which the next one takes the resolved imports. */
+const projects = new Map<string, { config: ts.ParsedCommandLine; program: ts.Program }>();
+
 /**
  * Type-checks an in-memory file as if it were in a module of the repository, with that module's
  * `tsconfig.json`, and returns errors such as `TS2307 Cannot find module …`. The module's other files and its
@@ -14,7 +17,8 @@ const parsed = new Map<string, ts.SourceFile | undefined>();
 export function compilerErrors(filePath: string, code: string): string[] {
   const module = dirname(filePath);
   const planted = root + filePath;
-  const config = readProject(`${root}${module}/tsconfig.json`);
+  const previous = projects.get(module);
+  const config = previous?.config ?? readProject(`${root}${module}/tsconfig.json`);
   const options = config.options;
   const disk = ts.createCompilerHost(options);
   const host = {
@@ -35,7 +39,9 @@ export function compilerErrors(filePath: string, code: string): string[] {
     options,
     projectReferences: config.projectReferences ?? [],
     host,
+    ...(previous && { oldProgram: previous.program }),
   });
+  projects.set(module, { config, program });
   const file = program.getSourceFile(planted);
   return [
     ...program.getOptionsDiagnostics(),

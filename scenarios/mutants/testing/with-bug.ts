@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
+import { mutatedSources, mutating } from '../../../dev/bundle/mutate.mjs';
 
 const ROOT = new URL('../../../', import.meta.url);
 
@@ -16,42 +16,37 @@ export interface BundleEntry {
   readonly plugins?: readonly Plugin[];
 }
 
-/** Bundles a module with a known bug in `core`, as `--mutant` does, and returns its exports. */
+type CommonJsModule = (module: object, require: (path: string) => unknown) => void;
+
+/**
+ * Bundles a module with a known bug in `core`, as `--mutant` does, and returns its exports. The bundle shares the
+ * simulator and the packages with the running test, because they do not depend on `core`, and V8 has already
+ * optimised them.
+ */
 export async function withBug(mutant: string, entry: BundleEntry): Promise<unknown> {
   const { contents, resolveDir, define = {}, plugins = [] } = entry;
-  const result = await build({
+  const sources = mutatedSources(mutant);
+  if (sources === null) throw new Error(`there is no known bug ${mutant}`);
+  const { outputFiles, metafile } = await build({
     stdin: { contents, resolveDir },
+    // The bundle refers to external modules by their paths from this folder.
+    absWorkingDir: import.meta.dirname,
     bundle: true,
     write: false,
+    metafile: true,
     platform: 'browser',
-    format: 'iife',
-    globalName: 'bundled',
+    format: 'cjs',
+    packages: 'external',
+    external: [fileURLToPath(new URL('sim/*', ROOT))],
     logLevel: 'silent',
     define: { ...define },
-    plugins: [...plugins, patchPlugin(mutant)],
+    plugins: [...plugins, mutating(sources)],
   });
-  const [output] = result.outputFiles;
-  return runInThisContext(`(() => { ${output?.text ?? ''}\nreturn bundled; })()`);
-}
-
-/** Returns an esbuild plugin that applies a known bug's patches while the sources are loaded. */
-function patchPlugin(mutant: string): Plugin {
-  const description = new URL(`scenarios/mutants/${mutant}.json`, ROOT);
-  const { patches } = JSON.parse(readFileSync(description, 'utf8')) as {
-    readonly patches: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
-  };
-  return {
-    name: 'with-bug',
-    setup(hooks) {
-      hooks.onLoad({ filter: /\.ts$/ }, ({ path }) => {
-        const own = patches.filter(({ file }) => path === fileURLToPath(new URL(file, ROOT)));
-        if (own.length === 0) return undefined;
-        const text = own.reduce(
-          (read, { find, replace }) => read.replace(find, () => replace),
-          readFileSync(path, 'utf8'),
-        );
-        return { contents: text, loader: 'ts' };
-      });
-    },
-  };
+  const shared = new Map<string, unknown>();
+  for (const { path } of Object.values(metafile.outputs).flatMap(({ imports }) => imports))
+    if (!shared.has(path)) shared.set(path, await import(path));
+  const evaluate = runInThisContext(`(module, require) => { ${outputFiles[0]?.text ?? ''}\n}`) as CommonJsModule;
+  const module = { exports: {} };
+  evaluate(module, (path) => shared.get(path));
+  return module.exports;
 }
