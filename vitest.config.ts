@@ -13,10 +13,20 @@ const SLOW = '**/*.slow.test.ts';
 /** Test files that take minutes, install packages, or need Chromium or MariaDB. The long jobs run them. */
 const LONG = '**/*.long.test.ts';
 
-// The command runs the simulator with these V8 flags; see `cli/lockstep.mjs` and `cli/launch.mjs`. Set here, they
-// apply to the worker threads.
-setFlagsFromString('--max-semi-space-size=32');
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
+/** The V8 flags of the worker threads. A thread takes no flags of its own, so they are set for the process. */
+const V8_FLAGS = [
+  // The simulator allocates many short-lived objects.
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  // Each major collection marks all loaded modules, and discards compiled code that the next test needs again.
+  '--initial-old-space-size=512',
+  '--no-flush-bytecode',
+  // Every core already has a worker.
+  '--no-parallel-scavenge',
+  // The command sets this too; see `cli/launch.mjs`.
+  ...(process.versions.node.startsWith('20.') ? ['--max-inlined-bytecode-size-cumulative=300'] : []),
+];
+for (const flag of V8_FLAGS) setFlagsFromString(flag);
 
 function project(
   name: string,

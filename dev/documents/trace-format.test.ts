@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -25,9 +25,21 @@ const sandbox = new Sandbox();
 sandbox.remove();
 const bench = createBackend(sandbox.host());
 
-/** All trace lines of a few runs that together cover nearly every kind of event. */
-async function linesOfRuns(): Promise<string[]> {
-  const lines: string[] = [];
+type TraceRecord = Record<string, unknown>;
+
+/**
+ * Returns the records of a few runs that together cover nearly every kind of event. Of the events that have the same
+ * kind and fields, also in their effects, it keeps one.
+ */
+async function recordsOfRuns(): Promise<{ events: TraceEvent[]; others: TraceRecord[] }> {
+  const events = new Map<string, TraceEvent>();
+  const others: TraceRecord[] = [];
+  const collect = (line: string): void => {
+    const record = JSON.parse(line) as TraceRecord;
+    if (!('e' in record)) return void others.push(record);
+    const fields = [record, ...effectsOf(record)].map((each) => Object.keys(each).join());
+    events.set(`${String(record['e'])} ${fields.join(' ')}`, record as TraceEvent);
+  };
   const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: null };
   for (const [scenario, seed] of [
     ['membership', 1],
@@ -38,20 +50,21 @@ async function linesOfRuns(): Promise<string[]> {
     await bench
       .open(scenario, changes)
       .prepare(seed)
-      .trace(
-        (line) => lines.push(line),
-        () => undefined,
-        noInterrupt,
-      );
+      .trace(collect, () => undefined, noInterrupt);
   }
-  return lines;
+  return { events: [...events.values()], others };
 }
 
-const lines = await linesOfRuns();
+function effectsOf(event: TraceRecord): readonly TraceRecord[] {
+  return (event['effects'] ?? []) as TraceRecord[];
+}
 
 describe('the documented trace format', () => {
-  const records = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
-  const events = records.filter((record): record is TraceEvent => 'e' in record);
+  let events: readonly TraceEvent[];
+  let others: readonly TraceRecord[];
+  beforeAll(async () => {
+    ({ events, others } = await recordsOfRuns());
+  });
   const kinds = tableAfter('## Events');
   const effects = tableAfter('The field `effects` lists');
 
@@ -71,7 +84,7 @@ describe('the documented trace format', () => {
   it('has every kind of effect with all its fields', () => {
     const seen = new Set<string>();
     const undocumented = new Set<string>();
-    for (const effect of events.flatMap((event) => (event['effects'] ?? []) as Record<string, unknown>[])) {
+    for (const effect of events.flatMap(effectsOf)) {
       const keys = Object.keys(effect);
       const key = keys.find((each) => effects.has(each)) ?? '';
       seen.add(key);
@@ -96,7 +109,6 @@ describe('the documented trace format', () => {
   it('has all fields of header and footer', () => {
     const headers = tableAfter('## Header');
     const footers = tableAfter('## Footer');
-    const others = records.filter((record) => !('e' in record));
     for (const record of others) {
       const table = 'schema' in record ? headers : footers;
       // None of these runs has a substitute for its scenario.

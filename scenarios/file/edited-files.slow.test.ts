@@ -68,13 +68,15 @@ function edited(
 function expectPositions(text: string, problems: readonly Problem[]): void {
   const lines = text.split('\n');
   expect(problems.length).toBeGreaterThan(0);
-  for (const { line, column, found, expected } of problems) {
-    expect(line).toBeGreaterThan(0);
-    expect(line).toBeLessThanOrEqual(lines.length);
-    expect(column).toBeGreaterThan(0);
-    expect(column).toBeLessThanOrEqual((lines[line - 1] ?? '').length + 1);
-    expect(found === '' || expected === '').toBe(false);
-  }
+  // One edit can cause hundreds of problems, and `expect` takes longer than parsing.
+  const isWellFormed = ({ line, column, found, expected }: Problem): boolean =>
+    line > 0 &&
+    line <= lines.length &&
+    column > 0 &&
+    column <= (lines[line - 1] ?? '').length + 1 &&
+    found !== '' &&
+    expected !== '';
+  expect(problems.filter((problem) => !isWellFormed(problem))).toEqual([]);
 }
 
 describe('a randomly edited file', () => {

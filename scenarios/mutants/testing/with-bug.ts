@@ -45,7 +45,9 @@ export async function withBug(mutant: string, entry: BundleEntry): Promise<unkno
   const shared = new Map<string, unknown>();
   for (const { path } of Object.values(metafile.outputs).flatMap(({ imports }) => imports))
     if (!shared.has(path)) shared.set(path, await import(path));
-  const evaluate = runInThisContext(`(module, require) => { ${outputFiles[0]?.text ?? ''}\n}`) as CommonJsModule;
+  const evaluate = runInThisContext(
+    `(module, require) => { ${outputFiles[0]?.text ?? ''}\n}`,
+  ) as CommonJsModule;
   const module = { exports: {} };
   evaluate(module, (path) => shared.get(path));
   return module.exports;
