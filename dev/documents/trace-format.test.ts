@@ -40,7 +40,8 @@ async function recordsOfRuns(): Promise<{ events: TraceEvent[]; others: TraceRec
     const fields = [record, ...effectsOf(record)].map((each) => Object.keys(each).join());
     events.set(`${String(record['e'])} ${fields.join(' ')}`, record as TraceEvent);
   };
-  const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: null };
+  // The selection of properties does not affect the events, so check only one, which is fastest.
+  const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: ['no-crash'] };
   for (const [scenario, seed] of [
     ['membership', 1],
     ['swarm', 2],
