@@ -63,8 +63,8 @@ export interface RaftMember<M extends MachineTypes> {
   /** Name of the leader that this member knows of, or null. */
   readonly leader: string | null;
   /**
-   * Names of the voters, a majority of which must run. A new member appears here once it has caught up; do not stop
-   * another one before that.
+   * Names of the voters, a majority of which must run. A new or restored member lists itself here once it has caught
+   * up; do not stop another one before that.
    */
   readonly voters: readonly string[];
   /** Names of the non-voting members: learners, and those that are still catching up. */

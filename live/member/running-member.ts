@@ -25,6 +25,7 @@ import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
+import { listedMembers } from './listed-members.ts';
 import { LogLimit } from './log-limit.ts';
 import { LostEntryDetector } from './lost-entries.ts';
 import { MemberProcess } from './member-process.ts';
@@ -419,7 +420,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 
   private namesOf(areVoters: boolean): readonly string[] {
-    return (this.runtime.state?.raft.configuration.members ?? [])
+    if (this.runtime.state === undefined) return [];
+    const { configuration, fixed, durable } = this.raft;
+    return listedMembers(configuration.members, { id: fixed.self, incarnation: durable.incarnation })
       .filter(({ suffrage }) => (suffrage === 'voter') === areVoters)
       .map(({ id }) => this.names.get(id) ?? `node ${id}`);
   }

@@ -96,7 +96,8 @@ describe('the members of a cluster', () => {
     const hasCaughtUp = (): void => {
       expect(b.voters).toEqual(NAMES);
     };
-    await vi.waitFor(hasCaughtUp, { timeout: 60_000 });
+    // The short interval also observes the moments in which the member has only a part of the log.
+    await vi.waitFor(hasCaughtUp, { timeout: 60_000, interval: 1 });
     await stop('c');
     // There would be no majority without the restored member.
     expect(await a?.propose(0)).toBe(20);
