@@ -1,4 +1,6 @@
-import { Command, CommanderError, InvalidArgumentError } from 'commander';
+import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { MEASURED_BUGS } from './known-bugs.ts';
+import type { MeasuredScenario } from './known-bugs.ts';
 
 /** The benchmark's command-line options. */
 export interface BenchOptions {
@@ -21,8 +23,12 @@ export interface BenchOptions {
   readonly live: boolean;
   /** Whether to measure only the transfer of a large state to a new member. */
   readonly largeState: boolean;
+  /** Whether to measure only the speed of Raft beside that of etcd-io/raft. */
+  readonly peers: boolean;
   /** Whether to measure only how quickly known bugs are found. */
   readonly bugs: boolean;
+  /** The scenario that searches for the known bugs. */
+  readonly scenario: MeasuredScenario;
   /** The one known bug to measure, which is bundled into this process, or null to measure all. */
   readonly mutant: string | null;
   /** Whether to run fewer and shorter rounds, which gives only a rough estimate. */
@@ -67,7 +73,13 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
     .option('--failovers', 'how long clients are without service when real leaders fail, and nothing else')
     .option('--live', 'how fast empty and filled stores acknowledge writes, beside etcd, and nothing else')
     .option('--large-state', 'how a state of 1 GB reaches a new member (needs Linux), and nothing else')
-    .option('--bugs', 'how soon a campaign finds each of thirty known bugs, and nothing else')
+    .option('--peers', 'how fast Raft runs beside etcd-io/raft (needs Go), and nothing else')
+    .option('--bugs', 'how soon a campaign finds known bugs, and nothing else')
+    .addOption(
+      new Option('--scenario <name>', 'with --bugs: the scenario of the campaign (default: swarm)').choices(
+        Object.keys(MEASURED_BUGS),
+      ),
+    )
     .option('--mutant <id>', 'with --bugs: only this one')
     .option('--quick', `a fast look: ${String(QUICK_ROUNDS)} short rounds`)
     .option('--rounds <n>', `measure everything n times (default: ${String(FULL_ROUNDS)})`, rounds)
@@ -84,6 +96,8 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
       .opts<Partial<Omit<BenchOptions, 'mutant'>> & { readonly mutant?: string }>();
     if (given.mutant !== undefined && given.bugs !== true)
       return { kind: 'bad', message: "error: option '--mutant <id>' goes with --bugs" };
+    if (given.scenario !== undefined && given.bugs !== true)
+      return { kind: 'bad', message: "error: option '--scenario <name>' goes with --bugs" };
     if (given.largeState === true && process.platform !== 'linux')
       return {
         kind: 'bad',
@@ -100,7 +114,9 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
         failovers: given.failovers ?? false,
         live: given.live ?? false,
         largeState: given.largeState ?? false,
+        peers: given.peers ?? false,
         bugs: given.bugs ?? false,
+        scenario: given.scenario ?? 'swarm',
         mutant: given.mutant ?? null,
         quick: given.quick ?? false,
         rounds: given.rounds ?? roundsOf(given),

@@ -1,15 +1,15 @@
-import { createWorld, MINUTE, SECOND } from '../../sim/index.ts';
+import { MINUTE, SECOND, createWorld } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import type { LoadName, Speed } from './benchmark-report.ts';
-import { specOf } from './cluster-load.ts';
+import type { Progress } from './benchmark-progress.ts';
+import type { Speed } from './benchmark-report.ts';
+import { BenchmarkThread } from './benchmark-thread.ts';
+import { LOADS, LOAD_NODES, RUN, specOf } from './cluster-load.ts';
 import type { ControllerLoad } from './controller-load.ts';
 import { heapInUse } from './heap.ts';
-import { BenchmarkThread } from './benchmark-thread.ts';
 import type { NullProtocol } from './null-protocol/null-protocol.ts';
 import { objectHeap } from './null-protocol/object-heap.ts';
 import { timingWheel } from './null-protocol/timing-wheel.ts';
 import { typedHeap } from './null-protocol/typed-heap.ts';
-import type { Progress } from './benchmark-progress.ts';
 import type { Samples } from './samples.ts';
 import { runUntil, timeCluster, timeNull } from './stopwatch.ts';
 
@@ -33,15 +33,6 @@ const OTHER_NULLS: readonly { readonly protocol: NullProtocol; readonly pending:
   { protocol: typedHeap, pending: 1000 },
 ];
 
-const LOADS: readonly { readonly name: LoadName; readonly proposeEvery: Micros }[] = [
-  { name: 'rest', proposeEvery: 0 },
-  { name: '1/s', proposeEvery: SECOND },
-  { name: '10/s', proposeEvery: SECOND / 10 },
-];
-
-/** The virtual duration of one run, similar to that of users' runs. A measurement consists of many runs. */
-const RUN: Micros = 15 * MINUTE;
-
 /**
  * The virtual duration of one run in the scaling measurement. It is shorter, because 101-node clusters are
  * slow.
@@ -61,7 +52,6 @@ const CONTROLLERS: readonly ControllerLoad[] = [
 /** The real time for which each controller cluster runs before it is measured, in milliseconds. */
 const CONTROLLERS_WARM_UP_MILLIS = 2_000;
 
-const LOAD_NODES = 5;
 const SCALING_NODES = [3, 5, 11, 25, 51, 101];
 /**
  * The virtual minutes at which the heap is sampled. They stay below 36, where microsecond times exceed 31

@@ -3,11 +3,15 @@ import { expect, it } from 'vitest';
 import { bugTable, meanSeconds } from './bug-benchmark.ts';
 import { MEASURED_BUGS } from './known-bugs.ts';
 
-it('the benchmark measures thirty known bugs', () => {
-  expect(new Set(MEASURED_BUGS).size).toBe(30);
-  for (const id of MEASURED_BUGS)
-    expect(existsSync(new URL(`../../scenarios/mutants/${id}.json`, import.meta.url))).toBe(true);
-});
+it.each(Object.entries(MEASURED_BUGS))(
+  'the list for %s names each bug once, and only known ones',
+  (_, ids) => {
+    expect(new Set(ids).size).toBe(ids.length);
+    expect(
+      ids.filter((id) => !existsSync(new URL(`../../scenarios/mutants/${id}.json`, import.meta.url))),
+    ).toEqual([]);
+  },
+);
 
 it('the mean over several bugs is geometric, and excludes the sample without a bug', () => {
   const samples = [
@@ -16,7 +20,7 @@ it('the mean over several bugs is geometric, and excludes the sample without a b
     { bug: 'apply-twice', seconds: [8, 8], seeds: [100, 9], found: 1 },
   ];
   expect(meanSeconds(samples)).toBeCloseTo(4, 10);
-  expect(bugTable(samples)).toBe(`CPU time until swarm finds a known bug, mean of the searches
+  expect(bugTable('swarm', samples)).toBe(`CPU time until swarm finds a known bug, mean of the searches
   no-noop         2.00 s    3.0 seeds  found 2 of 2 times
   apply-twice     8.00 s   54.5 seeds  found 1 of 2 times
   geometric mean     4.00 s

@@ -6,9 +6,7 @@ import controllerCluster from '../../scenarios/index.ts';
 import { scenarioForm } from '../../scenarios/system/scenario-form.ts';
 import { createWorld } from '../../sim/index.ts';
 import { MEASURED_BUGS } from './known-bugs.ts';
-
-/** The scenario that a campaign runs if none is named. */
-const SCENARIO = 'swarm';
+import type { MeasuredScenario } from './known-bugs.ts';
 
 /**
  * The distance between the first seeds of two searches. A search gives up after `SEEDS` seeds, and its whole
@@ -38,10 +36,15 @@ export interface BugSample {
  * Searches for the known bug that is bundled into this process, once per round, each time from a different
  * seed.
  */
-export function measureBug(bug: string | null, rounds: number, cpuMs: () => number): BugSample {
-  const text = readFileSync(new URL(`../scenarios/${SCENARIO}.yaml`, import.meta.url), 'utf8');
-  const reading = scenarioForm.read(SCENARIO, text);
-  if (!('value' in reading)) throw new Error(`${SCENARIO} cannot be read`);
+export function measureBug(
+  scenario: MeasuredScenario,
+  bug: string | null,
+  rounds: number,
+  cpuMs: () => number,
+): BugSample {
+  const text = readFileSync(new URL(`../scenarios/${scenario}.yaml`, import.meta.url), 'utf8');
+  const reading = scenarioForm.read(scenario, text);
+  if (!('value' in reading)) throw new Error(`${scenario} cannot be read`);
   const fails = (seed: number): boolean => {
     const input = scenarioForm.inputOf(reading.value, seed, { nodes: null, durationMicros: null });
     const observer = controllerCluster.observe?.(input, false);
@@ -80,18 +83,19 @@ const LAUNCHER = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));
 export const NO_BUG = 'none';
 
 /**
- * Measures the unmodified code and every bug in {@link MEASURED_BUGS}. Each needs its own process, because a
+ * Measures the unmodified code and the scenario's {@link MEASURED_BUGS}. Each needs its own process, because a
  * bug is applied during bundling.
  */
 export async function measureAllBugs(
+  scenario: MeasuredScenario,
   rounds: number,
   log: (bug: string) => void,
 ): Promise<readonly BugSample[]> {
   const samples: BugSample[] = [];
-  for (const bug of [NO_BUG, ...MEASURED_BUGS]) {
+  for (const bug of [NO_BUG, ...MEASURED_BUGS[scenario]]) {
     log(bug);
     const options = ['--bugs', '--mutant', bug, '--rounds', String(bug === NO_BUG ? 1 : rounds), '--json'];
-    const command = [...process.execArgv, LAUNCHER, 'bench', ...options];
+    const command = [...process.execArgv, LAUNCHER, 'bench', '--scenario', scenario, ...options];
     const { stdout } = await promisify(execFile)(process.execPath, command);
     const { bugs } = JSON.parse(stdout) as { readonly bugs: readonly BugSample[] };
     samples.push(...bugs);
@@ -107,7 +111,7 @@ export function meanSeconds(samples: readonly BugSample[]): number {
 }
 
 /** Formats the bug samples as a text table. */
-export function bugTable(samples: readonly BugSample[]): string {
+export function bugTable(scenario: MeasuredScenario, samples: readonly BugSample[]): string {
   const width = Math.max(...samples.map(({ bug }) => bug?.length ?? 0));
   const rows = samples.flatMap(({ bug, seconds, seeds, found }) =>
     bug === null
@@ -118,7 +122,7 @@ export function bugTable(samples: readonly BugSample[]): string {
   );
   const whole = samples.find(({ bug }) => bug === null);
   return [
-    `CPU time until ${SCENARIO} finds a known bug, mean of the searches`,
+    `CPU time until ${scenario} finds a known bug, mean of the searches`,
     ...rows,
     ...(rows.length > 1
       ? [`  ${'geometric mean'.padEnd(width)}  ${meanSeconds(samples).toFixed(2).padStart(7)} s`]

@@ -5,6 +5,7 @@ import { asMember } from '../../scenarios/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, RunSpec, System, TimedRequest, WorldProfile } from '../../sim/index.ts';
+import type { LoadName } from './benchmark-report.ts';
 
 /** A load of proposals on a Raft cluster without faults. */
 export interface ClusterLoad {
@@ -17,6 +18,19 @@ export interface ClusterLoad {
   readonly duration: Micros;
 }
 
+/** The rates of proposals under which clusters are measured. */
+export const LOADS: readonly { readonly name: LoadName; readonly proposeEvery: Micros }[] = [
+  { name: 'rest', proposeEvery: 0 },
+  { name: '1/s', proposeEvery: SECOND },
+  { name: '10/s', proposeEvery: SECOND / 10 },
+];
+
+/** The virtual duration of one run, similar to that of users' runs. A measurement consists of many runs. */
+export const RUN: Micros = 15 * MINUTE;
+
+/** The size of the clusters that are measured under these loads. */
+export const LOAD_NODES = 5;
+
 /** The virtual time before measuring starts. By then, a leader has been elected and is stable. */
 export const WARM_UP: Micros = 30 * SECOND;
 
@@ -24,7 +38,7 @@ export const WARM_UP: Micros = 30 * SECOND;
  * The number of keys that the proposals write in rotation. It is small, so that the store adds little to
  * Raft's cost.
  */
-const KEYS = 4;
+export const KEYS = 4;
 
 /** The body of a proposal request in the plan. */
 interface Proposal {
@@ -32,7 +46,8 @@ interface Proposal {
   readonly sequence: number;
 }
 
-const options: RaftOptions = {
+/** The options of the measured members. */
+export const RAFT_OPTIONS: RaftOptions = {
   heartbeatInterval: 150 * MILLISECOND,
   // With at most 200 ms of latency and no loss, no follower waits more than 350 ms, so the leader never
   // changes.
@@ -51,7 +66,8 @@ const options: RaftOptions = {
   applyDelay: 0,
 };
 
-const profile: WorldProfile = {
+/** The network, disks and clocks of the measured members. */
+export const PROFILE: WorldProfile = {
   network: { latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0, duplicate: 0, order: 'any' },
   disk: { latency: [0, 0] },
   clocks: { driftPpm: 0 },
@@ -66,14 +82,14 @@ export function specOf(load: ClusterLoad, seed: number): RunSpec<ClusterTypes> {
         voters: load.nodes,
         spares: 0,
         clients: 0,
-        options,
+        options: RAFT_OPTIONS,
         client: { attemptTimeout: SECOND, backoff: [SECOND, SECOND], patience: MINUTE, maxQueue: 1 },
       }),
     ),
-    profile,
+    profile: PROFILE,
     plan: { faults: [], requests: proposals(load) },
     span: { chaos: load.duration, recovery: 0 },
-    families: load.checked ? raftFamilies({ options, profile }) : [],
+    families: load.checked ? raftFamilies({ options: RAFT_OPTIONS, profile: PROFILE }) : [],
   };
 }
 

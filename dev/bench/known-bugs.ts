@@ -1,8 +1,5 @@
-/**
- * The known bugs that `npm run bench -- --bugs` measures: the documented ones that `swarm` finds, except six
- * that almost every seed finds. The list is fixed, so that figures from different commits are comparable.
- */
-export const MEASURED_BUGS = [
+/** The documented bugs that `swarm` finds, except six that almost every seed finds. */
+const SWARM_BUGS = [
   'accept-lower-term-append',
   'append-instead-of-snapshot-at-boundary',
   'append-without-skip',
@@ -33,4 +30,16 @@ export const MEASURED_BUGS = [
   'up-to-date-index-only',
   'vote-reset-on-same-term-stepdown',
   'vote-twice-same-term',
-] as const;
+];
+
+/** The bugs that the default scenario must find. */
+const CHAOS_BUGS = ['no-noop'];
+
+/**
+ * The known bugs that `npm run bench -- --bugs` measures for each scenario. The lists are fixed, so that figures
+ * from different commits are comparable.
+ */
+export const MEASURED_BUGS = { swarm: SWARM_BUGS, chaos: CHAOS_BUGS } as const;
+
+/** A scenario whose time to find a bug can be measured. */
+export type MeasuredScenario = keyof typeof MEASURED_BUGS;

@@ -1,22 +1,25 @@
 import { isMainThread } from 'node:worker_threads';
+import { parseOptions } from './benchmark-options.ts';
+import type { BenchOptions } from './benchmark-options.ts';
+import { progressOn } from './benchmark-progress.ts';
+import { tableOf } from './benchmark-table.ts';
+import { serveMeasurements } from './benchmark-thread.ts';
 import { benchmark, stepsOf } from './benchmark.ts';
 import type { BenchmarkSize } from './benchmark.ts';
-import { NO_BUG, measureAllBugs, bugTable, meanSeconds, measureBug } from './bug-benchmark.ts';
+import { NO_BUG, bugTable, meanSeconds, measureAllBugs, measureBug } from './bug-benchmark.ts';
 import type { BugSample } from './bug-benchmark.ts';
 import { failoverTable } from './failovers/failover-table.ts';
 import { failoverSamples } from './failovers/live-failovers.ts';
 import { historySamples, historyTable } from './history-benchmark.ts';
-import { parseOptions } from './benchmark-options.ts';
-import type { BenchOptions } from './benchmark-options.ts';
 import { FULL_VALUES, QUICK_VALUES, largeStateSample, largeStateTable } from './live/large-state.ts';
 import { FULL_LIVE, QUICK_LIVE, liveSamples, liveTable } from './live/live-benchmark.ts';
-import { serveMeasurements } from './benchmark-thread.ts';
-import { progressOn } from './benchmark-progress.ts';
 import { pageSamples, pageTable } from './page-benchmark.ts';
+import { buildEtcdProgram } from './peers/etcd-program.ts';
+import { peerSamples } from './peers/peer-benchmark.ts';
+import { peerTable } from './peers/peer-table.ts';
 import { programSample, programTable } from './program-benchmark.ts';
 import { ratioSamples, ratioTable } from './ratio-benchmark.ts';
 import { reportOf } from './samples.ts';
-import { tableOf } from './benchmark-table.ts';
 
 /**
  * The length of one measurement in milliseconds. With many short rounds, some will be undisturbed even on a
@@ -30,20 +33,25 @@ const BAD_INPUT = 2;
 async function main(args: readonly string[]): Promise<number> {
   const parsed = parseOptions(args);
   switch (parsed.kind) {
-    case 'options':
+    case 'options': {
+      const obstacle = parsed.options.peers ? buildEtcdProgram() : null;
+      if (obstacle !== null) return refuse(obstacle, parsed.options.json);
       await print(parsed.options);
       return 0;
+    }
     case 'help':
       process.stdout.write(parsed.text);
       return 0;
     case 'bad':
-      if (args.includes('--json')) {
-        printJson({ schema: 1, error: { kind: 'option', message: parsed.message } });
-      } else {
-        process.stderr.write(`${parsed.message}\n`);
-      }
-      return BAD_INPUT;
+      return refuse(parsed.message, args.includes('--json'));
   }
+}
+
+/** Prints why the benchmark cannot run, and returns the exit code. */
+function refuse(message: string, asJson: boolean): number {
+  if (asJson) printJson({ schema: 1, error: { kind: 'option', message } });
+  else process.stderr.write(`${message}\n`);
+  return BAD_INPUT;
 }
 
 async function print(options: BenchOptions): Promise<void> {
@@ -89,10 +97,16 @@ async function print(options: BenchOptions): Promise<void> {
     else process.stdout.write(`${largeStateTable(largeState)}\n`);
     return;
   }
+  if (options.peers) {
+    const peers = peerSamples(options.rounds, log);
+    if (options.json) printJson({ schema: 1, peers });
+    else process.stdout.write(`${peerTable(peers)}\n`);
+    return;
+  }
   if (options.bugs) {
     const bugs = await bugSamples(options);
     if (options.json) printJson({ schema: 1, bugs, meanSeconds: meanSeconds(bugs) });
-    else process.stdout.write(`${bugTable(bugs)}\n`);
+    else process.stdout.write(`${bugTable(options.scenario, bugs)}\n`);
     return;
   }
   const size: BenchmarkSize = { rounds: options.rounds, millis: options.quick ? QUICK_MILLIS : FULL_MILLIS };
@@ -102,12 +116,12 @@ async function print(options: BenchOptions): Promise<void> {
   else process.stdout.write(`${tableOf(samples)}\n`);
 }
 
-function bugSamples({ mutant, rounds }: BenchOptions): Promise<readonly BugSample[]> {
+function bugSamples({ scenario, mutant, rounds }: BenchOptions): Promise<readonly BugSample[]> {
   if (mutant === null) {
-    return measureAllBugs(rounds, log);
+    return measureAllBugs(scenario, rounds, log);
   }
   const cpuMs = (): number => process.cpuUsage().user / 1000;
-  return Promise.resolve([measureBug(mutant === NO_BUG ? null : mutant, rounds, cpuMs)]);
+  return Promise.resolve([measureBug(scenario, mutant === NO_BUG ? null : mutant, rounds, cpuMs)]);
 }
 
 function log(what: string): void {

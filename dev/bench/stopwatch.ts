@@ -8,6 +8,17 @@ import { controllerSpecOf } from './controller-load.ts';
 import type { ControllerLoad } from './controller-load.ts';
 import type { NullProtocol } from './null-protocol/null-protocol.ts';
 
+/** A function that returns a time in milliseconds. */
+type Clock = () => number;
+
+const realMillis: Clock = () => performance.now();
+
+/** Returns the CPU time of this process, including the threads of the garbage collector and the compiler. */
+export function cpuMillis(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
 /** The number of null-protocol events between two clock readings, which take about ten milliseconds. */
 const NULL_BATCH_EVENTS = 250_000;
 
@@ -30,13 +41,14 @@ export function timeNull(protocol: NullProtocol, pending: number, millis: number
  * Returns the speed of a cluster under load after its warm-up, measured over many seeds for about `millis`
  * milliseconds.
  */
-export function timeCluster(load: ClusterLoad, millis: number): Speed {
+export function timeCluster(load: ClusterLoad, millis: number, clock: Clock = realMillis): Speed {
   return timeRuns(
     (seed) => specOf(load, seed),
     (result) => {
       check(load, result);
     },
     millis,
+    clock,
   );
 }
 
@@ -45,13 +57,14 @@ export function timeCluster(load: ClusterLoad, millis: number): Speed {
  * milliseconds.
  */
 export function timeControllers(load: ControllerLoad, millis: number): Speed {
-  return timeRuns((seed) => controllerSpecOf(load, seed), assertNoViolation, millis);
+  return timeRuns((seed) => controllerSpecOf(load, seed), assertNoViolation, millis, realMillis);
 }
 
 function timeRuns(
   specOfSeed: (seed: number) => RunSpec<ClusterTypes>,
   validate: (result: RunResult) => void,
   millis: number,
+  clock: Clock,
 ): Speed {
   let elapsed = 0;
   let messages = 0;
@@ -61,9 +74,9 @@ function timeRuns(
     const world = createWorld(specOfSeed(seed));
     runUntil(world, WARM_UP);
     const before = world.result();
-    const begun = performance.now();
+    const begun = clock();
     while (world.step());
-    elapsed += performance.now() - begun;
+    elapsed += clock() - begun;
     const after = world.result();
     validate(after);
     messages += after.counts.delivered - before.counts.delivered;
