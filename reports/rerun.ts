@@ -52,7 +52,9 @@ export function campaignCommand(from: number, to: number, rerun: Rerun): string 
  * first seed after those runs.
  */
 export function confirmingCommand(failures: number, runs: number, next: number, rerun: Rerun): string {
-  if ('test' in rerun) return gateCommand(next, seedsToConfirm(failures, runs), rerun);
+  // `--until-sure` assumes that the runs began at seed 1. Otherwise it could repeat seeds that have already run.
+  if ('test' in rerun || next !== runs + 1)
+    return campaignCommand(next, next + seedsToConfirm(failures, runs) - 1, rerun);
   return [COMMAND, `--until-sure ${failures}/${runs}`, ...rerun.map(shellQuote)].join(' ');
 }
 
