@@ -69,7 +69,13 @@ export function onGossipMessage(
   const next = onUpdates(describeSelf(state, context), message.rumours, context, out);
   switch (message.kind) {
     case 'gossip-ping':
-      return send('gossip-ack', next, from, message.sequence, message.relay, context, out);
+      return send(
+        next,
+        from,
+        { kind: 'gossip-ack', sequence: message.sequence, relay: message.relay },
+        context,
+        out,
+      );
     case 'gossip-ack':
       return onAck(next, message, context, out);
     case 'gossip-ping-request':
@@ -83,7 +89,14 @@ function onAck(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  if (relay !== null) return send('gossip-ack', state, relay.node, relay.sequence, null, context, out);
+  if (relay !== null)
+    return send(
+      state,
+      relay.node,
+      { kind: 'gossip-ack', sequence: relay.sequence, relay: null },
+      context,
+      out,
+    );
   const { probe } = state;
   if (probe?.sequence !== sequence || probe.acked) return state;
   const { target, startedAt, indirect } = probe;
@@ -102,8 +115,15 @@ function onPingRequest(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  if (target === context.self.node) return send('gossip-ack', state, from, sequence, null, context, out);
-  return send('gossip-ping', state, target, sequence, { node: from, sequence }, context, out);
+  if (target === context.self.node)
+    return send(state, from, { kind: 'gossip-ack', sequence, relay: null }, context, out);
+  return send(
+    state,
+    target,
+    { kind: 'gossip-ping', sequence, relay: { node: from, sequence } },
+    context,
+    out,
+  );
 }
 
 /** Ends the probe: a target that has acked neither directly nor indirectly becomes suspect. */
@@ -148,7 +168,7 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   const next = probesLost
     ? { own, entries, probe, sequence, lastProbed, lastProbedLost: target, lastRotated }
     : { own, entries, probe, sequence, lastProbed: target, lastProbedLost, lastRotated };
-  return send('gossip-ping', next, target, sequence, null, context, out);
+  return send(next, target, { kind: 'gossip-ping', sequence, relay: null }, context, out);
 }
 
 /**
@@ -195,12 +215,17 @@ function requestIndirectProbes(
   return next;
 }
 
+/** A ping or an ack, without the updates that it carries. */
+interface ProbeHeader {
+  readonly kind: 'gossip-ping' | 'gossip-ack';
+  readonly sequence: number;
+  readonly relay: Relay | null;
+}
+
 function send(
-  kind: 'gossip-ping' | 'gossip-ack',
   state: GossipState,
   to: NodeId,
-  sequence: number,
-  relay: Relay | null,
+  { kind, sequence, relay }: ProbeHeader,
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {

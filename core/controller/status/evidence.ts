@@ -38,15 +38,7 @@ export function onHeartbeat(
   const peers = status.peers.slice();
   while (peers.length <= from) peers.push(undefined);
   peers[from] = current;
-  const next = makeStatus({
-    peers,
-    leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed: status.proposed,
-    syncRequested: status.syncRequested,
-  });
+  const next = makeStatus({ ...status, peers, leaderReport });
   if (current.online !== peer.online) return onPeersChanged(next, [from], context, out);
   // The first proof was already too old, so the peer changes from not yet seen to known to be offline.
   if (peer.provenAt < 0 && current.provenAt >= 0) return onPeersChanged(next, [], context, out);
@@ -74,15 +66,7 @@ export function onSyncResponse(status: StatusState, from: NodeId, message: SyncR
   if (peer === undefined || message.sentAt < peer.viewSentAt) return status;
   const leaderReport = selectLeaderReport(status, from, message.view, peer.online);
   const peers = status.peers.with(from, withLeaderUpdate(peer, message.sentAt));
-  return makeStatus({
-    peers,
-    leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed: status.proposed,
-    syncRequested: status.syncRequested,
-  });
+  return makeStatus({ ...status, peers, leaderReport });
 }
 
 /** Handles the expiry timer by marking each peer whose proof of liveness is too old as offline. */
@@ -96,15 +80,7 @@ export function onExpiry(status: StatusState, context: StatusContext, out: Statu
   });
   const leaderReport =
     status.leaderReport !== null && lost.includes(status.leaderReport.from) ? null : status.leaderReport;
-  const next = makeStatus({
-    peers,
-    leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: -1,
-    proposed: status.proposed,
-    syncRequested: status.syncRequested,
-  });
+  const next = makeStatus({ ...status, peers, leaderReport, expiresAt: -1 });
   return lost.length === 0 ? armExpiryTimer(next, context, out) : onPeersChanged(next, lost, context, out);
 }
 
@@ -132,10 +108,8 @@ function updatePeer(peer: PeerStatus, message: StatusHeartbeat, wasQueued: boole
       ? peer.delay
       : updateAverage(peer.delay, Math.max(0, Math.floor((now - message.latest - message.held) / 2)));
   return makePeer({
-    incarnation: peer.incarnation,
-    online: peer.online,
+    ...peer,
     provenAt: Math.max(peer.provenAt, message.echo),
-    awaitedAt: peer.awaitedAt,
     delay,
     heardSentAt: Math.max(peer.heardSentAt, message.sentAt),
     lastSentAt: message.sentAt,
@@ -146,33 +120,11 @@ function updatePeer(peer: PeerStatus, message: StatusHeartbeat, wasQueued: boole
 }
 
 function withOnline(peer: PeerStatus, online: boolean): PeerStatus {
-  return makePeer({
-    incarnation: peer.incarnation,
-    online,
-    provenAt: peer.provenAt,
-    awaitedAt: peer.awaitedAt,
-    delay: peer.delay,
-    heardSentAt: peer.heardSentAt,
-    lastSentAt: peer.lastSentAt,
-    lastAt: peer.lastAt,
-    viewSentAt: peer.viewSentAt,
-    isPreferred: peer.isPreferred,
-  });
+  return makePeer({ ...peer, online });
 }
 
 function withLeaderUpdate(peer: PeerStatus, viewSentAt: Micros): PeerStatus {
-  return makePeer({
-    incarnation: peer.incarnation,
-    online: peer.online,
-    provenAt: peer.provenAt,
-    awaitedAt: peer.awaitedAt,
-    delay: peer.delay,
-    heardSentAt: peer.heardSentAt,
-    lastSentAt: peer.lastSentAt,
-    lastAt: peer.lastAt,
-    viewSentAt,
-    isPreferred: peer.isPreferred,
-  });
+  return makePeer({ ...peer, viewSentAt });
 }
 
 /**

@@ -38,15 +38,7 @@ export function causeOf(before: StatusState, after: StatusState): StatusCause {
 
 /** After a change of leader: forgets pending proposals and sync requests, and reconciles. */
 export function onLeaderChanged(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
-  const cleared = makeStatus({
-    peers: status.peers,
-    leaderReport: status.leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed: [],
-    syncRequested: [],
-  });
+  const cleared = makeStatus({ ...status, proposed: [], syncRequested: [] });
   return reconcile(cleared, context, 'elected', out);
 }
 
@@ -91,15 +83,7 @@ function proposeDifferences(
     out.propose({ kind: 'status', node: id, incarnation, online, cause, evidenceAge });
   }
   if (proposed === status.proposed) return status;
-  return makeStatus({
-    peers: status.peers,
-    leaderReport: status.leaderReport,
-    view,
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed,
-    syncRequested: status.syncRequested,
-  });
+  return makeStatus({ ...status, view, proposed });
 }
 
 function requestSync(
@@ -132,15 +116,7 @@ function requestSync(
     out.send(leader, { kind: 'sync-request', nodes, periodic: cause === 'repair', ages });
   }
   if (syncRequested === status.syncRequested) return status;
-  return makeStatus({
-    peers: status.peers,
-    leaderReport: status.leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed: status.proposed,
-    syncRequested,
-  });
+  return makeStatus({ ...status, syncRequested });
 }
 
 function setAt<T>(list: readonly (T | undefined)[], index: number, value: T): readonly (T | undefined)[] {

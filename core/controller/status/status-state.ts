@@ -137,9 +137,7 @@ export const NO_PEERS: StatusState = {
   syncRequested: [],
 };
 
-/**
- * Builds the status component's state field by field. With a spread, whole simulation runs take 50% longer.
- */
+/** Builds the status component's state with its fields in a fixed order, so that all states share one hidden class in V8. */
 export function makeStatus({
   peers,
   leaderReport,

@@ -90,15 +90,7 @@ export function withMembers(status: StatusState, context: StatusContext): Status
   // A leader's view is dropped with its incarnation: the member may return under the same id with a new disk.
   const from = status.leaderReport?.from;
   const leaderReport = from !== undefined && peers[from] === status.peers[from] ? status.leaderReport : null;
-  return makeStatus({
-    peers,
-    leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed: [],
-    syncRequested: [],
-  });
+  return makeStatus({ ...status, peers, leaderReport, proposed: [], syncRequested: [] });
 }
 
 /** Forgets all peers, when a node is uninitialized again. */
@@ -124,15 +116,7 @@ export function onBeat(status: StatusState, context: StatusContext, out: StatusO
 }
 
 function withPace(status: StatusState, pace: Pace): StatusState {
-  return makeStatus({
-    peers: status.peers,
-    leaderReport: status.leaderReport,
-    view: status.view,
-    pace,
-    expiresAt: status.expiresAt,
-    proposed: status.proposed,
-    syncRequested: status.syncRequested,
-  });
+  return makeStatus({ ...status, pace });
 }
 
 /**
@@ -182,29 +166,13 @@ export function withView(status: StatusState, context: StatusContext): StatusSta
   const { raft, now } = context;
   if (!holdsLease(raft, now)) {
     if (status.view === null) return status;
-    return makeStatus({
-      peers: status.peers,
-      leaderReport: status.leaderReport,
-      view: null,
-      pace: status.pace,
-      expiresAt: status.expiresAt,
-      proposed: status.proposed,
-      syncRequested: status.syncRequested,
-    });
+    return makeStatus({ ...status, view: null });
   }
   const online = viewOf(status, context);
   const term = raft.durable.term;
   if (status.view !== null && status.view.term === term && isSameView(status.view.online, online))
     return status;
-  return makeStatus({
-    peers: status.peers,
-    leaderReport: null,
-    view: { term, online },
-    pace: status.pace,
-    expiresAt: status.expiresAt,
-    proposed: status.proposed,
-    syncRequested: status.syncRequested,
-  });
+  return makeStatus({ ...status, leaderReport: null, view: { term, online } });
 }
 
 /**
@@ -243,13 +211,5 @@ export function armExpiryTimer(status: StatusState, context: StatusContext, out:
   }
   if (earliest === Infinity || (status.expiresAt >= 0 && status.expiresAt <= earliest)) return status;
   out.expireAfter(Math.max(0, earliest - context.now));
-  return makeStatus({
-    peers: status.peers,
-    leaderReport: status.leaderReport,
-    view: status.view,
-    pace: status.pace,
-    expiresAt: earliest,
-    proposed: status.proposed,
-    syncRequested: status.syncRequested,
-  });
+  return makeStatus({ ...status, expiresAt: earliest });
 }

@@ -99,7 +99,13 @@ export function proposeOwn<M extends MachineTypes>(
   for (const command of commands) {
     log = appendEntry(log, { kind: 'command', term, session: NO_SESSION, sequence: 0, command });
   }
-  return replicateAndSave(state, role, log, state.configuration, role.proposals, now, out);
+  return replicateAndSave(
+    state,
+    role,
+    { log, configuration: state.configuration, proposals: role.proposals },
+    now,
+    out,
+  );
 }
 
 /**
@@ -131,7 +137,14 @@ export function appendAsLeader<M extends MachineTypes>(
   const { request, tag, client = NO_CLIENT } = requester;
   const proposal: Proposal = { index, request, tag, client, kind: proposalKind(entry) };
   const proposals = requester === NO_REQUESTER ? role.proposals : [...role.proposals, proposal];
-  return replicateAndSave(state, role, log, configuration, proposals, now, out);
+  return replicateAndSave(state, role, { log, configuration, proposals }, now, out);
+}
+
+/** The parts of a leader's state that change when it appends an entry. */
+interface Appended<M extends MachineTypes> {
+  readonly log: Durable<M>['log'];
+  readonly configuration: Configuration;
+  readonly proposals: Leader<M>['proposals'];
 }
 
 /**
@@ -141,9 +154,7 @@ export function appendAsLeader<M extends MachineTypes>(
 function replicateAndSave<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
-  log: Durable<M>['log'],
-  configuration: Configuration,
-  proposals: Leader<M>['proposals'],
+  { log, configuration, proposals }: Appended<M>,
   now: Micros,
   out: RaftOutbox<M>,
 ): RaftState<M> {

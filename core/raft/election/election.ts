@@ -58,16 +58,7 @@ function startPreVote<M extends MachineTypes>(
   out.note({ kind: 'pre-candidate', term });
   requestVotes(leaderless, { term, preVote: true, transfer: false }, out);
   const role: PreCandidate = { kind: 'pre-candidate', granted: [state.fixed.self] };
-  return makeState({
-    fixed: leaderless.fixed,
-    durable: leaderless.durable,
-    configuration: leaderless.configuration,
-    role,
-    leader: NO_NODE,
-    heardAt: leaderless.heardAt,
-    commit: leaderless.commit,
-    replica: leaderless.replica,
-  });
+  return makeState({ ...leaderless, role, leader: NO_NODE });
 }
 
 /**
@@ -83,16 +74,7 @@ function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutb
     refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', NO_NODE);
   }
   if (state.leader !== NO_NODE) out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
-  return makeState({
-    fixed: state.fixed,
-    durable: state.durable,
-    configuration: state.configuration,
-    role: role.kind === 'follower' ? FOLLOWER : role,
-    leader: NO_NODE,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
-  });
+  return makeState({ ...state, role: role.kind === 'follower' ? FOLLOWER : role, leader: NO_NODE });
 }
 
 /**
@@ -109,14 +91,7 @@ export function startElection<M extends MachineTypes>(
   if (quorumSize(state.configuration) === 1) return electOnlyVoter(state, term, now, out);
   const { options, self } = state.fixed;
   const before = state.durable;
-  const durable = makeDurable({
-    incarnation: before.incarnation,
-    term,
-    vote: self,
-    log: before.log,
-    snapshot: before.snapshot,
-    removed: before.removed,
-  });
+  const durable = makeDurable({ ...before, term, vote: self });
   // The term and the candidate's own vote must be durable before any request is sent. Otherwise, after a
   // crash, this member could vote for another candidate in the same term (paper, 5.2 and figure 2).
   out.save(durable);
@@ -125,14 +100,10 @@ export function startElection<M extends MachineTypes>(
   out.note({ kind: 'candidate', term, transfer });
   requestVotes(leaderless, { term, preVote: false, transfer }, out);
   return makeState({
-    fixed: state.fixed,
+    ...state,
     durable,
-    configuration: state.configuration,
     role: { kind: 'candidate', transfer, granted: [self] },
     leader: NO_NODE,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
   });
 }
 
@@ -220,9 +191,8 @@ function becomeLeader<M extends MachineTypes>(
   out.note({ kind: 'leadership-gained', term });
   out.note({ kind: 'leader-known', term, leader: state.fixed.self });
   return makeState({
-    fixed: state.fixed,
+    ...state,
     durable,
-    configuration: state.configuration,
     role: makeLeader<M>({
       progress,
       firstIndex: lastIndex(log),
@@ -235,8 +205,5 @@ function becomeLeader<M extends MachineTypes>(
       reads: [],
     }),
     leader: state.fixed.self,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
   });
 }

@@ -64,37 +64,12 @@ export function retire<M extends MachineTypes>(
     refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', NO_NODE);
   }
   if (state.leader !== NO_NODE) out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
-  return makeState({
-    fixed: state.fixed,
-    durable: state.durable,
-    configuration: state.configuration,
-    role: FOLLOWER,
-    leader: NO_NODE,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
-  });
+  return makeState({ ...state, role: FOLLOWER, leader: NO_NODE });
 }
 
 /** Returns the state with the persistent `removed` flag set. The caller must save it. */
 export function asRemoved<M extends MachineTypes>(state: RaftState<M>): RaftState<M> {
   const before = state.durable;
-  const durable = makeDurable({
-    incarnation: before.incarnation,
-    term: before.term,
-    vote: before.vote,
-    log: before.log,
-    snapshot: before.snapshot,
-    removed: true,
-  });
-  return makeState({
-    fixed: state.fixed,
-    durable,
-    configuration: state.configuration,
-    role: state.role,
-    leader: state.leader,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
-  });
+  const durable = makeDurable({ ...before, removed: true });
+  return makeState({ ...state, durable });
 }

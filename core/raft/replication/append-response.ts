@@ -20,10 +20,10 @@ import type { MachineTypes } from '../types/machine.ts';
 import type { AppendResponse } from '../types/message.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { NO_INDEX } from '../types/sentinels.ts';
-import type { Leader, Progress, RaftState } from '../types/state.ts';
+import type { Progress, RaftState } from '../types/state.ts';
 import { advanceCommit } from './commit.ts';
-import { sendContextOf, probe, sendAppends, sendSnapshot } from './replicate.ts';
-import { shrinkWindow, growWindow } from './window.ts';
+import { probe, sendAppends, sendContextOf, sendSnapshot } from './replicate.ts';
+import { growWindow, shrinkWindow } from './window.ts';
 
 /**
  * Handles a response to AppendEntries or InstallSnapshot. Only responses from current members in the current term
@@ -44,8 +44,8 @@ export function onAppendResponse<M extends MachineTypes>(
   const peer = role.progress[from];
   if (peer === undefined || peer.incarnation !== message.incarnation) return state;
   const after = message.success
-    ? onAppendAccepted(state, role, from, peer, message, now, out)
-    : onAppendRejected(state, role, from, peer, message, now, out);
+    ? onAppendAccepted(state, { from, peer, round: role.round }, message, now, out)
+    : onAppendRejected(state, { from, peer, round: role.round }, message, now, out);
   if (after === peer) return state;
 
   const progress = role.progress.slice();
@@ -135,15 +135,20 @@ function remainingInflight(inflight: readonly LogIndex[], match: LogIndex): read
   return acknowledged === inflight.length ? NO_INFLIGHT : inflight.slice(acknowledged);
 }
 
+/** The peer that has responded, its progress before the response, and the leader's heartbeat round. */
+interface Responder {
+  readonly from: NodeId;
+  readonly peer: Progress;
+  readonly round: number;
+}
+
 /**
  * Handles a success response, which shows that the logs match up to `message.index`. Sends further entries if
  * possible, and returns the peer's new progress.
  */
 function onAppendAccepted<M extends MachineTypes>(
   state: RaftState<M>,
-  role: Leader<M>,
-  from: NodeId,
-  peer: Progress,
+  { from, peer, round }: Responder,
   message: AppendResponse,
   now: Micros,
   out: RaftOutbox<M>,
@@ -151,16 +156,8 @@ function onAppendAccepted<M extends MachineTypes>(
   const { mode, inflight } = peer;
   // Responses can be reordered, so the match index only ever increases (paper, figure 2).
   const match = message.index > peer.match ? message.index : peer.match;
-  if (mode === 'replicate' && match === peer.match && inflight.length === 0) {
-    return updateProgress(peer, message, {
-      mode: peer.mode,
-      match,
-      next: peer.next,
-      inflight: peer.inflight,
-      sentAt: peer.sentAt,
-      since: peer.since,
-    });
-  }
+  if (mode === 'replicate' && match === peer.match && inflight.length === 0)
+    return updateProgress(peer, message, peer);
   const log = state.durable.log;
   assert(match <= lastIndex(log), 'no peer acknowledges more than the leader has');
   switch (mode) {
@@ -183,20 +180,10 @@ function onAppendAccepted<M extends MachineTypes>(
         sentAt,
         since: lost ? now : peer.since,
       });
-      return next > lastIndex(log)
-        ? after
-        : sendAppends(sendContextOf(state, role.round, now), from, after, out);
+      return next > lastIndex(log) ? after : sendAppends(sendContextOf(state, round, now), from, after, out);
     }
     case 'probe': {
-      if (match < peer.next - 1)
-        return updateProgress(peer, message, {
-          mode: peer.mode,
-          match,
-          next: peer.next,
-          inflight: peer.inflight,
-          sentAt: peer.sentAt,
-          since: peer.since,
-        });
+      if (match < peer.next - 1) return updateProgress(peer, message, { ...peer, match });
       const after = updateProgress(peer, message, {
         mode: 'replicate',
         match,
@@ -205,7 +192,7 @@ function onAppendAccepted<M extends MachineTypes>(
         sentAt: now,
         since: now,
       });
-      return sendAppends(sendContextOf(state, role.round, now), from, after, out);
+      return sendAppends(sendContextOf(state, round, now), from, after, out);
     }
     case 'snapshot': {
       if (match >= log.baseIndex) {
@@ -217,19 +204,12 @@ function onAppendAccepted<M extends MachineTypes>(
           sentAt: now,
           since: now,
         });
-        return sendAppends(sendContextOf(state, role.round, now), from, after, out);
+        return sendAppends(sendContextOf(state, round, now), from, after, out);
       }
-      const after = updateProgress(peer, message, {
-        mode: peer.mode,
-        match,
-        next: peer.next,
-        inflight: peer.inflight,
-        sentAt: peer.sentAt,
-        since: peer.since,
-      });
+      const after = updateProgress(peer, message, { ...peer, match });
       // The snapshot was lost, or the peer has it but the log has since been compacted beyond it.
       return match >= peer.next - 1 || indicatesLoss(message, peer, state)
-        ? sendSnapshot(sendContextOf(state, role.round, now), from, after, out)
+        ? sendSnapshot(sendContextOf(state, round, now), from, after, out)
         : after;
     }
   }
@@ -253,9 +233,7 @@ function indicatesLoss<M extends MachineTypes>(
  */
 function onAppendRejected<M extends MachineTypes>(
   state: RaftState<M>,
-  role: Leader<M>,
-  from: NodeId,
-  peer: Progress,
+  { from, peer, round }: Responder,
   message: AppendResponse,
   now: Micros,
   out: RaftOutbox<M>,
@@ -280,7 +258,7 @@ function onAppendRejected<M extends MachineTypes>(
     sentAt: now,
     since: now,
   });
-  return probe(sendContextOf(state, role.round, now), from, after, next, out);
+  return probe(sendContextOf(state, round, now), from, after, next, out);
 }
 
 /**

@@ -33,17 +33,7 @@ function recordOwnContact<M extends MachineTypes>(
   now: Micros,
 ): Leader<M> {
   if (quorumSize(state.configuration) !== 1) return role;
-  return makeLeader({
-    progress: role.progress,
-    firstIndex: role.firstIndex,
-    electedAt: role.electedAt,
-    round: role.round,
-    quorumSentAt: now,
-    transfer: role.transfer,
-    leaseForfeited: role.leaseForfeited,
-    proposals: role.proposals,
-    reads: role.reads,
-  });
+  return makeLeader({ ...role, quorumSentAt: now });
 }
 
 /** Stops replicating to removed peers that have not acknowledged their removal within the timeout. */

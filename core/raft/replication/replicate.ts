@@ -130,17 +130,12 @@ export function probe<M extends MachineTypes>(
   const entries = entriesFrom(log, next, Math.min(room, context.options.maxAppendEntries));
   sendAppend(context, id, peer, { prevIndex: next - 1, prevTerm: termAt(log, next - 1), entries }, out);
   return makeProgress({
-    incarnation: peer.incarnation,
+    ...peer,
     mode: 'probe',
-    match: peer.match,
     next,
     inflight: NO_INFLIGHT,
-    window: peer.window,
-    ackedRound: peer.ackedRound,
-    ackedSentAt: peer.ackedSentAt,
     sentAt: context.sentAt,
     since: context.sentAt,
-    membershipChange: peer.membershipChange,
   });
 }
 
@@ -223,17 +218,12 @@ export function sendSnapshot<M extends MachineTypes>(
     snapshot,
   });
   return makeProgress({
-    incarnation: peer.incarnation,
+    ...peer,
     mode: 'snapshot',
-    match: peer.match,
     next: snapshot.index + 1,
     inflight: NO_INFLIGHT,
-    window: peer.window,
-    ackedRound: peer.ackedRound,
-    ackedSentAt: peer.ackedSentAt,
     sentAt: context.sentAt,
     since: context.sentAt,
-    membershipChange: peer.membershipChange,
   });
 }
 

@@ -12,8 +12,9 @@ import type {
   Transfer,
 } from '../types/state.ts';
 
-// All large state objects are built in this file, each from one object literal and without spread syntax.
-// This gives every type a single hidden class in V8, which keeps property access fast.
+// All large state objects are built by the `make` functions of this file. This gives every type a single hidden
+// class in V8, which keeps property access fast. Callers pass a spread, except in the steps that handle every append:
+// there, copying field by field makes a busy cluster about 5 % faster.
 
 /** Builds a member's state, with its fields in a fixed order. */
 export function makeState<M extends MachineTypes>({
@@ -157,17 +158,7 @@ export function withReads<M extends MachineTypes>(
   role: Leader<M>,
   reads: readonly PendingRead<M>[],
 ): Leader<M> {
-  return makeLeader({
-    progress: role.progress,
-    firstIndex: role.firstIndex,
-    electedAt: role.electedAt,
-    round: role.round,
-    quorumSentAt: role.quorumSentAt,
-    transfer: role.transfer,
-    leaseForfeited: role.leaseForfeited,
-    proposals: role.proposals,
-    reads,
-  });
+  return makeLeader({ ...role, reads });
 }
 
 /** Returns a copy of the leader's role in which the leadership transfer is replaced, or cleared with null. */
@@ -176,17 +167,7 @@ export function withTransfer<M extends MachineTypes>(
   transfer: Transfer | null,
   leaseForfeited: boolean,
 ): Leader<M> {
-  return makeLeader({
-    progress: role.progress,
-    firstIndex: role.firstIndex,
-    electedAt: role.electedAt,
-    round: role.round,
-    quorumSentAt: role.quorumSentAt,
-    transfer,
-    leaseForfeited,
-    proposals: role.proposals,
-    reads: role.reads,
-  });
+  return makeLeader({ ...role, transfer, leaseForfeited });
 }
 
 /** Returns a copy of a peer's progress in which the membership change is replaced, or cleared with null. */
@@ -194,17 +175,5 @@ export function withMembershipChange(
   peer: Progress,
   membershipChange: Progress['membershipChange'],
 ): Progress {
-  return makeProgress({
-    incarnation: peer.incarnation,
-    mode: peer.mode,
-    match: peer.match,
-    next: peer.next,
-    inflight: peer.inflight,
-    window: peer.window,
-    ackedRound: peer.ackedRound,
-    ackedSentAt: peer.ackedSentAt,
-    sentAt: peer.sentAt,
-    since: peer.since,
-    membershipChange,
-  });
+  return makeProgress({ ...peer, membershipChange });
 }

@@ -68,16 +68,7 @@ export function stepDown<M extends MachineTypes>(
 ): RaftState<M> {
   const follower = endLeadership(state, role, reason, NO_NODE, out);
   out.note({ kind: 'leader-known', term: state.durable.term, leader: NO_NODE });
-  return makeState({
-    fixed: state.fixed,
-    durable: state.durable,
-    configuration: state.configuration,
-    role: follower,
-    leader: NO_NODE,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
-  });
+  return makeState({ ...state, role: follower, leader: NO_NODE });
 }
 
 /**
@@ -157,24 +148,8 @@ function adoptTerm<M extends MachineTypes>(
 ): RaftState<M> {
   const before = state.durable;
   assert(term > before.term, 'terms only rise');
-  const durable = makeDurable({
-    incarnation: before.incarnation,
-    term,
-    vote: NO_VOTE,
-    log: before.log,
-    snapshot: before.snapshot,
-    removed: before.removed,
-  });
+  const durable = makeDurable({ ...before, term, vote: NO_VOTE });
   out.save(durable);
   const role = becomeFollower(state, term, out);
-  return makeState({
-    fixed: state.fixed,
-    durable,
-    configuration: state.configuration,
-    role,
-    leader: NO_NODE,
-    heardAt: state.heardAt,
-    commit: state.commit,
-    replica: state.replica,
-  });
+  return makeState({ ...state, durable, role, leader: NO_NODE });
 }
