@@ -19,15 +19,16 @@ cluster:
       trailingLogs: 0..20
 network: { latency: 50ms..200ms, duplicate: 0%..2% }
 clocks: { drift: 0ppm..500ppm }
-workload: { clients: 1, rate: 0.5/s, visits: 0.5/s }
-duration: 2m..4m
+workload: { clients: 2, rate: 2/s, visits: 1/s }
+duration: 70s..140s
 recovery: 20s
 chaos:
   # These episodes occur in every run.
   episodes: [joinWithoutApi, joinBlank, joinInitialized, isolateLeader, loseQuorum]
-  # Additional faults, drawn from the seed.
-  every: 2s..10s
-  lasts: 500ms..20s
+  # Additional faults, drawn from the seed. They are frequent, because idle heartbeats cost time and find few bugs.
+  # After a change, `npm run bench -- --bugs --scenario chaos` shows whether the known bugs are still found.
+  every: 500ms..4s
+  lasts: 500ms..15s
   armed: 40%
   kinds:
     {
@@ -40,7 +41,7 @@ chaos:
       crash: 3,
       pause: 2,
       transfer: 2,
-      remove: 1,
+      remove: 2,
       figure8: 1,
     }
 # The four documented properties, and the others that most runs exercise.

@@ -1,3 +1,5 @@
+import { CHAOS_BUGS } from './chaos-bugs.ts';
+
 /** The documented bugs that `swarm` finds, except six that almost every seed finds. */
 const SWARM_BUGS = [
   'accept-lower-term-append',
@@ -31,9 +33,6 @@ const SWARM_BUGS = [
   'vote-reset-on-same-term-stepdown',
   'vote-twice-same-term',
 ];
-
-/** The bugs that the default scenario must find. */
-const CHAOS_BUGS = ['no-noop'];
 
 /**
  * The known bugs that `npm run bench -- --bugs` measures for each scenario. The lists are fixed, so that figures

@@ -39,10 +39,15 @@ interface Sequence {
 interface EpisodeParts {
   readonly quiet?: Sequence;
   readonly later?: Sequence;
+  /** Whether `quiet` has no effect unless a leader exists when it starts. An operator retries until there is one. */
+  readonly needsLeader?: boolean;
 }
 
 /** The maximum duration to which episodes lengthen a run, whatever the warning threshold is. */
 const MAX_DURATION: Micros = 15 * MINUTE;
+
+/** The number of consecutive messages in an election: a request and a response for the pre-vote and the vote. */
+const ELECTION_MESSAGES = 4;
 
 const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Stream) => EpisodeParts>> = {
   joinBlank,
@@ -61,14 +66,18 @@ export function generateEpisodes(
   context: EpisodeContext,
   streams: Streams,
 ): Episodes {
-  const { heartbeatTimeout, electionTimeout } = context.timing;
+  const { heartbeatTimeout, electionTimeout, latency } = context.timing;
   const parts = names.map((name) => GENERATORS[name](context, streams.stream(`draw/episodes/${name}`)));
   const quiet: ScenarioAction[] = [];
-  // Leave time for the first election, and for a second round after a split vote.
-  let quietUntil = names.length === 0 ? 0 : 2 * (heartbeatTimeout + electionTimeout);
-  for (const { actions, length } of parts.flatMap((part) => part.quiet ?? [])) {
-    quiet.push(...delayActions(actions, quietUntil));
-    quietUntil += length;
+  // The first election normally ends within two heartbeat timeouts. After a split vote, it needs a second round.
+  const firstRoundEnd = 2 * heartbeatTimeout + ELECTION_MESSAGES * latency[1];
+  const secondRoundEnd = 2 * (heartbeatTimeout + electionTimeout);
+  let quietUntil = names.length === 0 ? 0 : Math.min(firstRoundEnd, secondRoundEnd);
+  for (const { quiet: sequence, needsLeader } of parts) {
+    if (sequence === undefined) continue;
+    if (needsLeader === true) quietUntil = Math.max(quietUntil, secondRoundEnd);
+    quiet.push(...delayActions(sequence.actions, quietUntil));
+    quietUntil += sequence.length;
   }
   const later = parts.flatMap((part) => part.later ?? []);
   return {
@@ -108,7 +117,7 @@ function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
     { at: start, fault: { kind: 'start', node } },
     { at: requested, operator: join },
   ];
-  return { quiet: { actions, length: requested + drawMultiple(stream, SECOND, 3, 4) } };
+  return { quiet: { actions, length: requested + drawMultiple(stream, SECOND, 2, 3) } };
 }
 
 /**
@@ -137,13 +146,13 @@ function joinWithoutApi({ size }: EpisodeContext, stream: Stream): EpisodeParts 
 function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   const join = (node: NodeRef) => ({ kind: 'join', node, via: anyVoter(size, stream) }) as const;
   const changed = stream.pick([{ as: 'learner' }, { address: UNUSED_ADDRESS }] as const);
-  const second = drawMultiple(stream, SECOND, 2, 3);
+  const second = drawMultiple(stream, SECOND, 1, 2);
   const quiet = {
     actions: [
       { at: 0, operator: join(FOREIGN) },
       { at: second, operator: { ...join(anyVoter(size, stream)), ...changed } },
     ],
-    length: second + drawMultiple(stream, SECOND, 2, 3),
+    length: second + drawMultiple(stream, SECOND, 1, 2),
   };
   if (size.spares === 0) return { quiet };
   const node = memberName(size.voters);
@@ -166,7 +175,7 @@ function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): E
     node: '@leader',
     for: length + drawMultiple(stream, SECOND, 0, 8),
   } as const;
-  return { quiet: { actions: [{ at: 0, fault }], length } };
+  return { quiet: { actions: [{ at: 0, fault }], length }, needsLeader: true };
 }
 
 /**
