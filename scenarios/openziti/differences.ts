@@ -50,8 +50,8 @@ const TABLE = {
   'endpoint-lease': {
     subject: 'a leader without a lease',
     openziti:
-      "OpenZiti's leader returns 200 at the leader endpoint until it steps down, so two controllers can do so at once.",
-    lockstep: "Lockstep's leader returns 429.",
+      "OpenZiti's leader returns 200 to the health check for leaders until it steps down, so two controllers can return 200 at once.",
+    lockstep: "Lockstep's leader returns 429 as soon as another leader could be elected.",
     inRuns: 'a leader returns 429',
   },
   'vote-guard': {
@@ -77,8 +77,9 @@ const TABLE = {
   },
   snapshots: {
     subject: 'the time of a snapshot',
-    openziti: 'OpenZiti checks `snapshotThreshold` only after one to two times `snapshotInterval`.',
-    lockstep: 'Lockstep checks it whenever entries are applied.',
+    openziti:
+      'OpenZiti checks `snapshotThreshold` periodically, with a pause of between `snapshotInterval` and twice that time.',
+    lockstep: 'Lockstep checks the threshold whenever entries are applied.',
     keys: ['raft.snapshotInterval'],
   },
   'non-members': {
