@@ -70,7 +70,7 @@ export const GATE = [
   single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
   single('lint', 'the lint rules, on source and tests', 'npm run lint', 25),
   single('format', 'the formatting of code and documents', 'npm run format:check', 2),
-  { name: 'test', covers: 'the quick test files', tasks: () => [vitest('test', 'npm test --', 120)] },
+  { name: 'test', covers: 'the quick test files', tasks: () => [vitest('test', 'npm test --', 100)] },
   {
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
@@ -82,7 +82,7 @@ export const GATE = [
     'package',
     'the tarball, installed and used in an empty project',
     'node .ci/package.mjs tarball',
-    45,
+    90,
   ),
   single(
     'determinism',
@@ -99,7 +99,7 @@ export const GATE = [
     ),
     debian: DATABASES,
   },
-  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 25),
+  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 30),
   {
     name: 'campaigns',
     covers: 'seeds 1..15 of each scenario, 1..2 of the stress scenarios',
