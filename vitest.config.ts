@@ -23,13 +23,10 @@ const V8_FLAGS = [
   '--no-flush-bytecode',
   // Every core already has a worker.
   '--no-parallel-scavenge',
+  // The command sets this too; see `cli/launch.mjs`.
+  ...(process.versions.node.startsWith('20.') ? ['--max-inlined-bytecode-size-cumulative=300'] : []),
 ];
-
-/** Node 20 has one optimising compiler, which is slow. With these flags it compiles fewer and smaller functions. */
-const NODE_20_FLAGS = ['--interrupt-budget=200000', '--max-inlined-bytecode-size-cumulative=300'];
-
-for (const flag of [...V8_FLAGS, ...(process.versions.node.startsWith('20.') ? NODE_20_FLAGS : [])])
-  setFlagsFromString(flag);
+for (const flag of V8_FLAGS) setFlagsFromString(flag);
 
 function project(
   name: string,
