@@ -189,7 +189,11 @@ export const LONG = [
     'table',
     'found',
   ]),
-  longTests('benchmarks', 'a short round of each benchmark in the manual', ['benchmarks']),
+  {
+    ...goTests('benchmarks', 'a short round of each benchmark in the manual'),
+    name: 'compatibility-benchmarks',
+    debian: LONG_TOOLS,
+  },
   longTests('search', 'exhaustive search, and the known bugs that it and the step rules find', [
     'search',
     'scenarios',

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import controllerCluster from '../../scenarios/index.ts';
 import { scenarioForm } from '../../scenarios/system/scenario-form.ts';
 import { createWorld } from '../../sim/index.ts';
+import type { BenchOptions } from './benchmark-options.ts';
 import { MEASURED_BUGS } from './known-bugs.ts';
 import type { MeasuredScenario } from './known-bugs.ts';
 
@@ -19,6 +20,9 @@ const SEEDS = 100;
  * The number of unmeasured seeds that run first, so that V8 has optimised most of the code, as in a campaign.
  */
 const WARM_UP = 3;
+
+/** The max number of bugs that `--quick` measures. Of a longer list, it takes evenly spaced ones. */
+const QUICK_BUGS = 30;
 
 /** The measurements of the searches for one known bug, or of complete runs without a bug. */
 export interface BugSample {
@@ -87,12 +91,13 @@ export const NO_BUG = 'none';
  * bug is applied during bundling.
  */
 export async function measureAllBugs(
-  scenario: MeasuredScenario,
-  rounds: number,
+  { scenario, rounds, quick }: Pick<BenchOptions, 'scenario' | 'rounds' | 'quick'>,
   log: (bug: string) => void,
 ): Promise<readonly BugSample[]> {
   const samples: BugSample[] = [];
-  for (const bug of [NO_BUG, ...MEASURED_BUGS[scenario]]) {
+  const bugs = MEASURED_BUGS[scenario];
+  const stride = quick ? Math.ceil(bugs.length / QUICK_BUGS) : 1;
+  for (const bug of [NO_BUG, ...bugs.filter((_, position) => position % stride === 0)]) {
     log(bug);
     const options = ['--bugs', '--mutant', bug, '--rounds', String(bug === NO_BUG ? 1 : rounds), '--json'];
     const command = [...process.execArgv, LAUNCHER, 'bench', '--scenario', scenario, ...options];

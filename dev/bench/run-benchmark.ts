@@ -116,10 +116,9 @@ async function print(options: BenchOptions): Promise<void> {
   else process.stdout.write(`${tableOf(samples)}\n`);
 }
 
-function bugSamples({ scenario, mutant, rounds }: BenchOptions): Promise<readonly BugSample[]> {
-  if (mutant === null) {
-    return measureAllBugs(scenario, rounds, log);
-  }
+function bugSamples(options: BenchOptions): Promise<readonly BugSample[]> {
+  const { scenario, mutant, rounds } = options;
+  if (mutant === null) return measureAllBugs(options, log);
   const cpuMs = (): number => process.cpuUsage().user / 1000;
   return Promise.resolve([measureBug(scenario, mutant === NO_BUG ? null : mutant, rounds, cpuMs)]);
 }

@@ -2,6 +2,7 @@ module example.com/etcd-load
 
 go 1.26
 
+// Version 3.7 delivers 15 to 25 % fewer messages per second under these loads, so 3.6 is the harder comparison.
 require go.etcd.io/raft/v3 v3.6.0
 
 require (
