@@ -254,7 +254,7 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
   private committedMembers: readonly MemberView[] | undefined;
 
   get settings(): JoinSettings {
-    return (this.joinSettings ??= { ...this.controller.settings.join, parseAddress: canonical });
+    return (this.joinSettings ??= withParser(this.controller.settings.join));
   }
 
   get apiReady(): boolean {
@@ -347,4 +347,21 @@ function viewOf(
 function canonical(text: string): string | null {
   const parsed = parseAddress(text);
   return parsed.kind === 'address' ? addressText(parsed.address) : null;
+}
+
+/**
+ * Adds the address parser to the join timeouts. It copies field by field, because a spread with a new field
+ * creates a new hidden class in V8 each time.
+ */
+function withParser(times: Omit<JoinSettings, 'parseAddress'>): JoinSettings {
+  const { timeout, retryInterval, stepTimeout, bindTimeout, reservationTime, standingInterval } = times;
+  return {
+    timeout,
+    retryInterval,
+    stepTimeout,
+    bindTimeout,
+    reservationTime,
+    standingInterval,
+    parseAddress: canonical,
+  };
 }

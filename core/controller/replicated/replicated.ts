@@ -129,7 +129,7 @@ export const replicatedMachine: Machine<Replicated> = {
       case 'cas': {
         const applied = keyValueMachine.apply(state.store, command);
         return {
-          state: applied.state === state.store ? state : { ...state, store: applied.state },
+          state: applied.state === state.store ? state : withStore(state, applied.state),
           result: applied.result,
         };
       }
@@ -161,9 +161,20 @@ function applyStatus(state: ReplicatedState, command: StatusCommand): Applied<Re
   };
   const audit = [...state.audit.slice(state.audit.length < AUDIT_LENGTH ? 0 : 1), record];
   return {
-    state: { ...state, status, audit, audited },
+    state: { store: state.store, status, audit, audited, bound: state.bound },
     result: { kind: 'status', changed: true },
   };
+}
+
+/**
+ * Returns a copy of the replicated state with a new key-value store. It copies field by field, because every
+ * write calls it and a spread takes several times as long.
+ */
+function withStore(
+  { status, audit, audited, bound }: ReplicatedState,
+  store: KeyValueState,
+): ReplicatedState {
+  return { store, status, audit, audited, bound };
 }
 
 function applyBound(state: ReplicatedState, command: BoundCommand): Applied<Replicated> {
@@ -175,5 +186,6 @@ function applyBound(state: ReplicatedState, command: BoundCommand): Applied<Repl
   const bound = state.bound.slice();
   while (bound.length < node) bound.push(undefined);
   bound[node] = { incarnation, address };
-  return { state: { ...state, bound }, result: { kind: 'bound', changed: true } };
+  const { store, status, audit, audited } = state;
+  return { state: { store, status, audit, audited, bound }, result: { kind: 'bound', changed: true } };
 }
