@@ -16,7 +16,7 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
   const touched = new Set<DifferenceId>(options.voteGuard === 'known-leader' ? [] : ['vote-guard']);
   const leads = (node: NodeIndex): boolean => asMember(view.state(node))?.role.kind === 'leader';
 
-  /** Whether a leader has waited for its disk for so long that its followers have timed out. */
+  /** Whether a leader has waited for its disk until its followers have timed out. */
   function hasHungLeader(): boolean {
     for (let node = 0; node < view.nodeCount; node += 1) {
       const since = view.savingSince(node);

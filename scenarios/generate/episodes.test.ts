@@ -43,6 +43,21 @@ describe('the default scenario', () => {
     }
   });
 
+  it('starts its joins after one election round, but would wait for a second one before isolating the leader', () => {
+    const firstFault = (episode: 'joinBlank' | 'isolateLeader', seed: number) => {
+      const { options, plan } = generateRun(
+        { ...chaos, chaos: { ...chaos.chaos, episodes: [episode] } },
+        seed,
+      );
+      return { at: plan.faults[0]?.at, twoRounds: 2 * (options.heartbeatTimeout + options.electionTimeout) };
+    };
+    for (let seed = 1; seed <= 20; seed += 1) {
+      const [join, isolation] = [firstFault('joinBlank', seed), firstFault('isolateLeader', seed)];
+      expect(join.at).toBeLessThan(join.twoRounds);
+      expect(isolation.at).toBe(isolation.twoRounds);
+    }
+  });
+
   it('varies its sizes, times and targets with the seed', () => {
     const runs = Array.from({ length: 30 }, (_, seed) => generateRun(chaos, seed));
     expect(new Set(runs.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));

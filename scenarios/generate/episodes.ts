@@ -39,7 +39,7 @@ interface Sequence {
 interface EpisodeParts {
   readonly quiet?: Sequence;
   readonly later?: Sequence;
-  /** Whether `quiet` has no effect unless a leader exists when it starts. An operator retries until there is one. */
+  /** Whether `quiet` must wait for a second election round, because it has no effect if there is no leader yet. */
   readonly needsLeader?: boolean;
 }
 
