@@ -6,7 +6,7 @@ import type { Paint } from './paint.ts';
 /** The maximum width of the checklist's title column. A longer title overflows it. */
 const MAX_TITLE_WIDTH = 40;
 
-/** The checklist, a line for each row: `✓ single leader  9 elections, never two leaders`. */
+/** The checklist, a line for each row: `✓ single leader  9 elections, never two leaders in one term`. */
 export function checklistLines(checklist: Checklist, paint: Paint): string[] {
   const entries = checklistEntries(checklist, '(--verbose)');
   const width = Math.max(0, ...entries.map(({ title }) => title.length).filter((n) => n <= MAX_TITLE_WIDTH));

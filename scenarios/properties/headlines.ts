@@ -10,7 +10,7 @@ export const HEADLINES: readonly Headline[] = [
   {
     title: 'single leader',
     property: 'one-leader-per-term',
-    figure: '{checks} election(s), never two leaders',
+    figure: '{checks} election(s), never two leaders in one term',
     related: [
       // A voter votes once in a term, durably, and a majority of votes elects.
       ...[
