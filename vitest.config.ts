@@ -37,7 +37,14 @@ function project(
     test: {
       name,
       include: [include],
-      exclude: [...configDefaults.exclude, 'build/**', 'dist/**', 'reports/out/**', ...exclude],
+      exclude: [
+        ...configDefaults.exclude,
+        'build/**',
+        'dist/**',
+        'reports/out/**',
+        'dev/released/*/project/**',
+        ...exclude,
+      ],
       pool: 'threads',
       // Lint rules ensure that modules keep no state between runs, so a worker can load them once for all of
       // its files.

@@ -1,8 +1,11 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { lockstep } from '../../check/testing/projects.ts';
 import { inRepository } from '../../live/testing/repository.ts';
+import { freePort } from '../../runner/campaign/queue/testing/ports.ts';
+import { PostgresServer } from '../../runner/campaign/queue/testing/postgres-server.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, unpacked } from './testing/released-project.ts';
 
@@ -49,4 +52,24 @@ it('the stored experiment fails until the race is fixed', async () => {
   );
   writeFileSync(server, fixed);
   expect(await run()).toMatchObject({ verdict: 'passed' });
+});
+
+it('check --in-place accepts the stored id, and otherwise reports it with every field', async () => {
+  const project = join(sandbox.directory, 'in-place');
+  symlinkSync(inRepository('node_modules'), join(project, 'node_modules'));
+  const server = await PostgresServer.start();
+  onTestFinished(() => server.remove());
+  const url = server.url.replace(/postgres$/, 'shop');
+  execFileSync('psql', ['-X', server.url, '-c', 'create database shop']);
+  execFileSync('psql', ['-X', url, '-f', join(service, 'schema.sql')]);
+  const tests = `export DATABASE_URL=${url} PORT=${await freePort()}; node all.js`;
+
+  const accepted = await lockstep(project, 'check', '--in-place', '--json', '--', tests);
+  expect(JSON.parse(accepted.stdout)).toMatchObject({ findings: [], accepted: [FINDING] });
+  expect(accepted.code).toBe(0);
+
+  rmSync(join(project, 'lockstep/check.yaml'));
+  const found = await lockstep(project, 'check', '--in-place', '--json', '--', tests);
+  expect(missingOutput('documents/check-in-place.json', found.stdout)).toEqual([]);
+  expect(found.code).toBe(1);
 });

@@ -97,6 +97,7 @@ it('the package has every entry point, and the command', () => {
     '.': 'exports/index',
     './vitest': 'gates/index',
     './assert': 'exports/assert',
+    './controllers': 'exports/controllers',
     './raft': 'exports/raft',
     './sim/index.ts': 'sim/index',
     './gates/index.ts': 'gates/index',

@@ -1,0 +1,3 @@
+await import('./server.js');
+await import('./test.js');
+process.exit();

@@ -1,0 +1,2 @@
+accept:
+  - race POST /orders (items)

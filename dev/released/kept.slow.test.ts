@@ -1,0 +1,26 @@
+import { spawnSync } from 'node:child_process';
+import { symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { inRepository } from '../../live/testing/repository.ts';
+import { releasedProject } from './testing/released-project.ts';
+
+const PROPERTY = 'no-two-customers-have-the-same-ticket';
+
+it('the test that --keep wrote runs its scenario, and finds its bug', () => {
+  const sandbox = releasedProject();
+  onTestFinished(() => sandbox.remove());
+  const cwd = sandbox.directory;
+  symlinkSync(inRepository('node_modules'), join(cwd, 'node_modules'));
+  // This environment resolves `lockstep` to today's sources.
+  const test = {
+    pool: 'threads',
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    environment: inRepository('dev/vitest/environment.mjs'),
+  };
+  writeFileSync(join(cwd, 'vitest.config.mjs'), `export default ${JSON.stringify({ test })};`);
+  const command = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--no-cache', PROPERTY];
+  const { status, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
+  expect(stderr).toContain(`VIOLATED  ${PROPERTY}`);
+  expect(status).toBe(1);
+});
