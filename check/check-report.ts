@@ -41,6 +41,8 @@ export interface CheckReport {
   readonly source: 'tests' | 'recording' | 'flow' | 'requests' | 'in-place';
   /** For a check in place: how the tests have ended, unless Lockstep has ended them, and the file with their output. */
   readonly testRun?: { readonly exit: string | null; readonly log: string };
+  /** Why the tests have not run to their end, and what to do about it. */
+  readonly cutShort?: string | undefined;
   readonly requests: number;
   readonly checkedRoutes: readonly string[];
   readonly unchecked: readonly UncheckedRoute[];
@@ -81,8 +83,18 @@ export interface CheckReport {
 }
 
 /** Whether every route that changes data was checked, every planned combination has run, and every finding is proven. */
-export function isComplete({ unchecked, partlyChecked, unproven, isInterrupted }: CheckReport): boolean {
-  return !isInterrupted && unchecked.length + partlyChecked.length + unproven.length === 0;
+export function isComplete({
+  unchecked,
+  partlyChecked,
+  unproven,
+  isInterrupted,
+  cutShort,
+}: CheckReport): boolean {
+  return (
+    !isInterrupted &&
+    cutShort === undefined &&
+    unchecked.length + partlyChecked.length + unproven.length === 0
+  );
 }
 
 /** The verdict of a check. One that is not complete has passed, unless the accept file requires more. */

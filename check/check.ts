@@ -15,6 +15,7 @@ import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts'
 import type { Accepted } from './accept-file.ts';
 import type { CheckReport } from './check-report.ts';
 import { isService, serverNodes } from './experiment/lab/simulated/lab-system.ts';
+import { shownId } from './experiment/verdict/finding.ts';
 import { checkInPlace } from './in-place/check-in-place.ts';
 import type { InPlaceOptions } from './in-place/check-in-place.ts';
 import type { Variables } from './project/env-file.ts';
@@ -191,6 +192,6 @@ function withoutNodeEnv(variables: Variables): Variables {
 
 function acceptAll(report: CheckReport, host: Host): CheckReport {
   const ids = report.findings.map(({ id }) => id);
-  if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, ids);
+  if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, report.findings.map(shownId));
   return { ...report, findings: [], accepted: [...report.accepted, ...ids] };
 }

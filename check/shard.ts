@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { routeNameOf } from './experiment/probes/probe.ts';
 import type { Probe } from './experiment/probes/probe.ts';
 import type { Shard } from '../runner/backend/shard.ts';
 
@@ -18,5 +19,7 @@ export function isInShard(probe: Pick<Probe, 'kind' | 'subjects'>, { number, of 
 
 /** Returns the distinct routes of a probe's requests, sorted. */
 export function routesOf({ subjects }: Pick<Probe, 'subjects'>): readonly string[] {
-  return [...new Set(subjects.flatMap((subject) => subject?.route ?? []))].sort();
+  return [
+    ...new Set(subjects.flatMap((subject) => (subject === undefined ? [] : routeNameOf(subject)))),
+  ].sort();
 }

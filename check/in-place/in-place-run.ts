@@ -3,26 +3,24 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createServerFolder } from '../../programs/databases/shared/server-folder.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeAgentFiles } from './command/agent-files.ts';
+import { SilenceWatch } from './command/silence-watch.ts';
 import { TestCommand } from './command/test-command.ts';
 import { Refusal } from './databases/database-server.ts';
 import { DatabaseServers } from './databases/database-servers.ts';
-import type { Explorer } from './experiments/explorer.ts';
+import type { RequestListener } from './experiments/observation.ts';
 import { RequestWatcher } from './experiments/request-watcher.ts';
 import { Hub } from './hub/hub.ts';
 import type { HubOwner, RequestHandler } from './hub/hub.ts';
 import type { Workspace } from './hub/workspace.ts';
 
 const POLL_MS = 100;
-/**
- * A test command that has sent requests, and then sends and prints nothing for this long, is assumed to have finished
- * without exiting.
- */
-const MAX_SILENCE_MS = 30_000;
 
 /** The outcome of running a test command. */
 export interface RunEnd {
   /** A description of the command's exit, such as `exit code 1`, or null if Lockstep has ended it. */
   readonly exit: string | null;
+  /** Whether Lockstep has ended the command after the longest allowed silence, although it had work left. */
+  readonly hasTimedOut: boolean;
   readonly output: string;
   readonly hasSeenDatabase: boolean;
   /** One sentence for each database server to which a connection has failed. */
@@ -36,7 +34,7 @@ export interface RunEnd {
 /** One run of a test command with agents in its processes, from the start of the hub to the removal of the copies. */
 export class InPlaceRun implements HubOwner {
   readonly databases: DatabaseServers;
-  private readonly explorer: Explorer;
+  private readonly listener: RequestListener;
   private readonly host: Host;
   private readonly hub = new Hub(this);
   private readonly watchers: RequestWatcher[] = [];
@@ -44,15 +42,15 @@ export class InPlaceRun implements HubOwner {
   private failure: RunEnd['failure'] = null;
   private lastId = 0;
 
-  constructor(explorer: Explorer, allowedHosts: readonly string[], host: Host) {
-    this.explorer = explorer;
+  constructor(listener: RequestListener, allowedHosts: readonly string[], host: Host) {
+    this.listener = listener;
     this.host = host;
     this.databases = new DatabaseServers(allowedHosts, host.environment);
   }
 
   handlerFor(workspace: Workspace): RequestHandler {
     const watcher = new RequestWatcher(workspace, {
-      explorer: this.explorer,
+      listener: this.listener,
       token: this.hub.token,
       nextId: () => (this.lastId += 1),
     });
@@ -68,8 +66,8 @@ export class InPlaceRun implements HubOwner {
     this.failure ??= { error };
   }
 
-  /** Runs a shell command until it ends, or until `isStopped` returns true. */
-  async run(line: string, isStopped: () => boolean): Promise<RunEnd> {
+  /** Runs a shell command until it ends, has been silent for too long, or `isStopped` returns true. */
+  async run(line: string, maxSilenceMs: number, isStopped: () => boolean): Promise<RunEnd> {
     const { hub, host } = this;
     const folder = createServerFolder('lockstep-in-place-');
     let command: TestCommand | undefined;
@@ -80,9 +78,15 @@ export class InPlaceRun implements HubOwner {
         host,
       );
       command = new TestCommand(line, host.directory, environment);
-      const exit = await this.supervise(command, settings.refusalFile, isStopped);
+      const { exit, hasTimedOut } = await this.supervise(
+        command,
+        settings.refusalFile,
+        maxSilenceMs,
+        isStopped,
+      );
       return {
         exit,
+        hasTimedOut,
         output: command.output,
         hasSeenDatabase: hub.hasSeenDatabase,
         connectionErrors: Array.from(
@@ -108,21 +112,22 @@ export class InPlaceRun implements HubOwner {
   private async supervise(
     command: TestCommand,
     refusalFile: string,
+    maxSilenceMs: number,
     isStopped: () => boolean,
-  ): Promise<string | null> {
-    let activity = { id: 0, at: Infinity };
+  ): Promise<Pick<RunEnd, 'exit' | 'hasTimedOut'>> {
+    let seenId = 0;
+    // Before its first request, the command may take any time.
+    let silence: SilenceWatch | null = null;
     for (;;) {
       const exit = await Promise.race([command.ended, sleep(POLL_MS, null)]);
       const reason = existsSync(refusalFile) ? readFileSync(refusalFile, 'utf8') : '';
       if (reason !== '') this.failed(new Refusal(reason));
-      if (exit !== null || this.failure !== null || isStopped()) return exit;
-      if (this.lastId !== activity.id || this.isExperimenting)
-        activity = { id: this.lastId, at: performance.now() };
-      if (performance.now() - Math.max(activity.at, command.wroteAt) < MAX_SILENCE_MS) continue;
-      this.note(
-        `any tests that would have followed a silence of ${MAX_SILENCE_MS / 1000} s, after which the command was ended`,
-      );
-      return null;
+      if (exit !== null || this.failure !== null || isStopped()) return { exit, hasTimedOut: false };
+      if (this.lastId !== seenId || this.isExperimenting) silence = new SilenceWatch(command, maxSilenceMs);
+      seenId = this.lastId;
+      const state = (await silence?.inspect([...this.hub.agents])) ?? 'working';
+      if (state !== 'working' && this.lastId === seenId)
+        return { exit: null, hasTimedOut: state === 'timed out' };
     }
   }
 }

@@ -1,5 +1,6 @@
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
+import { routeNameOf } from '../experiment/probes/probe.ts';
 
 /** Builds the document of `check --json`. It omits the headers of requests, because they hold credentials. */
 export function checkDocument(report: CheckReport): object {
@@ -19,6 +20,7 @@ export function checkDocument(report: CheckReport): object {
     },
     ...(report.shard !== null && { shard: report.shard }),
     ...(report.testRun !== undefined && { testRun: report.testRun }),
+    ...(report.cutShort !== undefined && { cutShort: report.cutShort }),
     findings: report.findings.map(findingDocument),
     minor: report.minor.map(findingDocument),
     accepted: report.accepted,
@@ -32,11 +34,17 @@ export function checkDocument(report: CheckReport): object {
 }
 
 function findingDocument(finding: ReportedFinding | ProvenFinding | ConfirmedFinding): object {
-  const { id, kind, title, subjects, expected, seen, calls } = finding;
+  const { id, alias, kind, title, cause, subjects, expected, seen, calls } = finding;
   return {
-    ...{ id, kind, title, expected, seen },
-    requests: subjects.map(({ route, request: { method, path, body } }) => ({
-      route,
+    id,
+    ...(alias !== undefined && { alias }),
+    kind,
+    title,
+    ...(cause !== undefined && { cause }),
+    expected,
+    seen,
+    requests: subjects.map(({ route, declaredRoute, request: { method, path, body } }) => ({
+      route: routeNameOf({ route, declaredRoute }),
       method,
       path,
       body: Buffer.from(body, 'latin1').toString(),

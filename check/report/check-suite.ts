@@ -2,6 +2,7 @@ import { plainPaint } from '../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../reports/index.ts';
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
+import { routeNameOf } from '../experiment/probes/probe.ts';
 import { checkSummary, checkVerdictLine, findingLines } from './check-summary.ts';
 
 /** The name of the JUnit test suite. */
@@ -28,7 +29,7 @@ export function checkSuite(report: CheckReport): JunitSuite {
     ...[...unchecked, ...partlyChecked].map(({ route, reason }) => [route, reason] as const),
     ...unprovenRoutes.map((route) => [route, 'it has a finding that is not proven'] as const),
   ]);
-  const failing = new Set(findings.flatMap(({ subjects }) => subjects.map(({ route }) => route)));
+  const failing = new Set(findings.flatMap(({ subjects }) => subjects.map(routeNameOf)));
   return {
     name: CHECK_SUITE,
     properties: [

@@ -11,6 +11,7 @@ import type {
 } from '../check-report.ts';
 import { userOf } from '../experiment/plan/variants.ts';
 import type { Subject } from '../experiment/probes/probe.ts';
+import { shownId } from '../experiment/verdict/finding.ts';
 import type { FindingKind } from '../experiment/verdict/finding.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
@@ -49,7 +50,7 @@ export function findingLines(
   finding: ReportedFinding | ProvenFinding | ConfirmedFinding,
   paint: Paint,
 ): string[] {
-  const { kind, title, harm, expected, seen, calls, subjects, id } = finding;
+  const { kind, title, harm, expected, seen, calls, subjects, cause } = finding;
   const heading =
     harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
   const isPair = finding.trigger === null || 'schedule' in finding.trigger;
@@ -78,7 +79,12 @@ export function findingLines(
     [...expected, ...seen].map(({ label, responses, state }) => [label, responses, state]),
     requests,
     statements,
-    [['id', id], ...files, ...('repeat' in finding ? [['repeat', finding.repeat]] : [])],
+    [
+      ...(cause === undefined ? [] : [['cause', cause]]),
+      ['id', shownId(finding)],
+      ...files,
+      ...('repeat' in finding ? [['repeat', finding.repeat]] : []),
+    ],
   ];
   return [
     `${heading}  ${title}`,
@@ -115,7 +121,8 @@ function budgetReasonOf(routes: readonly UncheckedRoute[]): string | undefined {
   return routes.find(({ reason }) => Object.hasOwn(BUDGET_OPTIONS, reason))?.reason;
 }
 
-function whyVacuous({ unchecked }: CheckReport): string {
+function whyVacuous({ unchecked, cutShort }: CheckReport): string {
+  if (cutShort !== undefined) return 'the tests did not run to their end';
   if (unchecked.length === 0) return 'no request changes data';
   const reason = budgetReasonOf(unchecked);
   return reason === undefined
@@ -194,6 +201,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
   const named = (name: string, texts: readonly string[]): string[][] =>
     texts.map((text, at) => [at === 0 ? name : '', text]);
   const rows = [
+    ...named('cut short', report.cutShort === undefined ? [] : [report.cutShort]),
     [
       'tried',
       `${formatCount(report.experiments, 'experiment')} with the ${formatCount(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
@@ -233,7 +241,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
       report.testRun === undefined
         ? []
         : [
-            `their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended early'}, see ${report.testRun.log})`,
+            `their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended by Lockstep'}, see ${report.testRun.log})`,
           ],
     ),
     ...named('not checked', notCheckedLines(report, isVerbose)),

@@ -1,5 +1,6 @@
 import type { PlannedProbe } from '../experiment/plan/plan-probes.ts';
 import type { Probe, ProbeEnd, Subject } from '../experiment/probes/probe.ts';
+import { isListed, shownId } from '../experiment/verdict/finding.ts';
 import type { CheckFinding } from '../experiment/verdict/finding.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { CheckReport, ReportedFinding, UncheckedRoute } from '../check-report.ts';
@@ -32,6 +33,12 @@ export function reported({ finding, probe }: Candidate): ReportedFinding {
   return { ...finding, subjects: probe.subjects.filter((each): each is Subject => each !== undefined) };
 }
 
+/** Keeps the first of the candidates that reports would show under the same id. */
+function oneOfEachAlias(candidates: readonly Candidate[]): readonly Candidate[] {
+  const ids = candidates.map(({ finding }) => shownId(finding));
+  return candidates.filter(({ finding }, at) => ids.indexOf(shownId(finding)) === at);
+}
+
 /** Collects what probes have found, and keeps account of what has been checked and what has not. */
 export class Results {
   private readonly accepted: Accepted;
@@ -52,11 +59,11 @@ export class Results {
 
   /** The examples of each major finding that is not accepted. The worst come first, of findings and of examples. */
   get major(): readonly (readonly Candidate[])[] {
-    return [...this.candidates()]
-      .filter(([id]) => !this.accepted.accept.includes(id))
-      .map(([, all]) => all.filter(({ finding }) => finding.harm > 0))
-      .filter((all) => all.length > 0)
+    const groups = [...this.candidates().values()]
+      .map((all) => all.filter(({ finding }) => finding.harm > 0 && !isListed(finding, this.accepted.accept)))
       .sort(([a], [b]) => (b?.finding.harm ?? 0) - (a?.finding.harm ?? 0));
+    const shown = oneOfEachAlias(groups.flatMap((all) => all.slice(0, 1)));
+    return groups.filter(([worst]) => worst !== undefined && shown.includes(worst));
   }
 
   /** The ids that need no further example. Two are enough for a race, and a minor finding may hide a worse one. */
@@ -67,6 +74,15 @@ export class Results {
           all.filter(({ finding }) => finding.harm > 0).length > (id.startsWith('race ') ? 1 : 0),
       )
       .map(([id]) => id);
+  }
+
+  /** The ids of the accepted findings that have appeared. */
+  get acceptedIds(): readonly string[] {
+    return [...this.candidates()]
+      .flatMap(([id, [worst]]) =>
+        worst !== undefined && isListed(worst.finding, this.accepted.accept) ? id : [],
+      )
+      .sort();
   }
 
   /** The tables that make a finding minor because nothing is known to read them. */
@@ -118,13 +134,15 @@ export class Results {
     const worst = [...this.candidates().values()]
       .flatMap((all) => all.slice(0, 1))
       .sort((a, b) => (a.finding.id < b.finding.id ? -1 : 1));
-    const isAccepted = (id: string): boolean => this.accepted.accept.includes(id);
+    const isAccepted = ({ finding }: Candidate): boolean => isListed(finding, this.accepted.accept);
     return {
       checkedRoutes: [...this.checked].sort(),
       unchecked: routes.filter(({ route }) => !this.checked.has(route)),
       partlyChecked: routes.filter(({ route }) => this.checked.has(route)),
-      minor: worst.filter(({ finding }) => finding.harm === 0 && !isAccepted(finding.id)).map(reported),
-      accepted: worst.map(({ finding }) => finding.id).filter(isAccepted),
+      minor: oneOfEachAlias(worst.filter((each) => each.finding.harm === 0 && !isAccepted(each))).map(
+        reported,
+      ),
+      accepted: this.acceptedIds,
       probes: { done: this.done, skipped: this.skipped, left: this.waiting.size },
       logTables: this.logTables,
       ignored: this.accepted.ignore,

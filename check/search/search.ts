@@ -249,14 +249,15 @@ export function whyUncheckable(
   background: readonly string[],
 ): string | undefined {
   const { status, body, crash, failedLogin, changed, writes } = survey;
-  if (crash !== null) return `its replay ends the service: ${crash}`;
+  const caveat = example.caveat === undefined ? '' : `; ${example.caveat}`;
+  if (crash !== null) return `its replay fails with ${crash}${caveat}`;
   if (status === example.status) {
     if (changed.some((table) => !background.includes(table))) return undefined;
     if (changed.length > 0 && writes.length > 0)
       return `it changes only ${changed.join(', ')}, which also changes without requests`;
     if (example.changed.length === 0 && writes.length === 0)
       return isMeantToChange(example.request) ? NEVER_CHANGED : undefined;
-    return 'its replay changes nothing, or only what is not compared';
+    return `its replay changes nothing, or only what is not compared${caveat}`;
   }
   const now = `${formatStatus(status)} ${body.replace(/\s+/g, ' ')}`.trim();
   const { login } = example.request;

@@ -20,6 +20,7 @@ import type { Request, Subcommand, SubcommandArguments } from '../subcommand.ts'
 const DEFAULT_MS = 120_000;
 /** Experiments in place take real time. */
 const IN_PLACE_DEFAULT_MS = 300_000;
+const MAX_SILENCE_MS = 600_000;
 
 /**
  * The subcommand `check`, which finds races and half-finished requests in a service without any invariants.
@@ -32,6 +33,11 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ['--in-place', 'experiment inside the processes of the tests, on copies of their databases'],
     ['--only <id>', 'with --in-place: look for this finding only'],
     ['--allow-host <hosts>', 'with --in-place: also copy databases on these hosts, separated by commas'],
+    ['--single-pass', 'with --in-place: do not run the tests first to learn their routes'],
+    [
+      '--max-silence <time>',
+      'with --in-place: end tests after this long without a request or output (default: 10m)',
+    ],
     ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
     ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
   ],
@@ -96,10 +102,17 @@ incomplete and check.yaml has requireComplete: true.
 };
 
 function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
-  const { inPlace, only, allowHost } = own;
+  const { inPlace, only, allowHost, singlePass, maxSilence } = own;
   if (inPlace === undefined) {
-    if (only === undefined && allowHost === undefined) return null;
-    throw new CommandError('usage', `${only === undefined ? '--allow-host' : '--only'} needs --in-place`);
+    const values = {
+      '--only': only,
+      '--allow-host': allowHost,
+      '--single-pass': singlePass,
+      '--max-silence': maxSilence,
+    };
+    const [given] = Object.entries(values).find(([, value]) => value !== undefined) ?? [];
+    if (given === undefined) return null;
+    throw new CommandError('usage', `${given} needs --in-place`);
   }
   if (positionals.length === 0)
     throw new CommandError(
@@ -115,5 +128,8 @@ function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPla
   return {
     only: typeof only === 'string' ? only : null,
     allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],
+    isSinglePass: singlePass === true,
+    maxSilenceMs:
+      typeof maxSilence === 'string' ? durationValue('--max-silence', maxSilence) / 1000 : MAX_SILENCE_MS,
   };
 }

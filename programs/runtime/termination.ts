@@ -67,6 +67,8 @@ export class Termination {
   passToDomain: ((error: unknown) => boolean) | null = null;
   /** The callbacks that run when the process exits, for any reason. */
   readonly atEnd = new Set<() => void>();
+  /** The uncaught error that has ended the program, or null. */
+  fatal: { readonly error: unknown; readonly origin: NodeJS.UncaughtExceptionOrigin } | null = null;
   /** Whether a restart is due. */
   isRestartDue = false;
   private readonly kernel: Kernel;
@@ -122,6 +124,7 @@ export class Termination {
       if (!(thrown instanceof ExitError)) this.crash(process, thrown, EXIT_HANDLER_FAILED);
       return;
     }
+    this.fatal = { error, origin };
     this.crash(process, error);
   }
 

@@ -12,6 +12,14 @@ export interface WholeResponse {
   readonly body: string;
 }
 
+/** The end of the service's process. */
+export interface Crash {
+  /** The error with its source line, or the exit code. */
+  readonly error: string;
+  /** How the error has ended the process, such as `a rejected promise has no handler`. */
+  readonly mechanism: string;
+}
+
 /** How long a lab waits for a service. Virtual time is free, but real time is not. */
 export interface Timeouts {
   /** A request that has no response after this time hangs. */
@@ -91,13 +99,15 @@ export interface Lab {
   ): () => void;
   /** Whether a call that has had no reply for `timeouts.lock` waits for a lock, and is not merely slow. */
   isBlocked(call: Call): Promise<boolean>;
+  /** Whether a request that has been silent for longer than usual is merely slow, and does not wait for another one. */
+  isSlow(actor: Actor, silence: Micros): Promise<boolean>;
   /** Switches the search for the source lines of calls, which is slow. */
   findSources(isOn: boolean): void;
   /** Adds a line to the trace, if there is one. */
   note(text: string): void;
 
   /** Returns the first crash since the last call, or null. */
-  takeCrash(): string | null;
+  takeCrash(): Crash | null;
   /**
    * Starts the programs that have exited, and waits until the service has finished starting.
    *

@@ -4,7 +4,7 @@ import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { TableChange } from '../state/stores.ts';
 import { Actor } from './actor.ts';
 import type { ActorName, Call } from './actor.ts';
-import type { Lab, WholeResponse } from './lab.ts';
+import type { Crash, Lab, WholeResponse } from './lab.ts';
 
 /** The pauses in a request's work, in microseconds, which tell an experiment how long to wait for it. */
 export interface Timing {
@@ -24,8 +24,8 @@ export interface Outcome {
   readonly endedAt: number;
   readonly changes: readonly TableChange[];
   readonly calls: readonly Call[];
-  /** The error with which the service has exited; null if it has not. */
-  readonly crash: string | null;
+  /** How the service has exited; null if it has not. */
+  readonly crash: Crash | null;
   readonly hasOpenTransaction: boolean;
   /** Whether the service has been restarted since the data were restored. */
   readonly wasRestarted: boolean;
@@ -105,8 +105,12 @@ export class Trial {
             : Math.min(timing.aftermath, lab.timeouts.aftermath);
       const left = Math.min(actor.movedAt + wait, end) - lab.now;
       if (actor.isHeld) return 'held';
-      if (left <= 0 && pending === undefined)
-        return actor.status === null ? 'blocked in the service' : 'finished';
+      if (left <= 0 && pending === undefined) {
+        if (actor.status !== null) return 'finished';
+        if (lab.now >= end || !(await lab.isSlow(actor, timing.silence))) return 'blocked in the service';
+        actor.movedAt = lab.now;
+        continue;
+      }
       if (left <= 0 && pending !== undefined) {
         if (lab.now >= end || (await lab.isBlocked(pending))) {
           pending.wasBlocked = true;

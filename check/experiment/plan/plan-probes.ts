@@ -114,7 +114,9 @@ export function planProbes(
     surveys: readonly Survey[],
     { state, subjects }: Pairing,
   ): void => {
-    const [a, b] = subjects.map((each) => each && { route: each.route, request: each.request });
+    const [a, b] = subjects.map(
+      (each) => each && { route: each.route, declaredRoute: each.declaredRoute, request: each.request },
+    );
     const texts = [...new Set([a, b ?? a].map((each) => JSON.stringify(each)))].sort();
     const key = JSON.stringify([kind, state.index, texts]);
     const longest = (part: 'silence' | 'aftermath'): number =>
@@ -146,10 +148,7 @@ export function planProbes(
     if (survey.commits > 1)
       add('kill', (survey.usesSqlite ? PRIORITY.severalCommits : PRIORITY.kill) - penalty, [survey], alone);
     for (const [variant, other] of otherUsers(first, all).entries()) {
-      const subjects = [
-        first,
-        { route: first.route, request: asUserOf(first.request, other.request) },
-      ] as const;
+      const subjects = [first, { ...first, request: asUserOf(first.request, other.request) }] as const;
       add('race', PRIORITY.otherUser - penalty - variant * PER_VARIANT, [survey], { state: first, subjects });
     }
     for (const [variant, pairing] of refusedAfter(kind, all).entries())

@@ -17,6 +17,11 @@ export function segmentsOf(path: string): string[] {
   return path.replace(/\?.*/s, '').split('/');
 }
 
+/** Returns the name of a request's route, given the pattern of its path. */
+export function routeWithPattern(request: Step['request'], pattern: string): string {
+  return `${request.method} ${pattern}${operationOf(request)}`;
+}
+
 /** Names the routes of requests. A segment of a path is a parameter if it looks like an id, or is a key of a row. */
 export class Routes {
   /** The key values in each table, cached by the table's text, which many snapshots share. */
@@ -34,7 +39,7 @@ export class Routes {
         tables.some((text) => this.keysIn(text).has(value));
       return LOOKS_GENERATED.test(value) || isKey ? PARAMETER : segment;
     });
-    return `${request.method} ${segments.join('/')}${operationOf(request)}`;
+    return routeWithPattern(request, segments.join('/'));
   }
 
   private keysIn(table: string): ReadonlySet<string> {

@@ -45,7 +45,7 @@ export function retarget(subject: Subject, target: Subject): Subject | null {
   const query = /\?.*/s.exec(subject.request.path)?.[0] ?? '';
   const request = { ...subject.request, path: segments.join('/') + query, body };
   const hasUsers = userOf(request) !== '' && userOf(target.request) !== '';
-  return { route: subject.route, request: hasUsers ? asUserOf(request, target.request) : request };
+  return { ...subject, request: hasUsers ? asUserOf(request, target.request) : request };
 }
 
 const ID_FIELD = /"(\w+(?:_id|Id))":\s?(?:\d+|"[^"\\]*")/g;

@@ -5,24 +5,27 @@ import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Outcome } from '../lab/trial.ts';
 import { invalidVariants } from '../plan/variants.ts';
+import { withDeclaredRoutes } from '../verdict/aliases.ts';
 import { differencesOf } from '../verdict/differences.ts';
 import type { Difference } from '../verdict/differences.ts';
 import { effectsOf } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { Evidence } from '../verdict/evidence.ts';
+import { isListed } from '../verdict/finding.ts';
 import type { CheckFinding } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
 import { filterSignificant } from '../verdict/harm.ts';
 import { TableRoles } from '../verdict/table-roles.ts';
 import { suspectedTimestamps } from './hidden-timestamps.ts';
 import { resourceOf } from './footprint.ts';
+import { routeNameOf } from './probe.ts';
 import type { Probe, ProbeListener, Subject } from './probe.ts';
 
 /**
  * The number of interleavings or faults in the part `best`. It keeps a request with hundreds of calls from
  * using up the budget.
  */
-const BEST_PART = 6;
+export const BEST_PART = 6;
 const MAX_REPEATS = 3;
 const MAX_ESCAPES = 2;
 
@@ -238,14 +241,15 @@ export class ProbeRun {
 
   /** Applies a verdict. If it takes a table for a mere log, each finding also says what holds if that table is read. */
   evaluate(verdict: (evidence: Evidence) => readonly (CheckFinding | null)[]): readonly CheckFinding[] {
+    const subjects = { A: this.subject('A'), B: this.subject('B') };
     const findingsIf = (assumed: Set<string> | null): CheckFinding[] =>
       verdict({
-        subjects: { A: this.subject('A'), B: this.subject('B') },
+        subjects,
         instances: this.probe.instances ?? 1,
         roles: this.tableRoles.roles(assumed),
         ignored: this.ignored,
         effects: (outcome) => this.effects(outcome),
-      }).filter((each) => each !== null);
+      }).flatMap((each) => (each === null ? [] : withDeclaredRoutes(each, subjects)));
     const assumed = new Set<string>();
     const findings = findingsIf(assumed);
     const alternatives = assumed.size === 0 ? [] : findingsIf(null);
@@ -268,15 +272,14 @@ export class ProbeRun {
 
   /** Whether a finding with this id is known already, and is at least as severe. */
   isKnown(finding: CheckFinding): boolean {
-    return (
-      this.listener.known.includes(finding.id) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding)
-    );
+    return isListed(finding, this.listener.known) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding);
   }
 
   /** Whether the first request is known to hang. */
   get hasHung(): boolean {
     const id = `hang ${this.subject('A').route}`;
-    return this.listener.known.includes(id) || this.reported.has(id);
+    const alias = `hang ${routeNameOf(this.subject('A'))}`;
+    return isListed({ id, alias }, this.listener.known) || this.reported.has(id);
   }
 
   /** Whether the service is known to crash. */

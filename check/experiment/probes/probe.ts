@@ -5,9 +5,16 @@ import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 
 /** A request under test. */
 export interface Subject {
-  /** The name of the route, such as `PATCH /features/:id`. */
+  /** The route as it is guessed from the path, such as `PATCH /features/:id`. The ids of findings have this form. */
   readonly route: string;
+  /** The route as the framework's router knows it, such as `PATCH /features/:name`. */
+  readonly declaredRoute?: string | undefined;
   readonly request: StepRequest;
+}
+
+/** The name under which the route of a request is counted and shown. */
+export function routeNameOf({ route, declaredRoute }: Pick<Subject, 'route' | 'declaredRoute'>): string {
+  return declaredRoute ?? route;
 }
 
 /**
@@ -66,16 +73,16 @@ export interface ProbeEnd {
 }
 
 /** Ends a probe whose requests have different results when they are repeated on the same data. */
-export function skipAsUnrepeatable({ route }: Subject, difference: string | null): ProbeEnd {
+export function skipAsUnrepeatable(subject: Subject, difference: string | null): ProbeEnd {
   const detail = difference === null ? '' : ` (${difference})`;
   return {
-    skipped: `${route} has another result when it is repeated on the same data${detail}: the service may keep state in its memory`,
+    skipped: `${routeNameOf(subject)} has another result when it is repeated on the same data${detail}: the service may keep state in its memory`,
   };
 }
 
 /** Ends a probe whose request fails without any interference. */
-export function skipAsFailingAlone({ route }: Subject, status: number | undefined): ProbeEnd {
+export function skipAsFailingAlone(subject: Subject, status: number | undefined): ProbeEnd {
   return {
-    skipped: `${route} fails on its own (${formatStatus(status ?? 0)})`,
+    skipped: `${routeNameOf(subject)} fails on its own (${formatStatus(status ?? 0)})`,
   };
 }

@@ -81,7 +81,7 @@ async function replay(
   return {
     status: actor.status ?? 0,
     body: actor.body.slice(0, MAX_BODY_LENGTH),
-    crash: outcome.crash,
+    crash: outcome.crash?.error ?? null,
     failedLogin,
     changesData: changes.length > 0,
     changed: changes.map(({ table }) => table),

@@ -157,7 +157,11 @@ it.each<[string, Case, string[]]>([
     },
     ['minor half-done'],
   ],
-  ['a crash', { ...notDone, seen: failed([], { crash: 'Error: boom' }) }, ['major crash']],
+  [
+    'a crash',
+    { ...notDone, seen: failed([], { crash: { error: 'Error: boom', mechanism: '' } }) },
+    ['major crash'],
+  ],
   ['a hang', { ...notDone, seen: outcome({ A: NO_RESPONSE }) }, ['major hang']],
   [
     'a hang after many faults',

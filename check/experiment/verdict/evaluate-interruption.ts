@@ -57,6 +57,7 @@ export function evaluateInterruption(
       (part.kind === 'half-done' || (part.kind === 'no-recovery' && !isSuccess(retried.statuses.B)));
     return {
       ...part,
+      ...(part.kind === 'crash' && outcome.crash !== null && { cause: outcome.crash.mechanism }),
       title: route,
       expected: [line('undisturbed', once, 'A')],
       seen: [
@@ -76,7 +77,7 @@ export function evaluateInterruption(
       finding(
         { id: crashId(outcome.crash), kind: 'crash', harm: HARM.crash },
         [],
-        `the service exits: ${outcome.crash}`,
+        `the service exits: ${outcome.crash.error}`,
       ),
     );
   else if (outcome.statuses.A === NO_RESPONSE) found.push(unavailable(times === 1 ? 'hang' : 'no-recovery'));

@@ -205,7 +205,7 @@ it.each<[string, Case, string | null]>([
     failing({ calls: [call('B', 'commit', { isError: true, result: 'deadlock detected' })] }),
     'major race POST /r (500)',
   ],
-  ['a crash', failing({ crash: 'Error: boom' }), 'major crash (Error: boom)'],
+  ['a crash', failing({ crash: { error: 'Error: boom', mechanism: '' } }), 'major crash (Error: boom)'],
   ['a hang', failing({}, NO_RESPONSE), 'major hang POST /r'],
   ['an open transaction', failing({ hasOpenTransaction: true }), 'major open-transaction POST /r'],
 ])('evaluates %s', (_name, given, expected) => {

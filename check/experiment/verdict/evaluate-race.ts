@@ -40,7 +40,7 @@ export function evaluateRace(evidence: Evidence, race: Race): CheckFinding | nul
   if (orders.some(({ crash, statuses }) => crash !== null || Object.values(statuses).includes(NO_RESPONSE)))
     return null;
   if (outcome.crash !== null)
-    return failure(crashId(outcome.crash), 'crash', HARM.crash, `the service exits: ${outcome.crash}`);
+    return failure(crashId(outcome.crash), 'crash', HARM.crash, `the service exits: ${outcome.crash.error}`);
   if (Object.values(outcome.statuses).includes(NO_RESPONSE))
     return failure(`hang ${route}`, 'hang', HARM.unavailable);
   if (outcome.hasOpenTransaction && !orders.some(({ hasOpenTransaction }) => hasOpenTransaction))

@@ -1,6 +1,7 @@
 import { shortenStatements } from '../../../programs/databases/shared/short-statement.ts';
 import { formatStatus } from '../flow/step.ts';
 import type { ActorName, Call, CallFault, CallName, FaultKind } from '../lab/actor.ts';
+import type { Crash } from '../lab/lab.ts';
 import type { Outcome } from '../lab/trial.ts';
 
 /** The kinds of finding. */
@@ -55,7 +56,14 @@ export interface CheckFinding {
    * users list it in `check.yaml`.
    */
   readonly id: string;
+  /**
+   * A better id, if there is one: it has the router's name of the route, or names a middleware instead of a route.
+   * Findings with the same alias are reported once. Wherever users name a finding, both ids work.
+   */
+  readonly alias?: string;
   readonly kind: FindingKind;
+  /** The mechanism of the defect, if the calls do not show it. */
+  readonly cause?: string;
   /** The affected routes, such as `POST /orders and DELETE /items/:id`. */
   readonly title: string;
   /** The severity. A higher number is worse, and 0 means minor. */
@@ -67,6 +75,16 @@ export interface CheckFinding {
   readonly trigger: Trigger | null;
   /** The worse finding that applies if one of these tables, which were taken for mere logs, is read after all. */
   readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
+}
+
+/** The id that reports show for a finding. */
+export function shownId({ id, alias }: Pick<CheckFinding, 'id' | 'alias'>): string {
+  return alias ?? id;
+}
+
+/** Whether a list has either id of a finding. */
+export function isListed(finding: Pick<CheckFinding, 'id' | 'alias'>, ids: readonly string[]): boolean {
+  return ids.includes(finding.id) || ids.includes(shownId(finding));
 }
 
 /** Formats the statuses of an outcome in the order A, B, such as `201, 409`. */
@@ -151,7 +169,7 @@ function compact(text: string): string {
 }
 
 /** Returns the id of a crash. It depends only on the error, so it is the same for all routes. */
-export function crashId(crash: string): string {
-  const cause = crash.replace(/, after logging .*|:\d+:\d+$/s, '').replace(/(?<!exit code )\b\w*\d\w*/g, 'N');
+export function crashId({ error }: Crash): string {
+  const cause = error.replace(/, after logging .*|:\d+:\d+$/s, '').replace(/(?<!exit code )\b\w*\d\w*/g, 'N');
   return `crash (${cause.slice(0, MAX_ERROR_LENGTH)})`;
 }

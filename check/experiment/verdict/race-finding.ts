@@ -54,7 +54,10 @@ export function raceFinding(
   const isWanted = (call: Call): boolean =>
     call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
   return {
-    ...{ id, kind, harm },
+    id,
+    kind,
+    harm,
+    ...(outcome.crash !== null && { cause: outcome.crash.mechanism }),
     title: `${subjects.A.route} and ${subjects.B.route}`,
     expected: [
       ...(isSymmetric ? [{ ...ab, label: 'in either order' }] : [ab, ba]),

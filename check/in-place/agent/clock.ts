@@ -1,7 +1,7 @@
 import timers from 'node:timers';
 import { liveContext } from './context.ts';
 import { patch } from './patch.ts';
-import { callerFiles, callerName } from './stacks.ts';
+import { callerFiles, callerNames } from './stacks.ts';
 
 /** The timer functions are saved at startup, because tests may replace the global ones with fakes. */
 const { setTimeout: realSetTimeout } = timers;
@@ -90,7 +90,7 @@ export class RunnerClock {
     if (
       this.isServing &&
       Number(delay) <= MONGODB_RECHECK.ms &&
-      MONGODB_RECHECK.caller.test(callerName(CLOCK_FRAMES))
+      MONGODB_RECHECK.caller.test(callerNames(CLOCK_FRAMES)[0] ?? '')
     )
       return original(callback, 0, ...rest);
     const threshold = liveContext()?.isCopy === false ? MIN_POSTPONED_MS : MIN_DEADLINE_MS;

@@ -1,5 +1,13 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
+/** The route that a router has matched. */
+export interface RouteMatch {
+  /** The path of the route in the framework's syntax, without the paths at which its router is mounted. */
+  readonly path: unknown;
+  /** The values of the parameters in those paths, by name. */
+  readonly mountParameters?: ReadonlyMap<string, unknown>;
+}
+
 /** The request that has caused the running code. */
 export interface RequestContext {
   /** The id that the hub has assigned to the request. */
@@ -18,6 +26,8 @@ export interface RequestContext {
    * request is not copied.
    */
   foreignServer: string | null;
+  /** For each router that the request may have passed, a function that tells its match. */
+  readonly routers: (() => RouteMatch)[];
 }
 
 /** Carries the context of a request through its promises, timers and callbacks. */
@@ -25,7 +35,7 @@ export const contexts = new AsyncLocalStorage<RequestContext | undefined>();
 
 /** Creates the context of a request. */
 export function newContext(id: number, isCopy: boolean): RequestContext {
-  return { id, isCopy, isOver: false, stack: [], foreignServer: null };
+  return { id, isCopy, isOver: false, stack: [], foreignServer: null, routers: [] };
 }
 
 /** The context of the request in progress that has caused the running code, if any. */

@@ -74,6 +74,11 @@ export class CopyServer {
     return this.port;
   }
 
+  /** Whether the copy with this request id has arrived. */
+  hasReceived(request: number): boolean {
+    return [...this.served].some(({ id }) => id === request);
+  }
+
   /** Stops accepting copies, and marks the contexts of the served ones as finished. */
   clear(): void {
     this.application = null;

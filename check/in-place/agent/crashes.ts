@@ -1,6 +1,7 @@
 import { types } from 'node:util';
 import { EventEmitter } from 'node:events';
 import { relative } from 'node:path';
+import { CRASH_MECHANISMS, missingListener } from '../../experiment/lab/crash-mechanisms.ts';
 import type { Agent } from './agent.ts';
 import { contexts } from './context.ts';
 import { patch } from './patch.ts';
@@ -19,6 +20,8 @@ export class CrashGuard {
   private readonly agent: Agent;
   private readonly runsTests: () => boolean;
   private readonly checkedOut = new Set<PooledClient>();
+  /** The last `error` event without a listener. Node throws its error. */
+  private unhandled: { readonly error: unknown; readonly mechanism: string } | null = null;
   private isInDriver = false;
 
   /** `runsTests` tells whether the listeners for uncaught errors may be those of a test runner. */
@@ -36,11 +39,13 @@ export class CrashGuard {
       if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies)
         return emit(...args);
       // The service's own listener is not called, since it may shut the service down.
-      if (this.runsTests() || process.listenerCount(event) === 0) this.report(error);
+      if (this.runsTests() || process.listenerCount(event) === 0) this.report(error, CRASH_MECHANISMS[event]);
       return true;
     });
     patch(process, 'exit', (_self, args, exit) =>
-      contexts.getStore()?.isCopy === true ? this.report(`exit code ${Number(args[0] ?? 0)}`) : exit(...args),
+      contexts.getStore()?.isCopy === true
+        ? this.report(`exit code ${Number(args[0] ?? 0)}`, CRASH_MECHANISMS.exit)
+        : exit(...args),
     );
     const { emit } = EventEmitter.prototype as { emit: (this: EventEmitter, ...args: unknown[]) => boolean };
     const handles = (emitter: EventEmitter, args: readonly unknown[]): boolean => this.handles(emitter, args);
@@ -83,15 +88,18 @@ export class CrashGuard {
     if (event === 'acquire' && 'idleCount' in emitter && contexts.getStore()?.isCopy === true)
       this.checkedOut.add(first as PooledClient);
     if (event === 'release') this.checkedOut.delete(second as PooledClient);
-    if (event !== 'error' || !this.isInDriver || emitter.listenerCount('error') > 0) return false;
-    this.report(first);
-    return true;
+    if (event !== 'error' || emitter.listenerCount('error') > 0) return false;
+    this.unhandled = { error: first, mechanism: missingListener(emitter.constructor.name) };
+    if (this.isInDriver) this.report(first, this.unhandled.mechanism);
+    return this.isInDriver;
   }
 
-  private report(error: unknown): void {
+  private report(error: unknown, usualMechanism: string): void {
+    const { unhandled } = this;
+    const mechanism = unhandled !== null && unhandled.error === error ? unhandled.mechanism : usualMechanism;
     const { message = String(error), stack = '' } = Object(error) as Partial<Error>;
     const [line] = userLinesIn(stack);
     const text = `${message.trim().split('\n')[0]}${line === undefined ? '' : ` at ${relative(process.cwd(), line)}`}`;
-    void this.agent.hub.call('crashed', text);
+    void this.agent.hub.call('crashed', { error: text, mechanism });
   }
 }

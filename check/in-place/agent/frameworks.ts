@@ -1,80 +1,27 @@
-import fs from 'node:fs';
+import { AsyncResource } from 'node:async_hooks';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createRequire, register } from 'node:module';
-import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { isMainThread, parentPort } from 'node:worker_threads';
 import { sleep } from './clock.ts';
 import { contexts, liveContext } from './context.ts';
 import type { Dispatch } from './copy-server.ts';
 import { holdInjection } from './held-responses.ts';
-import { patch } from './patch.ts';
 import type { AnyFunction } from './patch.ts';
 import { MAX_RESPONSE_MS } from './requests.ts';
 import type { Requests } from './requests.ts';
+import { watchRouter } from './route-patterns.ts';
+import { patchLibraries } from './source-patches.ts';
+import type { Fetch } from './source-patches.ts';
+import { BOUND_CALLBACK } from './stacks.ts';
 
-type Fetch = (request: Request) => Response | Promise<Response>;
-
-/**
- * The expression by which patched sources reach the agent. Jest gives each test file its own globals, but they all
- * share the `URL` class.
- */
-const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
-
-/** These libraries pass a request to an application without a socket, so their sources are changed as they are loaded. */
-const SOURCE_PATCHES = {
-  fastify: {
-    file: /[\\/]light-my-request[\\/]index\.js$/,
-    find: /$/,
-    insert: `\nmodule.exports = module.exports.default = module.exports.inject = ${HOOKS}?.inject(module.exports) ?? module.exports;`,
-  },
-  hapi: {
-    file: /[\\/]@hapi[\\/]shot[\\/]lib[\\/]index\.js$/,
-    find: /$/,
-    insert: `\nexports.inject = ${HOOKS}?.inject(exports.inject) ?? exports.inject;`,
-  },
-  hono: {
-    file: /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/,
-    find: /return (this\.#?dispatch\(request, .*\));/,
-    insert: `return (${HOOKS}?.fetch ?? ((given, next) => next(given)))(request, (request) => $1);`,
-  },
-};
-
-/** Intercepts the `inject` of Fastify and hapi, and the `request` and `fetch` of Hono. */
+/** Intercepts the `inject` of Fastify and hapi, and the `request` and `fetch` of Hono, and follows their routers. */
 export function installFrameworkHooks(requests: Requests): void {
-  Reflect.set(URL, Symbol.for('lockstep.in-place'), {
-    inject: (inject: AnyFunction) => interceptInject(requests, inject),
-    fetch: (request: Request, fetch: Fetch) =>
+  patchLibraries({
+    inject: (inject) => interceptInject(requests, inject),
+    fetch: (request, fetch) =>
       liveContext() === undefined ? interceptFetch(requests, request, fetch) : fetch(request),
+    route: watchRouter,
+    bind: (callback) => AsyncResource.bind(callback, BOUND_CALLBACK),
   });
-  // Both Node and Jest read CommonJS modules with this function.
-  patch(fs, 'readFileSync', (_self, args, read) => {
-    const content = read(...args);
-    const [path] = args;
-    const change = Object.values(SOURCE_PATCHES).find(
-      ({ file }) => typeof path === 'string' && file.test(path),
-    );
-    if (change === undefined) return content;
-    const source = String(content).replace(change.find, change.insert);
-    return typeof content === 'string' ? source : Buffer.from(source);
-  });
-  // A hook for ES modules starts a thread, which loads the agent too, and has no parent port.
-  if ((isMainThread || parentPort !== null) && isInstalled('hono')) registerHonoHook();
-}
-
-function isInstalled(name: string): boolean {
-  const folders = createRequire(join(process.cwd(), 'index.js')).resolve.paths(name) ?? [];
-  return folders.some((folder) => fs.existsSync(join(folder, name)));
-}
-
-function registerHonoHook(): void {
-  const { file, find, insert } = SOURCE_PATCHES.hono;
-  const hooks = `export async function load(url, context, next) {
-    const loaded = await next(url, context);
-    if (!${String(file)}.test(url) || !loaded.source) return loaded;
-    return { ...loaded, source: Buffer.from(loaded.source).toString().replace(${String(find)}, ${JSON.stringify(insert)}) };
-  }`;
-  register(`data:text/javascript,${encodeURIComponent(hooks)}`);
 }
 
 /**

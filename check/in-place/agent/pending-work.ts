@@ -26,6 +26,8 @@ export class PendingWork {
   private readonly resources = new Map<number, Work>();
   /** The request that has written to each socket since it last received data. */
   private readonly awaited = new Map<Socket, number>();
+  /** The sockets to which any code has written since they last received data. */
+  private readonly unanswered = new Set<Socket>();
   private readonly hook = createHook({
     init: (id, type, _trigger, resource: object) => {
       if (NO_WORK.has(type) || resource instanceof AsyncResource) return;
@@ -40,6 +42,11 @@ export class PendingWork {
     },
   });
 
+  /** Whether any code of the process waits for a server. */
+  get awaitsReply(): boolean {
+    return [...this.unanswered].some(({ destroyed }) => !destroyed);
+  }
+
   start(): void {
     this.hook.enable();
   }
@@ -52,6 +59,7 @@ export class PendingWork {
 
   /** Records that the running code has written to a socket. */
   sent(socket: Socket): void {
+    this.unanswered.add(socket);
     const context = contexts.getStore();
     if (context?.isCopy === true && !context.isOver) this.awaited.set(socket, context.id);
   }
@@ -59,6 +67,7 @@ export class PendingWork {
   /** Records that a socket has received data, or has closed. */
   received(socket: Socket): void {
     this.awaited.delete(socket);
+    this.unanswered.delete(socket);
   }
 
   /** Whether these requests have nothing in progress, and no timer that is due in time. */

@@ -12,6 +12,7 @@ import type { Application, Dispatch } from './copy-server.ts';
 import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
 import { bytesOf, patch } from './patch.ts';
+import { patternOf, watchExpress } from './route-patterns.ts';
 
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
 export const MAX_RESPONSE_MS = 300;
@@ -87,7 +88,10 @@ export class Requests {
           const sent = { method, path, headers, body: Buffer.concat(received).toString('latin1') };
           resolve({ request: sent, status: response.statusCode, body: body(), application });
         });
-        dispatchIn(context, request, () => dispatch(request, response));
+        dispatchIn(context, request, () => {
+          watchExpress(request);
+          dispatch(request, response);
+        });
       });
     void this.watch({ method, path }, run).then(() => release());
   }
@@ -106,7 +110,13 @@ export class Requests {
       if (completion === null) return;
       const { application, ...rest } = completion;
       this.copies.application = application;
-      exchange = { ...rest, copyPort: await this.copies.listen(), foreignServer: context.foreignServer };
+      const [pattern = null] = context.routers.flatMap((match) => patternOf(line.path, match()) ?? []);
+      exchange = {
+        ...rest,
+        pattern,
+        copyPort: await this.copies.listen(),
+        foreignServer: context.foreignServer,
+      };
     } finally {
       await hub.call('end', { id, exchange });
       context.isOver = true;

@@ -38,10 +38,11 @@ export function callerFiles(limit = MAX_FRAMES): readonly string[] {
     .filter((file) => file !== '' && file !== OWN_FILE);
 }
 
-/** The file and the function of the calling code, separated by a space. */
-export function callerName(limit: number): string {
-  const site = callSites(limit).find((each) => ![OWN_FILE, ''].includes(fileOf(each)));
-  return site === undefined ? '' : `${fileOf(site)} ${site.getFunctionName()}`;
+/** The file and the function of each caller, separated by a space, the innermost first. */
+export function callerNames(limit: number): readonly string[] {
+  return callSites(limit)
+    .filter((site) => ![OWN_FILE, ''].includes(fileOf(site)))
+    .map((site) => `${fileOf(site)} ${site.getFunctionName()}`);
 }
 
 const isUserFile = (file: string): boolean =>
@@ -49,8 +50,10 @@ const isUserFile = (file: string): boolean =>
   !file.includes('node_modules') &&
   !file.replaceAll('\\', '/').endsWith(OWN_FILE);
 
+/** The type of the async resource that ties a queued callback of a driver to its request. */
+export const BOUND_CALLBACK = 'LockstepCallback';
 /** The types of async resource that continue one piece of work. A socket, by contrast, serves many. */
-const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout']);
+const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout', BOUND_CALLBACK]);
 
 const sources = new SourceLines(isUserFile);
 /** The user's lines that have led to each continuation. A request may have several chains of them at once. */

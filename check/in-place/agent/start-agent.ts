@@ -9,9 +9,11 @@ import { connectToHub, identify } from './hub-link.ts';
 import { Isolation } from './isolation.ts';
 import { NativeClients } from './native-clients.ts';
 import { PendingWork } from './pending-work.ts';
+import { ProcessWork } from './process-work.ts';
 import { Requests } from './requests.ts';
 import { Sockets } from './sockets.ts';
 import { findSources } from './stacks.ts';
+import { TestRunner } from './test-runner.ts';
 
 /** Installs the agent in a process or a thread of the tests, before any of their code runs. */
 export function startAgent(settings: AgentSettings): void {
@@ -19,6 +21,8 @@ export function startAgent(settings: AgentSettings): void {
   const isolation = new Isolation();
   const work = new PendingWork();
   const clock = new RunnerClock();
+  const processWork = new ProcessWork(work);
+  const runner = new TestRunner();
   const api: AgentApi = {
     addServers(servers) {
       for (const server of servers) isolation.addServer(server);
@@ -45,6 +49,13 @@ export function startAgent(settings: AgentSettings): void {
     },
     findSources,
     isIdle: (query) => work.isIdle(query),
+    hasReceived: (request) => requests.copies.hasReceived(request),
+    status: (horizonMs) => ({
+      pid: process.pid,
+      pending: processWork.pending(horizonMs),
+      tests: runner.tests,
+    }),
+    exit: () => runner.exit(),
     releaseConnections: () => crashes.releaseConnections(),
   };
   const agent: Agent = { settings, identity, isolation, work, hub: connectToHub(settings, identity, api) };
@@ -63,6 +74,8 @@ export function startAgent(settings: AgentSettings): void {
 
   clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);
   for (const part of [
+    processWork,
+    runner,
     crashes,
     new Sockets(agent, crashes),
     requests,

@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { processGroup } from './process-group.ts';
+import type { ListedProcess } from './process-group.ts';
 
 const MAX_OUTPUT_CHARS = 10_000_000;
 /** How long to wait for the remaining output after the command has exited. */
@@ -41,6 +43,11 @@ export class TestCommand {
       child.stderr.destroy();
       return end;
     });
+  }
+
+  /** The running processes of the command, or null if they cannot be listed. */
+  get processes(): readonly ListedProcess[] | null {
+    return this.pid === undefined ? null : processGroup(this.pid);
   }
 
   /** Kills all remaining processes of the command. */

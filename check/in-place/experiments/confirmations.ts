@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import type { Probe } from '../../experiment/probes/probe.ts';
 import { runProbe } from '../../experiment/probes/run-probe.ts';
+import { isListed, shownId } from '../../experiment/verdict/finding.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
 import type { ReportedFinding } from '../../check-report.ts';
 import { reported } from '../../search/results.ts';
@@ -22,7 +23,10 @@ export const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
  * Returns the key under which a finding is tracked. The id alone is not enough, since a minor and a major finding may
  * share it.
  */
-const keyOf = (finding: CheckFinding): string => majorFormOf(finding)?.id ?? `minor ${finding.id}`;
+const keyOf = (finding: CheckFinding): string => {
+  const major = majorFormOf(finding);
+  return major === undefined ? `minor ${shownId(finding)}` : shownId(major);
+};
 
 /**
  * Runs the probe of a finding a second time, with generous timeouts and source lines. The quick search may mistake a
@@ -30,7 +34,7 @@ const keyOf = (finding: CheckFinding): string => majorFormOf(finding)?.id ?? `mi
  * in another second.
  */
 export class Confirmations {
-  /** The major findings that have appeared again, by id. */
+  /** The major findings that have appeared again, by the id that reports show. */
   readonly confirmed = new Map<string, ReportedFinding>();
   private readonly appeared = new Set<string>();
   private readonly refuted = new Set<string>();
@@ -67,7 +71,9 @@ export class Confirmations {
         this.confirmed.set(key, reported({ finding: this.withRelativeSources(finding), probe }));
       return false;
     };
-    const known = [...this.confirmed.keys()].filter((id) => !id.startsWith('crash ') && id !== candidate.id);
+    const known = [...this.confirmed.keys()].filter(
+      (id) => !id.startsWith('crash ') && !isListed(candidate, [id]),
+    );
     // A token must not equal one that the test has made, or it would count as a copy of that.
     await lab.leaveSecond(lab.openedAt);
     lab.isConfirming = true;

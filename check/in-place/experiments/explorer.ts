@@ -1,31 +1,34 @@
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Accepted } from '../../accept-file.ts';
-import { NEVER_CHANGED, OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
-import { formatStatus, isMeantToChange, isSuccess } from '../../experiment/flow/step.ts';
-import type { Step } from '../../experiment/flow/step.ts';
+import { isSuccess } from '../../experiment/flow/step.ts';
 import { LabError } from '../../experiment/lab/lab-error.ts';
 import type { Timing } from '../../experiment/lab/trial.ts';
-import { PER_VARIANT, neverSuccessful } from '../../experiment/plan/plan-probes.ts';
+import { PER_VARIANT, PRIORITY } from '../../experiment/plan/plan-probes.ts';
 import type { Example, SurveyedKind } from '../../experiment/plan/plan-probes.ts';
 import { Routes } from '../../experiment/plan/routes.ts';
+import { routeNameOf } from '../../experiment/probes/probe.ts';
 import type { ProbeEnd } from '../../experiment/probes/probe.ts';
 import { runProbe } from '../../experiment/probes/run-probe.ts';
 import { survey } from '../../experiment/probes/survey.ts';
 import type { Survey } from '../../experiment/probes/survey.ts';
 import { isIgnored } from '../../experiment/verdict/effects.ts';
+import { isListed, shownId } from '../../experiment/verdict/finding.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
 import { Results } from '../../search/results.ts';
 import { whyUncheckable } from '../../search/search.ts';
 import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
+import type { Budget } from '../budget/budget.ts';
+import { SURVEY_COST, firstRaceCost, probeCost } from '../budget/costs.ts';
+import type { Work } from '../budget/shares.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { RequestLine } from '../messages/messages.ts';
-import { SHARE } from './budget.ts';
-import type { Budget } from './budget.ts';
 import { Confirmations, majorFormOf } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
-import { ProbeAgenda, shareOf } from './probe-agenda.ts';
+import type { Observation, RequestListener, Visit } from './observation.ts';
+import { ProbeAgenda } from './probe-agenda.ts';
 import type { AgendaItem } from './probe-agenda.ts';
+import { RouteCoverage } from './route-coverage.ts';
 
 /**
  * The maximum number of successful requests of a kind, and of refused requests of a route, that are followed by
@@ -34,8 +37,6 @@ import type { AgendaItem } from './probe-agenda.ts';
 const MAX_VISITS = 4;
 /** The maximum number of requests of a kind that are replayed in search of one that reproduces its response. */
 const MAX_SURVEYS = 3;
-/** The maximum number of optional probes after one request. The first race and the interruptions do not count. */
-const MAX_OPTIONAL_PROBES = 8;
 /**
  * The number of earlier requests that are kept for each workspace. They provide examples of other users and of refused
  * requests.
@@ -49,18 +50,8 @@ const SHORT_AFTERMATH = 2 * MILLISECOND;
  */
 const SILENCE_MARGIN = 40 * MILLISECOND;
 
-/** A request of the tests, with what it has changed. */
-export interface Observation extends Step {
-  /** The reason why a request that changes data cannot be used for experiments, or null. */
-  readonly obstacle: string | null;
-}
-
-/** The experiments that are to follow a request of the tests. */
-export interface Visit {
-  run(lab: InPlaceLab): Promise<void>;
-  /** Skips the experiments, and records the reason. */
-  skip(reason: string): void;
-}
+const USED_UP =
+  "the test's own request succeeded, so a stub may work only once (let it serve every call), or the service keeps state in its memory";
 
 /** The options and the callbacks of an {@link Explorer}. */
 export interface ExplorerOptions {
@@ -83,9 +74,10 @@ interface History {
 }
 
 /** Decides which experiments follow each request of the tests, runs them, and collects their results. */
-export class Explorer {
+export class Explorer implements RequestListener {
   readonly results: Results;
   readonly confirmations: Confirmations;
+  readonly coverage = new RouteCoverage();
   readonly uncompared = new Set<string>();
   /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
   readonly backgroundTables = new Set<string>();
@@ -103,13 +95,10 @@ export class Explorer {
   private readonly routes = new Routes();
   private readonly histories = new Map<object, History>();
   private readonly read = new Set<string>();
-  /** The most telling request of each route: one that has changed data, or else a successful one, or else the first. */
-  private readonly outcomes = new Map<string, Example>();
-  private readonly missed = new Map<string, string>();
   private readonly racedRoutes = new Set<string>();
   private readonly visits = new Map<string, number>();
-  /** For each label, the reason why none of its requests could be replayed so far, or null if one was replayed. */
-  private readonly obstacles = new Map<string, { readonly route: string; readonly reason: string } | null>();
+  /** The variant of each guessed route, and that of each route with a set of writes. */
+  private readonly variants = new Map<string, string>();
 
   constructor(options: ExplorerOptions) {
     this.options = options;
@@ -118,76 +107,61 @@ export class Explorer {
     this.confirmations = new Confirmations(options.directory);
   }
 
-  get whyLeft(): string {
-    return this.options.budget.isCounted ? OUT_OF_EXPERIMENTS : OUT_OF_TIME;
-  }
-
-  /**
-   * Records a request that the tests have sent to a workspace. Returns the experiments that are to follow it, if any.
-   */
   observe(workspace: object, observation: Observation): Visit | null {
     const history: History = this.histories.get(workspace) ?? { examples: [], kinds: new Map() };
     this.histories.set(workspace, history);
     const example = this.remember(history, observation);
-    const { route, status, changed } = example;
+    const { status, changed } = example;
+    const route = routeNameOf(example);
     if (!isSuccess(status)) {
       const label = [...history.kinds].find(([, kind]) => kind.route === route)?.[0];
       return label === undefined || !this.countVisit(`${route} refused`, MAX_VISITS)
         ? null
         : this.probeVisit(history, label);
     }
-    const label = [route, ...changed.toSorted()].join('\n');
-    const skip = (reason: string): void => {
-      if (!this.obstacles.has(label)) this.obstacles.set(label, { route, reason });
-    };
+    const label = [route, this.variantOf(example, observation), ...changed.toSorted()].join('\n');
+    const skip = (reason: string): void => this.coverage.obstruct(label, { route, reason });
     if (observation.obstacle !== null) skip(observation.obstacle);
     if (observation.obstacle !== null || changed.length === 0) return null;
-    // Another kind of request for a route that has been raced must not keep a new route from its turn.
-    const isRaced = this.racedRoutes.has(route);
-    const share = isRaced ? SHARE.interruption : SHARE.firstRace;
-    if (!this.hasBudget(share)) skip(this.whyLeft);
     const known = history.kinds.get(label);
-    if (
-      !this.hasBudget(share) ||
-      !this.countVisit(label, known === undefined && this.obstacles.get(label) ? MAX_SURVEYS : MAX_VISITS)
-    )
+    if (known !== undefined) {
+      if (!this.countVisit(label, MAX_VISITS)) return null;
+      history.kinds.set(label, { ...known, examples: [...known.examples, example] });
+      return this.probeVisit(history, label);
+    }
+    if (!this.hasBudget({ route, tier: this.tierOfRace(route), cost: firstRaceCost(observation.calls) })) {
+      skip(this.options.budget.whyLeft);
       return null;
-    if (known === undefined)
-      return {
-        skip,
-        run: (lab) => this.options.budget.spend(() => this.explore(lab, history, label, example, skip)),
-      };
-    history.kinds.set(label, { ...known, examples: [...known.examples, example] });
-    return this.probeVisit(history, label);
+    }
+    return this.countVisit(label, this.coverage.isObstructed(label) ? MAX_SURVEYS : MAX_VISITS)
+      ? this.visit((lab) => this.explore(lab, history, label, example, skip), skip)
+      : null;
   }
 
-  /**
-   * Records a request that could not be watched. Its route counts as unchecked, unless another of its requests is
-   * watched.
-   */
   miss(workspace: object, line: RequestLine, reason: string): void {
     const before = this.histories.get(workspace)?.examples.at(-1)?.before ?? {};
     this.requests += 1;
-    this.missed.set(this.routes.of({ request: { ...line, headers: {}, body: '' }, before }), reason);
+    this.coverage.miss(this.routes.of({ request: { ...line, headers: {}, body: '' }, before }), reason);
   }
 
   /** Completes the results when the tests have ended. */
   close(): void {
-    const { results } = this;
-    const isWanted = (route: string): boolean => this.concerns([route]);
     this.agenda.close();
-    const watched = [...this.outcomes.keys()];
-    // The route of a GraphQL request also names its operation, which only its body shows.
-    for (const [route, reason] of this.missed)
-      if (isWanted(route) && !watched.some((each) => `${each} `.startsWith(`${route} `)))
-        results.skip(route, reason);
-    for (const obstacle of this.obstacles.values())
-      if (obstacle !== null && isWanted(obstacle.route)) results.skip(obstacle.route, obstacle.reason);
-    for (const { route, status } of neverSuccessful([...this.outcomes.values()]))
-      if (isWanted(route)) results.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
-    for (const { route, request, status, changed } of this.outcomes.values())
-      if (isWanted(route) && isSuccess(status) && changed.length === 0 && isMeantToChange(request))
-        results.skip(route, NEVER_CHANGED);
+    for (const { route, reason } of this.coverage.gaps)
+      if (this.concerns([route])) this.results.skip(route, reason);
+  }
+
+  /**
+   * Tells apart the operations behind one route, such as `/orders/:id/:action`. Another value in the path makes a new
+   * variant only if it comes with other writes, or if the wanted finding is named after it.
+   */
+  private variantOf(example: Example, { writeShapes, changed }: Observation): string {
+    const { route } = example;
+    if (changed.length === 0 || this.isWantedRoute(route)) return route;
+    const writes = JSON.stringify([routeNameOf(example), ...new Set(writeShapes.toSorted())]);
+    const variant = this.variants.get(route) ?? this.variants.get(writes) ?? route;
+    this.variants.set(route, variant).set(writes, variant);
+    return variant;
   }
 
   private remember({ examples }: History, observation: Observation): Example {
@@ -195,12 +169,8 @@ export class Explorer {
     const example = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
     if (examples.push(example) > MAX_HISTORY) examples.shift();
-    const known = this.outcomes.get(example.route);
-    if (
-      known === undefined ||
-      (isSuccess(example.status) && (changed.length > 0 || !isSuccess(known.status)))
-    )
-      this.outcomes.set(example.route, { ...example, before: {} });
+    this.coverage.watched(example);
+    this.options.budget.shares.countRequest(routeNameOf(example));
     this.addReads(example.reads ?? []);
     return example;
   }
@@ -216,17 +186,38 @@ export class Explorer {
     return count < max;
   }
 
-  private hasBudget(share: number): boolean {
-    const { options } = this;
-    return !options.isStopped() && options.budget.allows(options.only === null ? share : 1);
+  /** The tier in which a request of a route is raced against itself. */
+  private tierOfRace(route: string): Work['tier'] {
+    return this.racedRoutes.has(route) ? 'essential' : 'first';
   }
 
-  /** Whether probes with these routes may show the wanted finding. The id of a crash names no route. */
+  private workOf({ after: { route, survey }, probe, priority }: AgendaItem): Work {
+    const cost = probeCost(probe, survey.calls);
+    if (priority >= PRIORITY.againstItself) return { route, cost, tier: this.tierOfRace(route) };
+    return { route, cost, tier: priority >= PRIORITY.oneCommit ? 'essential' : 'optional' };
+  }
+
+  /** The search for a single finding keeps nothing for other routes. */
+  private hasBudget(work: Work): boolean {
+    const { options } = this;
+    return (
+      !options.isStopped() && options.budget.allows(options.only === null ? work : { ...work, tier: 'first' })
+    );
+  }
+
+  /** Whether probes with these routes may show the wanted finding. The id of a crash or a middleware names no route. */
   private concerns(routes: readonly string[]): boolean {
     const { only } = this.options;
-    return (
-      only === null || only.startsWith('crash ') || routes.some((route) => `${only} `.includes(` ${route} `))
-    );
+    if (only === null || !/^\S+ [A-Z-]+ /.test(only)) return true;
+    return routes.flatMap((route) => this.coverage.namesOf(route)).some((name) => this.isWantedRoute(name));
+  }
+
+  private isWantedRoute(name: string): boolean {
+    return `${this.options.only ?? ''} `.includes(` ${name} `);
+  }
+
+  private visit(run: Visit['run'], skip: Visit['skip']): Visit {
+    return { traits: this.traits, skip, run: (lab) => this.options.budget.spend(() => run(lab)) };
   }
 
   /** Surveys the first request of a kind, and runs its probes. */
@@ -237,13 +228,12 @@ export class Explorer {
     example: Example,
     skip: Visit['skip'],
   ): Promise<void> {
-    const { route } = example;
+    const route = routeNameOf(example);
+    this.options.budget.charge({ route, tier: this.tierOfRace(route), cost: SURVEY_COST });
     const replayed = await this.counted(lab, () => this.survey(lab, example));
     if (replayed instanceof LabError) return skip(replayed.message);
     const caveat =
-      lab.blocked.size === 0
-        ? "it may depend on the service's memory, or on a mock that responds only once"
-        : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
+      lab.blocked.size === 0 ? USED_UP : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
     const reason = whyUncheckable({ ...example, caveat }, replayed, []);
     if (reason !== undefined) return skip(reason);
     this.traits.hasBackgroundWork ||= lab.hasSeenBackgroundWork;
@@ -254,8 +244,7 @@ export class Explorer {
       silence: 2 * replayed.timing.silence + SILENCE_MARGIN,
       aftermath: lab.seesAllWork || lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
     };
-    this.obstacles.set(label, null);
-    this.racedRoutes.add(route);
+    this.coverage.replayed(label);
     for (const name of lab.stores.uncompared) this.uncompared.add(name);
     history.kinds.set(label, { route, examples: [example], survey: { ...replayed, timing } });
     await this.runProbes(lab, this.openProbes(history, label));
@@ -277,11 +266,14 @@ export class Explorer {
 
   private probeVisit(history: History, label: string): Visit | null {
     const items = this.openProbes(history, label);
-    if (!items.some((item) => this.hasBudget(shareOf(item)))) return null;
-    return {
-      skip: () => undefined,
-      run: (lab) => this.options.budget.spend(() => this.runProbes(lab, items)),
-    };
+    if (!items.some((item) => this.hasBudget(this.workOf(item)))) return null;
+    return this.visit(
+      (lab) => this.runProbes(lab, items),
+      (reason) => {
+        for (const item of items)
+          if (this.agenda.isOpen(item)) this.agenda.record(item, { skipped: reason }, []);
+      },
+    );
   }
 
   private openProbes({ kinds, examples }: History, label: string): readonly AgendaItem[] {
@@ -304,19 +296,15 @@ export class Explorer {
 
   private async runProbes(lab: InPlaceLab, items: readonly AgendaItem[]): Promise<void> {
     const queue = [...items];
-    let optional = 0;
     for (const item of queue) {
-      if (!this.agenda.isOpen(item) || !this.hasBudget(shareOf(item))) continue;
-      if (
-        shareOf(item) === SHARE.optional &&
-        this.options.only === null &&
-        (optional += 1) > MAX_OPTIONAL_PROBES &&
-        item.probe.part !== 'rest'
-      )
-        continue;
-      const { hasRest = false } = await this.runProbe(lab, item);
+      const work = this.workOf(item);
+      if (!this.agenda.isOpen(item) || !this.hasBudget(work)) continue;
+      this.options.budget.charge(work);
+      const { hasRest = false, skipped } = await this.runProbe(lab, item);
+      if (skipped === null) this.racedRoutes.add(work.route);
       if (!hasRest) continue;
       const rest = {
+        after: item.after,
         key: `${item.key} rest`,
         slot: `${item.slot} rest`,
         probe: { ...item.probe, part: 'rest' as const },
@@ -330,16 +318,18 @@ export class Explorer {
   private async runProbe(lab: InPlaceLab, item: AgendaItem): Promise<ProbeEnd> {
     const { confirmations, results, options } = this;
     const { accepted, only } = options;
-    const isWanted = (id: string): boolean => (only === null ? !accepted.accept.includes(id) : id === only);
+    const isWanted = (finding: CheckFinding): boolean =>
+      only === null ? !isListed(finding, accepted.accept) : isListed(finding, [only]);
     const probe = {
       ...item.probe,
       read: [...this.read],
       ignore: [...item.probe.ignore, ...this.backgroundTables],
     };
-    const majorIds = results.major.flatMap(([worst]) => worst?.finding.id ?? []);
-    const known = [...results.known, ...majorIds].filter(
-      (id) => confirmations.isSettled(id) || !isWanted(id),
-    );
+    const majorIds = results.major.flatMap(([worst]) => (worst === undefined ? [] : shownId(worst.finding)));
+    const known = [
+      ...majorIds.filter((id) => confirmations.isSettled(id)),
+      ...(only === null ? results.acceptedIds : []),
+    ];
     const findings: CheckFinding[] = [];
     const listener = {
       found: (finding: CheckFinding) => findings.push(finding) > 0,
@@ -351,12 +341,16 @@ export class Explorer {
     const end = answer instanceof LabError ? { skipped: answer.message } : answer;
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
     const isStale = end.skipped !== null && !lab.isCurrent(probe.state);
-    const relevant = findings.filter(({ id }) => only === null || id === only);
+    const relevant = findings.filter((finding) => only === null || isWanted(finding));
     for (const finding of relevant) {
       const confirm = (): Promise<unknown> =>
         this.counted(lab, () => confirmations.confirm(lab, probe, finding));
       const major = majorFormOf(finding);
-      if (major === undefined ? this.hasBudget(SHARE.interruption) : isWanted(major.id))
+      if (
+        major === undefined
+          ? this.hasBudget({ ...this.workOf(item), tier: 'essential', cost: 0 })
+          : isWanted(major)
+      )
         await (finding.harm > 0 ? options.budget.exempt(confirm) : confirm());
     }
     const standing = relevant.filter((finding) => !confirmations.isRefuted(finding));

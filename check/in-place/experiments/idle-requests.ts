@@ -63,3 +63,23 @@ export async function waitUnlessIdle(
   }
   return false;
 }
+
+/**
+ * Whether a silent request is still on its way to the application, opens a connection, or has work that is due `within`
+ * some time. Unlike a timeout, that does not depend on the load of the machine.
+ */
+export async function isMakingProgress(
+  { workspace, service }: Pick<ObservedRequests, 'workspace' | 'service'>,
+  actor: Actor,
+  within: Micros,
+): Promise<boolean> {
+  const [request] = [...workspace.actors].find(([, each]) => each === actor) ?? [];
+  if (request === undefined || service.hasEnded) return false;
+  const { movedAt } = actor;
+  const since = Math.min(...workspace.actors.keys());
+  const isIdle =
+    (await service.call('hasReceived', request)) === true &&
+    (await service.isIdle({ requests: [request], since, withinMs: within / MILLISECOND }));
+  await nextTurn();
+  return !isIdle || workspace.logins > 0 || actor.isHeld || actor.movedAt !== movedAt;
+}

@@ -4,12 +4,12 @@ import { messageOf } from '../../../runner/host/command-error.ts';
 import type { Snapshot, StepRequest } from '../../experiment/flow/step.ts';
 import type { Actor, Call } from '../../experiment/lab/actor.ts';
 import { LabError } from '../../experiment/lab/lab-error.ts';
-import type { Lab, Sessions, Timeouts, WholeResponse } from '../../experiment/lab/lab.ts';
+import type { Crash, Lab, Sessions, Timeouts, WholeResponse } from '../../experiment/lab/lab.ts';
 import type { Traffic } from '../../experiment/lab/traffic.ts';
 import type { Stores, TableChange } from '../../experiment/state/stores.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { Workspace } from '../hub/workspace.ts';
-import { waitUnlessIdle } from './idle-requests.ts';
+import { isMakingProgress, waitUnlessIdle } from './idle-requests.ts';
 import { sendCopy } from './send-copy.ts';
 import type { WatchedData } from './watched-data.ts';
 
@@ -35,6 +35,7 @@ const SLOW_CALL = 250 * MILLISECOND;
 const STALL = 150 * MILLISECOND;
 const CONFIRMED_STALL = SECOND;
 const START_WINDOW = 50 * MILLISECOND;
+const MAX_TIMER_WAITS = 2;
 const RECOVERY = 20 * MILLISECOND;
 
 /** Background work has ended after this silence. */
@@ -88,11 +89,13 @@ export class InPlaceLab implements Lab {
   private respondedAt: Micros = 0;
   private readonly options: InPlaceLabOptions;
   private readonly pendingRequests = new Set<AbortController>();
+  /** How often each request has been silent for longer than usual. */
+  private readonly waits = new WeakMap<Actor, number>();
   /** The request that has been sent since the last `await`. */
   private justSent: Actor | null = null;
   private beganAt: Micros;
   private hadBackgroundWork = false;
-  private crash: string | null = null;
+  private crash: Crash | null = null;
   /** The client address of the current experiment. */
   private client: string | null = null;
   /** The last pending message to the agent. A request is not sent until the agent has handled it. */
@@ -258,6 +261,13 @@ export class InPlaceLab implements Lab {
     return waits.includes(true) && call.result === null;
   }
 
+  async isSlow(actor: Actor, silence: Micros): Promise<boolean> {
+    // A request that polls for a lock always has a timer, so timers count only for a while.
+    const waits = (this.waits.get(actor) ?? 0) + 1;
+    this.waits.set(actor, waits);
+    return isMakingProgress(this.options, actor, waits > MAX_TIMER_WAITS ? 0 : silence);
+  }
+
   findSources(isOn: boolean): void {
     if (this.isConfirming) this.prepared = this.options.service.call('findSources', isOn);
   }
@@ -269,13 +279,13 @@ export class InPlaceLab implements Lab {
    * Records an error that would have ended the service, and aborts the pending requests as a crash would. The process
    * keeps running.
    */
-  crashed(message: string): void {
-    this.crash ??= message;
+  crashed(crash: Crash): void {
+    this.crash ??= crash;
     this.isDown = true;
     for (const abort of this.pendingRequests) abort.abort();
   }
 
-  takeCrash(): string | null {
+  takeCrash(): Crash | null {
     const { crash } = this;
     this.crash = null;
     return crash;
@@ -340,7 +350,10 @@ export class InPlaceLab implements Lab {
     // The trial releases its paused requests as soon as it waits for their responses.
     await this.prepared;
     for (const actor of actors) actor.isPaused = true;
-    await this.waitUntil(() => actors.every(hasArrived), START_WINDOW + duration);
+    const end = this.now + this.timeouts.hang / 2;
+    for (const actor of actors)
+      while (!(await this.waitUntil(() => hasArrived(actor), START_WINDOW + duration)))
+        if (this.now > end || !(await this.isSlow(actor, START_WINDOW))) break;
     for (const actor of actors) this.traffic.resume(actor);
   }
 

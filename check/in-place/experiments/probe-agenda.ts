@@ -5,7 +5,6 @@ import type { ProbeEnd } from '../../experiment/probes/probe.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
 import type { Results } from '../../search/results.ts';
 import { routesOf } from '../../shard.ts';
-import { SHARE } from './budget.ts';
 
 /** The maximum number of example requests with which a combination is tried while its probe is skipped. */
 const MAX_ATTEMPTS = 3;
@@ -24,12 +23,8 @@ interface Slot {
 /** A probe, with the combination that it is an example of. */
 export interface AgendaItem extends PlannedProbe {
   readonly slot: string;
-}
-
-/** The share of the budget within which a probe may start. */
-export function shareOf({ priority }: PlannedProbe): number {
-  if (priority >= PRIORITY.againstItself) return SHARE.firstRace;
-  return priority >= PRIORITY.oneCommit ? SHARE.interruption : SHARE.optional;
+  /** The kind of request after which the probe runs, and whose route pays for it. */
+  readonly after: SurveyedKind;
 }
 
 /** Plans probes as the requests of the tests arrive, and keeps each combination from being tried twice. */
@@ -71,7 +66,10 @@ export class ProbeAgenda {
       .flatMap((other) => planProbes([other, kind], [], ignore))
       .filter(({ key, probe }) => !own.has(key) && probe.subjects[1] !== undefined)
       .map((planned) => ({ ...planned, slot: `${routesOf(planned.probe).join()} ${planned.priority}` }));
-    return [...alone, ...pairs].filter((item) => this.isOpen(item)).sort((a, b) => b.priority - a.priority);
+    return [...alone, ...pairs]
+      .map((item) => ({ ...item, after: kind }))
+      .filter((item) => this.isOpen(item))
+      .sort((a, b) => b.priority - a.priority);
   }
 
   isOpen({ slot, key }: AgendaItem): boolean {
@@ -85,7 +83,7 @@ export class ProbeAgenda {
     if (known !== undefined) return known;
     // The results keep the probe until the end, but not its data.
     const slot = {
-      planned: { ...item, probe: { ...item.probe, state: {} } },
+      planned: { key: item.key, priority: item.priority, probe: { ...item.probe, state: {} } },
       attempts: 0,
       isRunning: false,
       end: null,

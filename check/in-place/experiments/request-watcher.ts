@@ -3,13 +3,15 @@ import type { Micros } from '../../../sim/index.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
 import { isSuccess, statusOf } from '../../experiment/flow/step.ts';
 import { Actor } from '../../experiment/lab/actor.ts';
+import type { Crash } from '../../experiment/lab/lab.ts';
+import { routeWithPattern } from '../../experiment/plan/routes.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
 import type { ProxiedConnection } from '../hub/proxied-connection.ts';
 import type { Workspace } from '../hub/workspace.ts';
 import type { Exchange, RequestLine } from '../messages/messages.ts';
-import type { Explorer, Visit } from './explorer.ts';
 import { BACKGROUND_SILENCE, InPlaceLab } from './in-place-lab.ts';
+import type { Observation, RequestListener, Visit } from './observation.ts';
 import { WatchedData } from './watched-data.ts';
 
 /** A request waits this long for its turn. Then it runs unwatched, since the test may need both at once. */
@@ -32,7 +34,7 @@ const SHARED_TRANSACTION =
 
 /** The objects that all request watchers of a run share. */
 export interface RequestWatcherOptions {
-  readonly explorer: Explorer;
+  readonly listener: RequestListener;
   readonly token: string;
   nextId(this: void): number;
 }
@@ -91,7 +93,7 @@ export class RequestWatcher implements RequestHandler {
       else {
         if (!isRead) {
           this.unwatched.set(id, service);
-          this.options.explorer.miss(workspace, line, OVERLAPPING);
+          this.options.listener.miss(workspace, line, OVERLAPPING);
         }
         return { id, isWatched: false };
       }
@@ -128,7 +130,7 @@ export class RequestWatcher implements RequestHandler {
       if (exchange === null) return this.abandon(turn);
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
-      const visit = this.options.explorer.observe(workspace, await this.observe(turn, exchange));
+      const visit = this.options.listener.observe(workspace, await this.observe(turn, exchange));
       if (visit !== null)
         await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
     } finally {
@@ -141,8 +143,8 @@ export class RequestWatcher implements RequestHandler {
     }
   }
 
-  crashed(message: string): void {
-    this.lab?.crashed(message);
+  crashed(crash: Crash): void {
+    this.lab?.crashed(crash);
   }
 
   blocked(description: string): void {
@@ -152,17 +154,27 @@ export class RequestWatcher implements RequestHandler {
   /** Reports a request as unchecked if it has written data and its complete response has not been seen. */
   private abandon(turn: Turn | null): void {
     if (turn?.actor.calls.some(({ writes }) => writes.length > 0) === true)
-      this.options.explorer.miss(this.workspace, turn.line, 'its response is a stream, or has not ended');
+      this.options.listener.miss(this.workspace, turn.line, 'its response is a stream, or has not ended');
   }
 
   /** Finds out what a request has changed, and whether anything rules out experiments with it. */
-  private async observe(turn: Turn, exchange: Exchange): Promise<Parameters<Explorer['observe']>[1]> {
+  private async observe(turn: Turn, exchange: Exchange): Promise<Observation> {
     const { actor, data, isRead, inTransaction } = turn;
-    const { request, foreignServer } = exchange;
+    const { request, pattern, foreignServer } = exchange;
     const status = statusOf(exchange.status, exchange.body);
     const hasWritten = actor.calls.some(({ writes }) => writes.length > 0);
     const reads = actor.calls.flatMap((call) => data.stores.resolve(call).reads);
-    const step = { request, status, before: data.before, reads, changed: [], obstacle: null };
+    const step = {
+      request,
+      status,
+      before: data.before,
+      reads,
+      changed: [],
+      obstacle: null,
+      declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
+      calls: actor.calls.length,
+      writeShapes: actor.calls.flatMap(({ writes, shape }) => (writes.length > 0 ? shape : [])),
+    };
     actor.status = status;
     if (!isSuccess(status) || (isRead && !hasWritten)) return step;
     if (hasWritten && inTransaction.some(({ lastActor }) => lastActor === actor))
@@ -202,7 +214,7 @@ export class RequestWatcher implements RequestHandler {
       }
       const lab = new InPlaceLab({
         ...this.options,
-        traits: this.options.explorer.traits,
+        traits: visit.traits,
         workspace,
         data,
         service,

@@ -14,7 +14,7 @@ export class RemoteAgent {
   readonly identity: Identity;
   readonly channel: Channel<AgentApi>;
   /** Resolves when its process has ended. */
-  readonly ended: Promise<void>;
+  readonly ended: Promise<undefined>;
   hasEnded = false;
   /** Whether its process has started an HTTP server. */
   servesHttp = false;
@@ -25,19 +25,22 @@ export class RemoteAgent {
     this.ended = new Promise((resolve) =>
       socket.once('close', () => {
         this.hasEnded = true;
-        resolve();
+        resolve(undefined);
       }),
     );
   }
 
-  /** Calls a function, and waits until it has returned or the process has ended. */
-  async call<Name extends keyof AgentApi>(name: Name, ...args: Parameters<AgentApi[Name]>): Promise<void> {
-    await Promise.race([this.channel.call(name, ...args), this.ended]);
+  /** Calls a function, and returns its result, or undefined if the process ends first. */
+  call<Name extends keyof AgentApi>(
+    name: Name,
+    ...args: Parameters<AgentApi[Name]>
+  ): Promise<Awaited<ReturnType<AgentApi[Name]>> | undefined> {
+    return Promise.race([this.channel.call(name, ...args), this.ended]);
   }
 
   /** Whether the copies of some requests have no work left. That is unknown, and so false, if the process has ended. */
   async isIdle(query: IdleQuery): Promise<boolean> {
-    return !this.hasEnded && (await Promise.race([this.channel.call('isIdle', query), this.ended])) === true;
+    return !this.hasEnded && (await this.call('isIdle', query)) === true;
   }
 
   /** Calls a function, and waits only briefly for it. */

@@ -5,6 +5,7 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
+import type { Crash } from '../../experiment/lab/lab.ts';
 import { Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
@@ -22,7 +23,7 @@ import { Workspaces } from './workspaces.ts';
 export interface RequestHandler {
   begin(agent: RemoteAgent, request: Parameters<HubApi['begin']>[0]): ReturnType<HubApi['begin']>;
   end(request: Parameters<HubApi['end']>[0]): Promise<void>;
-  crashed(message: string): void;
+  crashed(crash: Crash): void;
   blocked(description: string): void;
 }
 
@@ -163,7 +164,7 @@ export class Hub implements WorkspaceContext {
         return own.begin(agent, request);
       },
       end: async (request) => handler()?.end(request),
-      crashed: (message) => handler()?.crashed(message),
+      crashed: (crash) => handler()?.crashed(crash),
       blocked: (description) => handler()?.blocked(description),
     };
   }

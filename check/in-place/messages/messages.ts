@@ -1,4 +1,5 @@
 import type { StepRequest } from '../../experiment/flow/step.ts';
+import type { Crash } from '../../experiment/lab/lab.ts';
 
 /** The kinds of database server whose data can be copied. */
 export type DatabaseKind = 'postgres' | 'mariadb' | 'mongodb' | 'redis';
@@ -66,6 +67,8 @@ export interface Exchange {
   readonly request: StepRequest;
   readonly status: number;
   readonly body: string;
+  /** The path as the framework's router has matched it, such as `/shelves/:kind`, or null if that is unknown. */
+  readonly pattern: string | null;
   /** The loopback port on which the agent accepts copies of requests for the same application. */
   readonly copyPort: number;
   /** The address of a foreign server that the request has used and that copies must not reach, or null. */
@@ -98,7 +101,7 @@ export interface HubApi {
   /** Resolves when the response may be released. Without an exchange, the request cannot be copied. */
   end(request: { readonly id: number; readonly exchange: Exchange | null }): Promise<void>;
   /** Reports an error during experiments that would have ended the process. */
-  crashed(message: string): void;
+  crashed(crash: Crash): void;
   /** Reports that a connection or a child process has been blocked during experiments. */
   blocked(description: string): void;
 }
@@ -117,6 +120,15 @@ export interface IdleQuery {
   readonly withinMs: number;
 }
 
+/** What a process of the tests is doing at one moment. */
+export interface ProcessStatus {
+  readonly pid: number;
+  /** `work` is a computation, a timer, a file operation or a reply that the process waits for. */
+  readonly pending: 'work' | 'intervals' | 'nothing';
+  /** The state of the process's tests, as far as its runner shows it. Further tests may follow those that are over. */
+  readonly tests: 'running' | 'over' | 'unknown';
+}
+
 /** The functions that the hub calls. */
 export interface AgentApi {
   addServers(servers: readonly OwnServer[]): void;
@@ -125,6 +137,12 @@ export interface AgentApi {
   resume(role: PauseRole): Promise<void>;
   findSources(isOn: boolean): void;
   isIdle(query: IdleQuery): Promise<boolean>;
+  /** Whether the copy with this request id has reached the application. */
+  hasReceived(request: number): boolean;
+  /** Timers with a delay beyond `horizonMs` do not count as pending. */
+  status(horizonMs: number): ProcessStatus;
+  /** Ends a process whose tests are over. */
+  exit(): void;
   /** Returns to their pools the connections that copies have left checked out. */
   releaseConnections(): void;
 }

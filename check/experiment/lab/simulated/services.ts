@@ -7,7 +7,9 @@ import { shorten } from '../../../../programs/runtime/labels/short-text.ts';
 import type { RunningProgram } from '../../../../programs/runtime/running-program.ts';
 import type { EndNote } from '../../../../programs/runtime/termination.ts';
 import type { Endpoint } from './http-client.ts';
+import { CRASH_MECHANISMS, mechanismOf } from '../crash-mechanisms.ts';
 import { LabError } from '../lab-error.ts';
+import type { Crash } from '../lab.ts';
 import type { Scheduler } from './scheduler.ts';
 import { kill } from './simulated-traffic.ts';
 
@@ -28,7 +30,7 @@ export class Services {
   /** The latest process of each of the user's nodes. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
   /** The errors with which programs have exited since the last {@link takeCrash}. Kills are not included. */
-  private crashes: string[] = [];
+  private crashes: Crash[] = [];
   /** The nodes that have listened on a port. */
   private readonly listening = new Set<NodeIndex>();
   private readonly lines: string[] = [];
@@ -46,13 +48,17 @@ export class Services {
     const location = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
     const logged = this.lines.at(-1)?.slice(program.name.length + 2);
     const lastLogSuffix = logged === undefined ? '' : `, after logging "${shorten(logged)}"`;
-    this.crashes.push(
-      error === null ? `exit code ${exitCode}${lastLogSuffix}` : `${shorten(error.message)}${location}`,
-    );
+    const { fatal } = program.termination;
+    const otherwise = CRASH_MECHANISMS[error === null ? 'exit' : 'uncaughtException'];
+    this.crashes.push({
+      error:
+        error === null ? `exit code ${exitCode}${lastLogSuffix}` : `${shorten(error.message)}${location}`,
+      mechanism: fatal === null ? otherwise : mechanismOf(fatal.error, fatal.origin),
+    });
   }
 
   /** The first crash since the last call; null if there was none. */
-  takeCrash(): string | null {
+  takeCrash(): Crash | null {
     return this.crashes.splice(0)[0] ?? null;
   }
 
@@ -97,7 +103,7 @@ export class Services {
       const exited = [...this.programs.values()].filter(hasExited);
       if (scheduler.now > end || restarts > MAX_FAILED_STARTS) {
         const crash = this.takeCrash();
-        const why = crash === null ? 'no program listens on a port' : `it exits with ${crash}`;
+        const why = crash === null ? 'no program listens on a port' : `it exits with ${crash.error}`;
         throw new LabError(`the service does not start: ${why}`, this.lines);
       }
       if (exited.length > 0) restarts += 1;

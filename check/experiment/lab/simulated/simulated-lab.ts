@@ -11,7 +11,7 @@ import { Stores, storeOf } from '../../state/stores.ts';
 import type { StoreAccess, TableChange } from '../../state/stores.ts';
 import type { Actor } from '../actor.ts';
 import { LabError } from '../lab-error.ts';
-import type { Lab, Timeouts, WholeResponse } from '../lab.ts';
+import type { Crash, Lab, Timeouts, WholeResponse } from '../lab.ts';
 import { Traffic } from '../traffic.ts';
 import { sendRequest } from './http-client.ts';
 import { Scheduler } from './scheduler.ts';
@@ -157,11 +157,16 @@ export class SimulatedLab implements Lab {
     return Promise.resolve(true);
   }
 
+  /** Nor is a simulated service. */
+  isSlow(): Promise<boolean> {
+    return Promise.resolve(false);
+  }
+
   findSources(isOn: boolean): void {
     this.tap.causes.findSources(isOn);
   }
 
-  takeCrash(): string | null {
+  takeCrash(): Crash | null {
     return this.services.takeCrash();
   }
 
@@ -185,7 +190,9 @@ export class SimulatedLab implements Lab {
     this.sessions.clear();
     for (let attempt = 0; attempt === 0 || this.services.isDown; attempt += 1) {
       if (attempt > 2)
-        throw new LabError(`the service exits after its start: ${this.services.takeCrash() ?? 'no error'}`);
+        throw new LabError(
+          `the service exits after its start: ${this.services.takeCrash()?.error ?? 'no error'}`,
+        );
       await this.services.start(scheduler);
       const end = this.now + MAX_START_WORK;
       do await scheduler.sleep(START_QUIET);

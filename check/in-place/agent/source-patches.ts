@@ -1,0 +1,111 @@
+import fs from 'node:fs';
+import { createRequire, register } from 'node:module';
+import { join } from 'node:path';
+import { isMainThread, parentPort } from 'node:worker_threads';
+import type { RouteMatch } from './context.ts';
+import { patch } from './patch.ts';
+import type { AnyFunction } from './patch.ts';
+
+/** Handles a request of the Fetch API. */
+export type Fetch = (request: Request) => Response | Promise<Response>;
+
+/** The functions of the agent that the patched sources of libraries call. */
+export interface LibraryHooks {
+  /** Wraps a function that passes a request to an application without a socket. */
+  inject(inject: AnyFunction): AnyFunction;
+  fetch(request: Request, next: Fetch): ReturnType<Fetch>;
+  /** Receives a function that tells, after the response, which route has matched. */
+  route(match: () => RouteMatch): void;
+  /** Ties a function to the running request. */
+  bind(callback: AnyFunction): AnyFunction;
+}
+
+/** Jest gives each test file its own globals, but they all share the `URL` class. */
+const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
+const HONO = /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/;
+
+const reportRoute = (path: string): string => `${HOOKS}?.route(() => ({ path: ${path} })); $&`;
+
+/** No patch moves a line. One that does not fit the version of its library changes nothing. */
+const PATCHES = [
+  {
+    file: /[\\/]light-my-request[\\/]index\.js$/,
+    find: /$/,
+    insert: `\nmodule.exports = module.exports.default = module.exports.inject = ${HOOKS}?.inject(module.exports) ?? module.exports;`,
+  },
+  {
+    file: /[\\/]@hapi[\\/]shot[\\/]lib[\\/]index\.js$/,
+    find: /$/,
+    insert: `\nexports.inject = ${HOOKS}?.inject(exports.inject) ?? exports.inject;`,
+  },
+  {
+    file: HONO,
+    find: /return (this\.#?dispatch\(request, .*\));/,
+    insert: `return (${HOOKS}?.fetch ?? ((given, next) => next(given)))(request, (request) => $1);`,
+  },
+  {
+    file: HONO,
+    find: /if \(matchResult\[0\]\.length === 1\)/,
+    insert: reportRoute('matchResult[0][c.req.routeIndex]?.[0][1]?.path'),
+  },
+  {
+    file: /[\\/]fastify\w*[\\/]lib[\\/]route\.js$/,
+    find: /const request = new context\.Request\(/,
+    insert: reportRoute('context.config?.url'),
+  },
+  {
+    file: /[\\/]@hapi[\\/]hapi[\\/]lib[\\/]request\.js$/,
+    find: /this\.raw = \{ req, res \};/,
+    insert: reportRoute('this.route?.path'),
+  },
+  {
+    file: /[\\/]koa[\\/]lib[\\/]application\.js$/,
+    find: /context\.originalUrl = /,
+    insert: reportRoute('context.routerPath ?? context._matchedRoute'),
+  },
+  // A client of pg queues its statements, and sends each when the one before it ends, which may be another request's.
+  {
+    file: /[\\/]pg[\\/]lib[\\/]query\.js$/,
+    find: /this\.text = config\.text/,
+    insert: `this.submit = ${HOOKS}?.bind(this.submit) ?? this.submit; $&`,
+  },
+  // Likewise, its pool passes a connection on when another request releases it.
+  {
+    file: /[\\/]pg-pool[\\/]index\.js$/,
+    find: /this\.callback = callback/,
+    insert: `this.callback = ${HOOKS}?.bind(callback) ?? callback`,
+  },
+];
+
+/** Changes the sources of some libraries as they are loaded, so that they call the hooks. */
+export function patchLibraries(hooks: LibraryHooks): void {
+  Reflect.set(URL, Symbol.for('lockstep.in-place'), hooks);
+  // Both Node and Jest read CommonJS modules with this function.
+  patch(fs, 'readFileSync', (_self, args, read) => {
+    const content = read(...args);
+    const [path] = args;
+    const changes = PATCHES.filter(({ file }) => typeof path === 'string' && file.test(path));
+    if (changes.length === 0) return content;
+    const source = changes.reduce((text, { find, insert }) => text.replace(find, insert), String(content));
+    return typeof content === 'string' ? source : Buffer.from(source);
+  });
+  // A hook for ES modules starts a thread, which loads the agent too, and has no parent port.
+  if ((isMainThread || parentPort !== null) && isInstalled('hono')) registerHonoHook();
+}
+
+function isInstalled(name: string): boolean {
+  const folders = createRequire(join(process.cwd(), 'index.js')).resolve.paths(name) ?? [];
+  return folders.some((folder) => fs.existsSync(join(folder, name)));
+}
+
+function registerHonoHook(): void {
+  const replacements = PATCHES.filter(({ file }) => file === HONO).map(
+    ({ find, insert }) => `.replace(${String(find)}, ${JSON.stringify(insert)})`,
+  );
+  const hooks = `export async function load(url, context, next) {
+    const loaded = await next(url, context);
+    if (!${String(HONO)}.test(url) || !loaded.source) return loaded;
+    return { ...loaded, source: Buffer.from(loaded.source).toString()${replacements.join('')} };
+  }`;
+  register(`data:text/javascript,${encodeURIComponent(hooks)}`);
+}

@@ -1,0 +1,33 @@
+import type { Step } from '../../experiment/flow/step.ts';
+import type { RequestLine } from '../messages/messages.ts';
+import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
+
+/** A request of the tests, with what it has changed. */
+export interface Observation extends Step {
+  /** The route as the framework's router knows it. */
+  readonly declaredRoute: string | undefined;
+  /** The number of calls that the request has made before its response. */
+  readonly calls: number;
+  /** The shapes of those calls that write. */
+  readonly writeShapes: readonly string[];
+  /** The reason why a request that changes data cannot be used for experiments, or null. */
+  readonly obstacle: string | null;
+}
+
+/** The experiments that are to follow a request of the tests. */
+export interface Visit {
+  readonly traits: ServiceTraits;
+  run(lab: InPlaceLab): Promise<void>;
+  /** Skips the experiments, and records the reason. */
+  skip(this: void, reason: string): void;
+}
+
+/** Receives the requests of one pass over the tests. */
+export interface RequestListener {
+  /** The number of requests so far. */
+  readonly requests: number;
+  /** Records a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
+  observe(workspace: object, observation: Observation): Visit | null;
+  /** Records a request that could not be watched. */
+  miss(workspace: object, line: RequestLine, reason: string): void;
+}

@@ -1,0 +1,90 @@
+import { NEVER_CHANGED } from '../../check-report.ts';
+import type { UncheckedRoute } from '../../check-report.ts';
+import { formatStatus, isMeantToChange, isSuccess } from '../../experiment/flow/step.ts';
+import { neverSuccessful } from '../../experiment/plan/plan-probes.ts';
+import type { Example } from '../../experiment/plan/plan-probes.ts';
+import { routeNameOf } from '../../experiment/probes/probe.ts';
+
+/** Keeps account of the requests of the tests that have led to no experiments, and of the reasons. */
+export class RouteCoverage {
+  /** The most telling request of each route: one that has changed data, or else a successful one, or else the first. */
+  private readonly outcomes = new Map<string, Example>();
+  /** The names of the watched routes, by their guessed names. */
+  private readonly names = new Map<string, string>();
+  private readonly missed = new Map<string, string>();
+  /** For each kind of request, why none could be replayed so far, or null if one was replayed. */
+  private readonly obstacles = new Map<string, UncheckedRoute | null>();
+
+  watched(example: Example): void {
+    const name = routeNameOf(example);
+    const known = this.outcomes.get(name);
+    this.names.set(example.route, name);
+    if (
+      known === undefined ||
+      (isSuccess(example.status) && (example.changed.length > 0 || !isSuccess(known.status)))
+    )
+      this.outcomes.set(name, { ...example, before: {} });
+  }
+
+  /** Records a request that could not be watched. That is no gap if another request of its route is watched. */
+  miss(guessedRoute: string, reason: string): void {
+    this.missed.set(guessedRoute, reason);
+  }
+
+  /** Records why a request cannot be replayed. That is no gap if another one with the same label can. */
+  obstruct(label: string, obstacle: UncheckedRoute): void {
+    if (!this.obstacles.has(label)) this.obstacles.set(label, obstacle);
+  }
+
+  replayed(label: string): void {
+    this.obstacles.set(label, null);
+  }
+
+  isObstructed(label: string): boolean {
+    return (this.obstacles.get(label) ?? null) !== null;
+  }
+
+  /** Whether a request of a route has changed data. */
+  hasChanged(route: string): boolean {
+    return this.outcomes.get(route)?.changed[0] !== undefined;
+  }
+
+  /** The name of a route, and all that have been guessed for it. */
+  namesOf(route: string): readonly string[] {
+    return [route, ...[...this.names].flatMap(([guessed, name]) => (name === route ? guessed : []))];
+  }
+
+  get gaps(): readonly UncheckedRoute[] {
+    const outcomes = [...this.outcomes.values()];
+    // The route of a GraphQL request also names its operation, which only its body shows.
+    const isWatched = (route: string): boolean =>
+      [...this.names.keys()].some((each) => `${each} `.startsWith(`${route} `));
+    // A middleware may refuse a request before the router has matched it.
+    const isUnrouted = ({ route, declaredRoute }: Example): boolean =>
+      declaredRoute === undefined && outcomes.some((other) => isInstanceOf(route, other.declaredRoute));
+    return [
+      ...[...this.missed].flatMap(([route, reason]) => (isWatched(route) ? [] : { route, reason })),
+      ...[...this.obstacles.values()].filter((obstacle) => obstacle !== null),
+      ...neverSuccessful(outcomes)
+        .filter((example) => !isUnrouted(example))
+        .map((example) => ({
+          route: routeNameOf(example),
+          reason: `none of its requests succeeded (${formatStatus(example.status)})`,
+        })),
+      ...outcomes
+        .filter(
+          ({ request, status, changed }) =>
+            isSuccess(status) && changed.length === 0 && isMeantToChange(request),
+        )
+        .map((example) => ({ route: routeNameOf(example), reason: NEVER_CHANGED })),
+    ];
+  }
+}
+
+function isInstanceOf(guessedRoute: string, declaredRoute = ''): boolean {
+  const [segments, pattern] = [guessedRoute.split('/'), declaredRoute.split('/')];
+  return (
+    segments.length === pattern.length &&
+    pattern.every((each, at) => each.startsWith(':') || each === segments[at])
+  );
+}
