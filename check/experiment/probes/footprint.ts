@@ -12,8 +12,6 @@ export interface Footprint extends Pick<Call, 'reads' | 'writes'> {
   readonly appends?: readonly string[];
 }
 
-const PLAIN_INSERT = /^insert\s(?!ignore|or\s)(?!.*\bon (?:conflict|duplicate)\b)/is;
-
 /** Returns the name under which a changed table appears in the reads and writes of calls. */
 export function resourceOf({ table, kind }: Pick<TableChange, 'table' | 'kind'>): string {
   return kind === 'sql' ? plainTableName(table) : table.slice(0, table.indexOf('.'));
@@ -28,7 +26,7 @@ export function footprintOf(calls: readonly Call[], changes: Outcome['changes'])
   const writes = [...new Set([...calls.flatMap((call) => call.writes), ...changes.map(resourceOf)])];
   const isAppend = (table: string): boolean =>
     !reads.includes(table) &&
-    calls.every(({ text, writes: own }) => !own.includes(table) || PLAIN_INSERT.test(text)) &&
+    calls.every(({ onlyInserts, writes: own }) => !own.includes(table) || onlyInserts === true) &&
     changes.every((change) => resourceOf(change) !== table || change.removed.length === 0);
   return { reads, writes, appends: writes.filter(isAppend) };
 }
@@ -44,6 +42,6 @@ export function conflicts(one: Footprint, other: Footprint): readonly string[] {
 }
 
 /** Whether a call makes a change durable: it is a commit, or a write outside a transaction. */
-export function isCommit({ text, writes, isInTransaction, isError }: Call): boolean {
-  return !isInTransaction && !isError && (writes.length > 0 || /^(?:commit|end)\b/i.test(text));
+export function isCommit({ ends, writes, isInTransaction, isError }: Call): boolean {
+  return !isInTransaction && !isError && (writes.length > 0 || ends === 'commit');
 }

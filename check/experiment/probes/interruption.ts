@@ -1,4 +1,3 @@
-import { endsTransaction } from '../../../programs/databases/postgres/statements.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
@@ -92,7 +91,7 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
 function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly PlannedFault[] {
   const firstOpen = calls.findIndex(({ isInTransaction }) => isInTransaction);
   const all = calls.flatMap((call, at): PlannedFault[] => {
-    const isInTransaction = call.isInTransaction || endsTransaction(call.text);
+    const isInTransaction = call.isInTransaction || call.ends !== undefined;
     const plan = (kind: CallFault['kind'], times = 1): PlannedFault => ({
       fault: { kind, at: { shape: call.shape, occurrence: call.occurrence } },
       times,

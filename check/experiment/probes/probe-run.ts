@@ -8,7 +8,7 @@ import { invalidVariants } from '../plan/variants.ts';
 import { withDeclaredRoutes } from '../verdict/aliases.ts';
 import { differencesOf } from '../verdict/differences.ts';
 import type { Difference } from '../verdict/differences.ts';
-import { effectsOf } from '../verdict/effects.ts';
+import { effectsOf, isIgnored } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { Evidence } from '../verdict/evidence.ts';
 import { isListed } from '../verdict/finding.ts';
@@ -60,6 +60,8 @@ export class ProbeRun {
   /** The requests and the state of the probe as text, once that is needed. */
   private inputs: string | undefined;
   private readonly generated = new GeneratedValues();
+  /** A table that the first request has changed although none of its calls is a write, so that no pause was planned for it. */
+  unexplainedChange: string | null = null;
   /** The highest rank that has been reported for each id. */
   private readonly reported = new Map<string, number>();
 
@@ -133,10 +135,14 @@ export class ProbeRun {
    * Sends one request on its own, and restarts the service if an expected success fails. `A` was recorded on
    * this data, so it must succeed. `B` must do so only if the probe reproduces a finding.
    */
-  sendAlone(name: ActorName): Promise<Outcome> {
+  async sendAlone(name: ActorName): Promise<Outcome> {
     const isExpected = ({ statuses }: Outcome): boolean =>
       isSuccess(statuses[name]) || (name === 'B' && this.probe.first === undefined);
-    return this.lab.retryAfterRestart(this.probe.state, () => this.sequence(name), isExpected);
+    const outcome = await this.lab.retryAfterRestart(this.probe.state, () => this.sequence(name), isExpected);
+    if (name === 'A' && outcome.calls.every(({ writes }) => writes.length === 0))
+      this.unexplainedChange =
+        outcome.changes.find(({ table }) => !isIgnored(this.ignored, table))?.table ?? null;
+    return outcome;
   }
 
   /**

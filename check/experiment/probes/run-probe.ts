@@ -12,6 +12,9 @@ export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener):
     return {
       ...end,
       ...(run.wasLimited && { gap: 'a rate limit refuses some experiments (429)' }),
+      ...(run.unexplainedChange !== null && {
+        skipped: `it changes ${run.unexplainedChange}, but none of its calls was seen to write`,
+      }),
       neededTables: lab.stores.neededTables(probe.state, [...run.used]),
     };
   } catch (error) {

@@ -10,9 +10,13 @@ import {
   parseMessage,
 } from '../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../programs/databases/mongodb/protocol.ts';
-import { opaque } from './protocol.ts';
+import { ANY_TABLE, opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
 import { plainTableName } from './sql.ts';
+
+/** These commands touch no document, apart from `getMore`, which continues a read that has been counted. */
+const HOUSEKEEPING =
+  /^(?:hello|ismaster|ping|buildInfo|sasl\w+|authenticate|getnonce|logout|\w+Sessions?|getMore|killCursors|list\w+|\w+Stats|\w+Status|getParameter|explain|create|createIndexes|dropIndexes|collMod)$/i;
 
 /** Parses the wire protocol of MongoDB, in which a connection has one command at a time. */
 export class MongodbProtocol implements Protocol {
@@ -43,15 +47,25 @@ function operationOf(command: Document): Operation | null {
   const [[name, target] = ['', '']] = Object.entries(command);
   if (endsTransaction(command)) {
     const text = name === 'commitTransaction' ? 'commit' : 'rollback';
-    return { text, shape: text, reads: [], writes: [] };
+    return { text, shape: text, reads: [], writes: [], ends: text };
   }
-  const access = accessOf(command);
-  if (access === null) return null;
-  const tables = [plainTableName(String(target))];
+  if (HOUSEKEEPING.test(name)) return null;
+  const access = outputsOf(command).length === 0 ? accessOf(command) : null;
+  const tables = [access === null ? ANY_TABLE : plainTableName(String(target))];
   return {
     text: formatCommand(command),
     shape: `${name} ${String(target)}`,
     reads: name === 'insert' ? [] : tables,
-    writes: access === 'write' ? tables : [],
+    writes: access === 'read' ? [] : tables,
+    onlyInserts: name === 'insert',
   };
+}
+
+/** The collections into which an aggregation or a map-reduce writes: each is a name, or a document with a database. */
+export function outputsOf({ pipeline, out }: Document): readonly unknown[] {
+  const stages = Array.isArray(pipeline) ? pipeline.map((stage) => Object(stage) as Document) : [];
+  return [
+    out,
+    ...stages.flatMap(({ $out, $merge }) => [$out, (Object($merge) as Document)['into'] ?? $merge]),
+  ].filter((output) => output !== undefined);
 }

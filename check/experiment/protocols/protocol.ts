@@ -1,3 +1,6 @@
+/** Stands for all tables in the reads and writes of an operation that is not understood. */
+export const ANY_TABLE = '*';
+
 /** One thing that a request sends to a database or a mock: a statement, a command, an API call or a mail. */
 export interface Operation {
   readonly text: string;
@@ -6,6 +9,10 @@ export interface Operation {
   /** The tables that the operation reads. For Redis and mocks, this is the name of the node. */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
+  /** Whether its writes only add rows, whatever their tables hold. */
+  readonly onlyInserts?: boolean;
+  /** How it ends a transaction, if it does. */
+  readonly ends?: 'commit' | 'rollback';
 }
 
 /** A part of what a client sends that can be delayed as a whole. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeLogin, encodeQuery } from '../../../programs/databases/mariadb/protocol.ts';
+import { encodeLogin, encodePacket, encodeQuery } from '../../../programs/databases/mariadb/protocol.ts';
 import { encodeMessage, encodeStartupMessage } from '../../../programs/databases/postgres/messages.ts';
 import { encodeCommand } from '../../../programs/databases/redis/protocol.ts';
 import { MariadbProtocol } from './mariadb.ts';
@@ -86,7 +86,23 @@ it('gives a statement the same shape with other values', () => {
   const [one, other] = [
     'update public."Items" set a = \'x\' where id in (1, 2)',
     'update public."Items" set a = null where id in (30)',
-  ].map(sqlOperation);
+  ].map((sql) => sqlOperation(sql));
   expect(one?.shape).toBe(other?.shape);
   expect(one?.writes).toEqual(['items']);
+});
+
+it('gives each pipelined command of MariaDB one reply, after the last of its results', () => {
+  const packets = (sequence: number, ...bodies: string[]): Buffer =>
+    Buffer.concat(bodies.map((body) => encodePacket({ sequence, body: Buffer.from(body, 'latin1') })));
+  const ok = (status: number): string => `\0\x01\0${String.fromCharCode(status)}\0\0\0`;
+  const protocol = new MariadbProtocol();
+  protocol.split(encodeLogin('app', 0));
+  const units = protocol.split(
+    packets(0, '\x16delete from a', '\x17\xff\xff\xff\xff', '\x03delete from b; commit'),
+  );
+  expect(units.map(({ operation }) => operation?.writes)).toEqual([undefined, ['a'], ['b']]);
+  const replies = [...packets(1, '\0\x07'.padEnd(12, '\0'), ok(1), ok(9), ok(0))].flatMap((byte) =>
+    protocol.replies(Buffer.of(byte)),
+  );
+  expect(replies.map(({ isInTransaction }) => isInTransaction)).toEqual([true, false]);
 });

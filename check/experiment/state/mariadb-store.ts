@@ -3,6 +3,7 @@ import { readMariadbRows, refillStatements } from '../../../programs/databases/s
 import type { MariadbColumn } from '../../../programs/databases/shared/contents/refill.ts';
 import type { SqlAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
+import { MARIADB } from '../sql/tokens.ts';
 import { exactNumber } from './exact-values.ts';
 import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';
@@ -28,12 +29,16 @@ export class MariadbStore implements Store {
   schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
   private readonly admin: SqlAdmin;
   private readonly database: string | undefined;
+  private readonly covers: (table: string) => boolean;
   private tables = new Map<string, Column[]>();
+  /** The names of the tables and views when the catalog was read, or null if it must be read again. */
+  private listing: string | null = null;
   private triggers: readonly string[] = [];
   private readonly known = new Map<string, { readonly checksum: unknown; readonly rows: string }>();
 
-  /** Without `database`, the store covers the database that has the node's schema. */
-  constructor(admin: SqlAdmin, database?: string) {
+  /** Without `database`, the store covers the database that has the node's schema. `covers` selects its tables. */
+  constructor(admin: SqlAdmin, database?: string, covers: (table: string) => boolean = () => true) {
+    this.covers = covers;
     this.admin = admin;
     this.database = database;
   }
@@ -43,9 +48,15 @@ export class MariadbStore implements Store {
     return new Map(names?.map((name) => [name, new MariadbStore(this.admin, name)]));
   }
 
+  /** Makes the next read notice changed columns and triggers. It notices other names of tables by itself. */
+  forgetCatalog(): void {
+    this.listing = null;
+  }
+
   async read(): Promise<Tables> {
-    const existing = await this.query(`show full tables where ${IS_TABLE}`);
-    if (existing.length !== this.tables.size) await this.readCatalog();
+    const listing = JSON.stringify(await this.query('show full tables'));
+    if (listing !== this.listing) await this.readCatalog();
+    this.listing = listing;
     const names = [...this.tables.keys()];
     const checksums =
       names.length === 0 ? [] : await this.query(`checksum table ${names.map(quoteIdentifier).join(', ')}`);
@@ -107,18 +118,22 @@ export class MariadbStore implements Store {
       (await texts(query)).map(([one = '', other = '']) => [one, other]);
     const tables = new Map<string, Column[]>();
     for (const [owner = '', name = '', type = '', extra = ''] of await texts(COLUMNS))
-      tables.set(owner, [
-        ...(tables.get(owner) ?? []),
-        { name, type, isSerial: extra.includes('auto_increment') },
-      ]);
+      if (this.covers(owner))
+        tables.set(owner, [
+          ...(tables.get(owner) ?? []),
+          { name, type, isSerial: extra.includes('auto_increment') },
+        ]);
     this.tables = tables;
     this.triggers = (await texts(TRIGGERS)).flat();
-    this.schema = new Schema({
-      tables: [...tables.keys()],
-      definitions: [...(await pairs(VIEWS)), ...(await pairs(ROUTINES))],
-      references: await pairs(REFERENCES),
-      uncompared: [],
-    });
+    this.schema = new Schema(
+      {
+        tables: [...tables.keys()],
+        definitions: [...(await pairs(VIEWS)), ...(await pairs(ROUTINES))],
+        references: await pairs(REFERENCES),
+        uncompared: [],
+      },
+      MARIADB,
+    );
     this.known.clear();
   }
 }

@@ -3,6 +3,7 @@ import type { ValueConverters } from '../../../programs/databases/sqlite/values.
 import { program } from '../../../programs/runtime/current.ts';
 import type { RunningProgram } from '../../../programs/runtime/running-program.ts';
 import type { Tables } from '../flow/step.ts';
+import { SQLITE } from '../sql/tokens.ts';
 import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';
 
@@ -95,12 +96,15 @@ export class SqliteStore implements Store {
         .map(([one = '', other = '']) => [one, other]);
     this.schemaVersion = version;
     this.rowIds = new Map(pairs(ROW_IDS));
-    this.schema = new Schema({
-      tables,
-      definitions: pairs(DEFINITIONS),
-      references: pairs(REFERENCES),
-      uncompared: pairs(VIRTUAL_TABLES).map(([name]) => `virtual table ${name}`),
-    });
+    this.schema = new Schema(
+      {
+        tables,
+        definitions: pairs(DEFINITIONS),
+        references: pairs(REFERENCES),
+        uncompared: pairs(VIRTUAL_TABLES).map(([name]) => `virtual table ${name}`),
+      },
+      SQLITE,
+    );
   }
 
   private get ownConnection(): Connection | null {

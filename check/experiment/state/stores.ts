@@ -1,6 +1,7 @@
 import type { Admin } from '../../../programs/runtime/admin.ts';
 import { SEQUENCES } from '../flow/step.ts';
 import type { Snapshot, Tables } from '../flow/step.ts';
+import { ANY_TABLE } from '../protocols/protocol.ts';
 import type { Operation } from '../protocols/protocol.ts';
 import { plainTableName } from '../protocols/sql.ts';
 import { MariadbStore } from './mariadb-store.ts';
@@ -65,10 +66,12 @@ export class Stores {
 
   /** Returns an operation with the tables behind the views, parent tables and functions that it names. */
   resolve<T extends Operation>(operation: T): T {
-    return [...this.entries.values()].reduce(
+    const { reads, writes } = [...this.entries.values()].reduce(
       (resolved, { store }) => ({ ...resolved, ...store.schema?.accessOf(resolved) }),
       operation,
     );
+    const isTable = (name: string): boolean => name !== ANY_TABLE;
+    return { ...operation, reads: reads.filter(isTable), writes: writes.filter(isTable) };
   }
 
   /**

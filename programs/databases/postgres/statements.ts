@@ -43,6 +43,10 @@ class FieldReader {
   }
 }
 
+function fillParameters(text: string, values: readonly string[]): string {
+  return text.replace(/\$(\d+)/g, (whole, number) => values[Number(number) - 1] ?? whole);
+}
+
 /**
  * Returns the statements that the messages execute, with their parameter values filled in. `prepared` maps
  * statement names to texts, and is updated.
@@ -50,6 +54,7 @@ class FieldReader {
 export function statementsIn(
   messages: readonly Message[],
   prepared: Map<string, string> = new Map(),
+  fill = fillParameters,
 ): readonly string[] {
   const statements: string[] = [];
   for (const { kind, body } of messages) {
@@ -62,11 +67,7 @@ export function statementsIn(
     for (let formats = fields.readUInt16(); formats > 0; formats -= 1) fields.readUInt16();
     const values = fields.values().map(formatParameter);
     const text = prepared.get(name);
-    statements.push(
-      text === undefined
-        ? `execute ${name} (${values.join(', ')})`
-        : text.replace(/\$(\d+)/g, (whole, number) => values[Number(number) - 1] ?? whole),
-    );
+    statements.push(text === undefined ? `execute ${name} (${values.join(', ')})` : fill(text, values));
   }
   return statements;
 }

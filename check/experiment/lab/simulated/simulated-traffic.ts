@@ -12,6 +12,7 @@ import { PostgresProtocol } from '../../protocols/postgres.ts';
 import type { Protocol } from '../../protocols/protocol.ts';
 import { RedisProtocol } from '../../protocols/redis.ts';
 import { sqlOperation } from '../../protocols/sql.ts';
+import { SQLITE } from '../../sql/tokens.ts';
 import { Gate } from '../gate.ts';
 import type { Traffic } from '../traffic.ts';
 import { Causes } from './causes.ts';
@@ -70,7 +71,7 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
   sqliteExecuted(connection: SqliteConnection, statement: string): void {
     this.causes.locate();
     const cause = this.causes.current;
-    const operation = cause === null || cause.actor.isOver ? null : sqlOperation(statement);
+    const operation = cause === null || cause.actor.isOver ? null : sqlOperation(statement, SQLITE);
     if (cause === null || operation === null) return;
     const call = this.traffic.begin(cause, operation, 'sqlite');
     call.result = '';

@@ -1,3 +1,4 @@
+import { encodePacket } from '../../../../programs/databases/mariadb/protocol.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import type { CopyNames } from '../copy-names.ts';
 import { CopyTable, Refusal } from '../database-server.ts';
@@ -8,6 +9,7 @@ import { MariadbCopy, copyDatabase } from './mariadb-copy.ts';
 import {
   LoginRelay,
   asOwnLogin,
+  encodeLogin,
   parseLogin,
   parsePacket,
   plainGreeting,
@@ -66,7 +68,7 @@ export class MariadbServer implements DatabaseServer {
     if (ok === null) return null;
     relay.send(ok);
     const { owner } = client;
-    return new MariadbConnection(
+    const connection = new MariadbConnection(
       server,
       {
         copyOf,
@@ -76,6 +78,8 @@ export class MariadbServer implements DatabaseServer {
       },
       () => [...this.copies.of(owner)].map(([original, { name }]) => [original, name] as const),
     );
+    connection.protocol.split(encodePacket({ sequence: 1, body: encodeLogin(login) }));
+    return connection;
   }
 
   async removeCopies(): Promise<void> {
