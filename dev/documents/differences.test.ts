@@ -7,9 +7,9 @@ import { formatted } from '../lint/testing/format.ts';
 
 const PAGE = join(import.meta.dirname, '../../docs/openziti.md');
 
-function rowOf({ subject, openziti, lockstep, keys, inRuns }: Difference): string {
-  const inFiles = keys && `a file has ${keys.map((key) => `\`${key}\``).join(', ')}`;
-  const reported = [inRuns, inFiles].filter((each) => each !== undefined).join('; ');
+function rowOf({ subject, openziti, lockstep, keys, inFiles, inRuns }: Difference): string {
+  const withKeys = keys && `a file has ${keys.map((key) => `\`${key}\``).join(', ')}`;
+  const reported = [inRuns, inFiles, withKeys].filter((each) => each !== undefined).join('; ');
   return `| ${subject} | ${openziti} | ${lockstep} | ${reported === '' ? '–' : reported} |`;
 }
 

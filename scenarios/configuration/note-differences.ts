@@ -1,11 +1,12 @@
 import type { Node } from 'yaml';
 import { formatList } from '../../sim/format/text/enumeration.ts';
 import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
-import { DIFFERENCES } from '../openziti/differences.ts';
+import { DIFFERENCES, describeDifference } from '../openziti/differences.ts';
 import type { DifferenceId } from '../openziti/differences.ts';
 import type { ControllerConfiguration } from './configuration-schema.ts';
 import { LEASE_ADVICE, findShortLease } from './contact-interval.ts';
 import { keyIn, pathInFile, valueIn } from './key-in.ts';
+import { serverKeys } from './server-keys.ts';
 
 /**
  * Records a warning for each difference from OpenZiti that a key of the file touches, and for a lease that OpenZiti's
@@ -13,7 +14,7 @@ import { keyIn, pathInFile, valueIn } from './key-in.ts';
  */
 export function noteDifferences(stated: ControllerConfiguration, root: Node, top: YamlLocation): void {
   for (const id of Object.keys(DIFFERENCES).sort()) {
-    const { subject, openziti, lockstep, keys = [] } = DIFFERENCES[id as DifferenceId];
+    const { keys = [] } = DIFFERENCES[id as DifferenceId];
     const found = keys.flatMap((key) => {
       const path = pathInFile(root, key.split('.'));
       const entry = keyIn(valueIn(root, ...path.slice(0, -1)), path.at(-1) ?? '');
@@ -21,8 +22,11 @@ export function noteDifferences(stated: ControllerConfiguration, root: Node, top
     });
     if (found[0] === undefined) continue;
     const names = formatList(found.map(({ name }) => name));
-    top.ignore(found[0].node, `${names}: ${subject}: ${openziti} ${lockstep}`.replaceAll('`', ''));
+    top.ignore(found[0].node, `${names}: ${describeDifference(id as DifferenceId)}`);
   }
+  const web = keyIn(root, 'web');
+  if (web !== undefined && !serverKeys(root).web.some(({ apis }) => apis.includes('health-checks')))
+    top.ignore(web.key, `web: ${describeDifference('endpoint-binding')}`);
   const lease = findShortLease(stated, root, top);
   lease?.location.ignore(
     lease.node,

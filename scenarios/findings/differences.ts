@@ -1,10 +1,11 @@
+import type { ControllerNote } from '../../core/controller/index.ts';
 import { memberWithId } from '../../core/raft/index.ts';
-import type { NodeIndex } from '../../sim/index.ts';
+import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
-import { DIFFERENCES } from '../openziti/differences.ts';
+import { describeDifference } from '../openziti/differences.ts';
 import type { DifferenceId } from '../openziti/differences.ts';
 import { addressIn } from '../raft-cluster/system.ts';
-import { asMember } from '../raft-cluster/types.ts';
+import { asController, asMember } from '../raft-cluster/types.ts';
 
 /**
  * Reports each difference from OpenZiti that a run of controllers has touched, because the run's result does not
@@ -14,6 +15,11 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
   const { options, controller } = generated;
   if (controller === undefined) return { findings: () => [] };
   const touched = new Set<DifferenceId>(options.voteGuard === 'known-leader' ? [] : ['vote-guard']);
+  /** The local time at which each controller last learned of a leader, which may be itself. */
+  const leaderKnownAt = new Map<NodeIndex, Micros>();
+  const knewLeaderWithin = (node: NodeIndex, time: Micros): boolean =>
+    view.localClock(node) - (leaderKnownAt.get(node) ?? -Infinity) < time;
+  const { preferredLeaderDelay } = controller.preference;
   const leads = (node: NodeIndex): boolean => asMember(view.state(node))?.role.kind === 'leader';
 
   /** Whether a leader has waited for its disk until its followers have timed out. */
@@ -35,14 +41,42 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
     return false;
   }
 
+  /** Whether a node has the disk of a former member of a leader's cluster. */
+  function wasRemoved(node: NodeIndex, leader: NodeIndex): boolean {
+    const state = asController(view.state(leader));
+    if (state === undefined || state.cluster !== asController(view.state(node))?.cluster) return false;
+    return memberWithId(state.raft.configuration, node) === undefined;
+  }
+
+  function differenceIn(node: NodeIndex, note: ControllerNote): DifferenceId | null {
+    if (note.kind === 'leadership-gained' && hasHungLeader()) return 'hung-disk';
+    if (note.kind === 'cluster-event' && note.event.eventType === 'peer.not_member') return 'non-members';
+    if (note.kind === 'local-status' && !note.online && note.age >= 0 && view.isUp(note.node))
+      return 'silent-peer';
+    if (
+      note.kind === 'leaderless' &&
+      note.level === 'warning' &&
+      knewLeaderWithin(node, note.timeSinceLeader)
+    )
+      return 'brief-leader';
+    if (note.kind === 'join-ended' && note.outcome === 'ALREADY_INITIALIZED' && wasRemoved(note.node, node))
+      return 'rejoin';
+    // The first attempt is due one delay after the election, and a second one at least two delays later.
+    if (note.kind === 'preferred-handover' && !knewLeaderWithin(node, 2 * preferredLeaderDelay))
+      return 'repeated-handover';
+    if (note.kind === 'operator-wish' && note.wish.verb === 'remove' && note.outcome.kind === 'refused')
+      return note.outcome.refusal.code === 'NOT_CAUGHT_UP' ? 'unsafe-removal' : null;
+    return null;
+  }
+
   return {
     onFault(fault, ended) {
       if (!ended && fault.kind === 'diskWipe' && isListed(fault.node)) touched.add('lost-disk');
     },
-    onNote(_node, note) {
-      if (note.kind === 'leadership-gained' && hasHungLeader()) touched.add('hung-disk');
-      if (note.kind === 'cluster-event' && note.event.eventType === 'peer.not_member')
-        touched.add('non-members');
+    onNote(node, note) {
+      if (note.kind === 'leader-known' && note.leader >= 0) leaderKnownAt.set(node, view.localClock(node));
+      const id = differenceIn(node, note);
+      if (id !== null) touched.add(id);
     },
     onRequest(node, _id, body) {
       if (body.kind !== 'join') return;
@@ -56,9 +90,6 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
       if (body.kind === 'http-response' && body.status === 429 && leads(node)) touched.add('endpoint-lease');
     },
     findings: () =>
-      [...touched].map((id) => {
-        const { subject, openziti, lockstep } = DIFFERENCES[id];
-        return { kind: `openziti-${id}`, subjects: [], text: `${subject}: ${openziti} ${lockstep}` };
-      }),
+      [...touched].map((id) => ({ kind: `openziti-${id}`, subjects: [], text: describeDifference(id) })),
   };
 }

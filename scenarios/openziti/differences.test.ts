@@ -33,6 +33,13 @@ describe("a controller's file", () => {
     ]);
   });
 
+  it('is told if no listener serves the health checks', () => {
+    const file = (binding: string): string =>
+      `cluster: {}\nweb: [{ name: a, bindPoints: [{ interface: '0.0.0.0:1280', address: 'a:1280' }], apis: [{ binding: ${binding} }] }]`;
+    expect(messagesOf(file('fabric'))).toEqual([expect.stringContaining('no health check for leaders')]);
+    expect(messagesOf(file('health-checks'))).toEqual([]);
+  });
+
   it('starts a live controller without these warnings', () => {
     const text = 'cluster: { heartbeatInterval: 200ms, commitTimeout: 9s, leaderLeaseTimeout: 500ms }';
     expect(messagesOf(text)).toHaveLength(2);
@@ -113,6 +120,26 @@ describe('a run', () => {
       cluster: 'config: { raft: { heartbeatInterval: 1400ms } }',
       workload: '{ clients: 0, visits: 20/s }',
     },
+    'silent-peer': { faults: ["{ at: 10s, isolate: '@follower', for: 5s }"] },
+    'brief-leader': {
+      cluster: 'config: { raft: { warnWhenLeaderlessFor: 15s, leaderlessEndsAfter: 14s } }',
+      faults: ['{ at: 8s, crash: ctrl1 }', '{ at: 8s, crash: ctrl2 }'],
+    },
+    'unsafe-removal': { faults: ['{ at: 0s, crash: ctrl3 }', '{ at: 15s, remove: ctrl2 }'], duration: '45s' },
+    rejoin: {
+      faults: [
+        '{ at: 1s, isolate: ctrl3, for: 20s }',
+        '{ at: 15s, remove: ctrl3 }',
+        '{ at: 24s, join: { node: ctrl3 } }',
+        '{ at: 28s, diskWipe: { node: ctrl3, for: 1s } }',
+      ],
+      duration: '30s',
+    },
+    'repeated-handover': {
+      cluster: 'preferredLeaders: 1',
+      faults: ['{ at: 1s, crash: ctrl3, for: 25s }'],
+      duration: '45s',
+    },
     'vote-guard': { cluster: 'config: { raft: { voteGuard: timeout } }' },
     'non-members': {
       cluster: 'spares: 1',
@@ -124,13 +151,21 @@ describe('a run', () => {
   it.each(Object.entries(DIFFERENCES).filter(([, { inRuns }]) => inRuns !== undefined))(
     'reports %s',
     (id) => {
-      expect(differencesIn(RUNS[id as DifferenceId] ?? {})).toEqual([id]);
+      const reported = differencesIn(RUNS[id as DifferenceId] ?? {});
+      // Most of these faults also silence a peer.
+      expect(reported.filter((each) => each === id || each !== 'silent-peer')).toEqual([id]);
     },
   );
 
-  it("reports nothing if a follower's disk hangs, or a member repeats its join", () => {
+  it("reports only the silence if a follower's disk hangs, and a member repeats its join", () => {
     const faults = [hung.replace('@leader', '@follower'), '{ at: 9s, join: { node: ctrl2 } }'];
-    expect(differencesIn({ faults })).toEqual([]);
+    expect(differencesIn({ faults })).toEqual(['silent-peer']);
+  });
+
+  it('reports nothing for a first handover, for peers that are down, or for a warning after a stable leader', () => {
+    const cluster = 'preferredLeaders: 1, config: { raft: { warnWhenLeaderlessFor: 10s } }';
+    const faults = ['{ at: 25s, crash: ctrl2 }', '{ at: 25s, crash: ctrl1 }'];
+    expect(differencesIn({ cluster, faults, duration: '45s' })).toEqual([]);
   });
 
   it('reports nothing if a node loses its disk after its removal', () => {

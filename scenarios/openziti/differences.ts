@@ -10,6 +10,8 @@ export interface Difference {
    * of that section.
    */
   readonly keys?: readonly string[];
+  /** What else in a controller's file reports the difference; see `configuration/note-differences.ts`. */
+  readonly inFiles?: string;
   /** What happens in a run that reports the difference; see `findings/differences.ts`. */
   readonly inRuns?: string;
 }
@@ -53,6 +55,47 @@ const TABLE = {
       "OpenZiti's leader returns 200 to the health check for leaders until it steps down, so two controllers can return 200 at once.",
     lockstep: "Lockstep's leader returns 429 as soon as another leader could be elected.",
     inRuns: 'a leader returns 429',
+  },
+  'endpoint-binding': {
+    subject: 'no listener has the binding `health-checks`',
+    openziti: 'OpenZiti then has no health check for leaders.',
+    lockstep: "Lockstep's simulated controllers always serve it.",
+    inFiles: "a file's `web` lacks it",
+  },
+  'health-details': {
+    subject: 'the body of a health check',
+    openziti: 'OpenZiti includes `"details": null` after the first check.',
+    lockstep: 'Lockstep omits that field.',
+  },
+  'silent-peer': {
+    subject: 'a silent peer',
+    openziti: 'OpenZiti lists it as offline only when its channel closes, after 30 s.',
+    lockstep: 'Lockstep does so as soon as its heartbeats are overdue.',
+    inRuns: 'a running controller is seen as offline',
+  },
+  'brief-leader': {
+    subject: 'a short-lived leader',
+    openziti: 'OpenZiti restarts its leaderless timer at every leader, so it warns later or never.',
+    lockstep: 'Lockstep keeps counting until a leader has stayed for `leaderlessEndsAfter`.',
+    inRuns: 'a warning counts time before such a leader',
+  },
+  'unsafe-removal': {
+    subject: 'a removal that leaves no reachable majority',
+    openziti: "OpenZiti's leader does not check this, and loses its quorum.",
+    lockstep: 'Lockstep refuses the removal.',
+    inRuns: 'such a removal is refused',
+  },
+  rejoin: {
+    subject: 'a removed member joins with its disk',
+    openziti: 'OpenZiti compares only cluster ids, and takes it back.',
+    lockstep: 'Lockstep refuses the join until the disk is wiped.',
+    inRuns: 'such a join is refused',
+  },
+  'repeated-handover': {
+    subject: 'the handover to a preferred leader',
+    openziti: "OpenZiti's leader tries it once.",
+    lockstep: "Lockstep's leader tries whenever a preferred voter has been ready for long enough.",
+    inRuns: 'a leader tries again, or over twice `preferredLeaderDelay` after its election',
   },
   'vote-guard': {
     subject: 'elections with `voteGuard: timeout`',
@@ -129,3 +172,9 @@ export type DifferenceId = keyof typeof TABLE;
  * generated from this one, and runs and `check-config` print the rows that concern them.
  */
 export const DIFFERENCES: Readonly<Record<DifferenceId, Difference>> = TABLE;
+
+/** Describes a difference in plain text, for a warning. */
+export function describeDifference(id: DifferenceId): string {
+  const { subject, openziti, lockstep } = DIFFERENCES[id];
+  return `${subject}: ${openziti} ${lockstep}`.replaceAll('`', '');
+}
