@@ -233,7 +233,13 @@ export const runDocumentSchema = z.strictObject({
   absences: z.array(absence).min(1).optional(),
   paused: z.array(absence).min(1).optional(),
   cutOff: z.array(absence).min(1).optional(),
-  down: z.strictObject({ servers: z.array(z.string()).min(1), hasMajority: z.boolean() }).optional(),
+  down: z
+    .strictObject({
+      servers: z.array(z.string()).min(1),
+      hasMajority: z.boolean(),
+      counts: z.strictObject({ running: z.number(), total: z.number() }).optional(),
+    })
+    .optional(),
   shrunk: shrunk.optional(),
   kept: kept.optional(),
   files,

@@ -118,3 +118,13 @@ describe('an invalid scenario gives exit code 2, a position, and the closest val
     );
   });
 });
+
+it.each([
+  ['an unknown top-level key', 'patience: 3', true],
+  ['a tab', 'cluster:\n\tnodes: 3', false],
+  ['a repeated key', 'name: again', false],
+  ['an unknown key of a section', 'cluster: { patience: 3 }', false],
+])('advises to name a system only for a key that it may have (case: %s)', async (_, yaml, isAdvised) => {
+  expect(await run('--scenario', file('mine.yaml', `name: mine\nsummary: mine\n${yaml}\n`))).toBe(2);
+  expect(sandbox.stderr.includes('name its module')).toBe(isAdvised);
+});

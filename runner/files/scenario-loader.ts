@@ -34,7 +34,7 @@ export function loadScenario(
     const error = invalidFileError('scenario', nameOrPath, reading.mistakes);
     // An unknown top-level key is probably a setting of a user's system, which the built-in system does not
     // know.
-    throw reading.mistakes.some(({ column }) => column === 1)
+    throw reading.mistakes.some(({ column, message }) => column === 1 && message.includes('the unknown key'))
       ? error.withNote('If this is a scenario of your own system, name its module: system: ./FILE.ts')
       : error;
   }

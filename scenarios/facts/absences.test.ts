@@ -45,5 +45,14 @@ it('reports the members that were paused, and those that reached no other member
 it('names the voters that were down when the plan ended', () => {
   const [first, second] = ['{ at: 58s, crash: ctrl2, for: 9s }', '{ at: 59s, crash: ctrl1 }'];
   expect(factsAfter(first).down).toEqual({ servers: ['ctrl2'], hasMajority: true });
-  expect(factsAfter(first, second).down).toEqual({ servers: ['ctrl1', 'ctrl2'], hasMajority: false });
+  expect(factsAfter(first, second).down).toEqual({
+    servers: ['ctrl1', 'ctrl2'],
+    hasMajority: false,
+    counts: { running: 1, total: 3 },
+  });
+});
+
+it('does not count a learner towards the majority', () => {
+  const { down } = factsAfter('{ at: 15s, demote: ctrl3 }', '{ at: 59s, crash: ctrl1 }');
+  expect(down).toEqual({ servers: ['ctrl1'], hasMajority: false, counts: { running: 1, total: 2 } });
 });

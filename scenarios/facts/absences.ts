@@ -87,10 +87,15 @@ export class Absences implements ClusterMonitor {
       .flat()
       .filter((node) => down.has(node))
       .map((node) => this.view.name(node));
-    const hasMajority = voters.every(
-      (group) => 2 * group.filter((node) => down.has(node)).length < group.length,
-    );
-    return servers.length === 0 ? null : { servers: servers.sort(), hasMajority };
+    if (servers.length === 0) return null;
+    const minority = voters
+      .map((group) => ({ running: group.filter((node) => !down.has(node)).length, total: group.length }))
+      .find(({ running, total }) => total > 0 && 2 * running <= total);
+    return {
+      servers: servers.sort(),
+      hasMajority: minority === undefined,
+      ...(minority && { counts: minority }),
+    };
   }
 
   private kindOf(node: NodeIndex, members: readonly NodeIndex[]): AbsenceKind | null {

@@ -154,7 +154,10 @@ const MAX_NAMED_ABSENCES = 2;
 
 /** Formats the servers that were down when the plan ended, and how long servers were unavailable. */
 export function serverLines({ down, absences, paused, cutOff }: RunFacts): readonly (readonly string[])[] {
-  const majority = down?.hasMajority === false ? ': no majority' : '';
+  const voters = down?.counts;
+  const majority = voters
+    ? `: no majority, ${voters.running} of ${formatCount(voters.total, 'voter')} up`
+    : '';
   return [
     ...(down === undefined ? [] : [[`${formatNames(down.servers)} down at the end of the plan${majority}`]]),
     ...formatAbsences('down', absences, ({ times }) => (times === 1 ? '' : ` (${count(times)} ×)`)),

@@ -12,7 +12,8 @@ import { ClientAttempts } from './client-attempts.ts';
 import { watchClocks } from './clocks.ts';
 import { watchDifferences } from './differences.ts';
 import { watchIneffectiveFaults } from './ineffective-faults.ts';
-import { severalClusters, watchFullDisks, watchLeaderlessReports, watchReturns } from './members.ts';
+import { watchLeaderlessReports } from './leaderless-reports.ts';
+import { severalClusters, watchFullDisks, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
 import { RefusedRequests } from './refused-requests.ts';
 
@@ -69,12 +70,12 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
       const balancer = watchBalancer(facts, report);
       const watchers: readonly FindingWatcher[] = [
         watchIneffectiveFaults(facts),
-        watchDifferences(facts),
         watchFullDisks(facts),
         watchLeaderlessReports(facts),
         watchClocks(facts),
         watchReturns(facts),
         balancer,
+        watchDifferences(facts),
       ];
       resultOf = ({ violation }) => {
         // A violation ends the run abruptly, so the membership at that time is meaningless.

@@ -1,4 +1,4 @@
-import { duration, moment, formatTimes } from '../../sim/format/text/number-format.ts';
+import { moment, formatTimes } from '../../sim/format/text/number-format.ts';
 import type { Finding, Micros, NodeIndex } from '../../sim/index.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
 import { clusterConfigurations } from '../facts/members.ts';
@@ -18,34 +18,6 @@ export function watchFullDisks(facts: FindingContext): FindingWatcher {
         const text = `${name} stopped ${formatTimes(times)}: its disk was full`;
         return facts.finding('disk-full', [node], text, `Free space on the disk of ${name}.`);
       }),
-  };
-}
-
-/** Reports the controllers that logged that they had no leader. */
-export function watchLeaderlessReports(facts: FindingContext): FindingWatcher {
-  /** For each controller, the most severe level that it logged, and its longest time without a leader. */
-  const logged = new Map<NodeIndex, { readonly level: 'warning' | 'critical'; readonly longest: Micros }>();
-  return {
-    onNote(node, note) {
-      const before = logged.get(node);
-      if (note.kind === 'leaderless') {
-        const level = before?.level === 'critical' ? before.level : note.level;
-        logged.set(node, { level, longest: Math.max(before?.longest ?? 0, note.timeSinceLeader) });
-      } else if (note.kind === 'leaderless-ended' && before !== undefined)
-        logged.set(node, { ...before, longest: Math.max(before.longest, note.episode.length) });
-    },
-    findings() {
-      const texts = (['critical', 'warning'] as const).flatMap((level) => {
-        const group = [...logged].filter(([, each]) => each.level === level).sort(([a], [b]) => a - b);
-        if (group.length === 0) return [];
-        const longest = duration(Math.max(...group.map(([, each]) => each.longest)) / 1000);
-        const label = level === 'critical' ? 'CRITICAL' : 'a warning';
-        return [
-          `${facts.names(group.map(([node]) => node))} logged ${label}: no leader for ${group.length > 1 ? 'up to ' : ''}${longest}`,
-        ];
-      });
-      return texts.length === 0 ? [] : [facts.finding('leaderless', [...logged.keys()], texts.join('; '))];
-    },
   };
 }
 

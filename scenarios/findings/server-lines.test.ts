@@ -8,9 +8,11 @@ it('names the servers that were down when the plan ended, and whether a majority
   expect(serverLines({ down: { servers: ['ctrl5'], hasMajority: true } })).toEqual([
     ['ctrl5 down at the end of the plan'],
   ]);
-  expect(serverLines({ down: { servers: ['ctrl1', 'ctrl2'], hasMajority: false } })).toEqual([
-    ['ctrl1 and ctrl2 down at the end of the plan: no majority'],
-  ]);
+  expect(
+    serverLines({
+      down: { servers: ['ctrl1', 'ctrl2'], hasMajority: false, counts: { running: 1, total: 3 } },
+    }),
+  ).toEqual([['ctrl1 and ctrl2 down at the end of the plan: no majority, 1 of 3 voters up']]);
 });
 
 it('reports how long and how often servers were down, paused or cut off, naming at most two servers for each', () => {

@@ -113,7 +113,7 @@ describe('the labels of notes', () => {
     [{ kind: 'candidate', term: 7, transfer: true }, 'starts election for term 7, leadership transfer'],
     [{ kind: 'leadership-gained', term: 7 }, 'becomes leader of term 7'],
     [{ kind: 'leadership-lost', term: 7, reason: 'check-quorum' }, 'steps down in term 7 (check-quorum)'],
-    [{ kind: 'leader-known', term: 7, leader: 1 }, 'follows ctrl2 in term 7'],
+    [{ kind: 'leader-known', term: 7, leader: 1 }, 'knows leader ctrl2 in term 7'],
     [{ kind: 'leader-known', term: 7, leader: -1 }, 'knows no leader in term 7'],
     [
       {

@@ -142,7 +142,7 @@ export class MessageFormatter {
       case 'leader-known':
         return note.leader < 0
           ? `knows no leader in term ${note.term}`
-          : `follows ${this.names.of(note.leader)} in term ${note.term}`;
+          : `knows leader ${this.names.of(note.leader)} in term ${note.term}`;
       case 'configuration':
         return `${note.committed ? 'committed' : 'new'} configuration at ${note.configuration.index}: ${this.names.members(note.configuration)}`;
       case 'truncated':

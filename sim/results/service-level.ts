@@ -93,4 +93,6 @@ export interface DownServers {
   readonly servers: readonly string[];
   /** Whether the running voters formed a majority, and could therefore serve clients. */
   readonly hasMajority: boolean;
+  /** Without a majority: how many voters were running, and how many there were. Learners do not count. */
+  readonly counts?: { readonly running: number; readonly total: number };
 }

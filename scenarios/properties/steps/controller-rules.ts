@@ -372,7 +372,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       );
       return forgotten === undefined
         ? null
-        : `warns that it has no leader, but does not contact ${step.name(forgotten.id)}`;
+        : `raises its leaderless level to ${step.is.leaderless.level}, but does not contact ${step.name(forgotten.id)}`;
     },
     expected: 'a hello to every other member at once',
   }),

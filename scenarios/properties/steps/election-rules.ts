@@ -129,7 +129,9 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
       const count = role.granted.length + 1;
       const needed = majorityOf(configuration.members);
       if (after.role.kind !== role.kind)
-        return count >= needed ? null : `becomes a ${after.role.kind} with ${count} of ${needed} votes`;
+        return count >= needed
+          ? null
+          : `becomes a ${after.role.kind} with ${count} of the ${needed} votes that it needs`;
       if (count >= needed) return `stays a ${role.kind} with a majority`;
       return after.role.granted.length === count
         ? null
