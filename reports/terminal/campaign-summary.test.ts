@@ -93,9 +93,10 @@ describe('the summary of a campaign', () => {
     const lines = linesOf({ ...summary, failures });
     expect(lines).toContain('one-leader-per-term  seed 3, shrunk to 1 fault of 27 and 3 nodes of 6');
     expect(lines).toContain('  0:08.000000  fault  pause ctrl1 for 6 s');
-    expect(lines.slice(-2)).toEqual([
+    expect(lines.slice(-3)).toEqual([
       '  replay     npm run sim -- replay out/chaos-3/shrunk/trace.jsonl',
       '  why        npm run sim -- why out/chaos-3/shrunk/trace.jsonl',
+      '  keep       npm run sim -- --seed 7 --scenario out/chaos-3/scenario.yaml --keep',
     ]);
   });
 

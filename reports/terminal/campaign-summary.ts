@@ -21,7 +21,7 @@ import { truncate, wrapAtCommas, wrapHanging, formatHeading, wrapped } from './c
 import { optionalLine, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
-import { robustnessLines, shrunkLine } from './shrunk-tables.ts';
+import { keepLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import {
   SUMMARY_WIDTH,
   injectedLines,
@@ -184,6 +184,7 @@ function failureLines(
         ['replay', optionalLine(replay)],
         // The smallest run gives the clearest answer.
         ['why', shrunk === undefined ? [] : optionalLine(decisionRunCommand(shrunk.trace, rerun))],
+        ['keep', shrunk === undefined ? [] : keepLines(shrunk)],
       ],
       paint.dim,
     ),

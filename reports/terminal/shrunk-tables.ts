@@ -31,7 +31,7 @@ export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, 
         ['html', optionalLine(page)],
         ['replay', [replay ?? replayCommand(trace, mutant)]],
         ['why', replay === undefined ? [decisionCommand(trace, mutant)] : []],
-        ['keep', replay === undefined && shrunk.kept === undefined ? [`${rerun} --keep`] : []],
+        ['keep', keepLines(shrunk)],
       ],
       paint.dim,
     ),
@@ -63,6 +63,11 @@ export function nearestPassLines(nearest: NearestPass | undefined): string[] {
     `passing: ${difference.passing === null ? 'no such fault at this time' : `${place(nearest.instead)} ${difference.passing}`}`,
   ];
   return lines.flatMap((line) => wrapToLines(1, line, SUMMARY_WIDTH));
+}
+
+/** The command that stores a shrunk run as a test, unless that is done or the command cannot load the system. */
+export function keepLines({ replay, kept, rerun }: ShrunkReport): string[] {
+  return replay === undefined && kept === undefined ? [`${rerun} --keep`] : [];
 }
 
 /** How reliably the shrunk scenario fails. */
