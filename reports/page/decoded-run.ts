@@ -30,6 +30,7 @@ export interface DecodedRun {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
   readonly faultSpans: PageHead['faultSpans'];
+  readonly marks: NonNullable<PageHead['marks']>;
   readonly faults: readonly PageFault[];
   readonly eventCount: number;
   readonly statesUntil: number;
@@ -110,6 +111,7 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     nodes,
     faults: head.faults,
     faultSpans: head.faultSpans,
+    marks: head.marks ?? [],
     eventCount,
     statesUntil: head.statesUntil ?? eventCount,
     times,

@@ -73,6 +73,25 @@ it.each<[string, readonly Event[], readonly string[]]>([
     ],
     ['SIGTERM 1-1 0', 'upgrade 2-2 1'],
   ],
+  [
+    'an armed signal starts when it arrives, and lasts while its program is dead',
+    [
+      inject(1, { kind: 'crash', node: 'a', signal: 'SIGKILL', when }),
+      [5, 'timer', { node: 'a', timer: 'SIGKILL', effects: [{ note: { kind: 'end', signal: 'SIGKILL' } }] }],
+      [9, 'timer', { node: 'a', timer: 'wake', effects: [{ note: { kind: 'start' } }] }],
+    ],
+    ['SIGKILL 5-9 0'],
+  ],
+  [
+    'a signal at a fixed time does not trigger an armed one',
+    [
+      inject(1, { kind: 'crash', node: 'a', signal: 'SIGTERM', when }),
+      inject(2, { kind: 'crash', node: 'a', signal: 'SIGTERM' }),
+      [2, 'timer', { node: 'a', timer: 'SIGTERM' }],
+      [6, 'timer', { node: 'a', timer: 'SIGTERM' }],
+    ],
+    ['SIGTERM 2-2 0', 'SIGTERM 6-6 0'],
+  ],
 ])('derives fault spans from a trace: %s', (_, events, expected) => {
   expect(spansOf(events)).toEqual(expected);
 });

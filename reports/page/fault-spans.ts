@@ -24,6 +24,8 @@ interface Span extends PlannedFault {
 export class FaultSpans {
   private readonly spans: Span[] = [];
   private armed: PlannedFault[] = [];
+  /** The spans of the signals that are on their way to their programs. */
+  private readonly undelivered = new Set<Span>();
   private now = 0;
 
   /** Takes the next event of the run. */
@@ -37,7 +39,9 @@ export class FaultSpans {
     }
     if (event.e === 'start') this.endAt(event['node'], 'crash');
     if (event.e === 'resume') this.endAt(event['node'], 'pause');
-    for (const { isolated, down, reason, fired } of effects) {
+    if (event.e === 'timer') this.deliverSignal(event);
+    for (const { isolated, down, reason, fired, note } of effects) {
+      if (note !== undefined) this.followProgram(event['node'], note);
       if (fired !== undefined) this.fire(fired, event);
       if (isolated !== undefined) this.trigger('links', isolated, event);
       if (down === undefined) continue;
@@ -62,13 +66,33 @@ export class FaultSpans {
       from,
       until: Math.min(until, this.now),
       nodes: [...new Set(nodesOfFault(fault).map(positionOf))].filter((node) => node >= 0),
-      label: ('signal' in fault ? fault.signal : undefined) ?? descriptorOf(fault).label,
+      label: signalOf(fault) ?? descriptorOf(fault).label,
       description: formatFault(fault),
     }));
   }
 
   private start(planned: PlannedFault, { n, t }: TraceEvent): void {
-    this.spans.push({ ...planned, event: n, from: t, until: t + durationOf(planned.fault) });
+    const span = { ...planned, event: n, from: t, until: t + durationOf(planned.fault) };
+    this.spans.push(span);
+    if (signalOf(span.fault) !== undefined) this.undelivered.add(span);
+  }
+
+  /** A program gets a signal as a timer of that name. If no fault has announced the signal, an armed one has triggered. */
+  private deliverSignal(event: TraceEvent): void {
+    const isSent = ({ fault }: PlannedFault): boolean =>
+      isAt(fault, event['node']) && signalOf(fault) === event['timer'];
+    const armed = this.armed.find(isSent);
+    if (armed !== undefined && ![...this.undelivered].some(isSent)) this.fire(armed.fault, event);
+    for (const span of this.undelivered) if (isSent(span)) this.undelivered.delete(span);
+  }
+
+  /** A signal that kills a program is in effect until the program starts again. */
+  private followProgram(node: unknown, note: unknown): void {
+    const { kind, signal } = Object(note) as { readonly kind?: unknown; readonly signal?: unknown };
+    if (kind === 'start') this.endAt(node, 'crash');
+    if (kind !== 'end' || typeof signal !== 'string') return;
+    const span = this.spans.findLast(({ fault }) => isAt(fault, node) && signalOf(fault) === signal);
+    if (span?.from === this.now) span.until = Infinity;
   }
 
   private fire(fault: unknown, event: TraceEvent): void {
@@ -93,13 +117,17 @@ export class FaultSpans {
   }
 }
 
+function signalOf(fault: Fault): string | undefined {
+  return 'signal' in fault ? fault.signal : undefined;
+}
+
 function isAt(fault: Fault, node: unknown): boolean {
   return 'node' in fault && fault.node === node;
 }
 
 /**
  * Returns how long a fault lasts. A crash lasts until its node restarts, so it is Infinity here, while a
- * signal and a deployment take no time.
+ * deployment and the sending of a signal take no time.
  */
 function durationOf(fault: Fault): Micros {
   const effect = effectOf(fault);

@@ -1,4 +1,4 @@
-import type { FailureShare, Finding, Micros } from '../../sim/index.ts';
+import type { FailureShare, Finding, Micros, ReportFormatters } from '../../sim/index.ts';
 import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { FieldChange } from '../failure/subsystem-history.ts';
@@ -115,12 +115,24 @@ export interface FaultSpan {
   readonly description: string;
 }
 
+/** A note that is marked in the lane of the node that logged it. */
+export interface PageMark {
+  readonly kind: NonNullable<ReturnType<NonNullable<ReportFormatters['mark']>>>;
+  readonly event: number;
+  readonly at: Micros;
+  /** The index of the node. */
+  readonly node: number;
+  readonly description: string;
+}
+
 /** The JSON part of a run's embedded data. The numeric columns follow it. */
 export interface PageHead {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
   readonly faults: readonly PageFault[];
   readonly faultSpans: readonly FaultSpan[];
+  /** Absent if there are none. */
+  readonly marks?: readonly PageMark[];
   /** The distinct texts that describe events. `values` has the distinct texts that occur in states. */
   readonly texts: readonly string[];
   readonly values: readonly string[];

@@ -21,7 +21,7 @@ import { textCode } from './encoding/text-codes.ts';
 import { EventCauses } from './event-causes.ts';
 import { FaultSpans } from './fault-spans.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
-import type { Column, EventKind, PageFault, PageHead, PageNode } from './page-data.ts';
+import type { Column, EventKind, PageFault, PageHead, PageMark, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
 
 /**
@@ -56,6 +56,7 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly causes = new EventCauses();
   private readonly faults: PageFault[] = [];
   private readonly faultSpans = new FaultSpans();
+  private readonly marks: PageMark[] = [];
   private readonly histories: StateHistory[] = [];
   private readonly positions = new Map<string, number>();
   /** The nodes that have taken a step since the last event. */
@@ -118,6 +119,7 @@ export class RunRecorder<T extends ProcessTypes> {
     for (const effect of lost) columns.lost.number(this.positionOf(effect['send']) + 1);
     this.addFault(event, effects);
     this.faultSpans.add(event);
+    this.addMarks(event, effects);
     this.recordStates(event.n);
   }
 
@@ -132,6 +134,7 @@ export class RunRecorder<T extends ProcessTypes> {
         nodes,
         faults: this.faults,
         faultSpans: this.faultSpans.finish((name) => this.positionOf(name)),
+        ...(this.marks.length === 0 ? {} : { marks: this.marks }),
         texts: this.texts.texts,
         values: this.values.texts,
         ...(this.routine.size === 0 ? {} : { routine: [...this.routine] }),
@@ -184,6 +187,15 @@ export class RunRecorder<T extends ProcessTypes> {
       nodes: nodesOfFault(fault).map((name) => this.positionOf(name)),
       formatters: formatFault(fault),
     });
+  }
+
+  private addMarks(event: TraceEvent, effects: readonly Effect[]): void {
+    for (const { note } of effects) {
+      const kind = note === undefined ? undefined : this.formatters.mark?.(note);
+      if (kind === undefined) continue;
+      const node = this.positionOf(event['node']);
+      this.marks.push({ kind, event: event.n, at: event.t, node, description: this.vocabulary.note(note) });
+    }
   }
 
   private recordStates(event: number): void {

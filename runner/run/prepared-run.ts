@@ -8,7 +8,7 @@ import {
   vocabularyOf,
 } from '../../reports/index.ts';
 import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
-import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader } from '../../sim/index.ts';
+import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader, Watch } from '../../sim/index.ts';
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -100,10 +100,17 @@ async function subsystemHistory<T extends ProcessTypes>(
   yieldNow: YieldNow,
 ): Promise<SubsystemHistory<T> | null> {
   if (run.words?.subsystem === undefined) return null;
-  const world = createWorld(run.spec());
+  const lastStep: { before: unknown; after: unknown } = { before: undefined, after: undefined };
+  const watch: Watch<T> = () => ({
+    onStep(_node, before, after) {
+      lastStep.before = before;
+      lastStep.after = after;
+    },
+  });
+  const world = createWorld({ ...run.spec(), watch });
   await inSlices(world, yieldNow);
   const { violation } = world.result();
-  const subsystem = violation === null ? undefined : run.words.subsystem(violation);
+  const subsystem = violation === null ? undefined : run.words.subsystem(violation, lastStep);
   return subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
 }
 

@@ -17,10 +17,19 @@ export function clusterFormatters(names: readonly string[]): ReportFormatters {
     message: (message: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>
       isOperatorAction(message) ? formatAction(message) : formatter.message(message),
     note: (note: ControllerNote) => formatter.note(note),
+    mark: markOf,
     state: (state: ClusterTypes['State']) => formatState(state, names),
-    subsystem: (violation) => subsystemOf(violation, new NodeNames(names)),
+    subsystem: (violation, lastStep) => subsystemOf(violation, new NodeNames(names), lastStep),
     operator: (state: ClusterTypes['State'], now) => operatorResponses(state, now, names),
   };
+}
+
+/** The timeline marks the notes that the main properties are about. Leadership already shows in a lane's colour. */
+function markOf(note: ControllerNote): ReturnType<NonNullable<ReportFormatters['mark']>> {
+  if (note.kind === 'leaderless') return 'warning';
+  if (note.kind === 'local-status') return note.online ? 'online' : 'offline';
+  if (note.kind !== 'join-ended' || note.outcome === 'repeated') return undefined;
+  return note.outcome === 'joined' ? 'join' : 'failed-join';
 }
 
 /** Formats a member's Raft state as table columns. Returns undefined for clients, balancers and services. */

@@ -34,6 +34,8 @@ export interface ReportFormatters {
   note?(note: unknown): string | undefined;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
+  /** The mark that a note gets on the HTML timeline. `offline` and `online` are about a peer. Default: none. */
+  mark?(note: unknown): 'warning' | 'offline' | 'online' | 'join' | 'failed-join' | undefined;
   /** Formats a local action ({@link TracedAction.did}). The text follows the node's name: `writes /orders.json`. */
   action?(action: unknown): string | undefined;
   /** Whether a local action failed, such as a rejected SQL statement. A short report keeps the last one. */
@@ -52,8 +54,14 @@ export interface ReportFormatters {
    * microseconds.
    */
   operator?(state: unknown, now: number): OperatorAnswers | undefined;
-  /** The part of the system that a violated property reads. Reports concentrate on it. Default: the whole system. */
-  subsystem?(violation: Violation): Subsystem | undefined;
+  /**
+   * The part of the system that a violated property reads. Reports concentrate on it. `lastStep` has the states of the
+   * node that took the run's last step. Default: the whole system.
+   */
+  subsystem?(
+    violation: Violation,
+    lastStep?: { readonly before: unknown; readonly after: unknown },
+  ): Subsystem | undefined;
 }
 
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */

@@ -1,11 +1,15 @@
 import type { JSX } from 'preact';
+import type { PageMark } from '../page-data.ts';
+import { MARK_NAMES } from './marks.tsx';
 
 /** The colours and marks of the timeline. `palette`: the colour of each role. */
 export function Legend({
   palette,
+  marks,
   hasViolation,
 }: {
   readonly palette: ReadonlyMap<string, string>;
+  readonly marks: readonly PageMark[];
   readonly hasViolation: boolean;
 }): JSX.Element {
   const keys = [
@@ -16,6 +20,9 @@ export function Legend({
     ['fault', 'dot fault-area'],
     ['message', 'stroke sent'],
     ['lost message', 'cross'],
+    ...Object.entries(MARK_NAMES)
+      .filter(([kind]) => marks.some((mark) => mark.kind === kind))
+      .map(([kind, name]) => [name, `lane-mark mark-${kind}`]),
     ...(hasViolation ? [['violation', 'stroke violation']] : []),
   ];
   return (

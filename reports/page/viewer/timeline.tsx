@@ -10,6 +10,7 @@ import { FailureCurve } from './failure-curve.tsx';
 import { FaultLabels, FaultList } from './fault-labels.tsx';
 import { inksOf } from './inks.ts';
 import { Legend } from './legend.tsx';
+import { Marks } from './marks.tsx';
 import { Overview } from './overview.tsx';
 import { Waits } from './waits.tsx';
 import {
@@ -126,7 +127,7 @@ export function Timeline({
   return (
     <div class="timeline">
       <div class="tools">
-        <Legend palette={palette} hasViolation={run.run.violation !== null} />
+        <Legend palette={palette} marks={run.marks} hasViolation={run.run.violation !== null} />
         <span class="steps">
           <button
             type="button"
@@ -198,6 +199,7 @@ export function Timeline({
             setWindow(zoomWindow(run, window, ZOOM, timeAt(offsetX)));
           }}
         />
+        <Marks run={run} window={window} width={width} select={select} />
         <FaultLabels run={run} window={window} width={width} select={select} />
       </div>
       <Overview run={run} window={window} show={setWindow} />

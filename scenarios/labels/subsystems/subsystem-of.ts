@@ -1,11 +1,14 @@
 import type { ControllerNote, ControllerState } from '../../../core/controller/index.ts';
+import { lastIndex } from '../../../core/raft/index.ts';
 import type { ClockFormat, StateFields, Subsystem, Violation } from '../../../sim/index.ts';
+import { objectiveProperties } from '../../../sim/index.ts';
 import { propertiesUnder } from '../../../sim/property/headline.ts';
 import type { MemberState } from '../../properties/cluster.ts';
 import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
 import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-kinds.ts';
 import { asController, asForeign, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { ALL_PROPERTIES } from '../../system/known-properties.ts';
 import type { NodeNames } from '../field-format.ts';
 import { electionDetails, electionState } from './election-fields.ts';
 import { joinDetails, joinState } from './join-fields.ts';
@@ -64,20 +67,56 @@ const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
 /**
  * Returns the part of the cluster that a violated property concerns, such as elections or joins. The
  * violation report shows only that part's messages, timers and state. Returns undefined if the property
- * concerns all parts, or is not built in.
+ * concerns all parts.
  */
-export function subsystemOf(violation: Violation, names: NodeNames): Subsystem | undefined {
+export function subsystemOf(
+  violation: Violation,
+  names: NodeNames,
+  lastStep?: StateChange,
+): Subsystem | undefined {
   const id = violation.protects ?? violation.property;
   const subject =
     HEADLINES.find((headline) => propertiesUnder(headline).includes(id))?.title ??
     Object.entries<readonly string[]>(WITHOUT_HEADLINE)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .find(([, ids]) => ids.includes(id))?.[0];
-  const definition = definitions(violation, names)[subject ?? ''];
+  const parts = definitions(violation, names);
+  const isBuiltIn = [...ALL_PROPERTIES, ...objectiveProperties()].some((property) => property.id === id);
+  const definition = isBuiltIn ? parts[subject ?? ''] : changedPart(parts, lastStep);
   if (definition === undefined) return undefined;
   const { kinds, ...rest } = definition;
   const included = new Set<string>([...kinds, ...(ALSO_READS[violation.property] ?? [])]);
   return { ...rest, includes: ({ kind }: { readonly kind: string }) => included.has(kind) };
+}
+
+/** The states of a node around one step. `before` is undefined at a start. */
+interface StateChange {
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+/**
+ * Returns the part of the cluster that a user's property concerns. The property held before the run's last step, so
+ * this is the first part whose state that step changed: elections come first, because the other parts react to them.
+ * If the step changed none, the part is the Raft log.
+ */
+function changedPart(parts: Readonly<Record<string, Definition>>, step: StateChange | undefined): Definition {
+  const fields = (part: Definition, state: unknown): string =>
+    state === undefined ? '' : JSON.stringify(part.state?.(state, String));
+  const changed = HEADLINES.flatMap(({ title }) => parts[title] ?? []).find(
+    (part) => part.state !== undefined && fields(part, step?.before) !== fields(part, step?.after),
+  );
+  return changed ?? { kinds: RAFT_KINDS, timers: RAFT_TIMERS, state: ofMember(logState) };
+}
+
+function logState(member: MemberState): StateFields {
+  return {
+    role: member.role.kind,
+    term: String(member.durable.term),
+    'last entry': String(lastIndex(member)),
+    commit: String(member.commit),
+    applied: String(member.replica.applied),
+  };
 }
 
 /**

@@ -1,0 +1,69 @@
+import type { JSX } from 'preact';
+import { moment } from '../../../sim/format/text/number-format.ts';
+import type { DecodedRun } from '../decoded-run.ts';
+import type { PageMark } from '../page-data.ts';
+import { xOf, yOf } from './draw-timeline.ts';
+import type { TimeWindow } from './time-window.ts';
+
+/** The name of each kind of mark in the legend. */
+export const MARK_NAMES: Readonly<Record<PageMark['kind'], string>> = {
+  warning: 'warning',
+  offline: 'peer offline',
+  online: 'peer online',
+  join: 'join',
+  'failed-join': 'failed join',
+};
+
+/** Marks of one kind in one lane are merged if they fall within the same column of this many pixels. */
+const COLUMN = 8;
+
+/** The maximum number of merged marks that a tooltip describes. */
+const MAX_DESCRIBED = 8;
+
+/** The visible marks, each on the line of the node that logged it. A click selects its event. */
+export function Marks({
+  run,
+  window,
+  width,
+  select,
+}: {
+  readonly run: DecodedRun;
+  readonly window: TimeWindow;
+  readonly width: number;
+  readonly select: (event: number) => void;
+}): JSX.Element {
+  const groups = new Map<string, [PageMark, ...PageMark[]]>();
+  for (const mark of run.marks) {
+    if (mark.at < window.from || mark.at > window.to) continue;
+    const key = `${mark.node} ${mark.kind} ${Math.floor(xOf({ window, width }, mark.at) / COLUMN)}`;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [mark]);
+    else group.push(mark);
+  }
+  return (
+    <div class="lane-marks">
+      {[...groups.values()].map((group) => {
+        const [{ kind, event, at, node }] = group;
+        return (
+          <button
+            key={`${event} ${kind}`}
+            type="button"
+            class={`lane-mark mark-${kind}`}
+            tabIndex={-1}
+            title={tooltipOf(group)}
+            style={{ left: `${xOf({ window, width }, at)}px`, top: `${yOf(node)}px` }}
+            onClick={() => {
+              select(event);
+            }}
+          />
+        );
+      })}
+    </div>
+  );
+}
+
+function tooltipOf(marks: readonly PageMark[]): string {
+  const lines = marks.slice(0, MAX_DESCRIBED).map(({ at, description }) => `${moment(at)} ${description}`);
+  const more = marks.length - lines.length;
+  return [...lines, ...(more > 0 ? [`and ${more} more`] : [])].join('\n');
+}
