@@ -168,6 +168,7 @@ async function searched(
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     return {
       ...{ system: loaded.path, source, requests: steps.length },
+      cutShort: recording?.cutShort,
       ...proven,
       ...results.report(dispatcher.whyLeft),
       acceptFile: acceptFileOf(loaded.path),

@@ -3,8 +3,10 @@ import type * as Fs from 'node:fs';
 import type * as Http from 'node:http';
 import type * as Module from 'node:module';
 import type * as Os from 'node:os';
+import type * as Path from 'node:path';
 import type * as PerfHooks from 'node:perf_hooks';
 import type * as Stream from 'node:stream';
+import type * as Url from 'node:url';
 import type * as Vm from 'node:vm';
 import type * as Threads from 'node:worker_threads';
 
@@ -195,6 +197,34 @@ function hookHono(load: NodeJS.Require, begin: Begin, patch: typeof patchHono, h
     (load('node:module') as typeof Module).register(`data:text/javascript,${encodeURIComponent(hooks)}`);
 }
 
+/** The file in the folder of the reports that lists the env files which the tests have loaded, one in each line. */
+export const LOADED_ENV_FILES = 'env-files.txt';
+
+/** Lists the env files that the process loads: with Node's option or function, or with a library such as dotenv. */
+function listEnvFiles(load: NodeJS.Require, list: string): void {
+  const fs = load('node:fs') as typeof Fs;
+  const { appendFileSync, existsSync } = fs;
+  const paths = load('node:path') as typeof Path;
+  const { fileURLToPath } = load('node:url') as typeof Url;
+  const add = (file: unknown): void => {
+    const path = paths.resolve(file instanceof URL ? fileURLToPath(file) : String(file));
+    if (existsSync(paths.dirname(list))) appendFileSync(list, `${path}\n`);
+  };
+  const watch = (target: object, name: string, pattern: RegExp): void => {
+    const original = Reflect.get(target, name) as Method | undefined;
+    if (original === undefined) return;
+    Reflect.set(target, name, function (this: never, ...args: unknown[]) {
+      const [result, [file = '.env']] = [original.apply(this, args), args];
+      if (pattern.test(String(file))) add(file);
+      return result;
+    });
+  };
+  for (const [, file] of process.execArgv.join('\n').matchAll(/^--env-file(?:-if-exists)?[=\n](.+)/gm))
+    add(file);
+  watch(process, 'loadEnvFile', /./);
+  watch(fs, 'readFileSync', /\.env(?:[._-][\w.-]+)?(?<!\.[cm]?[jt]s|\.json)$/);
+}
+
 /**
  * Makes `os.cpus()` report one processor, because older test runners start a worker for each. The sandbox
  * already does so for `availableParallelism`.
@@ -232,6 +262,7 @@ export function preloadCode(folder: string, usesHono: boolean): string {
   return [
     `const begin = (${reporter.toString()})(require, ${JSON.stringify(folder)});`,
     `(${hookResponses.toString()})(require, begin);`,
+    `(${listEnvFiles.toString()})(require, ${JSON.stringify(`${folder}/${LOADED_ENV_FILES}`)});`,
     `(${showOneProcessor.toString()})(require);`,
     `(${hideEventLoopDelay.toString()})(require);`,
     usesHono

@@ -16,13 +16,16 @@ function directoryOf({ options: { cwd }, folder }: ProgramCall): string {
   return cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(cwd, folder);
 }
 
-/** Returns the environment variables that a node's program has in the simulation. */
-export function variablesOf(call: ProgramCall): Variables {
-  const { env, envFile = [] } = call.options;
-  const files = [envFile]
+/** Returns the paths of the env files of a node's program. */
+export function envFilesOf(call: ProgramCall): readonly string[] {
+  return [call.options.envFile ?? []]
     .flat()
     .flatMap((file) => [resolve(directoryOf(call), file), pathOf(file, call.folder)].find(existsSync) ?? []);
-  return Object.assign({}, ...files.map(readEnvFile), env) as Variables;
+}
+
+/** Returns the environment variables that a node's program has in the simulation. */
+export function variablesOf(call: ProgramCall): Variables {
+  return Object.assign({}, ...envFilesOf(call).map(readEnvFile), call.options.env) as Variables;
 }
 
 /** Returns the command or script that starts a node's program on the real machine. */

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { inheritedEnv, runInSandbox } from '../../programs/databases/shared/migration/run-migration.ts';
@@ -15,10 +15,11 @@ import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
-import { partsOf, realStartOf, variablesOf } from './real-service.ts';
+import { envFilesOf, partsOf, realStartOf, variablesOf } from './real-service.ts';
 import { lastLines, lineByLine } from './command-output.ts';
 import { variablesSetByTests } from './test-variables.ts';
 import type { Variables } from '../project/env-file.ts';
+import { hidingPlaceholders } from '../project/placeholders.ts';
 import { ignoreFolderOf, readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
 import type { RecordedRequest, TestRecording } from './test-recording.ts';
 import { UNATTENDED, inTestSandbox } from './test-sandbox.ts';
@@ -38,7 +39,8 @@ type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { read
 
 /**
  * Runs a test command with temporary servers for the system's databases, and records the requests that it makes. If the tests expect a
- * running service, starts the system's first program. Writes the recording beside the system.
+ * running service, starts the system's first program. Writes the recording beside the system. The tests get the
+ * system's variables, except for those named in `withheld`.
  *
  * @throws {CommandError} if no request was recorded
  */
@@ -46,6 +48,7 @@ export async function recordTests(
   command: readonly string[],
   loaded: LoadedSystem,
   host: Pick<Host, 'directory' | 'onInterrupt' | 'progress'>,
+  withheld: readonly string[] = [],
 ): Promise<TestRecording> {
   const { directory } = host;
   const path = recordingPathOf(resolve(directory, loaded.path));
@@ -53,7 +56,9 @@ export async function recordTests(
   const { service, databases } = partsOf(loaded);
   const variables = service === undefined ? {} : variablesOf(service);
   // Test runners set NODE_ENV only if it is unset.
-  const forTests = Object.fromEntries(Object.entries(variables).filter(([name]) => name !== 'NODE_ENV'));
+  const forTests = Object.fromEntries(
+    Object.entries(variables).filter(([name]) => name !== 'NODE_ENV' && !withheld.includes(name)),
+  );
   // A single argument is taken as a shell command line.
   const line = command.length === 1 ? command.join('') : command.map(shellQuote).join(' ');
   const interrupt = new AbortController();
@@ -67,7 +72,7 @@ export async function recordTests(
 
   host.progress.notes([`Recording ${line}`]);
   try {
-    return await inTestSandbox(
+    const result = await inTestSandbox<TestRecording | { readonly hiding: readonly string[] }>(
       databases,
       { directory, variables },
       async ({ sandbox, env, collector, empty }) => {
@@ -77,10 +82,10 @@ export async function recordTests(
           onOutput,
           signal: interrupt.signal,
         });
+        const hasSummary = (): boolean => SUMMARY.test(stripVTControlCharacters(log.slice(-SUMMARY_CHARS)));
         const maxIdleMs = (): number => {
           if (!collector.hasRequests) return Infinity;
-          const end = stripVTControlCharacters(log.slice(-SUMMARY_CHARS));
-          return SUMMARY.test(end) ? MAX_IDLE_AFTER_SUMMARY_MS : MAX_IDLE_MS;
+          return hasSummary() ? MAX_IDLE_AFTER_SUMMARY_MS : MAX_IDLE_MS;
         };
         collector.onReport = () => sandbox.touch();
         const runTests = (): Promise<SandboxResult> =>
@@ -106,6 +111,14 @@ export async function recordTests(
         // An interrupted recording does not replace a complete one.
         if (outcome === null || (isInterrupted && (requests.length === 0 || existsSync(path))))
           throw new CommandError('interrupted', 'Interrupted while recording.');
+        // The developer's own .env may hold real secrets, so it counts only if the tests fail without it.
+        const hasFailed = outcome.failure !== null;
+        const files = collector.envFiles.filter((file) => hasFailed || basename(file) !== '.env');
+        const hiding =
+          service === undefined || startedService
+            ? []
+            : hidingPlaceholders(forTests, envFilesOf(service), files);
+        if (hiding.length > 0 && !isInterrupted) return { hiding };
         if (requests.length === 0)
           throw new CommandError(
             'usage',
@@ -129,11 +142,13 @@ export async function recordTests(
           options(forTests).env as Variables,
           variables,
         );
+        const cutShort = whyCutShort(outcome, hasSummary());
         const recording = {
           command,
           exitCode: outcome.exitCode,
           startedService,
           variables: ofTests,
+          ...(cutShort !== undefined && { cutShort }),
           notes,
           requests,
         };
@@ -151,11 +166,25 @@ export async function recordTests(
         return recording;
       },
     );
+    if (!('hiding' in result)) return result;
+    host.progress.notes([
+      `The tests load their own ${result.hiding.join(', ')}, so they run again without the example's values.`,
+    ]);
+    return await recordTests(command, loaded, host, [...withheld, ...result.hiding]);
   } catch (error) {
     throw error instanceof ProgramError ? new CommandError('system', error.message, { cause: error }) : error;
   } finally {
     stopListening();
   }
+}
+
+function whyCutShort({ wasIdle, exitCode, failure }: SandboxResult, hasSummary: boolean): string | undefined {
+  if (hasSummary) return undefined;
+  if (wasIdle)
+    return `the recorded tests were ended after ${MAX_IDLE_MS / 1000} s without work or a summary: let them exit on their own`;
+  return exitCode === null
+    ? `the recorded tests did not run to their end (${failure ?? 'interrupted'})`
+    : undefined;
 }
 
 /** Whether the last recording shows that this command expects a running service. */

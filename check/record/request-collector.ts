@@ -1,7 +1,8 @@
-import { mkdirSync, readFileSync, readdirSync, rmSync, watch } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, watch } from 'node:fs';
 import type { FSWatcher } from 'node:fs';
 import { join } from 'node:path';
 import type { Snapshot, TestServer } from '../../programs/databases/shared/contents/test-server.ts';
+import { LOADED_ENV_FILES } from './preload.ts';
 import type { Report } from './preload.ts';
 import type { RecordedHeaders, RecordedRequest, RecordedState } from './test-recording.ts';
 
@@ -58,6 +59,12 @@ export class RequestCollector {
 
   get hasRequests(): boolean {
     return this.ended.length > 0;
+  }
+
+  /** The paths of the env files that the processes have loaded. */
+  get envFiles(): readonly string[] {
+    const list = join(this.folder, LOADED_ENV_FILES);
+    return existsSync(list) ? [...new Set(readFileSync(list, 'utf8').match(/.+/g))] : [];
   }
 
   /** The requests that were answered, in the order of their arrival. */

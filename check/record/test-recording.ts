@@ -37,6 +37,8 @@ export interface TestRecording {
   readonly startedService: boolean;
   /** The variables that the tests have set for the service. Version 1 has none. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** Why the tests may not have run to their end. */
+  readonly cutShort?: string;
   /** Sentences for the user about the recording, such as which connections were refused. */
   readonly notes: readonly string[];
   readonly requests: readonly RecordedRequest[];

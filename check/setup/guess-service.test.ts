@@ -103,7 +103,7 @@ it('takes the variables from the sources if there is no env file, and the SQL fi
 it.each([
   [
     'postgresql://ann:p%40ss@example.com:6543/shop?sslmode=require&schema=a',
-    'postgres://ann:p%40ss@db:5432/shop?schema=a',
+    'postgresql://ann:p%40ss@db:5432/shop?schema=a',
   ],
   ['postgres://${USER}@localhost', 'postgres://ann@db:5432/app'],
   ['rediss://:secret@cache:6380/1', 'redis://:secret@redis:6379/1'],

@@ -4,6 +4,7 @@ import { CommandError, messageOf } from '../../runner/host/command-error.ts';
 import { composeFiles, developmentServices } from '../project/compose-file.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
+import { isExampleFile } from '../project/placeholders.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
 import type { ServerRole, SqlRole } from '../project/server-variables.ts';
 import { readProjectFile } from '../project/text-file.ts';
@@ -18,7 +19,6 @@ import {
   PORT_VARIABLE,
   guessEnvFiles,
   guessOverrides,
-  isExampleFile,
   isNamedIn,
   variablesInSources,
 } from './guess-variables.ts';

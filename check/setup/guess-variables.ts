@@ -1,7 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { expand } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
+import { generatedSecret, isExampleFile } from '../project/placeholders.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
 import type { ServerRole, ServerVariable, SqlRole } from '../project/server-variables.ts';
 import { readProjectFile } from '../project/text-file.ts';
@@ -12,15 +13,12 @@ export const PORT_VARIABLE = /^(?:(?:APP|API|SERVER|HTTP|NODE|BACKEND)_)?PORT$/;
 /** The port of the service if the project names none. */
 export const DEFAULT_PORT = 3000;
 
-const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:example|sample)[._-]env)$/;
 /**
  * Matches the names of secrets that the service itself signs with. Secrets of third parties stay empty, which
  * usually switches their features off.
  */
 const OWN_SECRET =
   /(?:COOKIE|SESSION|JWT|TOKEN|ENCRYPT|SIGNING).*(?:SECRET|KEY)$|^(?:APP_|AUTH_)?SECRET(?:_KEY)?$/;
-/** The suffix of a generated secret. It is long enough for libraries that require 32 characters. */
-const SECRET_SUFFIX = '-is-only-for-lockstep-0123456789';
 const SCHEMES: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
   mariadb: 'mysql',
@@ -28,12 +26,9 @@ const SCHEMES: Readonly<Record<ServerRole, string>> = {
   redis: 'redis',
   mail: 'smtp',
 };
+/** Matches the schemes that are kept, because a service may validate them. The others ask for TLS or for DNS records. */
+const PLAIN_SCHEME = /^(?:postgres(?:ql)?|mysql2?|mariadb)(?=:\/\/)/;
 const MAX_SOURCE_FILES = 2000;
-
-/** Whether an env file is a template, whose values are public. */
-export function isExampleFile(path: string): boolean {
-  return EXAMPLE.test(basename(path));
-}
 
 /**
  * Selects the example env file, or else `.env`. The env file of the tests follows, because their tokens must
@@ -44,7 +39,7 @@ export function guessEnvFiles(directory: string): readonly string[] {
     name.length + (/document|mongo|docker|prod|test/.test(name) ? 100 : 0);
   const isFile = (name: string): boolean => readProjectFile(join(directory, name)) !== null;
   const examples = readdirSync(directory)
-    .filter((name) => EXAMPLE.test(name))
+    .filter((name) => isExampleFile(name))
     .sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
   return [[...examples, '.env'].find(isFile) ?? [], ['.env.test', '.test.env'].find(isFile) ?? []].flat();
 }
@@ -101,7 +96,7 @@ export function guessOverrides(
   const changed = all.flatMap(({ name, text, value, found }) => {
     let now = found === null ? value : valueFor(found, value);
     if (found?.part === 'url' && value === '' && isNamedIn(given, found.role, sql, ['host'])) now = '';
-    if (value === '' && OWN_SECRET.test(name)) now = name.toLowerCase() + SECRET_SUFFIX;
+    if (value === '' && OWN_SECRET.test(name)) now = generatedSecret(name);
     if (value === '' && PORT_VARIABLE.test(name)) now = String(DEFAULT_PORT);
     // Many services do not listen in a test environment.
     if (name === 'NODE_ENV' && value === 'test') now = 'development';
@@ -149,7 +144,8 @@ function valueFor({ role, part }: ServerVariable, value: string): string {
           (each) =>
             (each !== '' && !/^(?:ssl|channel_binding)|^host=/.test(each)) || each === 'sslmode=disable',
         );
-      return `${SCHEMES[role]}://${login}${host}:${port}${path}${kept.length === 0 ? '' : `?${kept.join('&')}`}`;
+      const scheme = PLAIN_SCHEME.exec(value)?.[0] ?? SCHEMES[role];
+      return `${scheme}://${login}${host}:${port}${path}${kept.length === 0 ? '' : `?${kept.join('&')}`}`;
     }
   }
 }

@@ -15,6 +15,8 @@ export interface PostgresColumn {
 export interface PostgresCatalog extends Omit<SchemaParts, 'tables'> {
   readonly version: string;
   readonly tables: readonly { readonly name: string; readonly columns: readonly PostgresColumn[] }[];
+  /** The materialized views that hold rows and may be refreshed, each after those that it selects from. */
+  readonly materializedViews: readonly string[];
   /** The triggers that fire even in the role of a replica. */
   readonly persistentTriggers: readonly (readonly [table: string, trigger: string, mode: string])[];
 }
@@ -23,7 +25,8 @@ export interface PostgresCatalog extends Omit<SchemaParts, 'tables'> {
 export const OF_USERS = `c.relpersistence <> 't' and c.relnamespace::regnamespace::text not in ('pg_catalog', 'information_schema')`;
 
 /** An expression that changes with each table, view and column that is created or dropped. */
-export const CATALOG_VERSION = `(select count(*) || ' ' || max(xmin::text::bigint) from pg_class where relkind in ('r', 'v') and relpersistence <> 't')`;
+export const CATALOG_VERSION = `(select count(*) || ' ' || coalesce(max(xmin::text::bigint) filter (where relkind <> 'm'), 0) || ' ' || coalesce(sum(oid::bigint) filter (where relkind = 'm'), 0)
+  from pg_class where relkind in ('r', 'v', 'm') and relispopulated and relpersistence <> 't')`;
 
 const list = (query: string): string =>
   `(select coalesce(json_agg(item order by item::text), '[]') from (${query}) items (item))`;
@@ -57,7 +60,13 @@ const UNCOMPARED = `select to_json(case relkind when 'm' then 'materialized view
 const PERSISTENT_TRIGGERS = `select json_build_array(tgrelid::regclass::text, quote_ident(tgname),
   case tgenabled when 'A' then 'always' else 'replica' end) from pg_trigger where tgenabled in ('A', 'R')`;
 
+const MATERIALIZED_VIEWS = `(with recursive sources (view, source) as (
+    select oid, oid from pg_class where relkind = 'm' and relispopulated and pg_has_role(relowner, 'usage')
+    union select view, refobjid from sources join pg_rewrite r on ev_class = source
+      join pg_depend on classid = 'pg_rewrite'::regclass and objid = r.oid and refclassid = 'pg_class'::regclass)
+  select to_json(array(select view::regclass::text from sources group by view order by count(*), 1)))`;
+
 /** A query for the {@link PostgresCatalog} of the current database. */
 export const CATALOG = `select json_build_object('version', ${CATALOG_VERSION}, 'tables', ${list(TABLES)},
   'definitions', ${list(DEFINITIONS)}, 'references', ${list(REFERENCES)}, 'uncompared', ${list(UNCOMPARED)},
-  'persistentTriggers', ${list(PERSISTENT_TRIGGERS)})`;
+  'materializedViews', ${MATERIALIZED_VIEWS}, 'persistentTriggers', ${list(PERSISTENT_TRIGGERS)})`;

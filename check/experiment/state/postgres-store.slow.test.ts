@@ -189,3 +189,20 @@ it('restores every kind of table without firing triggers, and advances sequences
     'parts_all',
   ]);
 });
+
+it('restores materialized views, each after those that it selects from', async () => {
+  const { rows, store } = await connect();
+  await rows(`create table votes (id int); create view counted as select 0::bigint as n;
+    create materialized view doubled as select 2 * n as n from counted;
+    create materialized view "Tally" as select count(*) as n from votes;
+    create or replace view counted as select n from "Tally"`);
+  const stores = new Stores();
+  stores.add('db', store);
+  const saved = await stores.read();
+  await rows(
+    'insert into votes values (1); refresh materialized view "Tally"; refresh materialized view doubled',
+  );
+  await stores.read();
+  await stores.restore(saved);
+  expect(await rows('select * from "Tally", doubled')).toEqual([['0', '0']]);
+});

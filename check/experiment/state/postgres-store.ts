@@ -77,6 +77,7 @@ export class PostgresStore implements Store {
   /**
    * A sequence advances only as far as the restored data need, and is never set back. So each experiment gets other
    * ids, which shows that they are generated, and the service's memory never holds an id that is assigned again.
+   * A materialized view cannot be written, so it is computed from the restored tables.
    */
   async write(target: Tables, changed: readonly string[]): Promise<void> {
     const tables = changed.filter((name) => name !== SEQUENCES);
@@ -86,6 +87,7 @@ export class PostgresStore implements Store {
       ...triggers.map(([table, name]) => `alter table ${table} disable trigger ${name}`),
       ...refillStatements({ kind: 'postgres', tables: target }, tables),
       ...triggers.map(([table, name, mode]) => `alter table ${table} enable ${mode} trigger ${name}`),
+      ...(this.catalog?.materializedViews ?? []).map((view) => `refresh materialized view ${view}`),
       advanceSequences([...recordedValues(target[SEQUENCES]), ...this.highestIds(tables)]),
       ...(tables.some((name) => isPostgresJson(target[name] ?? '[]')) ? [RAISE_ALL_SEQUENCES] : []),
     ];
