@@ -45,6 +45,8 @@ function project(
         'dev/released/*/project/**',
         ...exclude,
       ],
+      // The output of the command must be the same on GitHub, where it would print annotations.
+      env: { GITHUB_ACTIONS: '' },
       pool: 'threads',
       // Lint rules ensure that modules keep no state between runs, so a worker can load them once for all of
       // its files.

@@ -49,7 +49,13 @@ function findingDocument(finding: ReportedFinding | ProvenFinding | ConfirmedFin
       path,
       body: Buffer.from(body, 'latin1').toString(),
     })),
-    calls: calls.map(({ by, text, source, remark }) => ({ by, text, source, remark })),
+    calls: calls.map(({ by, text, source, handler, remark }) => ({
+      by,
+      text,
+      source,
+      ...(handler !== null && { handler }),
+      remark,
+    })),
     ...('files' in finding && { files: finding.files }),
     ...('repeat' in finding && { repeat: finding.repeat }),
   };

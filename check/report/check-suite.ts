@@ -3,7 +3,8 @@ import type { JunitCase, JunitOutcome, JunitSuite } from '../../reports/index.ts
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { routeNameOf } from '../experiment/probes/probe.ts';
-import { checkSummary, checkVerdictLine, findingLines } from './check-summary.ts';
+import { checkSummary, checkVerdictLine } from './check-summary.ts';
+import { findingLines } from './finding-lines.ts';
 
 /** The name of the JUnit test suite. */
 export const CHECK_SUITE = 'check';

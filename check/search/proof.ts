@@ -1,7 +1,8 @@
-import { dirname, relative, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { LAB_SEED } from '../experiment/lab/simulated/warm-world.ts';
 import { proofs } from '../experiment/proof.ts';
 import type { ExperimentData } from '../experiment/proof.ts';
+import { withRelativeLines } from '../experiment/verdict/calls/reported-calls.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { interruptedAt } from '../../runner/host/interrupt.ts';
@@ -66,9 +67,5 @@ export async function prove(
   });
   const finding = proofs.get(loaded.system) ?? null;
   if (finding === null) return null;
-  const calls = finding.calls.map((call) => ({
-    ...call,
-    source: call.source && relative(host.directory, call.source),
-  }));
-  return { finding: { ...finding, calls }, files: report.files };
+  return { finding: withRelativeLines(finding, host.directory), files: report.files };
 }

@@ -3,6 +3,7 @@ import { verdictOf } from '../../check/check-report.ts';
 import { USUAL_SYSTEM, check } from '../../check/check.ts';
 import type { CheckRequest } from '../../check/check.ts';
 import type { InPlaceOptions } from '../../check/in-place/check-in-place.ts';
+import { checkAnnotations } from '../../check/report/check-annotations.ts';
 import { checkDocument } from '../../check/report/check-document.ts';
 import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
 import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
@@ -91,11 +92,12 @@ incomplete and check.yaml has requireComplete: true.
     show.suite(() => checkSuite(report));
     if (show.json) show.document(checkDocument(report));
     else
-      show.lines(
-        show.quiet
+      show.lines([
+        ...checkAnnotations(report, host),
+        ...(show.quiet
           ? [checkVerdictLine(report, show.paint)]
-          : checkSummary(report, show.paint, request.verbose === true),
-      );
+          : checkSummary(report, show.paint, request.verbose === true)),
+      ]);
     const verdict = verdictOf(report);
     return EXIT[verdict === 'incomplete' ? 'vacuous' : verdict];
   },

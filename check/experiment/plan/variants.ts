@@ -84,3 +84,8 @@ export function invalidVariants({ route, request }: Subject): readonly StepReque
     ...(/^\s*\{\s*"/.test(request.body) ? [{ ...request, body: '{}' }] : []),
   ];
 }
+
+/** Returns a request that passes the same middleware as the given one, but has no route. */
+export function withoutRoute(request: StepRequest): StepRequest {
+  return { ...request, path: request.path.replace(/\/?(?=\?|$)/, '/lockstep/no/such/route') };
+}

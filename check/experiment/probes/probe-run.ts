@@ -4,7 +4,7 @@ import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Outcome } from '../lab/trial.ts';
-import { invalidVariants } from '../plan/variants.ts';
+import { invalidVariants, withoutRoute } from '../plan/variants.ts';
 import { withDeclaredRoutes } from '../verdict/aliases.ts';
 import { differencesOf } from '../verdict/differences.ts';
 import type { Difference } from '../verdict/differences.ts';
@@ -28,6 +28,7 @@ import type { Probe, ProbeListener, Subject } from './probe.ts';
 export const BEST_PART = 6;
 const MAX_REPEATS = 3;
 const MAX_ESCAPES = 2;
+const NOT_FOUND = 404;
 
 /** A minor finding that may turn out to be major ranks above one that cannot. */
 const rankOf = ({ harm, ifRead }: CheckFinding): number => (ifRead === undefined ? harm : 1);
@@ -208,7 +209,7 @@ export class ProbeRun {
   }
 
   /**
-   * Finds out what the requests do when they are refused or repeated. That takes a few experiments, so it waits until
+   * Finds out what the requests do when they are refused, repeated or not routed. That takes a few experiments, so it waits until
    * a major finding depends on it. Returns false if it was known already.
    */
   async learnRoles(): Promise<boolean> {
@@ -231,12 +232,15 @@ export class ProbeRun {
         hasRepeatKey(subject.request),
       );
       for (const request of invalidVariants(subject)) {
-        const trial = await this.trial(`an invalid ${subject.route}`);
-        trial.send('A', request);
-        const outcome = await trial.outcome();
+        const outcome = await this.sendVariant(`an invalid ${subject.route}`, request);
         const { A: status = 0 } = outcome.statuses;
         if (status >= 400 && status < 500) this.tableRoles.observeRefusal(this.effects(outcome));
       }
+      const unrouted = await this.sendVariant('a path without a route', withoutRoute(subject.request));
+      this.tableRoles.observeUnrouted(
+        this.effects(once),
+        unrouted.statuses.A === NOT_FOUND ? this.effects(unrouted) : new Map(),
+      );
     }
     return true;
   }
@@ -298,6 +302,12 @@ export class ProbeRun {
     if (this.isKnown(finding)) return true;
     this.reported.set(finding.id, rankOf(finding));
     return this.listener.found(finding);
+  }
+
+  private async sendVariant(title: string, request: StepRequest): Promise<Outcome> {
+    const trial = await this.trial(title);
+    trial.send('A', request);
+    return trial.outcome();
   }
 
   private suspectedTimestamps(earlier: Outcome, later: Outcome): readonly string[] {

@@ -1,6 +1,8 @@
 import { routeNameOf } from '../probes/probe.ts';
+import type { Difference } from './differences.ts';
 import type { Evidence } from './evidence.ts';
-import type { CheckFinding } from './finding.ts';
+import type { CheckFinding, FindingKind } from './finding.ts';
+import type { Roles } from './table-roles.ts';
 
 /** Gives a finding the names that the framework's router has for its routes. Its id stays as it is. */
 export function withDeclaredRoutes(finding: CheckFinding, { A, B }: Evidence['subjects']): CheckFinding {
@@ -9,4 +11,16 @@ export function withDeclaredRoutes(finding: CheckFinding, { A, B }: Evidence['su
   const named = [A, B].find(({ route }) => `${id} (`.startsWith(`${kind} ${route} (`));
   const alias = named === undefined ? id : id.replace(named.route, () => routeNameOf(named));
   return { ...(alias !== id && { alias }), ...finding, title };
+}
+
+/** Names a finding without its route if only a middleware's writes differ, so that all routes share it. */
+export function middlewareAlias(
+  kind: FindingKind,
+  differences: readonly Difference[],
+  roles: Roles,
+): Pick<CheckFinding, 'alias'> {
+  const [first] = differences;
+  return first !== undefined && differences.every((each) => roles.isMiddleware(each))
+    ? { alias: `${kind} middleware (${first.table})` }
+    : {};
 }

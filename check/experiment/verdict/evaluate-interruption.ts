@@ -2,11 +2,13 @@ import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
+import { middlewareAlias } from './aliases.ts';
+import { selectReportedCalls } from './calls/reported-calls.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
 import type { Evidence } from './evidence.ts';
-import { crashId, responsesOf, selectReportedCalls } from './finding.ts';
+import { crashId, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
 import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 
@@ -43,7 +45,7 @@ export function evaluateInterruption(
   const label =
     fault.kind === 'kill-after' ? 'killed' : times === 1 ? 'connection broken' : `broken ${times} times`;
   const finding = (
-    part: Pick<CheckFinding, 'id' | 'kind' | 'harm'>,
+    part: Pick<CheckFinding, 'id' | 'alias' | 'kind' | 'harm'>,
     differences: readonly Difference[],
     state?: string,
   ): CheckFinding => {
@@ -64,7 +66,10 @@ export function evaluateInterruption(
         { ...line(label, outcome, 'A'), ...(state !== undefined && { state }) },
         ...(showsRetry ? [line('then retried', retried, 'B')] : []),
       ],
-      calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, { others: twice.calls }),
+      calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, {
+        others: twice.calls,
+        state: describeAll(differences, effects(outcome)),
+      }),
       trigger: { fault, ...(times > 1 && { times }) },
     };
   };
@@ -104,7 +109,7 @@ export function evaluateInterruption(
   );
   if (all.length === 0) return found;
   // A stale cache entry with an expiry repairs itself, so it is minor after a failure of its server.
-  const major = significant(all).filter(({ expires }) => !expires);
+  const major = significant(all).filter((each) => !each.expires && !roles.isMiddleware(each));
   const reported = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
   // A client of Redis sends a command again if its reply is lost, by default.
@@ -135,7 +140,13 @@ export function evaluateInterruption(
   const described = new Map(
     [...reported.slice(0, 1), ...context, ...reported].map((each) => [each.describe(done), each]),
   );
-  return [...found, finding({ id: `half-done ${route}`, kind: 'half-done', harm }, [...described.values()])];
+  return [
+    ...found,
+    finding(
+      { id: `half-done ${route}`, kind: 'half-done', harm, ...middlewareAlias('half-done', reported, roles) },
+      [...described.values()],
+    ),
+  ];
 }
 
 /**
@@ -149,7 +160,9 @@ export function evaluateRepetition(
   if (areSame(done, again)) return null;
   const { route } = subjects.A;
   const all = differencesOf(again, done);
-  const major = filterSignificant(all, roles).filter((each) => !each.expires && !roles.isCounter(each));
+  const major = filterSignificant(all, roles).filter(
+    (each) => !each.expires && !roles.isCounter(each) && !roles.isMiddleware(each),
+  );
   const reported = major.length > 0 ? major : all;
   // A second notification of a PUT is common, and harmless.
   const isMinor =
@@ -157,12 +170,15 @@ export function evaluateRepetition(
     major.every(({ kind, data }) => kind === 'extra rows' && (data === 'mail' || data === 'redis'));
   return {
     id: `repeat ${route}`,
+    ...middlewareAlias('repeat', reported, roles),
     kind: 'repeat',
     title: route,
     harm: isMinor || isToggle(done, again) ? HARM.minor : harmOf(major, HARM.duplicate),
     expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(reported, done) }],
     seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(reported, again) }],
-    calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0),
+    calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0, {
+      state: describeAll(reported, again),
+    }),
     trigger: null,
   };
 }

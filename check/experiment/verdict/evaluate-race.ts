@@ -3,6 +3,7 @@ import type { ActorName } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
 import { userOf } from '../plan/variants.ts';
 import { resourceOf } from '../probes/footprint.ts';
+import { middlewareAlias } from './aliases.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
@@ -112,6 +113,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
       : HARM.duplicate;
   return raceFinding(evidence, race, {
     id: `race ${route} (${differences[0]?.table})`,
+    ...middlewareAlias('race', differences, roles),
     kind: 'race',
     harm: isHarmless || isDoubleToggle(evidence, race) ? HARM.minor : harmOf(major, defaultHarm),
     describe: (of) => describeAll(shown, of === outcome ? seen : effects(of)),

@@ -1,6 +1,5 @@
-import { shortenStatements } from '../../../programs/databases/shared/short-statement.ts';
 import { formatStatus } from '../flow/step.ts';
-import type { ActorName, Call, CallFault, CallName, FaultKind } from '../lab/actor.ts';
+import type { ActorName, CallFault, CallName } from '../lab/actor.ts';
 import type { Crash } from '../lab/lab.ts';
 import type { Outcome } from '../lab/trial.ts';
 
@@ -44,6 +43,10 @@ export interface ReportedCall {
   readonly text: string;
   /** The source line, such as `src/store.ts:41`, or null if it is unknown. */
   readonly source: string | null;
+  /** The line of the handler, if `source` is in a database adapter that it has called. */
+  readonly handler: string | null;
+  /** Whether the call is among the few that a report shows without `--verbose`. */
+  readonly isKey: boolean;
   /** A note on a stale read, a wait for a lock, an error or an injected fault. It may be empty. */
   readonly remark: string;
   readonly event: number;
@@ -98,73 +101,7 @@ export function responsesOf(
     .join(', ');
 }
 
-const FAULTS: Readonly<Record<FaultKind, string>> = {
-  'break-before': 'the connection breaks before this',
-  'break-after': 'the connection breaks before the reply',
-  'kill-after': 'then the service is killed',
-};
-
-const MAX_SHOWN_CALLS = 10;
 const MAX_ERROR_LENGTH = 100;
-
-/** The calls that explain a finding: the wanted ones, those that are remarkable, and the ends of transactions. `others` are further calls of the same code. */
-export function selectReportedCalls(
-  calls: readonly Call[],
-  isWanted: (call: Call) => boolean,
-  {
-    others = [],
-    remarks,
-  }: { readonly others?: readonly Call[]; readonly remarks?: ReadonlyMap<Call, string> } = {},
-): readonly ReportedCall[] {
-  const remarkOn = (call: Call): string => {
-    const { fault, wasBlocked, isError, result } = call;
-    if (fault !== null) return FAULTS[fault];
-    if (isError) return `fails with ${result?.slice(0, MAX_ERROR_LENGTH)}`;
-    return wasBlocked ? 'waits for a lock' : (remarks?.get(call) ?? '');
-  };
-  const isRemarkable = (call: Call): boolean => remarkOn(call) !== '';
-  const relevant = calls.filter((call) => isWanted(call) || isRemarkable(call) || call.ends !== undefined);
-  // If there are too many calls, the reads after a request's first write are left out, and then repeated
-  // reads of a table.
-  const without = (
-    list: readonly Call[],
-    isEarlier: (earlier: Call, read: Call) => boolean,
-  ): readonly Call[] =>
-    list.length <= MAX_SHOWN_CALLS
-      ? list
-      : list.filter(
-          (call, at) =>
-            call.writes.length > 0 ||
-            call.reads.length === 0 ||
-            isRemarkable(call) ||
-            !list.slice(0, at).some((earlier) => earlier.by === call.by && isEarlier(earlier, call)),
-        );
-  const fewer = without(
-    without(relevant, ({ writes }) => writes.length > 0),
-    (earlier, { reads }) => earlier.reads.some((table) => reads.includes(table)),
-  );
-  // A line through which different statements pass is in a wrapper around the driver.
-  const isWrapper = (line: string): boolean =>
-    new Set([...calls, ...others].flatMap(({ stack, shape }) => (stack.includes(line) ? [shape] : []))).size >
-    1;
-  return fewer.map((call) => ({
-    by: call.by,
-    text: shortenStatements([compact(call.text)]),
-    source: call.stack.find((line) => !isWrapper(line)) ?? call.stack[0] ?? null,
-    event: call.event,
-    remark: remarkOn(call),
-  }));
-}
-
-/**
- * Shortens a statement of an ORM: it drops the table name before each column if there is no join, and
- * abbreviates UUIDs.
- */
-function compact(text: string): string {
-  const short = text.replace(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{8}([\da-f]{4})\b/gi, '…$1');
-  const qualifier = /\bjoin\b/i.test(text) ? /"\w+"\.(?="\w+"\."\w+")/g : /(?:"\w+"\.)+(?=")/g;
-  return short.replace(qualifier, '');
-}
 
 /** Returns the id of a crash. It depends only on the error, so it is the same for all routes. */
 export function crashId({ error }: Crash): string {

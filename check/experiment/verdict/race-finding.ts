@@ -1,8 +1,9 @@
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
+import { selectReportedCalls } from './calls/reported-calls.ts';
 import type { Evidence } from './evidence.ts';
-import { responsesOf, selectReportedCalls } from './finding.ts';
+import { responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
 import { excerpt, firstDifference } from './format-values.ts';
 
@@ -17,7 +18,7 @@ export interface Race {
 }
 
 /** The result of evaluating an interleaving that is wrong. */
-interface RaceVerdict extends Pick<CheckFinding, 'id' | 'kind' | 'harm'> {
+interface RaceVerdict extends Pick<CheckFinding, 'id' | 'alias' | 'kind' | 'harm'> {
   /** Describes the relevant state after an experiment. */
   describe?(this: void, outcome: Outcome): string;
   /** The tables that differ. The default is all that were written. */
@@ -33,7 +34,7 @@ export function raceFinding(
   verdict: RaceVerdict,
 ): CheckFinding {
   const { outcome, serial, schedule } = race;
-  const { id, kind, harm, describe = () => '', alone } = verdict;
+  const { id, alias, kind, harm, describe = () => '', alone } = verdict;
   const line = (label: string, of: Outcome): ComparedOutcome => ({
     label,
     responses: responsesOf(of),
@@ -55,6 +56,7 @@ export function raceFinding(
     call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
   return {
     id,
+    ...(alias !== undefined && { alias }),
     kind,
     harm,
     ...(outcome.crash !== null && { cause: outcome.crash.mechanism }),
@@ -65,6 +67,7 @@ export function raceFinding(
     ],
     seen: [seen],
     calls: selectReportedCalls(outcome.calls, isWanted, {
+      state: seen.state,
       remarks: new Map([...stale].filter(([{ by }]) => by === schedule.first)),
     }),
     trigger: { schedule },

@@ -14,6 +14,8 @@ export interface Roles {
   isUnreadRecord(difference: Difference): boolean;
   /** Whether a request counts in this table even when it is refused, as for a rate limit. */
   isCounter(difference: Difference): boolean;
+  /** Whether the requests change this table only as a request without a route does, as for a session. */
+  isMiddleware(difference: Difference): boolean;
 }
 
 /** Learns the roles of tables from what the service does with them. Their names play no part. */
@@ -24,6 +26,8 @@ export class TableRoles {
   private readonly growsOnRepeat = new Set<string>();
   private readonly growsWithoutEffect = new Set<string>();
   private readonly counters = new Set<string>();
+  private readonly ofMiddleware = new Set<string>();
+  private readonly ofHandlers = new Set<string>();
 
   /** `read` holds the tables that other requests are known to read. */
   constructor(read: readonly string[]) {
@@ -44,6 +48,12 @@ export class TableRoles {
       if (expires || own.every(([key, effect]) => countsOne(effect, before.get(key))))
         this.counters.add(table);
     }
+  }
+
+  /** Compares the effects of a request with those of the same request to a path that has no route. */
+  observeUnrouted(routed: Effects, unrouted: Effects): void {
+    for (const { table } of unrouted.values()) this.ofMiddleware.add(table);
+    for (const { table } of differencesOf(routed, unrouted)) this.ofHandlers.add(table);
   }
 
   /**
@@ -79,6 +89,8 @@ export class TableRoles {
       isLog: (each) => this.growsWithoutEffect.has(each.table) && isUnread(each),
       isUnreadRecord: (each) => this.growsOnRepeat.has(each.table) && isUnread(each),
       isCounter: ({ table, data }) => data !== 'mock' && this.counters.has(table),
+      isMiddleware: ({ table, data }) =>
+        data !== 'mock' && this.ofMiddleware.has(table) && !this.ofHandlers.has(table),
     };
   }
 }

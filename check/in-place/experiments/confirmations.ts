@@ -1,6 +1,6 @@
-import { relative } from 'node:path';
 import type { Probe } from '../../experiment/probes/probe.ts';
 import { runProbe } from '../../experiment/probes/run-probe.ts';
+import { withRelativeLines } from '../../experiment/verdict/calls/reported-calls.ts';
 import { isListed, shownId } from '../../experiment/verdict/finding.ts';
 import type { CheckFinding } from '../../experiment/verdict/finding.ts';
 import type { ReportedFinding } from '../../check-report.ts';
@@ -68,7 +68,7 @@ export class Confirmations {
       this.appeared.add(key);
       const finding = majorFormOf(again);
       if (finding !== undefined)
-        this.confirmed.set(key, reported({ finding: this.withRelativeSources(finding), probe }));
+        this.confirmed.set(key, reported({ finding: withRelativeLines(finding, this.directory), probe }));
       return false;
     };
     const known = [...this.confirmed.keys()].filter(
@@ -84,13 +84,5 @@ export class Confirmations {
     } finally {
       lab.isConfirming = false;
     }
-  }
-
-  private withRelativeSources(finding: CheckFinding): CheckFinding {
-    const calls = finding.calls.map((call) => ({
-      ...call,
-      source: call.source && relative(this.directory, call.source),
-    }));
-    return { ...finding, calls };
   }
 }

@@ -1,0 +1,48 @@
+import { relative, resolve } from 'node:path';
+import { plainPaint } from '../../reports/index.ts';
+import type { Host } from '../../runner/host/host.ts';
+import { isComplete, verdictOf } from '../check-report.ts';
+import type { CheckReport, ReportedFinding } from '../check-report.ts';
+import { checkSummary } from './check-summary.ts';
+import { findingLines } from './finding-lines.ts';
+
+type Properties = Readonly<Record<string, string>>;
+
+/**
+ * Returns the workflow commands that make GitHub Actions show each finding at its line, and warn of a check that has
+ * left something out. There are none outside of GitHub Actions.
+ */
+export function checkAnnotations(
+  report: CheckReport,
+  { environment, directory }: Pick<Host, 'environment' | 'directory'>,
+): readonly string[] {
+  if (environment['GITHUB_ACTIONS'] !== 'true') return [];
+  if (report.findings.length === 0) {
+    const [title = '', ...lines] = checkSummary(report, plainPaint, false);
+    return isComplete(report) && verdictOf(report) === 'passed' ? [] : [command('warning', { title }, lines)];
+  }
+  const root = environment['GITHUB_WORKSPACE'] ?? directory;
+  return report.findings.map((finding) => {
+    const [title = '', ...lines] = findingLines(finding, plainPaint);
+    const [, path, line = ''] = /^(.*):(\d+)$/s.exec(lineOf(finding) ?? '') ?? [];
+    const location = path === undefined ? {} : { file: relative(root, resolve(directory, path)), line };
+    return command('error', { ...location, title }, lines);
+  });
+}
+
+/** The line of the stale read or of the fault, or else the first one that is known. */
+function lineOf({ calls }: ReportedFinding): string | null {
+  const located = calls.filter(({ isKey, source }) => isKey && source !== null);
+  const call = located.find(({ remark }) => remark !== '') ?? located[0];
+  return call?.handler ?? call?.source ?? null;
+}
+
+function command(level: 'error' | 'warning', properties: Properties, lines: readonly string[]): string {
+  const pairs = Object.entries(properties).map(
+    ([name, value]) => `${name}=${value.replace(/[%\r\n:,]/g, encodeURIComponent)}`,
+  );
+  return `::${level} ${pairs.join()}::${lines
+    .join('\n')
+    .trimEnd()
+    .replace(/[%\r\n]/g, encodeURIComponent)}`;
+}

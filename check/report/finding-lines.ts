@@ -1,0 +1,104 @@
+import { basename } from 'node:path';
+import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
+import { columns, formatCount, replayCommand } from '../../reports/index.ts';
+import type { Paint } from '../../reports/index.ts';
+import type { ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
+import { userOf } from '../experiment/plan/variants.ts';
+import type { Subject } from '../experiment/probes/probe.ts';
+import { shownId } from '../experiment/verdict/finding.ts';
+import type { FindingKind } from '../experiment/verdict/finding.ts';
+
+const HEADINGS: Readonly<Record<FindingKind, string>> = {
+  race: 'RACE',
+  'half-done': 'HALF DONE',
+  repeat: 'NOT IDEMPOTENT',
+  crash: 'CRASH',
+  hang: 'HANG',
+  'open-transaction': 'OPEN TRANSACTION',
+  'no-recovery': 'NO RECOVERY',
+};
+
+const MAX_PATH_LENGTH = 70;
+
+/** Lays out rows whose first cell is a label. */
+export function table(rows: readonly (readonly string[])[], paint: Paint): string[] {
+  const layout = (rows[0] ?? []).map(() => ({ title: '', align: 'left' }) as const);
+  return columns(
+    layout,
+    rows.map(([name = '', ...rest]) => [{ text: name, paint: paint.dim }, ...rest]),
+    paint.dim,
+  );
+}
+
+/** Formats one finding: the difference, the requests, the relevant calls, and its files. */
+export function findingLines(
+  finding: ReportedFinding | ProvenFinding | ConfirmedFinding,
+  paint: Paint,
+  isVerbose = false,
+): string[] {
+  const { kind, title, harm, expected, seen, calls, subjects, cause } = finding;
+  const heading =
+    harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
+  const isPair = finding.trigger === null || 'schedule' in finding.trigger;
+  const [first, second] = subjects;
+  const requests = [
+    ...(first === undefined ? [] : [['A', requestText(first)]]),
+    ...(isPair
+      ? [['B', second === undefined || first === undefined ? 'the same request' : otherText(second, first)]]
+      : []),
+  ];
+  const shown = calls.filter(({ isKey }) => isKey || isVerbose);
+  const statements = [
+    ...shown.flatMap(({ by, text, source, handler, remark }) => [
+      [by, text, handler === null ? (source ?? '') : `${handler} via ${basename(source ?? '')}`],
+      ...(remark === '' ? [] : [['', `↳ ${remark}`, '']]),
+    ]),
+    ...(shown.length < calls.length
+      ? [['', `… ${formatCount(calls.length - shown.length, 'other call')} (--verbose)`, '']]
+      : []),
+  ];
+  const files =
+    'files' in finding
+      ? [
+          ...(finding.files.trace === undefined
+            ? []
+            : [['replay', replayCommand(finding.files.trace, undefined)]]),
+          ...(finding.files.page === undefined ? [] : [['html', finding.files.page]]),
+          ['test', finding.files.experiment],
+        ]
+      : [];
+  const parts = [
+    [...expected, ...seen].map(({ label, responses, state }) => [label, responses, state]),
+    requests,
+    statements,
+    [
+      ...(cause === undefined ? [] : [['cause', cause]]),
+      ['id', shownId(finding)],
+      ...files,
+      ...('repeat' in finding ? [['repeat', finding.repeat]] : []),
+    ],
+  ];
+  return [
+    `${heading}  ${title}`,
+    ...parts.filter((rows) => rows.length > 0).flatMap((rows) => [...table(rows, paint), '']),
+  ];
+}
+
+function requestText({ request: { method, path, body } }: Subject): string {
+  const text = Buffer.from(body, 'latin1').toString();
+  const query = /"query":\s*"((?:mutation|query)\b(?:[^"\\]|\\.){0,300})/.exec(text)?.[1];
+  const isBinary = /[\u0000-\u0008]/.test(body);
+  const content = isBinary
+    ? `(${formatCount(body.length, 'byte')})`
+    : shortenContent(query?.replace(/\\n/g, ' ').replace(/\\"/g, '"') ?? text);
+  return `${method} ${path.length > MAX_PATH_LENGTH ? `${path.slice(0, MAX_PATH_LENGTH)}…` : path} ${content}`.trim();
+}
+
+function otherText(second: Subject, first: Subject): string {
+  const text =
+    requestText(second) === requestText(first) && second.request.body === first.request.body
+      ? 'the same request'
+      : requestText(second);
+  const users = [first, second].map(({ request }) => userOf(request));
+  return users[0] === users[1] || users.includes('') ? text : `${text}, with other credentials`;
+}
