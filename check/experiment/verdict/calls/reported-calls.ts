@@ -36,9 +36,7 @@ export function selectReportedCalls(
     return wasBlocked ? 'waits for a lock' : (remarks?.get(call) ?? '');
   };
   const isRemarkable = (call: Call): boolean => remarkOn(call) !== '';
-  const relevant = calls.filter(
-    (call) => isWanted(call) || isRemarkable(call) || call.ends !== undefined,
-  );
+  const relevant = calls.filter((call) => isWanted(call) || isRemarkable(call) || call.ends !== undefined);
   // If there are too many calls, the reads after a request's first write are left out, and then repeated
   // reads of a table.
   const without = (

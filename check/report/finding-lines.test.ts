@@ -1,0 +1,89 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { plainPaint } from '../../reports/index.ts';
+import type { CheckReport, ConfirmedFinding } from '../check-report.ts';
+import type { Call } from '../experiment/lab/actor.ts';
+import { selectReportedCalls } from '../experiment/verdict/calls/reported-calls.ts';
+import { call, subject } from '../experiment/verdict/testing/outcomes.ts';
+import { checkAnnotations } from './check-annotations.ts';
+import { findingLines } from './finding-lines.ts';
+
+/** A race about the key `likes:7`, in which all reads are stale. */
+function raceWith(calls: readonly Call[]): ConfirmedFinding {
+  const line = { label: 'concurrently', responses: '200, 200', state: "objects.value of 'likes:7' is 1" };
+  const remarks = new Map(
+    calls.filter(({ writes }) => writes.length === 0).map((each) => [each, 'is stale']),
+  );
+  return {
+    id: 'race',
+    kind: 'race',
+    title: 'POST /likes/:id',
+    harm: 1,
+    trigger: null,
+    repeat: 'check',
+    expected: [line, line],
+    seen: [line],
+    subjects: [subject('POST /likes')],
+    calls: selectReportedCalls(calls, () => true, { remarks, state: line.state }),
+  };
+}
+
+const read = (key: string, ...stack: string[]): Call =>
+  call('A', `select value from objects where key = '${key}'`, { stack });
+const write = (by: Call['by'], key: string, ...stack: string[]): Call =>
+  call(by, `update objects set value = 1 where key = '${key}'`, { stack });
+
+it('shows the calls about the wrong data on 24 lines, among any number of others', () => {
+  const noise = fc.array(
+    fc
+      .nat(90)
+      .map((number) =>
+        number < 30 ? read(`user:${number}`) : write(number < 60 ? 'A' : 'B', `user:${number}`),
+      ),
+    { maxLength: 60, size: 'max' },
+  );
+  fc.assert(
+    fc.property(noise, noise, (early, late) => {
+      const calls = [...early, read('likes:7'), write('B', 'likes:7'), ...late, write('A', 'likes:7')];
+      const finding = raceWith(calls);
+      const lines = findingLines(finding, plainPaint);
+      expect(lines.length).toBeLessThanOrEqual(24);
+      expect(lines.filter((line) => line.includes("key = 'likes:7'"))).toHaveLength(3);
+      expect(findingLines(finding, plainPaint, true).filter((line) => line.includes('key ='))).toHaveLength(
+        calls.length,
+      );
+    }),
+    { seed: 1, numRuns: 20 },
+  );
+});
+
+it.each([
+  ['a handler with its own SQL', '/a/sell.js:4 /a/app.js:1', '/a/sell.js:6 /a/app.js:1', [null, null]],
+  ['a wrapper', '/a/db.js:1 /a/sell.js:4 /a/app.js:1', '/a/db.js:1 /a/sell.js:6 /a/app.js:1', [null, null]],
+  [
+    'a helper of any name',
+    '/a/kv.js:1 /a/sell.js:4',
+    '/a/kv.js:2 /a/sell.js:6',
+    ['/a/sell.js:4', '/a/sell.js:6'],
+  ],
+  [
+    'layers of adapters',
+    '/a/db/pg/get.js:1 /a/DatabaseController.js:1 /a/sell.js:4',
+    '/a/db/pg/set.js:1 /a/sell.js:6',
+    ['/a/sell.js:4', '/a/sell.js:6'],
+  ],
+])("finds the handler's lines behind %s", (_name, ofRead, ofWrite, expected) => {
+  const { calls } = raceWith([read('a', ...ofRead.split(' ')), write('A', 'a', ...ofWrite.split(' '))]);
+  expect(calls.map(({ handler }) => handler)).toEqual(expected);
+});
+
+it("annotates the handler's line of the stale read, relative to the repository, and only on GitHub", () => {
+  const finding = raceWith([write('B', '5%', 'kv.js:2', 'a,b.js:6'), read('5%', 'kv.js:1', 'a,b.js:4')]);
+  const report = { findings: [finding] } as Partial<CheckReport> as CheckReport;
+  const environment = { GITHUB_ACTIONS: 'true', GITHUB_WORKSPACE: '/repo' };
+  const [annotation = ''] = checkAnnotations(report, { environment, directory: '/repo/api' });
+  const [, head, message = ''] = /^::(.*?)::(.*)$/.exec(annotation) ?? [];
+  expect(head).toBe('error file=api/a%2Cb.js,line=4,title=RACE  POST /likes/%3Aid');
+  expect(decodeURIComponent(message).split('\n')).toEqual(findingLines(finding, plainPaint).slice(1, -1));
+  expect(checkAnnotations(report, { environment: {}, directory: '/repo/api' })).toEqual([]);
+});
