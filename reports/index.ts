@@ -39,7 +39,7 @@ export { canOverlap } from './failure/same-resource.ts';
 export { usedBy } from './failure/trace-fields.ts';
 export { FailureTimeline } from './failure/failure-timeline.ts';
 export type { ViolationAnalysis, NeededLoss, NeededSteps } from './failure/failure-timeline.ts';
-export type { Witness } from './failure/chain-steps.ts';
+export type { ChainStep, CodeLine, Witness } from './failure/chain-steps.ts';
 export type { DescribedEvent } from './failure/described-event.ts';
 export { describeEvent } from './failure/described-event.ts';
 export type { Evidence, RunEvidence } from './campaign/evidence.ts';

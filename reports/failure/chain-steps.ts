@@ -46,6 +46,19 @@ export interface ChainStep {
   readonly changes?: readonly FieldChange[];
   /** The state that the violated property reads, for each node involved. Only the last step has it. */
   readonly states?: readonly NodeFieldList[];
+  /** The source lines behind the whole chain, the most relevant first. Only the last step has them. */
+  readonly code?: readonly CodeLine[];
+}
+
+/** A source line that a step of a causal chain has executed. `at` and `node` identify the step. */
+export interface CodeLine {
+  readonly at: Micros;
+  readonly node: string;
+  /** A path from the current directory. */
+  readonly file: string;
+  readonly line: number;
+  /** What the line did, such as `sends vote`. */
+  readonly action: string;
 }
 
 /** A node's name, and the state fields that a report shows for it. */

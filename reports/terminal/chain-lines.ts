@@ -1,5 +1,6 @@
 import { weightOf } from '../failure/chain-steps.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
+import { codeLines } from './code-lines.ts';
 import type { Cell } from './columns.ts';
 import { TERMINAL_WIDTH, truncate, columns, wrapped, wrapToLines } from './columns.ts';
 import type { Paint } from './paint.ts';
@@ -34,11 +35,10 @@ export function chainLines(
   maxLines = Infinity,
   isNumbered = false,
 ): string[] {
-  const states = chain.at(-1)?.states;
+  const { states, code = [] } = chain.at(-1) ?? {};
   // A chain that shows states was selected to be read whole.
-  return states === undefined
-    ? stepLines(chain, paint, maxLines, isNumbered)
-    : [...stepLines(chain, paint, Infinity, isNumbered), ...stateLines(states, paint)];
+  const steps = stepLines(chain, paint, states === undefined ? maxLines : Infinity, isNumbered);
+  return [...steps, ...stateLines(states ?? [], paint), ...codeLines(code, paint)];
 }
 
 function stepLines(

@@ -22,6 +22,7 @@ import type {
   ReportText,
   RunAccount,
   RunResult,
+  RunSpec,
   ScenarioChoices,
   SearchSubject,
   SystemInput,
@@ -32,6 +33,7 @@ import type {
   Violation,
   Watch,
 } from '../../sim/index.ts';
+import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { FailureAnalysis } from './failure-analysis.ts';
 import type { ExternalInputs } from './external-inputs.ts';
@@ -214,6 +216,11 @@ export interface PreparedRun {
    * unchanged.
    */
   readonly experiments: Experiments | null;
+  /**
+   * What is needed to find the source lines of steps: the run without any checks around its processes, and a mapping of
+   * stack frames. Absent unless all nodes are pure processes.
+   */
+  readonly code?: { spec(): RunSpec<ProcessTypes>; sources(): SourceOf };
 }
 
 /** A system whose code is Lockstep's own. Lint keeps it deterministic, so an ordinary second run is the only check. */

@@ -17,6 +17,7 @@ import type {
   ReplayOutcome,
   SimulationBackend,
 } from '../backend/simulation-backend.ts';
+import { withCode } from '../code/locate-code.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';
@@ -150,7 +151,7 @@ async function contextOf(
       yieldNow,
     ),
   );
-  return timeline.context(violation, nodeStates, {
+  const context = timeline.context(violation, nodeStates, {
     isShrunk: isShrunk(prepared.scenario),
     witnesses,
     steps,
@@ -158,6 +159,9 @@ async function contextOf(
     next,
     states,
   });
+  return guarded(file, () =>
+    withCode(context, prepared, { violation, subsystem: states?.subsystem }, yieldNow),
+  );
 }
 
 async function guarded<T>(file: string, action: () => Promise<T>): Promise<T> {

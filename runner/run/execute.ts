@@ -25,6 +25,7 @@ import {
 } from '../../reports/index.ts';
 import type { RunResult, TraceEvent, Violation } from '../../sim/index.ts';
 import { SpecError, isShrunk } from '../../sim/index.ts';
+import { withCode } from '../code/locate-code.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { setAside } from '../files/earlier-output.ts';
 import type { ProtectedFiles } from '../files/inputs.ts';
@@ -173,7 +174,7 @@ async function writeFailureFiles(
   if (violation === null) throw new Error(`nothing was violated by seed ${execution.seed}`);
   try {
     const failed = traced ?? (await tracedRun(prepared, execution, report.result));
-    const context = failed.timeline.context(violation, failed.nodeStates, {
+    const explained = failed.timeline.context(violation, failed.nodeStates, {
       isShrunk: isShrunk(prepared.scenario),
       witnesses: failed.witnesses,
       steps: failed.steps,
@@ -181,6 +182,10 @@ async function writeFailureFiles(
       next: failed.next,
       states: failed.states,
     });
+    const subject = { violation, subsystem: failed.states?.subsystem };
+    const context = await guarded(execution, () =>
+      withCode(explained, prepared, subject, execution.yieldNow),
+    );
     const path = fileOf(prepared, execution, 'report.txt');
     const { gate } = execution.host;
     const replay = gate === undefined ? undefined : replayRunCommand(failed.files.trace, gate);

@@ -27,6 +27,7 @@ import type {
 } from '../../sim/index.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
+import { sourceMapper } from '../code/source-lines.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
@@ -79,10 +80,14 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     observe: (whole) => observerOf(system, input, whole, recipe.isHandWritten),
   };
   const experiments = experimentsOf(loaded, recipe);
+  const code = {
+    spec: () => system.build(input, true),
+    sources: () => sourceMapper(loaded.stackOf, host.directory),
+  };
   if (loaded.isShipped === true) {
     // The spec of a built-in system keeps no state between runs, so it can be reused.
     const spec = specOf(loaded, recipe);
-    return { ...preparedRun({ ...run, spec: () => spec }, host), experiments };
+    return { ...preparedRun({ ...run, spec: () => spec }, host), experiments, code };
   }
   const prepared = { ...preparedRun(run, host, (action) => withUserErrors(loaded, action)), experiments };
   // Programs read clocks and random numbers, and get those of the simulation.
@@ -101,6 +106,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     ...prepared,
     runBranch: (branch, violation, yieldNow) => quickly.runBranch(branch, violation, yieldNow),
     system: processSystem(loaded, recipe),
+    code,
   };
 }
 

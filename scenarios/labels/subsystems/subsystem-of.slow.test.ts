@@ -43,6 +43,7 @@ it('reports a vote that is counted twice under the heading "single leader", and 
     /receives vote granted \(term 2\) from (ctrl\d).*receives a duplicate of vote granted \(term 2\) from \1/,
   );
   expect(report).toContain('role: candidate → leader');
+  expect(report).toMatch(/Code that ran .*core\/raft\/election\/vote\.ts:\d+/);
   expect(report).not.toMatch(/hello|gossip probe|status heartbeat/);
 });
 
@@ -53,6 +54,7 @@ it('shows the step that reset the leaderless timer in the report of a missed war
     'properties: [flapping-does-not-silence]',
   ]);
   expect(report).toContain('✗ leaderless warning');
+  expect(report).toMatch(/Code that ran .*core\/controller\/leaderless\/leaderless\.ts:\d+/);
   const [, node] = /found (ctrl\d) does not log a leaderless warning/.exec(report) ?? [];
   expect(report).toMatch(/the deadline counts from here.*leaderless since: 0:00\.000 → 0:0\d/);
   expect(report).toMatch(

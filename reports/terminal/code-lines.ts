@@ -1,0 +1,19 @@
+import { moment } from '../../sim/format/text/number-format.ts';
+import type { CodeLine } from '../failure/chain-steps.ts';
+import { TERMINAL_WIDTH, truncate } from './columns.ts';
+import type { Paint } from './paint.ts';
+
+/** The source lines behind a causal chain, after an empty line. A location is never wrapped, so that it can be clicked. */
+export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
+  if (code.length === 0) return [];
+  const nameWidth = Math.max(...code.map(({ node }) => node.length));
+  const rows = code.flatMap(({ at, node, file, line, action }) => {
+    const [time, location] = [moment(at), `${file}:${line}`];
+    const indent = ' '.repeat(`  ${time}  `.length + nameWidth + 2);
+    const start = `  ${paint.dim(time)}  ${node.padEnd(nameWidth)}  ${location}`;
+    return `${indent}${location}  ${action}`.length <= TERMINAL_WIDTH
+      ? [`${start}  ${action}`]
+      : [start, truncate(`${indent}  ${action}`, TERMINAL_WIDTH)];
+  });
+  return ['', `  ${paint.bold('Code that ran in these steps, most relevant first')}`, ...rows];
+}

@@ -1,0 +1,134 @@
+import type { ProcessTypes, Subsystem } from '../../sim/index.ts';
+import type { NamedOutbox } from '../../sim/process/process.ts';
+import { kindOfPayload } from '../../sim/values/payloads.ts';
+import type { SourceLine, SourceOf } from './source-lines.ts';
+import type { TakenStep } from './taken-steps.ts';
+import { withWatchedReads } from './watched-reads.ts';
+
+/** A line that a step has executed. */
+export interface ExecutedLine extends SourceLine {
+  /** What the line did, such as `sends vote` or `reads durable.term`. */
+  readonly action: string;
+  /**
+   * `effect`: it caused an effect within the violated property's subsystem. `decision`: it read a value of the input, or
+   * one that the step replaced. `context`: any other effect or read.
+   */
+  readonly role: 'effect' | 'decision' | 'context';
+}
+
+interface Effect {
+  readonly action: string;
+  readonly isInSubsystem: boolean;
+  /** The lines of its stack trace, the innermost first. */
+  readonly frames: readonly string[];
+}
+
+const MAX_FRAMES = 40;
+
+/** The number of innermost frames that count as causing an effect. The very first is often only a wrapper. */
+const CAUSING_FRAMES = 3;
+
+/** The maximum number of a step's reads that are located. A step of a controller makes a few hundred. */
+const MAX_READS = 5_000;
+
+/**
+ * Repeats a step, and returns the lines that caused its effects or read its state and input. The reads matter because
+ * many bugs omit an effect, or are in a function that has returned before the effect.
+ */
+export function executedLines(
+  step: TakenStep,
+  subsystem: Subsystem | undefined,
+  sourceOf: SourceOf,
+): readonly ExecutedLine[] {
+  const linesOf = (frames: readonly string[]): SourceLine[] =>
+    frames.flatMap((frame) => sourceOf(frame) ?? []);
+  const { effects, after } = repeatStep(step, step, subsystem);
+  const causes = effects.flatMap(({ action, isInSubsystem, frames }) =>
+    linesOf(frames).map((line, depth): ExecutedLine => {
+      return { ...line, action, role: isInSubsystem && depth < CAUSING_FRAMES ? 'effect' : 'context' };
+    }),
+  );
+
+  const reads: ExecutedLine[] = [];
+  const watched = withWatchedReads({ state: step.state, input: step.input }, (path, value, trap) => {
+    if (reads.length === MAX_READS) return;
+    // The innermost frame can be a built-in function, such as `includes`.
+    const [line] = linesOf(callersOf(trap, 2));
+    if (line === undefined) return;
+    const isScalar = typeof value !== 'object' || value === null;
+    const isDecision = isScalar && (path[0] === 'input' || valueAt(after, path.slice(1)) !== value);
+    reads.push({ ...line, action: `reads ${fieldName(path)}`, role: isDecision ? 'decision' : 'context' });
+  });
+  // Code that compares a watched value with a constant by identity, or clones it, can take another path.
+  const isFaithful = actionsOf(repeatStep(step, watched).effects) === actionsOf(effects);
+  // The last read comes first, because it is the closest to an early return.
+  return isFaithful ? [...causes, ...reads.reverse()] : causes;
+}
+
+function repeatStep(
+  step: TakenStep,
+  { state, input }: Pick<TakenStep, 'state' | 'input'>,
+  subsystem?: Subsystem,
+): { readonly effects: readonly Effect[]; readonly after: unknown } {
+  const effects: Effect[] = [];
+  const add = (action: string, isInSubsystem = true): void => {
+    effects.push({ action, isInSubsystem, frames: callersOf(add, MAX_FRAMES) });
+  };
+  const addPayload = (verb: string, payload: unknown): void => {
+    const kind = kindOfPayload(payload);
+    add(`${verb} ${kind === 'message' ? 'a message' : kind}`, subsystem?.includes(payload));
+  };
+  const addTimer = (verb: string, timer: number | string): void => {
+    const name = typeof timer === 'string' ? timer : String(step.timers[timer]);
+    add(`${verb} timer ${name}`, subsystem?.timers.includes(name));
+  };
+  const out: NamedOutbox<ProcessTypes> = {
+    send: (_to, message) => addPayload('sends', message),
+    respond: (_request, body) => add('responds', subsystem?.includes(body)),
+    note: (note) => addPayload('logs', note),
+    save: () => add('saves'),
+    halt: () => add('halts'),
+    setTimer: (timer) => addTimer('sets', timer),
+    clearTimer: (timer) => addTimer('clears', timer),
+  };
+  try {
+    return { effects, after: step.repeat(state, input, out) };
+  } catch (error) {
+    const frames = error instanceof Error ? framesOf(error) : [];
+    return { effects: [...effects, { action: 'throws', isInSubsystem: true, frames }], after: state };
+  }
+}
+
+function callersOf(callee: (...args: never[]) => unknown, limit: number): readonly string[] {
+  const usual = Error.stackTraceLimit;
+  const holder = {};
+  Error.stackTraceLimit = limit;
+  Error.captureStackTrace(holder, callee);
+  Error.stackTraceLimit = usual;
+  return framesOf(holder);
+}
+
+/** The frames of a stack trace that lie within the repeated step. */
+function framesOf({ stack = '' }: { readonly stack?: string | undefined }): readonly string[] {
+  const frames = stack.split('\n').slice(1);
+  const end = frames.findIndex((frame) => frame.includes(` at ${repeatStep.name} `));
+  return end < 0 ? frames : frames.slice(0, end);
+}
+
+function actionsOf(effects: readonly Effect[]): string {
+  return effects.map(({ action }) => action).join();
+}
+
+function valueAt(root: unknown, path: readonly string[]): unknown {
+  return path.reduce((value, key) => (Object(value) as Record<string, unknown>)[key], root);
+}
+
+/** The last two names of a path, such as `progress[2].match`. */
+function fieldName(path: readonly string[]): string {
+  return path
+    .join('.')
+    .replace(/\.(\d+)(?=\.|$)/g, '[$1]')
+    .split('.')
+    .slice(-2)
+    .join('.');
+}

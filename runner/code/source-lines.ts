@@ -1,0 +1,33 @@
+import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { PACKAGE_ROOT } from '../host/package-root.ts';
+import { stackInFiles } from '../host/stack-locations.ts';
+import type { StackOf } from '../host/stack-locations.ts';
+
+/** A line of the code under test. `file` is a path from the current directory. */
+export interface SourceLine {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Maps one line of a stack trace to its source. Returns null unless that is code under test. */
+export type SourceOf = (frame: string) => SourceLine | null;
+
+/** Lockstep's folders that wrap processes, or simulate the cluster's clients. */
+const HARNESS = /^(?:dist[\\/])?(?:sim|runner|scenarios)[\\/]/;
+
+/** Returns a cached {@link SourceOf} for a user's module, and for the Raft core in a checkout. */
+export function sourceMapper(stackOf: StackOf, directory: string): SourceOf {
+  const known = new Map<string, SourceLine | null>();
+  const root = fileURLToPath(PACKAGE_ROOT);
+  const map: SourceOf = (frame) => {
+    const error = Object.assign(new Error(), { stack: frame });
+    const location = stackOf(error)[0] ?? stackInFiles(error)[0];
+    if (location?.position.line === undefined || HARNESS.test(relative(root, location.path))) return null;
+    return { file: relative(directory, location.path), line: location.position.line };
+  };
+  return (frame) => {
+    if (!known.has(frame)) known.set(frame, map(frame));
+    return known.get(frame) ?? null;
+  };
+}

@@ -1,0 +1,25 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { DeepFreeze } from '../../sim/values/deep-freeze.ts';
+import { withWatchedReads } from './watched-reads.ts';
+
+it('the view of a frozen value has the same content, and reports each read with its path', () => {
+  const property = fc.property(fc.json(), (text) => {
+    const root = new DeepFreeze().of({ value: JSON.parse(text) as unknown });
+    let reads = 0;
+    const view = withWatchedReads(root, (path, value) => {
+      reads += 1;
+      expect(path.reduce<unknown>((part, key) => Reflect.get(part as object, key), root)).toBe(value);
+    });
+    expect(JSON.stringify(view)).toBe(JSON.stringify(root));
+    expect(reads).toBeGreaterThan(0);
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+it('keeps identities, leaves instances of classes alone, and protects the original', () => {
+  const list = [1];
+  const view = withWatchedReads({ a: list, b: list, map: new Map([[1, 2]]) }, () => undefined);
+  view.a.push(2);
+  expect([view.a === view.b, view.map.get(1), list]).toEqual([true, 2, [1]]);
+});
