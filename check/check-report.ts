@@ -68,6 +68,8 @@ export interface CheckReport {
   readonly logTables: readonly string[];
   /** Whether the accept file makes an incomplete check fail. */
   readonly requiresComplete: boolean;
+  /** For a check in place: what has happened to the user's own data, or may have. */
+  readonly warnings?: readonly string[];
   /** Sentences about further limits of this check. */
   readonly notes: readonly string[];
   readonly experiments: number;

@@ -13,6 +13,7 @@ import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
 import { RouteCensus } from './budget/route-census.ts';
 import { Refusal } from './databases/database-server.ts';
+import type { DatabaseOptions } from './databases/database-servers.ts';
 import { Explorer } from './experiments/explorer.ts';
 import type { RequestListener } from './experiments/observation.ts';
 import { InPlaceRun } from './in-place-run.ts';
@@ -27,11 +28,9 @@ const KILLED = /^signal |^exit code (?:134|137|139|143)$/;
 const SHOWN_LINES = 25;
 
 /** The options that only `check --in-place` has. */
-export interface InPlaceOptions {
+export interface InPlaceOptions extends DatabaseOptions {
   /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
-  /** The hosts other than this machine on which databases may be copied. */
-  readonly allowedHosts: readonly string[];
   /** Whether the pass that learns the routes is left out. */
   readonly isSinglePass: boolean;
   /** How long working tests may go without a request or output. */
@@ -59,19 +58,37 @@ export async function checkInPlace(
   host: Host,
   interrupt: Interrupt,
 ): Promise<CheckReport> {
+  const warnings = new Set<string>();
+  try {
+    return { ...(await runPasses(request, host, interrupt, warnings)), warnings: [...warnings] };
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    throw [...warnings].reduce((each, warning) => each.withNote(`WARNING: ${warning}`), error);
+  }
+}
+
+async function runPasses(
+  request: InPlaceRequest,
+  host: Host,
+  interrupt: Interrupt,
+  warnings: Set<string>,
+): Promise<CheckReport> {
   const { tests, shard, only, accepted, acceptFile } = request;
   // One word is a line for the shell.
   const line = tests.length === 1 ? tests.join('') : tests.map(shellQuote).join(' ');
   const logFile = join(request.out, 'check', 'tests.log');
   const runPass = async (listener: RequestListener, isStopped: () => boolean): Promise<Pass> => {
-    const run = new InPlaceRun(listener, request.allowedHosts, host);
+    const run = new InPlaceRun(listener, request, host);
     const end = await run.run(line, request.maxSilenceMs, isStopped);
+    for (const warning of run.warnings) warnings.add(warning);
     const output = stripVTControlCharacters(end.output);
     writeFileWhole(resolve(host.directory, logFile), output);
     if (!interrupt.pressed()) expectNoFailure(end);
     return { ...end, output, requests: listener.requests };
   };
-  host.progress.notes([`Running ${line} on copies of its databases`]);
+  host.progress.notes([
+    `Running ${line} on ${request.isDisposable ? 'its disposable' : 'copies of its'} databases`,
+  ]);
   const census = new RouteCensus(accepted.ignore);
   const first =
     request.isSinglePass || only !== null ? null : await runPass(census, () => interrupt.pressed());
@@ -179,7 +196,7 @@ function expectRequests(
 
 function findingsOf(
   { results, confirmations }: Explorer,
-  { tests, allowedHosts }: InPlaceRequest,
+  { tests, allowedHosts, isDisposable }: InPlaceRequest,
 ): Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'> {
   const worst = results.major.flatMap((examples) => examples.slice(0, 1));
   const unconfirmed = worst.filter(({ finding }) => !confirmations.confirmed.has(shownId(finding)));
@@ -187,7 +204,16 @@ function findingsOf(
   const findings = worst
     .flatMap(({ finding }) => confirmations.confirmed.get(shownId(finding)) ?? [])
     .map((finding): ConfirmedFinding => {
-      const args = ['check', '--in-place', ...hosts, '--only', shownId(finding), '--', ...tests];
+      const args = [
+        'check',
+        '--in-place',
+        ...(isDisposable ? ['--disposable'] : []),
+        ...hosts,
+        '--only',
+        shownId(finding),
+        '--',
+        ...tests,
+      ];
       return { ...finding, repeat: `${COMMAND} ${args.map(shellQuote).join(' ')}` };
     });
   return {

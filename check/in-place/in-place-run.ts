@@ -7,6 +7,7 @@ import { SilenceWatch } from './command/silence-watch.ts';
 import { TestCommand } from './command/test-command.ts';
 import { Refusal } from './databases/database-server.ts';
 import { DatabaseServers } from './databases/database-servers.ts';
+import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
 import { RequestWatcher } from './experiments/request-watcher.ts';
 import { Hub } from './hub/hub.ts';
@@ -34,18 +35,21 @@ export interface RunEnd {
 /** One run of a test command with agents in its processes, from the start of the hub to the removal of the copies. */
 export class InPlaceRun implements HubOwner {
   readonly databases: DatabaseServers;
+  /** What the user must know about their data. It is set when the run has ended. */
+  warnings: readonly string[] = [];
   private readonly listener: RequestListener;
   private readonly host: Host;
-  private readonly hub = new Hub(this);
+  private readonly hub: Hub;
   private readonly watchers: RequestWatcher[] = [];
   private readonly notes = new Set<string>();
   private failure: RunEnd['failure'] = null;
   private lastId = 0;
 
-  constructor(listener: RequestListener, allowedHosts: readonly string[], host: Host) {
+  constructor(listener: RequestListener, options: DatabaseOptions, host: Host) {
     this.listener = listener;
     this.host = host;
-    this.databases = new DatabaseServers(allowedHosts, host.environment);
+    this.databases = new DatabaseServers(options, host.environment);
+    this.hub = new Hub(this);
   }
 
   handlerFor(workspace: Workspace): RequestHandler {
@@ -74,10 +78,11 @@ export class InPlaceRun implements HubOwner {
     try {
       const { settings, environment } = await writeAgentFiles(
         folder,
-        { ...(await hub.start()), token: hub.token },
+        { ...(await hub.start()), token: hub.token, isDisposable: this.databases.isDisposable },
         host,
       );
-      command = new TestCommand(line, host.directory, environment);
+      const { args, env } = await hub.redirectShell({ args: [line], env: environment });
+      command = new TestCommand(args.join(' '), host.directory, env);
       const { exit, hasTimedOut } = await this.supervise(
         command,
         settings.refusalFile,
@@ -100,7 +105,7 @@ export class InPlaceRun implements HubOwner {
       command?.kill();
       hub.close();
       while (this.isExperimenting) await sleep(POLL_MS);
-      await this.databases.removeCopies();
+      this.warnings = await this.databases.finish();
       rmSync(folder, { recursive: true, force: true });
     }
   }
@@ -120,8 +125,10 @@ export class InPlaceRun implements HubOwner {
     let silence: SilenceWatch | null = null;
     for (;;) {
       const exit = await Promise.race([command.ended, sleep(POLL_MS, null)]);
-      const reason = existsSync(refusalFile) ? readFileSync(refusalFile, 'utf8') : '';
-      if (reason !== '') this.failed(new Refusal(reason));
+      const [reason = '', ...notes] = existsSync(refusalFile)
+        ? readFileSync(refusalFile, 'utf8').split('\n')
+        : [];
+      if (reason !== '') this.failed(new Refusal(reason, notes));
       if (exit !== null || this.failure !== null || isStopped()) return { exit, hasTimedOut: false };
       if (this.lastId !== seenId || this.isExperimenting) silence = new SilenceWatch(command, maxSilenceMs);
       seenId = this.lastId;

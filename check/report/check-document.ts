@@ -21,6 +21,7 @@ export function checkDocument(report: CheckReport): object {
     ...(report.shard !== null && { shard: report.shard }),
     ...(report.testRun !== undefined && { testRun: report.testRun }),
     ...(report.cutShort !== undefined && { cutShort: report.cutShort }),
+    ...(report.warnings !== undefined && { warnings: report.warnings }),
     findings: report.findings.map(findingDocument),
     minor: report.minor.map(findingDocument),
     accepted: report.accepted,

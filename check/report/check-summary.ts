@@ -1,4 +1,4 @@
-import { count, duration, formatCount } from '../../reports/index.ts';
+import { count, duration, formatCount, printable } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
@@ -82,6 +82,11 @@ function notComparedLines({ backgroundTables, ignored, uncompared, acceptFile }:
   ];
 }
 
+/** Formats the warnings about the user's data, which precede everything else. */
+export function warningLines({ warnings = [] }: CheckReport, paint: Paint): string[] {
+  return warnings.flatMap((warning) => [`${paint.bold(paint.yellow('WARNING'))}  ${printable(warning)}`, '']);
+}
+
 /** Formats the heading of the summary. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const { findings } = report;
@@ -156,6 +161,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     ),
   ];
   return [
+    ...warningLines(report, paint),
     ...[...findings, ...(isVerbose ? minor : [])].flatMap((finding) =>
       findingLines(finding, paint, isVerbose),
     ),

@@ -6,7 +6,7 @@ import type { InPlaceOptions } from '../../check/in-place/check-in-place.ts';
 import { checkAnnotations } from '../../check/report/check-annotations.ts';
 import { checkDocument } from '../../check/report/check-document.ts';
 import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
-import { checkSummary, checkVerdictLine } from '../../check/report/check-summary.ts';
+import { checkSummary, checkVerdictLine, warningLines } from '../../check/report/check-summary.ts';
 import { COMMAND, emptySuite, withActualCommand } from '../../reports/index.ts';
 import { parseShardNumber } from '../../runner/backend/shard.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
@@ -33,7 +33,8 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   options: [
     ['--in-place', 'experiment inside the processes of the tests, on copies of their databases'],
     ['--only <id>', 'with --in-place: look for this finding only'],
-    ['--allow-host <hosts>', 'with --in-place: also copy databases on these hosts, separated by commas'],
+    ['--disposable', "with --in-place: the tests' databases may be changed, so make no copies"],
+    ['--allow-host <hosts>', 'with --in-place: also use databases on these hosts, separated by commas'],
     ['--single-pass', 'with --in-place: do not run the tests first to learn their routes'],
     [
       '--max-silence <time>',
@@ -95,7 +96,7 @@ incomplete and check.yaml has requireComplete: true.
       show.lines([
         ...checkAnnotations(report, host),
         ...(show.quiet
-          ? [checkVerdictLine(report, show.paint)]
+          ? [...warningLines(report, show.paint), checkVerdictLine(report, show.paint)]
           : checkSummary(report, show.paint, request.verbose === true)),
       ]);
     const verdict = verdictOf(report);
@@ -104,10 +105,11 @@ incomplete and check.yaml has requireComplete: true.
 };
 
 function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
-  const { inPlace, only, allowHost, singlePass, maxSilence } = own;
+  const { inPlace, only, disposable, allowHost, singlePass, maxSilence } = own;
   if (inPlace === undefined) {
     const values = {
       '--only': only,
+      '--disposable': disposable,
       '--allow-host': allowHost,
       '--single-pass': singlePass,
       '--max-silence': maxSilence,
@@ -130,6 +132,7 @@ function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPla
   return {
     only: typeof only === 'string' ? only : null,
     allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],
+    isDisposable: disposable === true,
     isSinglePass: singlePass === true,
     maxSilenceMs:
       typeof maxSilence === 'string' ? durationValue('--max-silence', maxSilence) / 1000 : MAX_SILENCE_MS,

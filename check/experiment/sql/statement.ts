@@ -2,7 +2,7 @@ import { tokenize, valueOf } from './tokens.ts';
 import type { Syntax, Token } from './tokens.ts';
 
 interface PhrasePart {
-  readonly keys: ReadonlySet<string>;
+  readonly keys: readonly string[];
   readonly isOptional: boolean;
 }
 
@@ -14,7 +14,7 @@ function partsOf(phrase: string): readonly PhrasePart[] {
   if (known !== undefined) return known;
   const parts = phrase
     .split(' ')
-    .map((part) => ({ keys: new Set(part.replace(/\?$/, '').split('|')), isOptional: part.endsWith('?') }));
+    .map((part) => ({ keys: part.replace(/\?$/, '').split('|'), isOptional: part.endsWith('?') }));
   phrases.set(phrase, parts);
   return parts;
 }
@@ -26,10 +26,12 @@ function partsOf(phrase: string): readonly PhrasePart[] {
 export class Statement {
   readonly tokens: readonly Token[];
   readonly syntax: Syntax;
+  private readonly keys: ReadonlySet<string>;
 
   constructor(tokens: readonly Token[], syntax: Syntax) {
     this.tokens = tokens;
     this.syntax = syntax;
+    this.keys = new Set(tokens.map(({ key }) => key));
   }
 
   /** The first keyword, also if the statement is in parentheses. */
@@ -84,7 +86,7 @@ export class Statement {
   after(phrase: string, from = 0): number {
     let at = from;
     for (const { keys, isOptional } of partsOf(phrase))
-      if (keys.has(this.key(at))) at += 1;
+      if (keys.includes(this.key(at))) at += 1;
       else if (!isOptional) return -1;
     return at;
   }
@@ -96,11 +98,28 @@ export class Statement {
 
   /** The position after each occurrence of a phrase. */
   afterEach(phrase: string): readonly number[] {
-    return this.positions((at) => this.is(phrase, at)).map((at) => this.after(phrase, at));
+    return this.startsOf(phrase).map((at) => this.after(phrase, at));
   }
 
   has(phrase: string): boolean {
-    return this.tokens.some((_, at) => this.is(phrase, at));
+    return this.startsOf(phrase).length > 0;
+  }
+
+  /** Whether a verb can stand at a position: at the start, or after the keywords that open a block. */
+  canBegin(at: number): boolean {
+    return at === 0 || this.is('begin|atomic|loop|row|do|then|else', at - 1);
+  }
+
+  /** Whether a phrase occurs where a verb can stand. */
+  hasVerb(phrase: string): boolean {
+    return this.startsOf(phrase).some((at) => this.canBegin(at));
+  }
+
+  /** The keywords of a phrase's first occurrence, in upper case. */
+  spelling(phrase: string): string {
+    const [start] = this.startsOf(phrase);
+    const tokens = start === undefined ? [] : this.tokens.slice(start, this.after(phrase, start));
+    return tokens.map(({ key }) => key.toUpperCase()).join(' ');
   }
 
   /** The positions that meet a condition. */
@@ -131,6 +150,13 @@ export class Statement {
     return this.tokens
       .map((token, at) => (at > 0 && this.token(at - 1).end < token.start ? ' ' : '') + textOf(token, at))
       .join('');
+  }
+
+  private startsOf(phrase: string): readonly number[] {
+    const isPossible = partsOf(phrase).every(
+      ({ keys, isOptional }) => isOptional || keys.some((key) => this.keys.has(key)),
+    );
+    return isPossible ? this.positions((at) => this.is(phrase, at)) : [];
   }
 }
 

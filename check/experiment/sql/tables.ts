@@ -134,11 +134,7 @@ function advance(scope: Scope, statement: Statement, at: number): Scope {
 
 /** Whether a verb that is also a common name, such as `lock`, stands where a statement can begin. */
 function beginsStatement(statement: Statement, at: number): boolean {
-  return (
-    at === 0 ||
-    statement.is('begin|atomic|loop|row|do', at - 1) ||
-    (statement.is('then|else', at - 1) && !statement.has('case'))
-  );
+  return at === 0 || (statement.canBegin(at) && !statement.has('case'));
 }
 
 /** The names of a statement's common table expressions. */

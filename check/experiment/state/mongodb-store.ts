@@ -12,6 +12,8 @@ import { exactNumber } from './exact-values.ts';
 import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';
 
+/** Matches the collections that the server keeps for itself beside those of a service. */
+const SERVER_COLLECTION = /^(?:config\.|local\.(?:startup_log$|oplog\.|replset\.))/;
 const BATCH_SIZE = 1000;
 /** The write concern of a restore. The default would wait for the journal, which takes virtual time. */
 const writeConcern = { w: 1 };
@@ -22,15 +24,20 @@ export class MongodbStore implements Store {
   readonly hasFixedTables = false;
   schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
   private readonly admin: MongodbAdmin;
+  private readonly database: string | undefined;
   /** All collections that have existed, so that a dropped one is restored too. */
   private readonly names = new Set<string>();
 
-  constructor(admin: MongodbAdmin) {
+  /** Without `database`, the store covers all databases apart from the server's own. */
+  constructor(admin: MongodbAdmin, database?: string) {
+    this.database = database;
     this.admin = admin;
   }
 
   async read(): Promise<Tables> {
-    const all = await listCollections(this.admin);
+    const all = (await listCollections(this.admin, this.database)).filter(
+      ({ namespace }) => !SERVER_COLLECTION.test(namespace),
+    );
     const ofType = (wanted: string) => all.filter(({ type }) => type === wanted);
     for (const { namespace } of ofType('collection')) this.names.add(namespace);
     this.schema = new Schema({
@@ -42,13 +49,23 @@ export class MongodbStore implements Store {
     return readCollections(this.admin, this.names);
   }
 
+  /** A document stays untouched if it and all before it are unchanged. The others are inserted again, in their order. */
   async write(target: Tables, tables: readonly string[]): Promise<void> {
     await this.abortTransactions();
     for (const table of tables) {
       const [$db, name] = partsOf(table);
       const all = bson().EJSON.parse(target[table] ?? '[]', { relaxed: false }) as Document[];
-      await this.admin.run({ delete: name, deletes: [{ q: {}, limit: 0 }], writeConcern, $db });
-      for (let at = 0; at < all.length; at += BATCH_SIZE) {
+      const textOf = (document: Document | undefined): string =>
+        bson().EJSON.stringify(document ?? null, { relaxed: false });
+      const stale: unknown[] = [];
+      let kept = 0;
+      for (const document of await documentsOf(this.admin, { find: name, $db }))
+        if (textOf(document) === textOf(all[kept])) kept += 1;
+        else stale.push(document['_id']);
+      const q = kept === 0 ? {} : { _id: { $in: stale } };
+      if (stale.length > 0)
+        await this.admin.run({ delete: name, deletes: [{ q, limit: 0 }], writeConcern, $db });
+      for (let at = kept; at < all.length; at += BATCH_SIZE) {
         const documents = all.slice(at, at + BATCH_SIZE);
         await this.admin.run({ insert: name, documents, bypassDocumentValidation: true, writeConcern, $db });
       }

@@ -24,6 +24,9 @@ export interface PostgresCatalog extends Omit<SchemaParts, 'tables'> {
 /** An SQL condition that selects the users' rows of `pg_class c`. */
 export const OF_USERS = `c.relpersistence <> 't' and c.relnamespace::regnamespace::text not in ('pg_catalog', 'information_schema')`;
 
+/** An SQL condition that selects the rows of `pg_class c` that the current role may read. */
+export const IS_READABLE = `has_table_privilege(c.oid, 'select') and has_schema_privilege(c.relnamespace, 'usage')`;
+
 /** An expression that changes with each table, view and column that is created or dropped. */
 export const CATALOG_VERSION = `(select count(*) || ' ' || coalesce(max(xmin::text::bigint) filter (where relkind <> 'm'), 0) || ' ' || coalesce(sum(oid::bigint) filter (where relkind = 'm'), 0)
   from pg_class where relkind in ('r', 'v', 'm') and relispopulated and relpersistence <> 't')`;
@@ -42,7 +45,7 @@ const COLUMN = `json_build_object('name', attname,
 
 const TABLES = `select json_build_object('name', c.oid::regclass::text, 'columns', json_agg(${COLUMN} order by attnum))
   from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
-  join pg_type t on t.oid = atttypid where relkind = 'r' and ${OF_USERS} group by c.oid`;
+  join pg_type t on t.oid = atttypid where relkind = 'r' and ${OF_USERS} and ${IS_READABLE} group by c.oid`;
 
 const DEFINITIONS = `select json_build_array(relname, pg_get_viewdef(c.oid)) from pg_class c where relkind = 'v' and ${OF_USERS}
   union all select json_build_array(inhparent::regclass::text, 'select from ' || inhrelid::regclass::text)
@@ -55,6 +58,7 @@ const REFERENCES = `select json_build_array(conrelid::regclass::text, confrelid:
 
 const UNCOMPARED = `select to_json(case relkind when 'm' then 'materialized view ' else 'foreign table ' end || relname)
     from pg_class c where relkind in ('m', 'f') and ${OF_USERS}
+  union all select to_json('unreadable table ' || relname) from pg_class c where relkind = 'r' and ${OF_USERS} and not (${IS_READABLE})
   union all select to_json('large objects'::text) where exists (select from pg_largeobject_metadata)`;
 
 const PERSISTENT_TRIGGERS = `select json_build_array(tgrelid::regclass::text, quote_ident(tgname),

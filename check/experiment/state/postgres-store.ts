@@ -27,18 +27,27 @@ const PARSERS: Readonly<Record<ColumnKind, (text: string) => unknown>> = {
   text: (text) => text,
 };
 
+/** The connection of a store. By default, it is a superuser's own session. */
+export interface PostgresAdmin extends SqlAdmin {
+  /** Whether each query may run in another session, so that no statement can be prepared. */
+  readonly mayBePooled?: boolean;
+  /** Returns the statements that replace the rows of some tables. */
+  refill?(target: Tables, tables: readonly string[]): Promise<readonly string[]>;
+}
+
 /** The tables of one PostgreSQL database, in the server's own text form. Only those are read whose rows have changed. */
 export class PostgresStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = true;
   schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
-  private readonly admin: SqlAdmin;
+  private readonly admin: PostgresAdmin;
   private readonly database: string | undefined;
+  private versionsQuery = 'execute versions';
   private catalog: PostgresCatalog | null = null;
   private readonly known = new Map<string, { readonly version: string; readonly rows: string }>();
 
   /** Without `database`, the store covers the database that has the node's schema. */
-  constructor(admin: SqlAdmin, database?: string) {
+  constructor(admin: PostgresAdmin, database?: string) {
     this.admin = admin;
     this.database = database;
   }
@@ -50,10 +59,10 @@ export class PostgresStore implements Store {
 
   async read(): Promise<Tables> {
     let versions =
-      this.catalog === null ? null : await this.json<string[]>('execute versions').catch(() => null);
+      this.catalog === null ? null : await this.json<string[]>(this.versionsQuery).catch(() => null);
     if (this.catalog === null || versions === null || versions[0] !== this.catalog.version) {
       this.catalog = await this.readCatalog();
-      versions = await this.json<string[]>('execute versions');
+      versions = await this.json<string[]>(this.versionsQuery);
     }
     const [, sequences = '{}', ...ofTables] = versions;
     const tables = this.catalog.tables.map((table, at) => ({ ...table, version: ofTables[at] ?? '' }));
@@ -85,7 +94,9 @@ export class PostgresStore implements Store {
     const triggers = (this.catalog?.persistentTriggers ?? []).filter(([table]) => tables.includes(table));
     const statements = [
       ...triggers.map(([table, name]) => `alter table ${table} disable trigger ${name}`),
-      ...refillStatements({ kind: 'postgres', tables: target }, tables),
+      ...(this.admin.refill === undefined
+        ? refillStatements({ kind: 'postgres', tables: target }, tables)
+        : await this.admin.refill(target, tables)),
       ...triggers.map(([table, name, mode]) => `alter table ${table} enable ${mode} trigger ${name}`),
       ...(this.catalog?.materializedViews ?? []).map((view) => `refresh materialized view ${view}`),
       advanceSequences([...recordedValues(target[SEQUENCES]), ...this.highestIds(tables)]),
@@ -136,10 +147,9 @@ export class PostgresStore implements Store {
         `(select ${quoteLiteral(name)}::regclass::oid || ' ' || count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) from only ${name})`,
     );
     const all = [CATALOG_VERSION, `(${POSTGRES_SEQUENCES})::text`, ...versions];
-    await this.admin.query(
-      `deallocate all; prepare versions as select to_json(array[${all.join(', ')}])`,
-      this.database,
-    );
+    const query = `select to_json(array[${all.join(', ')}])`;
+    if (this.admin.mayBePooled === true) this.versionsQuery = query;
+    else await this.admin.query(`deallocate all; prepare versions as ${query}`, this.database);
     this.known.clear();
     this.schema = new Schema({ ...catalog, tables: catalog.tables.map(({ name }) => name) });
     return catalog;

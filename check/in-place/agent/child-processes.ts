@@ -1,22 +1,22 @@
 import childProcess from 'node:child_process';
 import { basename, delimiter, dirname } from 'node:path';
-import type { Address } from '../messages/messages.ts';
-import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../messages/native-programs.ts';
+import threads from 'node:worker_threads';
+import { ADDRESS_IN_PARAMETER } from '../launch/database-urls.ts';
+import {
+  OTHER_RUNTIMES,
+  POSTGRES_PROGRAMS,
+  SERVER_PROGRAMS,
+  URL_PROGRAMS,
+} from '../launch/native-programs.ts';
+import { redirectPostgresProgram } from '../launch/postgres-programs.ts';
+import { redirectLaunch } from '../launch/redirect-launch.ts';
+import type { Environment, Launch } from '../launch/redirect-launch.ts';
+import { DISPOSABLE_ADVICE } from '../messages/messages.ts';
 import type { Agent } from './agent.ts';
 import { contexts } from './context.ts';
 import { WORKER_VARIABLE, refuse } from './hub-link.ts';
 import type { NativeClients } from './native-clients.ts';
 import { patch } from './patch.ts';
-import threads from 'node:worker_threads';
-
-type Environment = Record<string, string | undefined>;
-
-/** A program that is about to be started. */
-interface Launch {
-  readonly file: string;
-  readonly args: readonly string[];
-  readonly env: Environment;
-}
 
 /** The options of the method that all asynchronous functions of `node:child_process` call. */
 interface SpawnOptions {
@@ -32,7 +32,7 @@ const DEFAULT_PATH =
 const HELP_OPTION = /^(?:--version|-V|--help|-\?)$/;
 
 /**
- * Makes each child process and thread load the agent, redirects native database clients, and blocks the start of
+ * Makes each child process and thread load the agent, redirects all other programs, and blocks the start of
  * programs during experiments.
  */
 export class ChildProcesses {
@@ -52,8 +52,7 @@ export class ChildProcesses {
         const options = given as SpawnOptions;
         const [name = '', ...rest] = options.args;
         const pairs = (options.envPairs ?? []).map((pair) => /^(.[^=]*)=(.*)$/s.exec(pair)?.slice(1) ?? []);
-        const { args, env } = this.prepare({
-          file: options.file,
+        const { args, env } = this.prepare(options.file, {
           args: rest,
           env: Object.fromEntries(pairs) as Environment,
         });
@@ -87,12 +86,12 @@ export class ChildProcesses {
           rest.find((arg) => typeof arg === 'object' && arg !== null && !Array.isArray(arg)) ?? {};
         const { env: own = process.env, shell = name === 'execSync' } =
           options as childProcess.SpawnSyncOptions;
-        const { args, env } = this.prepare({
-          file: shell === false ? String(file) : 'sh',
-          args: given,
-          env: own,
-        });
-        return run(file, ...(name === 'execSync' ? [] : [args]), { ...options, env });
+        if (shell === false) {
+          const { args, env } = this.prepare(String(file), { args: given.map(String), env: own });
+          return run(file, args, { ...options, env });
+        }
+        const { args, env } = this.prepare('sh', { args: [[file, ...given].join(' ')], env: own });
+        return run(args[0], { ...options, env });
       });
   }
 
@@ -109,11 +108,11 @@ export class ChildProcesses {
     return env;
   }
 
-  private prepare(launch: Launch): Launch {
+  private prepare(file: string, launch: Launch): Launch {
     const { settings, isolation, hub } = this.agent;
-    const program = basename(launch.file).replace(/\.exe$/, '');
+    const program = basename(file).replace(/\.exe$/, '');
     // Another program, such as sendmail or curl, could reach any server. A test runner may go on starting its workers.
-    if (contexts.getStore()?.isCopy === true || (isolation.isActive && launch.file !== process.execPath)) {
+    if (contexts.getStore()?.isCopy === true || (isolation.isActive && file !== process.execPath)) {
       void hub.call('blocked', `the start of ${program}`);
       throw new Error(`Lockstep blocks the start of ${program} during experiments`);
     }
@@ -122,66 +121,46 @@ export class ChildProcesses {
       ?.split(delimiter)
       .filter((folder) => folder !== settings.shimFolder);
     if (folders !== undefined) env['PATH'] = [settings.shimFolder, ...folders].join(delimiter);
-    const prepared = { ...launch, env };
+    const prepared = { args: launch.args, env };
     // A program that is named without a folder is found as its shim, which comes back here with the whole path.
-    const isShimmed =
-      dirname(launch.file) === settings.shimFolder || (launch.file === program && folders !== undefined);
-    if (isShimmed || launch.args.some((arg) => HELP_OPTION.test(arg))) return prepared;
+    const isShimmed = dirname(file) === settings.shimFolder || (file === program && folders !== undefined);
+    const client =
+      isShimmed || launch.args.some((arg) => HELP_OPTION.test(arg))
+        ? null
+        : this.redirectClient(program, prepared);
+    if (client !== null) return client;
+    const isExempt = settings.isDisposable || file === process.execPath || SERVER_PROGRAMS.includes(program);
+    return isExempt ? prepared : redirectLaunch(prepared, (target) => this.native.portFor(target));
+  }
+
+  /** Redirects a program that is known to use a database. Returns null for any other, and for one that may reach its server directly. */
+  private redirectClient(program: string, launch: Launch): Launch | null {
+    const { settings } = this.agent;
+    const unlessDisposable = (reason: string): null => {
+      if (settings.isDisposable) return null;
+      throw refuse(settings, reason, DISPOSABLE_ADVICE);
+    };
+    const redirect = (text = ''): string => this.native.redirectUrls(String(text));
     if (OTHER_RUNTIMES.includes(program))
-      throw refuse(
-        settings,
+      return unlessDisposable(
         `the test command runs ${program}, whose connections cannot be redirected to a copy; run the tests with Node`,
       );
-    if (POSTGRES_PROGRAMS.includes(program)) return this.redirectPostgres(prepared);
-    if (!URL_PROGRAMS.includes(program) && !PRISMA_ENGINE.test(program)) return prepared;
-    const redirected = this.redirectUrls(prepared);
-    const readsEnvironment = PRISMA_ENGINE.test(program) || ['dbmate', 'goose'].includes(program);
-    const addressed = ({ args, env: variables }: Launch): string =>
-      JSON.stringify([args, readsEnvironment && variables]);
-    if (addressed(redirected) !== addressed(prepared)) return redirected;
-    throw refuse(
-      settings,
-      `the test command runs ${program} without a database URL, so it cannot be redirected to a copy; run that step first, and leave it out of the test command`,
-    );
-  }
-
-  private redirectUrls({ file, args, env }: Launch): Launch {
-    const redirect = (text = ''): string => this.native.redirectUrls(text);
-    const variables = Object.entries(env).map(([name, value]) => [name, redirect(value)] as const);
-    return { file, args: args.map((arg) => redirect(arg)), env: Object.fromEntries(variables) };
-  }
-
-  /**
-   * Points a PostgreSQL client program to the hub. The options `-h` and `-p` become environment variables, so an
-   * address in a URL still takes precedence.
-   */
-  private redirectPostgres({ file, args: given, env }: Launch): Launch {
-    const server = { host: env['PGHOSTADDR'] ?? env['PGHOST'] ?? '', port: env['PGPORT'] ?? '5432' };
-    const args: string[] = [];
-    for (let at = 0; at < given.length; at += 1) {
-      const arg = given[at] ?? '';
-      const [, short, long, value] = /^(?:-([hp])|--(host|port)(?:=|$))(.*)$/.exec(arg) ?? [];
-      if (value === undefined) args.push(arg);
-      else
-        server[(short ?? long)?.startsWith('h') === true ? 'host' : 'port'] =
-          value || (given[(at += 1)] ?? '');
+    if (POSTGRES_PROGRAMS.includes(program)) {
+      const redirected = redirectPostgresProgram(launch, (target) => this.native.portFor(target));
+      return redirected === null || launch.args.some((arg) => ADDRESS_IN_PARAMETER.test(arg))
+        ? unlessDisposable(
+            `${program} is given its server in a form that cannot be redirected to a copy; use -h and -p, or a URL with a host`,
+          )
+        : { ...redirected, args: redirected.args.map((arg) => redirect(arg)) };
     }
-    const hidesAddress = (arg: string): boolean =>
-      /^(?:-d|--dbname=)?(?:\w+=\S*\s+)*(?:host|hostaddr|port|service)=|^-[a-z]+[hp]$/i.test(arg);
-    if (env['PGSERVICE'] !== undefined || args.some(hidesAddress))
-      throw refuse(
-        this.agent.settings,
-        `${basename(file)} is given its server in a form that cannot be redirected to a copy; use -h and -p, or a URL`,
+    if (!URL_PROGRAMS.includes(program) && !PRISMA_ENGINE.test(program)) return null;
+    const readsEnvironment = PRISMA_ENGINE.test(program) || ['dbmate', 'goose'].includes(program);
+    const texts = [...launch.args, ...(readsEnvironment ? Object.values(launch.env) : [])];
+    if (texts.every((text = '') => redirect(text) === String(text)))
+      return unlessDisposable(
+        `the test command runs ${program} without a database URL, so it cannot be redirected to a copy; run that step first, and leave it out of the test command`,
       );
-    const { host, port } = server;
-    const address: Address = host.startsWith('/')
-      ? { path: `${host}/.s.PGSQL.${port}` }
-      : { host: host || 'localhost', port: Number(port) };
-    const redirected = {
-      PGHOST: '127.0.0.1',
-      PGHOSTADDR: '127.0.0.1',
-      PGPORT: String(this.native.portFor({ kind: 'postgres', address })),
-    };
-    return { file, args: args.map((arg) => this.native.redirectUrls(arg)), env: { ...env, ...redirected } };
+    const variables = Object.entries(launch.env).map(([name, value]) => [name, redirect(value)] as const);
+    return { args: launch.args.map((arg) => redirect(arg)), env: Object.fromEntries(variables) };
   }
 }

@@ -1,3 +1,4 @@
+import { DATABASE_URL, USUAL_PORTS, serverOfUrl } from '../launch/database-urls.ts';
 import type { Address, DatabaseKind } from '../messages/messages.ts';
 
 const DRIVERS: readonly (readonly [RegExp, DatabaseKind])[] = [
@@ -8,20 +9,6 @@ const DRIVERS: readonly (readonly [RegExp, DatabaseKind])[] = [
 ];
 const UNSUPPORTED_DRIVER =
   /\/node_modules\/(tedious|oracledb|cassandra-driver|neo4j-driver[\w-]*|rethinkdb\w*)\//;
-const USUAL_PORTS: Readonly<Record<number, DatabaseKind>> = {
-  5432: 'postgres',
-  3306: 'mariadb',
-  27017: 'mongodb',
-  6379: 'redis',
-};
-const SCHEMES: Readonly<Record<string, DatabaseKind>> = {
-  postgres: 'postgres',
-  postgresql: 'postgres',
-  mysql: 'mariadb',
-  mariadb: 'mariadb',
-  mongodb: 'mongodb',
-  redis: 'redis',
-};
 /**
  * Matches the stack frames between a driver and its socket: those of Node, and of tracing libraries that wrap
  * `node:net`.
@@ -31,34 +18,6 @@ const WRAPPER =
 /** Matches the files of connection pools, which replace a connection that has broken. */
 const POOL =
   /\/node_modules\/(?:pg-pool|postgres|knex|tarn|sequelize[\w-]*|generic-pool|mongodb|(?:mysql2?|mariadb)\/lib\/(?:base\/)?pool)\b/i;
-
-/** Matches the start of a database's URL: its scheme, its credentials, its host and its port. */
-export const DATABASE_URL =
-  /\b(postgres(?:ql)?|mysql|mariadb|mongodb|redis):\/\/([^\s/"'?]*@)?(\[[\da-f:]+\]|[\w.-]+)(?::(\d+))?(?=[/?\s"']|$)/g;
-
-/** The kind of server and the address in a match of {@link DATABASE_URL}. */
-export function serverOfUrl([, scheme = '', , host = '', port]: readonly (string | undefined)[]): {
-  readonly kind: DatabaseKind;
-  readonly address: { readonly host: string; readonly port: number };
-} {
-  const kind = SCHEMES[scheme] ?? 'postgres';
-  const usualPort = Object.keys(USUAL_PORTS).find((each) => USUAL_PORTS[Number(each)] === kind);
-  return { kind, address: { host: host.replace(/[[\]]/g, ''), port: Number(port ?? usualPort) } };
-}
-
-const LOOPBACK_MONGODB_URL =
-  /\b(mongodb:\/\/(?:[^\s/"'?]*@)?127\.0\.0\.1:\d+)(\/[^\s"'?\\]*)?(?:\?([^\s"'\\]*))?/g;
-
-/**
- * Adds `directConnection=true` to each redirected MongoDB URL in a text. Without it, a native client discovers the
- * real addresses of a replica set's members, and connects to them instead of the hub.
- */
-export function withDirectConnections(text: string): string {
-  return text.replace(LOOPBACK_MONGODB_URL, (_url, server: string, path?: string, query?: string) => {
-    const options = query?.split('&').filter((option) => !/^(?:directConnection=|$)/i.test(option)) ?? [];
-    return `${server}${path ?? '/'}?${[...options, 'directConnection=true'].join('&')}`;
-  });
-}
 
 const directCaller = (files: readonly string[]): string => files.find((file) => !WRAPPER.test(file)) ?? '';
 

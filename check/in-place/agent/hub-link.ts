@@ -42,7 +42,7 @@ export function connectToHub(settings: AgentSettings, identity: Identity, api: A
 }
 
 /** Stops the whole run, also if this process ends at once. Returns an error for the caller to raise. */
-export function refuse({ refusalFile }: AgentSettings, reason: string): Error {
-  writeFileSync(refusalFile, reason);
+export function refuse({ refusalFile }: AgentSettings, reason: string, ...notes: readonly string[]): Error {
+  writeFileSync(refusalFile, [reason, ...notes].join('\n'));
   return new Error(`Lockstep has stopped the tests: ${reason}`);
 }

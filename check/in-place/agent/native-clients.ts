@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
+import { ADDRESS_IN_PARAMETER, redirectAddresses, withDirectConnections } from '../launch/database-urls.ts';
 import { encodeFrame } from '../messages/frames.ts';
-import type { Greeting, Target } from '../messages/messages.ts';
+import type { Greeting, PortTarget } from '../messages/messages.ts';
 import type { Agent } from './agent.ts';
-import { DATABASE_URL, serverOfUrl, withDirectConnections } from './drivers.ts';
 import { refuse } from './hub-link.ts';
 import { patch } from './patch.ts';
 
@@ -20,7 +20,6 @@ const UNSUPPORTED_ADDONS: readonly (readonly [RegExp, string])[] = [
   [/[\\/]libpq[\\/]/, 'pg-native'],
   [/[\\/](?:oracledb|duckdb|msnodesqlv8|couchbase)[\\/]/, 'a native database driver'],
 ];
-const ADDRESS_IN_PARAMETER = /\b(?:postgres(?:ql)?|mysql):\/\/[^\s"']*[?&](?:host|hostaddr|port|socket)=/;
 const PACKAGE_MANAGER = /\b(?:p?np[mx]|yarn|corepack)(?:-cli)?(?:\.[cm]?js)?$/;
 const PRISMA_DATASOURCE = /datasource\s+\w+\s*\{[^}]*?provider\s*=\s*"(\w+)"/;
 const PRISMA_PROVIDERS = ['postgresql', 'postgres', 'mysql', 'mongodb'];
@@ -58,7 +57,7 @@ export class NativeClients {
   }
 
   /** Returns a loopback port that leads to the copies of a server's databases. */
-  portFor(target: Target): number {
+  portFor(target: PortTarget): number {
     const { settings, identity } = this.agent;
     const key = JSON.stringify(target);
     const greeting: Greeting = { purpose: 'port', token: settings.token, ...identity, target };
@@ -80,11 +79,7 @@ export class NativeClients {
         this.agent.settings,
         'a native database client has the address of its server in a parameter of its URL, so it cannot be redirected to a copy',
       );
-    const redirected = text.replace(DATABASE_URL, (...match: string[]) => {
-      const [, scheme, credentials = ''] = match;
-      return `${scheme}://${credentials}127.0.0.1:${this.portFor(serverOfUrl(match))}`;
-    });
-    return withDirectConnections(redirected);
+    return withDirectConnections(redirectAddresses(text, (target) => this.portFor(target)));
   }
 
   /**

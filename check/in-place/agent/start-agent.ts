@@ -1,4 +1,5 @@
 import { syncBuiltinESMExports } from 'node:module';
+import { restoreLaunch } from '../launch/redirect-launch.ts';
 import type { AgentApi, AgentSettings } from '../messages/messages.ts';
 import type { Agent } from './agent.ts';
 import { ChildProcesses } from './child-processes.ts';
@@ -17,6 +18,7 @@ import { TestRunner } from './test-runner.ts';
 
 /** Installs the agent in a process or a thread of the tests, before any of their code runs. */
 export function startAgent(settings: AgentSettings): void {
+  restoreLaunch(process);
   const identity = identify();
   const isolation = new Isolation();
   const work = new PendingWork();

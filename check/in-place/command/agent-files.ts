@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { shellQuote } from '../../../reports/index.ts';
 import { PACKAGE_ROOT } from '../../../runner/host/package-root.ts';
 import type { AgentSettings } from '../messages/messages.ts';
-import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../messages/native-programs.ts';
+import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../launch/native-programs.ts';
 
 /** The agent's entry in a checkout, and in an installed package. */
 const ENTRIES = ['check/in-place/agent/start-agent.ts', 'dist/check/in-place/agent/start-agent.js'];
@@ -18,7 +18,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** Writes the agent and its shims into a private folder. Returns its settings, and the environment that loads it. */
 export async function writeAgentFiles(
   folder: string,
-  hub: Pick<AgentSettings, 'hubPort' | 'mailPort' | 'token'>,
+  hub: Pick<AgentSettings, 'hubPort' | 'mailPort' | 'token' | 'isDisposable'>,
   { environment, directory }: { readonly environment: Environment; readonly directory: string },
 ): Promise<{ readonly settings: AgentSettings; readonly environment: Environment }> {
   const settings: AgentSettings = {
@@ -84,7 +84,7 @@ function writeShims(folder: string, preload: string, path: readonly string[]): v
   write('node', '"$program" "$@"');
   // A program of the project's own packages runs in Node, and has its agent.
   const [packages = '', ...system] = path;
-  for (const name of [...POSTGRES_PROGRAMS, ...URL_PROGRAMS, ...OTHER_RUNTIMES])
+  for (const name of [...POSTGRES_PROGRAMS, ...URL_PROGRAMS, ...OTHER_RUNTIMES, 'pg_ctl'])
     if (!existsSync(join(packages, name)) && system.some((each) => existsSync(join(each, name))))
       write(name, `${shellQuote(process.execPath)} -e ${shellQuote(RUN_PROGRAM)} -- "$program" "$@"`);
 }

@@ -2,6 +2,9 @@ import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 
+/** The start of the name of every copy. */
+export const COPY_PREFIX = 'lockstep_copy_';
+
 /**
  * Matches the name of a copy, which consists of a machine id, a process id, a run id and a counter. The name is the
  * marker, so no copy ever exists unmarked.
@@ -26,7 +29,7 @@ export function replaceCopyNames(text: string, originalOf: (name: string) => str
 export class CopyNames {
   private readonly machine = machineId();
   /** The prefix of the names of this run's copies. */
-  readonly prefix = `lockstep_copy_${this.machine}_${process.pid}_${randomBytes(4).toString('hex')}_`;
+  readonly prefix = `${COPY_PREFIX}${this.machine}_${process.pid}_${randomBytes(4).toString('hex')}_`;
   private count = 0;
 
   next(): string {

@@ -1,6 +1,9 @@
 import type { Protocol } from '../../experiment/protocols/protocol.ts';
 import type { Store } from '../../experiment/state/store.ts';
+import { DISPOSABLE_ADVICE } from '../messages/messages.ts';
 import type { Address, DatabaseKind } from '../messages/messages.ts';
+import type { CopyNames } from './copy-names.ts';
+import type { DataGuard } from './data-guard.ts';
 import type { Peer } from './peer.ts';
 
 /** A copy is read as a whole, so a larger database is refused. */
@@ -17,16 +20,28 @@ export class Refusal extends Error {
   }
 }
 
+/** A refusal that concerns only copies, so that `--disposable` avoids it. */
+export class CopyRefusal extends Refusal {
+  constructor(message: string, notes: readonly string[] = []) {
+    super(message, [...notes, DISPOSABLE_ADVICE]);
+  }
+}
+
+/** The refusal of a statement or a command that could change an original. */
+export function beyondCopy(what: string): CopyRefusal {
+  return new CopyRefusal(`the tests use ${what}, which would reach beyond the copy`);
+}
+
 /** The refusal of a database that is larger than {@link MAX_DATABASE_BYTES}. */
 export function tooLarge(database: string, bytes: number): Refusal {
   const megabytes = (count: number): string => `${Math.round(count / 2 ** 20)} MB`;
   return new Refusal(
-    `the database ${database} has ${megabytes(bytes)}, and at most ${megabytes(MAX_DATABASE_BYTES)} are copied`,
+    `the database ${database} has ${megabytes(bytes)}, and at most ${megabytes(MAX_DATABASE_BYTES)} can be compared`,
     ['Point the tests to a database that holds only test data.'],
   );
 }
 
-/** The disposable copy of one database. */
+/** A database that the tests may change: a copy, or with `--disposable` the original itself. */
 export interface DatabaseCopy {
   readonly kind: DatabaseKind;
   /** The key of this copy in snapshots. */
@@ -51,6 +66,8 @@ export interface CopyOwner {
   hideTime<T>(work: () => Promise<T>): Promise<T>;
   /** Adds a note about a limitation of the check to the report. */
   note(text: string): void;
+  /** Stops the run because of a {@link Refusal}. */
+  failed(error: unknown): void;
 }
 
 /** A connection of the tests that is about to be redirected. */
@@ -78,6 +95,14 @@ export interface Redirection {
   regroup?(data: Buffer): readonly Buffer[];
 }
 
+/** The settings and the services that a server gets from its run. */
+export interface ServerContext {
+  readonly names: CopyNames;
+  readonly guard: DataGuard;
+  /** Whether the tests use the originals. Then no unit is changed, and none is refused. */
+  readonly isDisposable: boolean;
+}
+
 /** One of the user's database servers, with the copies that this run has made on it. */
 export interface DatabaseServer {
   /**
@@ -86,6 +111,9 @@ export interface DatabaseServer {
    * @throws {Refusal} if the database cannot be copied
    */
   accept(client: Client): Promise<Redirection | null>;
+  /** Waits for the copies that are being made. */
+  settled(): Promise<void>;
+  /** Removes this run's copies, and closes Lockstep's own connections. */
   removeCopies(): Promise<void>;
 }
 

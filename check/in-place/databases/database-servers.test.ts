@@ -7,14 +7,16 @@ import { ScramClient } from './postgres/scram.ts';
 // Choosing a server opens no connection.
 it('refuses a server on another machine, unless the user has named it', async () => {
   const target = { kind: 'postgres', address: { host: '192.0.2.1', port: 5432 } } as const;
-  await expect(new DatabaseServers([], {}).at(target)).rejects.toThrow(
+  await expect(new DatabaseServers({ allowedHosts: [], isDisposable: false }, {}).at(target)).rejects.toThrow(
     '192.0.2.1:5432, which is not on this machine',
   );
-  await expect(new DatabaseServers(['192.0.2.1'], {}).at(target)).resolves.toBeDefined();
+  await expect(
+    new DatabaseServers({ allowedHosts: ['192.0.2.1'], isDisposable: false }, {}).at(target),
+  ).resolves.toBeDefined();
 });
 
 it('takes the addresses of this machine for one server', async () => {
-  const servers = new DatabaseServers([], {});
+  const servers = new DatabaseServers({ allowedHosts: [], isDisposable: false }, {});
   const addresses = [
     { host: '127.0.0.1', port: 5432 },
     { host: '::1', port: 5432 },

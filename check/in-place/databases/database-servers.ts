@@ -2,8 +2,9 @@ import { lookup } from 'node:dns/promises';
 import { formatAddress } from '../messages/messages.ts';
 import type { DatabaseKind, Target } from '../messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
+import { DataGuard } from './data-guard.ts';
 import { Refusal } from './database-server.ts';
-import type { DatabaseServer } from './database-server.ts';
+import type { DatabaseServer, ServerContext } from './database-server.ts';
 import { MariadbServer } from './mariadb/mariadb-server.ts';
 import { MongodbServer } from './mongodb/mongodb-server.ts';
 import { SUPERUSER_VARIABLE } from './postgres/postgres-copy.ts';
@@ -12,15 +13,27 @@ import { RedisServer } from './redis/redis-server.ts';
 
 const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.|0\.0\.0\.0$|::$)/;
 
+/** What the user allows Lockstep to do with the tests' databases. */
+export interface DatabaseOptions {
+  /** The hosts other than this machine whose databases may be used. */
+  readonly allowedHosts: readonly string[];
+  /** Whether the databases may be changed, so that no copies are needed. */
+  readonly isDisposable: boolean;
+}
+
 /** The database servers that the tests connect to. */
 export class DatabaseServers {
+  readonly isDisposable: boolean;
   private readonly names = new CopyNames();
-  private readonly servers = new Map<string, DatabaseServer>();
+  private readonly servers = new Map<
+    string,
+    { readonly server: DatabaseServer; readonly guard: DataGuard }
+  >();
   private readonly allowedHosts: readonly string[];
   private readonly environment: Readonly<Record<string, string | undefined>>;
 
-  /** `allowedHosts` are the hosts other than this machine on which copies may be made. */
-  constructor(allowedHosts: readonly string[], environment: DatabaseServers['environment']) {
+  constructor({ allowedHosts, isDisposable }: DatabaseOptions, environment: DatabaseServers['environment']) {
+    this.isDisposable = isDisposable;
     this.allowedHosts = allowedHosts.map((host) => host.toLowerCase());
     this.environment = environment;
   }
@@ -37,32 +50,39 @@ export class DatabaseServers {
     if (!isLocal && !this.allowedHosts.includes(address.host.toLowerCase()))
       throw new Refusal(
         `the tests connect to a database at ${formatAddress(address)}, which is not on this machine`,
-        [`If it is a server for tests, allow copies on it with --allow-host ${address.host}`],
+        [`If it is a server for tests, allow it with --allow-host ${address.host}`],
       );
     const key = `${kind} ${isLocal ? formatAddress(address).replace(/^.*(?::|\.s\.PGSQL\.)/, '') : formatAddress(address)}`;
-    const server = this.servers.get(key) ?? this.create(kind);
-    this.servers.set(key, server);
+    const known = this.servers.get(key);
+    if (known !== undefined) return known.server;
+    const guard = new DataGuard();
+    const server = this.create(kind, { names: this.names, guard, isDisposable: this.isDisposable });
+    this.servers.set(key, { server, guard });
     return server;
   }
 
-  /**
-   * Removes this run's copies from all servers. Errors are ignored, since a server that the tests started may be gone,
-   * and the next run removes any leftovers.
-   */
-  async removeCopies(): Promise<void> {
-    await Promise.allSettled([...this.servers.values()].map((server) => server.removeCopies()));
+  /** Compares the originals with their checksums or restores them, and removes the copies. Returns the warnings for the report. */
+  async finish(): Promise<readonly string[]> {
+    const warnings = [...this.servers.values()].map(async ({ server, guard }) => {
+      await server.settled();
+      const own = await guard.finish();
+      // A server that the tests started may be gone, and the next run removes any leftovers.
+      await server.removeCopies().catch(() => undefined);
+      return own;
+    });
+    return (await Promise.all(warnings)).flat();
   }
 
-  private create(kind: DatabaseKind): DatabaseServer {
+  private create(kind: DatabaseKind, context: ServerContext): DatabaseServer {
     switch (kind) {
       case 'postgres':
-        return new PostgresServer(this.names, this.environment[SUPERUSER_VARIABLE]);
+        return new PostgresServer(context, this.environment[SUPERUSER_VARIABLE]);
       case 'redis':
-        return new RedisServer(this.names);
+        return new RedisServer(context);
       case 'mariadb':
-        return new MariadbServer(this.names);
+        return new MariadbServer(context);
       case 'mongodb':
-        return new MongodbServer(this.names);
+        return new MongodbServer(context);
     }
   }
 }

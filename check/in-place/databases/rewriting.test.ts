@@ -5,113 +5,151 @@ import {
   parseMessage,
 } from '../../../programs/databases/mongodb/protocol.ts';
 import { encodeCommand, parseValue } from '../../../programs/databases/redis/protocol.ts';
-import { Refusal } from './database-server.ts';
-import { rewriteStatement } from './mariadb/mariadb-statements.ts';
+import { MARIADB, POSTGRES } from '../../experiment/sql/tokens.ts';
+import { Refusal, beyondCopy } from './database-server.ts';
+import { MariadbRewriter } from './mariadb/mariadb-statements.ts';
+import { NameParameters, withLength } from './mariadb/mariadb-values.ts';
 import { rewriteMessage } from './mongodb/mongodb-commands.ts';
-import { PostgresRewriter } from './postgres/postgres-statements.ts';
+import { rewriteBatch } from './postgres/postgres-statements.ts';
 import { rewriteCommand } from './redis/redis-commands.ts';
 
 const copyOf = (name: string): Promise<string> => Promise.resolve(`copy_${name}`);
-/** Texts that look like the statements that are rewritten. */
-const MISLEADING = fc
-  .array(
-    fc.constantFrom(
-      'drop database shop',
-      ' shop.items ',
-      'use shop',
-      ';',
-      "'",
-      '"',
-      '\\',
-      '`',
-      '--',
-      '/*',
-      '$$',
-      '\n',
-      'ü',
-    ),
-  )
-  .map((parts) => parts.join(''));
+/** In the examples, `§` marks each name that must become that of its copy. */
+const unmarked = (sql: string): string => sql.replaceAll('§', '');
+const marked = (sql: string): string => sql.replaceAll('copy_', '§');
+const passed: string[] = [];
+const passedOn = (command: string): void => void passed.push(command);
+
+/** Rewrites random sequences of the examples' words. Only a refusal may be thrown. */
+function fuzz(examples: readonly string[], rewrite: (sql: string) => Promise<string>): Promise<void> {
+  const start = fc
+    .tuple(fc.constantFrom(...examples), fc.nat(3), fc.nat(12))
+    .map(([sql, from, to]) => unmarked(sql).split(' ').slice(from, to));
+  return fc.assert(
+    fc.asyncProperty(fc.array(start, { maxLength: 3 }), async (parts) => {
+      await rewrite(parts.flat().join(' ')).catch((error: unknown) => expect(error).toBeInstanceOf(Refusal));
+    }),
+    { seed: 1, numRuns: 500 },
+  );
+}
 
 describe('the statements of PostgreSQL', () => {
-  const rewriter = new PostgresRewriter({ prefix: 'copy_', forChange: copyOf, forLookup: copyOf });
+  const context = {
+    prefix: 'copy_',
+    forChange: copyOf,
+    forLookup: async (name: string) => (name === 'shop' ? copyOf(name) : name),
+    hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app'),
+    passedOn,
+  };
+  const rewrite = async (sql: string): Promise<string> => (await rewriteBatch(sql, POSTGRES, context)).sql;
+  const rewritten = [
+    'DROP DATABASE IF EXISTS "§Shop" WITH (FORCE)',
+    '/* /* */ a */ create database §a template = §b; drop /**/ database §c',
+    'create database §a template template0',
+    'alter database §a rename to §b',
+    'revoke connect on database §a, §b from public',
+    'alter role app in database §a set search_path = test',
+    "select 1 from pg_database d where lower(d.datname) = lower('§shop') or datname in ('other', '§shop')",
+    "UPDATE pg_database SET datallowconn = false WHERE datname = '§a'",
+    "select shop.items.id from §shop.shop.items where datname = 'shop' and note = 'drop database shop'",
+    'alter table hosts drop database cascade',
+    "do 'begin if true then execute ''alter database §a reset all''; end if; end'",
+    "do $$ begin execute format('alter database %I reset all', current_database()); end $$",
+    'drop owned by guest',
+  ];
+  const refused = [
+    'drop owned by guest, app',
+    'reassign owned by app to guest',
+    "update pg_database set datallowconn = false where true or datname = 'a'",
+    'delete from pg_catalog.pg_db_role_setting',
+    "do $$ begin execute 'alter database ' || name || ' reset all'; end $$",
+    "select dblink_exec ( 'dbname=shop', 'truncate items' )",
+  ];
 
-  it.each([
-    ['DROP DATABASE IF EXISTS "Shop" WITH (FORCE)', 'DROP DATABASE IF EXISTS copy_Shop WITH (FORCE)'],
-    [
-      '/* a */ create database A template = b; drop /**/ database c',
-      '/* a */ create database copy_a template = copy_b; drop /**/ database copy_c',
-    ],
-    ['create database a template template0', 'create database copy_a template template0'],
-    ['alter database a rename to b', 'alter database copy_a rename to copy_b'],
-    ['revoke connect on database a, b from public', 'revoke connect on database copy_a, copy_b from public'],
-    ["select 1 from pg_database where datname = 'a'", "select 1 from pg_database where datname = 'copy_a'"],
-  ])('%s', async (statement, rewritten) =>
-    expect(await rewriter.rewriteStatement(statement)).toBe(rewritten),
+  it.each(rewritten)('%s', async (sql) =>
+    expect(marked(await rewrite(unmarked(sql))).replace(/[ "]/g, '')).toBe(sql.replace(/[ "]/g, '')),
   );
-
-  it('updates the catalog row of a copy, even if the tests have not used that database yet', async () => {
-    const unused = new PostgresRewriter({
-      prefix: 'copy_',
-      forChange: copyOf,
-      forLookup: (name) => Promise.resolve(name),
-    });
-    expect(
-      await unused.rewriteStatement("UPDATE pg_database SET datallowconn = false WHERE datname = 'a'"),
-    ).toBe("UPDATE pg_database SET datallowconn = false WHERE datname = 'copy_a'");
+  it.each(refused)('refuse %s', (sql) => expect(rewrite(sql)).rejects.toThrow(Refusal));
+  it('may be malformed', () => fuzz([...rewritten, ...refused], rewrite));
+  it('are named if they affect the whole server', async () => {
+    passed.length = 0;
+    await rewrite(
+      'do $$ begin create role a; end $$; grant a to b; grant all on items to a; alter system reset all',
+    );
+    expect(passed).toEqual(['CREATE ROLE', 'GRANT', 'ALTER SYSTEM']);
   });
-
-  it('refuses to end sessions that it cannot limit to the copies', () =>
-    expect(rewriter.rewriteStatement('select pg_terminate_backend((select 1))')).rejects.toThrow(Refusal));
-
-  it('keeps its literals, and rewrites what follows them', () =>
-    fc.assert(
-      fc.asyncProperty(MISLEADING, async (text) => {
-        const insert = `insert into notes values ('${text.replaceAll("'", "''")}');`;
-        expect(await rewriter.rewriteStatement(`${insert} drop database a`)).toBe(
-          `${insert} drop database copy_a`,
-        );
-      }),
-      { seed: 1 },
-    ));
 });
 
 describe('the statements of MariaDB', () => {
-  const names = {
-    copyOf,
+  const context = {
+    copyOf: async (name: string) => (/^(?:mysql|information_schema)$/.test(name) ? name : copyOf(name)),
     exists: (name: string) => name === 'shop',
     contains: (_: string, object: string) => object === 'items',
+    passedOn,
+    refuse(what: string) {
+      throw beyondCopy(what);
+    },
   };
+  const rewrite = async (sql: string): Promise<string> =>
+    (await new MariadbRewriter(context).rewrite(sql, MARIADB)).sql;
+  const rewritten = [
+    '-- The schema.\nUSE §shop;',
+    'drop database -- old\n§shop',
+    '# use shop\nselect a.use from a use key (i)',
+    'drop schema if exists`§other`',
+    '/*!40000 DROP DATABASE IF EXISTS `§shop`*/',
+    'delete a from a, `§shop` . items',
+    'create table "§shop"."fresh" (n int references §shop.fresh (n))',
+    'select §shop.fresh.n, shop.items, shop.* from §shop.items shop',
+    'rename table shop to §shop.fresh',
+    'show columns from items in §shop',
+    'grant all on §other.* to app',
+    "select 1 from information_schema.tables, tenants t where `TABLE_SCHEMA` = '§shop' and t.schema_name = 'shop'",
+    "prepare s from 'truncate §shop.items'",
+    "set @s = concat('truncate ', 'items'); prepare s from @s",
+    'use mysql; create database §a; create user app; flush privileges; use §a; create table t (n int)',
+  ];
+  const refused = [
+    'use mysql; insert into orders values (1)',
+    'create index i on mysql.orders (id)',
+    'drop database mysql',
+    "set @s = 'truncate shop.items'; prepare s from @s",
+    'revoke all privileges, grant option from app',
+    'grant all on `sho%`.* to app',
+    'create table t (n int) engine = federated',
+    "set sql_mode = 'NO_BACKSLASH_ESCAPES'; select '\\'; drop database shop -- '",
+  ];
 
-  it.each([
-    ['USE shop', 'USE `copy_shop`'],
-    ['-- The schema.\nUSE shop;', '-- The schema.\nUSE `copy_shop`;'],
-    ['--\nDROP DATABASE shop;', '--\nDROP DATABASE `copy_shop`;'],
-    ['drop database -- old\nshop', 'drop database -- old\n `copy_shop`'],
-    ['/**/ use shop; /* a */', '/**/ use `copy_shop`; /* a */'],
-    ['# use shop\nselect a.use from a use key (i)', '# use shop\nselect a.use from a use key (i)'],
-    ['drop schema if exists`other`', 'drop schema if exists `copy_other`'],
-    ['/*!40000 DROP DATABASE IF EXISTS `shop`*/', '/*!40000 DROP DATABASE IF EXISTS `copy_shop`*/'],
-    ['delete a from a, `shop` . items', 'delete a from a, `copy_shop` . items'],
-    ['create table shop.fresh (n int)', 'create table `copy_shop`.fresh (n int)'],
-    [
-      'select shop.fresh.n, shop.id from shop use index (i)',
-      'select `copy_shop`.fresh.n, shop.id from shop use index (i)',
-    ],
-    [
-      "select 1 from information_schema.tables where `TABLE_SCHEMA` = 'shop'",
-      "select 1 from information_schema.tables where `TABLE_SCHEMA` = 'copy_shop'",
-    ],
-  ])('%s', async (statement, rewritten) => expect(await rewriteStatement(statement, names)).toBe(rewritten));
+  it.each(rewritten)('%s', async (sql) => expect(marked(await rewrite(unmarked(sql)))).toBe(sql));
+  it.each(refused)('refuse %s', (sql) => expect(rewrite(sql)).rejects.toThrow(Refusal));
+  it('may be malformed', () => fuzz([...rewritten, ...refused], rewrite));
 
-  it('keeps its literals, and rewrites what follows them', () =>
-    fc.assert(
-      fc.asyncProperty(MISLEADING, async (text) => {
-        const insert = `insert into notes values ('${text.replace(/['\\]/g, '\\$&')}');`;
-        expect(await rewriteStatement(`${insert} use shop`, names)).toBe(`${insert} use \`copy_shop\``);
+  it('get the name of a copy as a parameter, after any other values', () => {
+    const value = fc.oneof(
+      fc.constant({ type: 8, bytes: Buffer.alloc(8, 0xfc) }),
+      fc.constant({ type: 253, bytes: Buffer.alloc(0) }),
+      fc.nat(300).map((length) => ({ type: 252, bytes: withLength(Buffer.alloc(length, 0xff)) })),
+    );
+    return fc.assert(
+      fc.asyncProperty(fc.array(value, { maxLength: 7 }), async (others) => {
+        const execute = (name: string): Buffer => {
+          const all = [...others, { type: 253, bytes: withLength(Buffer.from(name)) }];
+          const nulls = all.reduce((bits, { bytes }, at) => bits | (Number(bytes.length === 0) << at), 0);
+          return Buffer.concat([
+            Buffer.alloc(10),
+            Buffer.of(nulls, 1, ...all.flatMap(({ type }) => [type, 0])),
+            ...all.map(({ bytes }) => bytes),
+          ]);
+        };
+        const body = await new NameParameters([others.length], others.length + 1).rewrite(
+          execute('shop'),
+          copyOf,
+        );
+        expect(body.toString('hex')).toBe(execute('copy_shop').toString('hex'));
       }),
       { seed: 1 },
-    ));
+    );
+  });
 });
 
 describe('the commands of Redis', () => {
@@ -120,6 +158,7 @@ describe('the commands of Redis', () => {
       await rewriteCommand(encodeCommand(args), {
         select: (index) => Promise.resolve(15 - index),
         all: () => [15, 14],
+        passedOn,
       }),
       0,
     )?.value;
@@ -135,6 +174,7 @@ describe('the commands of Redis', () => {
     [['client', 'kill', 'type', 'normal']],
     [['eval', "redis.call('select', 0)", '0']],
     [['reset']],
+    [['config', 'set', 'maxmemory', '1mb']],
   ])('refuse %j', (args) => expect(rewrite(...args)).rejects.toThrow(Refusal));
 });
 
@@ -143,7 +183,9 @@ describe('the commands of MongoDB', () => {
     fc.assert(
       fc.asyncProperty(fc.string(), async (text) => {
         const command = { insert: 'notes', documents: [{ text, link: { $db: 'shop' } }], $db: 'shop' };
-        expect(parseMessage(await rewriteMessage(encodeMongodb(command), copyOf))?.body).toEqual({
+        expect(
+          parseMessage(await rewriteMessage(encodeMongodb(command), { copyFor: copyOf, passedOn }))?.body,
+        ).toEqual({
           ...command,
           $db: 'copy_shop',
         });
@@ -151,11 +193,12 @@ describe('the commands of MongoDB', () => {
       { seed: 1 },
     ));
 
-  it('must not write to another database', () =>
-    expect(
-      rewriteMessage(
-        encodeMongodb({ aggregate: 'a', pipeline: [{ $out: { db: 'b', coll: 'c' } }], $db: 'a' }),
-        copyOf,
-      ),
-    ).rejects.toThrow(Refusal));
+  it.each([
+    { aggregate: 'a', pipeline: [{ $out: { db: 'b', coll: 'c' } }], $db: 'a' },
+    { aggregate: 'a', pipeline: [{ $merge: 'b' }], $db: 'local' },
+    { dropDatabase: 1, $db: 'local' },
+    { commandOfTheFuture: 1, $db: 'admin' },
+  ])('refuse %j', (command) =>
+    expect(rewriteMessage(encodeMongodb(command), { copyFor: copyOf, passedOn })).rejects.toThrow(Refusal),
+  );
 });

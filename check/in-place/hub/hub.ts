@@ -6,14 +6,24 @@ import { isDeepStrictEqual } from 'node:util';
 import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
 import type { Crash } from '../../experiment/lab/lab.ts';
-import { Refusal } from '../databases/database-server.ts';
+import { CopyRefusal, Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
 import { Peer } from '../databases/peer.ts';
+import { redirectLaunch } from '../launch/redirect-launch.ts';
+import type { Launch } from '../launch/redirect-launch.ts';
 import { FrameReader } from '../messages/frames.ts';
 import type { Frame } from '../messages/frames.ts';
 import { formatAddress } from '../messages/messages.ts';
-import type { Greeting, HubApi, Identity, OwnServer, Target, WriteOrigin } from '../messages/messages.ts';
+import type {
+  Greeting,
+  HubApi,
+  Identity,
+  OwnServer,
+  PortTarget,
+  Target,
+  WriteOrigin,
+} from '../messages/messages.ts';
 import { RemoteAgent } from './agents.ts';
 import { ProxiedConnection } from './proxied-connection.ts';
 import type { Workspace, WorkspaceContext } from './workspace.ts';
@@ -48,7 +58,7 @@ export class Hub implements WorkspaceContext {
    */
   readonly connectionErrors = new Map<string, string>();
   private readonly owner: HubOwner;
-  private readonly workspaces = new Workspaces(this);
+  private readonly workspaces: Workspaces;
   private readonly handlers = new Map<Workspace, RequestHandler>();
   private readonly ownServers = new Map<RemoteAgent, OwnServer[]>();
   private readonly listeners: Server[] = [];
@@ -58,6 +68,7 @@ export class Hub implements WorkspaceContext {
 
   constructor(owner: HubOwner) {
     this.owner = owner;
+    this.workspaces = new Workspaces(this, owner.databases.isDisposable);
   }
 
   async start(): Promise<{ readonly hubPort: number; readonly mailPort: number }> {
@@ -65,6 +76,20 @@ export class Hub implements WorkspaceContext {
       hubPort: await this.listen((socket) => this.accept(socket)),
       mailPort: await this.listen(discardMail),
     };
+  }
+
+  /** Redirects the shell of the test command, as an agent does for each program that it starts. */
+  async redirectShell(launch: Launch): Promise<Launch> {
+    if (this.owner.databases.isDisposable) return launch;
+    // Opening a port takes time, so a first pass only collects the targets.
+    const targets: PortTarget[] = [];
+    redirectLaunch(launch, (target) => targets.push(target));
+    const ports = await Promise.all(
+      targets.map((target) => this.openPort(target, { agent: 'shell', worker: null })),
+    );
+    return redirectLaunch(launch, (target) =>
+      Number(ports[targets.findIndex((each) => isDeepStrictEqual(each, target))]),
+    );
   }
 
   /** Closes all connections, which ends each process that still has an agent. */
@@ -135,17 +160,18 @@ export class Hub implements WorkspaceContext {
         void this.redirect(peer, greeting.target, identity, greeting.isPooled);
         return ({ header, body }) => peer.push(body, header as WriteOrigin);
       }
-      case 'port': {
-        const { target } = greeting;
-        void this.listen((native) => void this.redirect(Peer.of(native), target, identity, true)).then(
-          (port) => {
-            this.nativeTargets.set(port, target);
-            socket.end(String(port));
-          },
-        );
+      case 'port':
+        void this.openPort(greeting.target, identity).then((port) => socket.end(String(port)));
         return () => undefined;
-      }
     }
+  }
+
+  /** Opens a port for native clients. */
+  private async openPort(target: PortTarget, identity: Identity): Promise<number> {
+    if ('refusal' in target) return this.listen(() => this.failed(new CopyRefusal(target.refusal)));
+    const port = await this.listen((native) => void this.redirect(Peer.of(native), target, identity, true));
+    this.nativeTargets.set(port, target);
+    return port;
   }
 
   private apiFor(agent: RemoteAgent): HubApi {
@@ -212,7 +238,9 @@ export class Hub implements WorkspaceContext {
   private resolve(target: Target): Target {
     const { address } = target;
     const behind =
-      'port' in address && address.host === '127.0.0.1' ? this.nativeTargets.get(address.port) : undefined;
+      'port' in address && ['127.0.0.1', 'localhost'].includes(address.host)
+        ? this.nativeTargets.get(address.port)
+        : undefined;
     return behind === undefined ? target : this.resolve(behind);
   }
 }

@@ -20,6 +20,7 @@ const EXIT_MS = 200;
  */
 export class Workspaces {
   private readonly context: WorkspaceContext;
+  private readonly isDisposable: boolean;
   private readonly main: Workspace;
   private readonly byWorker = new Map<string, Workspace>();
   /**
@@ -29,7 +30,9 @@ export class Workspaces {
   private reusable: Workspace[] = [];
   private readonly assigning = new TaskQueue();
 
-  constructor(context: WorkspaceContext) {
+  /** Without copies, all processes see the same data, so they share the main workspace. */
+  constructor(context: WorkspaceContext, isDisposable: boolean) {
+    this.isDisposable = isDisposable;
     this.context = context;
     this.main = new Workspace(context, null);
   }
@@ -60,6 +63,7 @@ export class Workspaces {
    */
   private async choose(): Promise<Workspace> {
     const { main } = this;
+    if (this.isDisposable) return main;
     // A service outside the workers must see the same data as they do.
     if (main.activeCopies.length > 0 || main.members.some(({ servesHttp }) => servesHttp)) return main;
     const leastUsed = (): Workspace | undefined =>

@@ -12,6 +12,10 @@ export function formatAddress(address: Address): string {
   return 'path' in address ? address.path : `${address.host}:${address.port}`;
 }
 
+/** The advice that accompanies each limitation of copies. */
+export const DISPOSABLE_ADVICE =
+  "If the tests' databases may be changed, as in CI, add --disposable: then nothing is copied.";
+
 /** A database server that the tests connect to. */
 export interface Target {
   readonly kind: DatabaseKind;
@@ -32,8 +36,10 @@ export interface AgentSettings {
   readonly agentFile: string;
   /** The folder of the scripts that are found on `PATH` before `node` and the native database clients. */
   readonly shimFolder: string;
-  /** An agent that must stop the run writes the reason into this file. */
+  /** An agent that must stop the run writes the reason into this file, followed by any lines of advice. */
   readonly refusalFile: string;
+  /** Whether the tests' databases may be changed, so that a program may reach them directly. */
+  readonly isDisposable: boolean;
 }
 
 /** The identity of a process or a thread of the tests. */
@@ -43,13 +49,16 @@ export interface Identity {
   readonly worker: string | null;
 }
 
+/** Where a port for native clients leads: to a server, or to a refusal that stops the run if a client connects. */
+export type PortTarget = Target | { readonly refusal: string };
+
 /** The first frame of each connection to the hub. */
 export type Greeting = Identity & { readonly token: string } & (
     | { readonly purpose: 'control' }
     /** The frames that follow carry a driver's data, each with a {@link WriteOrigin}. */
     | { readonly purpose: 'database'; readonly target: Target; readonly isPooled: boolean }
     /** The hub responds with the number of a port that leads a native client to the copy. */
-    | { readonly purpose: 'port'; readonly target: Target }
+    | { readonly purpose: 'port'; readonly target: PortTarget }
   );
 
 /** The request and the source lines that have caused a write to a database connection. */

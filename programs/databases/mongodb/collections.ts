@@ -37,13 +37,21 @@ export async function documentsOf(admin: MongodbAdmin, command: Document): Promi
   }
 }
 
-/** Lists the collections of all databases, apart from the server's own. */
-export async function listCollections(admin: MongodbAdmin): Promise<readonly Collection[]> {
+async function userDatabases(admin: MongodbAdmin): Promise<readonly string[]> {
   const { databases } = await admin.run({ listDatabases: 1, nameOnly: true });
+  return (databases as readonly { readonly name: string }[])
+    .map(({ name }) => name)
+    .filter((name) => !SYSTEM_DATABASES.has(name));
+}
+
+/** Lists the collections of one database, or of all databases apart from the server's own. */
+export async function listCollections(
+  admin: MongodbAdmin,
+  database?: string,
+): Promise<readonly Collection[]> {
   const filter = { name: { $not: { $regex: '^system\\.' } } };
   const all: Collection[] = [];
-  for (const { name: $db } of databases as readonly { readonly name: string }[]) {
-    if (SYSTEM_DATABASES.has($db)) continue;
+  for (const $db of database === undefined ? await userDatabases(admin) : [database]) {
     for (const { name, type, options } of await documentsOf(admin, { listCollections: 1, filter, $db }))
       all.push({ namespace: `${$db}.${String(name)}`, type: String(type), options });
   }

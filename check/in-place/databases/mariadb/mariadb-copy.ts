@@ -1,14 +1,17 @@
 import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
 import { MariadbStore } from '../../../experiment/state/mariadb-store.ts';
-import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
+import type { Row } from '../../../experiment/state/store.ts';
 import type { DatabaseCopy } from '../database-server.ts';
+import { listObjects } from './mariadb-inventory.ts';
+import { MariadbError } from './mariadb-session.ts';
 import type { MariadbSession } from './mariadb-session.ts';
 
-const TABLES = `select table_name, table_type, coalesce(data_length, 0) from information_schema.tables where table_schema = database()`;
+const UNKNOWN_DATABASE = 1049;
+/** Matches the tables that MariaDB and MySQL keep in the database `mysql`. */
+const SYSTEM_TABLE =
+  /^(?:db|user|host|event|func|proc|plugin|servers|component|(?:general|slow)_log|\w+_(?:priv|stats|cost)|(?:help|gtid|slave|replication|ndb|wsrep|spider)_\w+|time_zone\w*|roles_mapping|role_edges|default_roles|global_grants|password_history|transaction_registry)$/;
 const COLUMNS = `select table_name, column_name from information_schema.columns
   where table_schema = database() and coalesce(generation_expression, '') = '' order by ordinal_position`;
-const ROUTINES = `select routine_type, routine_name from information_schema.routines where routine_schema = database()`;
-const TRIGGERS = `select 'trigger', trigger_name from information_schema.triggers where trigger_schema = database() order by action_order`;
 const CHARACTER_SET = `select @@character_set_database, @@collation_database`;
 const COUNTERS = `select table_name, auto_increment from information_schema.tables where table_schema = database() and auto_increment is not null`;
 /**
@@ -23,29 +26,36 @@ export class MariadbCopy implements DatabaseCopy {
   readonly kind = 'mariadb';
   readonly key: string;
   readonly name: string;
-  store: MariadbStore;
+  readonly store: MariadbStore;
+  /** The copies to which its foreign keys, views, routines and triggers refer. */
+  readonly dependencies = new Set<MariadbCopy>();
   private readonly session: MariadbSession;
 
   constructor(session: MariadbSession, name: string) {
     this.session = session;
     this.name = name;
     this.key = `mariadb ${name}`;
-    this.store = this.newStore();
+    this.store = new MariadbStore(
+      { kind: 'mariadb', query: (text) => this.queryForStore(text) },
+      undefined,
+      (table) => name !== 'mysql' || !SYSTEM_TABLE.test(table),
+    );
   }
 
   async saveCounters(): Promise<() => Promise<void>> {
-    const { session, name } = this;
-    const saved = await session.texts(COUNTERS, name);
+    const read = async (): Promise<readonly (readonly string[])[]> =>
+      (await this.query(COUNTERS)).map((row) => Object.values(row).map(String));
+    const saved = await read();
     return async () => {
-      const current = new Set((await session.texts(COUNTERS, name)).map((row) => row.join()));
+      const current = new Set((await read()).map((row) => row.join()));
       for (const [table = '', next] of saved.filter((row) => !current.has(row.join())))
-        await session.query(`alter table ${quoteIdentifier(table)} auto_increment = ${next}`, name);
+        await this.query(`alter table ${quoteIdentifier(table)} auto_increment = ${next}`);
     };
   }
 
   async hasLockWait(): Promise<boolean> {
     const [[, waits] = []] = await this.session.texts(ROW_LOCK_WAITS);
-    return Number(waits) > 0 || (await this.session.query(OTHER_LOCK_WAITS, this.name)).length > 0;
+    return Number(waits) > 0 || (await this.query(OTHER_LOCK_WAITS)).length > 0;
   }
 
   /**
@@ -53,81 +63,82 @@ export class MariadbCopy implements DatabaseCopy {
    * because all copies of a server share it.
    */
   disconnect(): void {
-    this.store = this.newStore();
+    this.store.forgetCatalog();
   }
 
   /**
-   * Creates a store on the shared session. It skips the store's switch to read-only mode, which would affect other
+   * Runs a statement of the store. It skips the store's switch to read-only mode, which would affect other
    * copies. It also omits `or replace`, which MySQL lacks for triggers and which is not needed after the store has
    * dropped them.
    */
-  private newStore(): MariadbStore {
-    return new MariadbStore({
-      kind: 'mariadb',
-      query: async (text) =>
-        text.startsWith('set session transaction')
-          ? []
-          : this.session.query(text.replace(/^create or replace /, 'create '), this.name),
-    });
+  private async queryForStore(text: string): Promise<readonly Row[]> {
+    return text.startsWith('set session transaction')
+      ? []
+      : this.query(text.replace(/^create or replace /, 'create '));
+  }
+
+  /** A database that the tests have dropped, or have not yet created, is empty. */
+  private async query(text: string): Promise<readonly Row[]> {
+    try {
+      return await this.session.query(text, this.name);
+    } catch (error) {
+      if (error instanceof MariadbError && error.code === UNKNOWN_DATABASE) return [];
+      throw error;
+    }
   }
 }
 
+/** A view that has yet to be created in a copy. */
+export interface View {
+  readonly database: string;
+  readonly definition: string;
+}
+
 /**
- * Copies the tables, views, routines and triggers of a database. `shownName` is the name that the tests use.
+ * Copies the tables, routines and triggers of a database. Returns its views, which may need the copies of other databases.
+ * `rewrite` adapts each definition.
  *
- * @throws {Refusal} if it is too large
- * @throws {Error} with the server's message
+ * @throws {MariadbError}
  */
 export async function copyDatabase(
   session: MariadbSession,
   source: string,
-  name: string,
-  shownName: string,
-): Promise<void> {
-  const tables = await session.texts(TABLES, source);
-  const bytes = tables.reduce((sum, [, , length]) => sum + Number(length), 0);
-  if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
+  database: string,
+  rewrite: (definition: string) => Promise<string>,
+): Promise<readonly View[]> {
   const [[characterSet, collation] = []] = await session.texts(CHARACTER_SET, source);
   const columns = await session.texts(COLUMNS, source);
-  // A table may have the name of its database, and then qualifies its own columns.
-  const columnsOf = (table: string): string =>
-    columns
-      .flatMap(([owner, column = '']) => (owner === table ? column.replace(/\W/g, '\\$&') : []))
-      .join('|') || '(?!)';
-  const qualifier = new RegExp(
-    String.raw`(?<![\w$.\x60])(\x60?)${source.replace(/\W/g, '\\$&')}\1\.(?!\x60?(?:${columnsOf(source)})\b)`,
-    'g',
-  );
-  const create = async (type: string, object: string): Promise<void> => {
-    const [row = {}] = await session.query(`show create ${type} ${quoteIdentifier(object)}`, source);
-    const [, definition = ''] =
-      Object.entries(row).find(([column]) => /^(?:Create |SQL Original)/.test(column)) ?? [];
-    await session.query(String(definition).replace(qualifier, `${name}.`), name);
-  };
-
-  await session.query(`create database ${name} character set ${characterSet} collate ${collation}`);
-  await session.query(`set sql_mode = 'no_auto_value_on_zero'`);
-  for (const [table = ''] of tables.filter(([, each]) => each !== 'VIEW')) {
-    await create('table', table);
-    const list = columns
-      .flatMap(([owner, column = '']) => (owner === table ? quoteIdentifier(column) : []))
-      .join(', ');
-    await session.query(
-      `insert into ${quoteIdentifier(table)} (${list}) select ${list} from ${quoteIdentifier(source)}.${quoteIdentifier(table)}`,
-      name,
-    );
+  const views: View[] = [];
+  await session.query(`create database ${database} character set ${characterSet} collate ${collation}`);
+  for (const object of await listObjects(session, source)) {
+    const definition = await rewrite(object.definition);
+    if (object.type === 'view') views.push({ database, definition });
+    else if (object.type !== 'table') await session.query(definition, database);
+    else {
+      const table = quoteIdentifier(object.name);
+      const list = columns
+        .flatMap(([owner, column = '']) => (owner === object.name ? quoteIdentifier(column) : []))
+        .join(', ');
+      for (const statement of [
+        `set sql_mode = if(@@sql_mode like '%ansi_quotes%', 'no_auto_value_on_zero,ansi_quotes', 'no_auto_value_on_zero')`,
+        definition,
+        `insert into ${table} (${list}) select ${list} from ${quoteIdentifier(source)}.${table}`,
+        'set sql_mode = default',
+      ])
+        await session.query(statement, database);
+    }
   }
-  await session.query('set sql_mode = default');
-  for (const [type = '', object = ''] of [
-    ...(await session.texts(ROUTINES, source)),
-    ...(await session.texts(TRIGGERS, source)),
-  ])
-    await create(type, object);
-  // A view can be created only after the views that it uses.
-  for (let left = tables.filter(([, type]) => type === 'VIEW'); left.length > 0;) {
-    const failed: { readonly view: readonly string[]; readonly error: unknown }[] = [];
+  return views;
+}
+
+/** Creates views, each after those that it uses. */
+export async function createViews(session: MariadbSession, views: readonly View[]): Promise<void> {
+  for (let left = views; left.length > 0;) {
+    const failed: { readonly view: View; readonly error: unknown }[] = [];
     for (const view of left)
-      await create('view', view[0] ?? '').catch((error: unknown) => failed.push({ view, error }));
+      await session
+        .query(view.definition, view.database)
+        .catch((error: unknown) => failed.push({ view, error }));
     if (failed.length === left.length) throw failed[0]?.error;
     left = failed.map(({ view }) => view);
   }

@@ -10,6 +10,9 @@ const HEADER_BYTES = 32;
 const [ATTRIBUTES, LENGTH_ENCODED_AUTH, ZSTD, QUERY_ATTRIBUTES] = [1 << 20, 1 << 21, 1 << 26, 1 << 27];
 /** These features would hide the statements and the results from the proxy. */
 const OPAQUE_CAPABILITIES = CAPABILITY.tls | CAPABILITY.compress | ZSTD | QUERY_ATTRIBUTES;
+/** The only one of MariaDB's own capabilities that is kept. Without it, a driver's batch would not be atomic. */
+const BULK_OPERATIONS = 4;
+const MARIADB_CAPABILITIES_AT = 28;
 const UTF8MB4 = 45;
 
 /** Parses one packet. */
@@ -29,21 +32,22 @@ export interface Login {
   readonly database: string;
 }
 
-/** Removes from a server's greeting the capabilities that the proxy does not follow, including MariaDB's own. */
+/** Removes from a server's greeting the capabilities that the proxy does not follow. */
 export function plainGreeting(body: Buffer): Buffer {
   if (body[0] === ERROR) return body;
   const plain = Buffer.from(body);
   const lowerAt = body.indexOf(0, 1) + 14;
   plain.writeUInt16LE(plain.readUInt16LE(lowerAt) & ~OPAQUE_CAPABILITIES & 0xffff, lowerAt);
   plain.writeUInt16LE(plain.readUInt16LE(lowerAt + 5) & (~OPAQUE_CAPABILITIES >>> 16), lowerAt + 5);
-  return plain.fill(0, lowerAt + 14, lowerAt + 18);
+  plain.writeUInt32LE(plain.readUInt32LE(lowerAt + 14) & BULK_OPERATIONS, lowerAt + 14);
+  return plain;
 }
 
 /** @throws {Refusal} if the client insists on TLS */
 export function parseLogin(body: Buffer): Login {
   const flags = body.readUInt32LE();
   if (body.length <= HEADER_BYTES)
-    throw new Refusal('the connection to MySQL uses TLS, so it cannot be redirected to a copy');
+    throw new Refusal('the connection to MySQL uses TLS, so its statements cannot be read');
   let at = HEADER_BYTES;
   const text = (): string => {
     const end = body.indexOf(0, at);
@@ -59,6 +63,7 @@ export function parseLogin(body: Buffer): Login {
 /** Encodes a login, without the attributes of its connection. */
 export function encodeLogin({ header, user, proof, method, database }: Login): Buffer {
   const head = Buffer.from(header).fill(0, 9);
+  head[MARIADB_CAPABILITIES_AT] = header.readUInt8(MARIADB_CAPABILITIES_AT) & BULK_OPERATIONS;
   const kept =
     head.readInt32LE() & ~(OPAQUE_CAPABILITIES | ATTRIBUTES | LENGTH_ENCODED_AUTH | CAPABILITY.withDatabase);
   head.writeInt32LE(kept | CAPABILITY.namedMethod | (database === '' ? 0 : CAPABILITY.withDatabase));
@@ -85,9 +90,12 @@ export function withoutProof(login: Login): Login {
  */
 export class LoginRelay {
   private readonly client: Peer;
+  private readonly failed: (error: Buffer) => void;
   private sequence = -1;
 
-  constructor(client: Peer) {
+  /** `failed` receives the server's error packet if it rejects a login. */
+  constructor(client: Peer, failed: (error: Buffer) => void) {
+    this.failed = failed;
     this.client = client;
   }
 
@@ -109,6 +117,7 @@ export class LoginRelay {
     for (;;) {
       const { sequence, body } = await server.read(parsePacket);
       if (body[0] === OK) return body;
+      if (body[0] === ERROR) this.failed(body);
       if (
         body[0] === ERROR ||
         (body[0] === MORE_DATA && body[1] === FAST_AUTHENTICATION && body.length === 2)

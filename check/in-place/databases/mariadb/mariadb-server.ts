@@ -1,11 +1,9 @@
-import { encodePacket } from '../../../../programs/databases/mariadb/protocol.ts';
-import { messageOf } from '../../../../runner/host/command-error.ts';
-import type { CopyNames } from '../copy-names.ts';
-import { CopyTable, Refusal } from '../database-server.ts';
-import type { Client, DatabaseServer, Redirection } from '../database-server.ts';
+import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
+import { CopyRefusal } from '../database-server.ts';
+import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import { MariadbConnection } from './mariadb-connection.ts';
-import { MariadbCopy, copyDatabase } from './mariadb-copy.ts';
+import { MariadbDatabases, PRIVILEGES_ADVICE } from './mariadb-databases.ts';
 import {
   LoginRelay,
   asOwnLogin,
@@ -15,10 +13,11 @@ import {
   plainGreeting,
   withoutProof,
 } from './mariadb-login.ts';
-import type { Login } from './mariadb-login.ts';
 import { MariadbSession } from './mariadb-session.ts';
+import { MariadbRewriter } from './mariadb-statements.ts';
 
-const SYSTEM_DATABASE = /^(?:mysql|sys|information_schema|performance_schema)$/i;
+const DATABASE_ACCESS_DENIED = 1044;
+const ERROR_MESSAGE_AT = 9;
 /**
  * The settings of Lockstep's own session, which must not wait for the tests' locks. The last one keeps MySQL from
  * caching counters, and does not exist in MariaDB.
@@ -30,124 +29,85 @@ const SETTINGS = [
   'autocommit = 1',
   'information_schema_stats_expiry = 0',
 ];
-const OBJECTS = `select schema_name, '' from information_schema.schemata
-  union all select table_schema, table_name from information_schema.tables
-  union all select routine_schema, routine_name from information_schema.routines`;
 
 /** Redirects the clients of MariaDB or MySQL by replacing the names of databases in their logins and statements. */
 export class MariadbServer implements DatabaseServer {
-  private readonly names: CopyNames;
-  private readonly copies = new CopyTable<MariadbCopy>();
-  private readonly queue = new TaskQueue();
-  private session: MariadbSession | null = null;
-  /** The tables and routines of each original, in lower case. */
-  private readonly originals = new Map<string, Set<string>>();
+  private readonly context: ServerContext;
+  private readonly logins = new TaskQueue();
+  private own: { readonly session: MariadbSession; readonly databases: MariadbDatabases } | null = null;
 
-  constructor(names: CopyNames) {
-    this.names = names;
+  constructor(context: ServerContext) {
+    this.context = context;
   }
 
   async accept(client: Client): Promise<Redirection | null> {
-    const relay = new LoginRelay(client.peer);
+    const failed = (error: Buffer): void => this.refuseIfDenied(client, error);
+    const relay = new LoginRelay(client.peer, failed);
     const first = await connectFor(client);
     const login = parseLogin(await relay.exchange(first.greeting));
     // The first client's connection becomes Lockstep's own session, and the client logs in a second one.
-    const next = await this.queue.run(async () => {
-      if (this.session?.isOpen === true) return { ...first, login };
-      if (!(await this.openSession(relay, first.server, login))) return null;
+    const next = await this.logins.run(async () => {
+      if (this.own?.session.isOpen === true) return { ...first, login, databases: this.own.databases };
+      if ((await relay.logIn(first.server, asOwnLogin(login))) === null) return null;
       first.detach();
-      return { ...(await connectFor(client)), login: withoutProof(login) };
+      return {
+        databases: await this.openSession(first.server),
+        ...(await connectFor(client)),
+        login: withoutProof(login),
+      };
     });
     if (next === null) return null;
-    const { server } = next;
-    const copyOf = (name: string): Promise<string> => this.use(client, name);
+    const { server, databases } = next;
+    const rewriter = new MariadbRewriter(databases.contextOf(client));
     const ok = await relay.logIn(server, {
       ...next.login,
-      database: login.database && (await copyOf(login.database)),
+      database: login.database && (await rewriter.select(login.database)),
     });
     if (ok === null) return null;
     relay.send(ok);
-    const { owner } = client;
-    const connection = new MariadbConnection(
-      server,
-      {
-        copyOf,
-        exists: (name) => this.originalOf(name) !== undefined || this.copies.has(owner, name),
-        contains: (name, object) =>
-          this.originals.get(this.originalOf(name) ?? '')?.has(object.toLowerCase()) === true,
+    return new MariadbConnection(server, encodeLogin(login), ok, {
+      isDisposable: this.context.isDisposable,
+      rewriter,
+      failed,
+      originalOf: (name) => databases.originalOf(name),
+      schemaChanged() {
+        for (const { store } of databases.copies.of(client.owner).values()) store.forgetCatalog();
       },
-      () => [...this.copies.of(owner)].map(([original, { name }]) => [original, name] as const),
-    );
-    connection.protocol.split(encodePacket({ sequence: 1, body: encodeLogin(login) }));
-    return connection;
+    });
+  }
+
+  async settled(): Promise<void> {
+    await this.logins.run(() => this.own?.databases.queue.run(() => undefined));
   }
 
   async removeCopies(): Promise<void> {
-    await this.copies.settled();
     try {
-      await this.session?.query('set lock_wait_timeout = 30');
-      await this.dropDatabases((name) => this.names.isOwn(name));
+      await this.own?.session.query('set lock_wait_timeout = 30');
+      await this.own?.databases.dropCopies((name) => this.context.names.isOwn(name));
     } finally {
-      this.session?.close();
+      this.own?.session.close();
     }
   }
 
-  /**
-   * Returns the exact name of an original database. The lookup falls back to ignoring letter case, as some servers do.
-   */
-  private originalOf(name: string): string | undefined {
-    return this.originals.has(name)
-      ? name
-      : [...this.originals.keys()].find((each) => each.toLowerCase() === name.toLowerCase());
-  }
-
-  private async openSession(relay: LoginRelay, server: Peer, login: Login): Promise<boolean> {
-    if ((await relay.logIn(server, asOwnLogin(login))) === null) return false;
-    const session = new MariadbSession(server);
-    this.session = session;
+  private async openSession(server: Peer): Promise<MariadbDatabases> {
+    this.own?.session.resume(server);
+    const session = this.own?.session ?? new MariadbSession(server);
+    this.own ??= { session, databases: new MariadbDatabases(session, this.context) };
     for (const setting of SETTINGS) await session.query(`set ${setting}`).catch(() => undefined);
-    await this.dropDatabases((name) => this.names.isLeftOver(name));
-    for (const [database = '', object = ''] of await session.texts(OBJECTS))
-      if (!SYSTEM_DATABASE.test(database))
-        this.originals.set(
-          database,
-          (this.originals.get(database) ?? new Set<string>()).add(object.toLowerCase()),
-        );
-    return true;
+    await this.own.databases.survey();
+    return this.own.databases;
   }
 
-  private async dropDatabases(matches: (name: string) => boolean): Promise<void> {
-    for (const [name = ''] of (await this.session?.texts('show databases')) ?? [])
-      if (matches(name)) await this.session?.query(`drop database ${name}`).catch(() => undefined);
-  }
-
-  /** Returns the name of a database's copy. If the original does not exist, neither does its copy, until the tests create it. */
-  private async use(client: Client, database: string): Promise<string> {
-    const { session } = this;
-    if (SYSTEM_DATABASE.test(database) || this.names.isOwn(database)) return database;
-    if (session === null) throw new Error('the session has not been opened');
-    const original = this.originalOf(database);
-    const copy = await this.copies.get(client.owner, original ?? database, (parent) =>
-      this.queue.run(async () => {
-        const name = this.names.next();
-        const source = parent?.name ?? original;
-        try {
-          if (
-            source !== undefined &&
-            (await session.texts('show databases')).some(([each]) => each === source)
-          )
-            await copyDatabase(session, source, name, database);
-        } catch (error) {
-          if (error instanceof Refusal) throw error;
-          throw new Refusal(`the database ${database} cannot be copied: ${messageOf(error)}`, [
-            "The tests' user needs all privileges on the databases `lockstep\\_copy\\_%`, and must be the definer of all views and routines, or root.",
-          ]);
-        }
-        return new MariadbCopy(session, name);
-      }),
+  /** Stops the run if the server denies a user access to a copy. */
+  private refuseIfDenied({ owner }: Client, error: Buffer): void {
+    if (!error.includes(COPY_PREFIX) || error.readUInt16LE(1) !== DATABASE_ACCESS_DENIED) return;
+    const message = replaceCopyNames(
+      error.toString('utf8', ERROR_MESSAGE_AT),
+      (name) => this.own?.databases.originalOf(name) ?? name,
     );
-    await client.use(copy);
-    return copy.name;
+    owner.failed(
+      new CopyRefusal(`a user of the tests has no privileges on a copy: ${message}`, PRIVILEGES_ADVICE),
+    );
   }
 }
 

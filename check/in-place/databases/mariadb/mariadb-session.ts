@@ -9,11 +9,21 @@ import { parsePacket } from './mariadb-login.ts';
 const [END, ERROR] = [0xfe, 0xff];
 const EOF_BYTES = 5;
 
+/** An error packet of the server. */
+export class MariadbError extends Error {
+  readonly code: number;
+
+  constructor(message: string, code: number) {
+    super(message);
+    this.code = code;
+  }
+}
+
 /**
  * Returns the response if the packets form a complete one, and null otherwise. A response can end only with its first
  * packet, an error or an EOF packet.
  */
-export function completeResponse(packets: readonly Packet[]): ServerResponse | null {
+function completeResponse(packets: readonly Packet[]): ServerResponse | null {
   const last = packets.at(-1)?.body;
   const marker = last?.[0];
   // For some clients, a short end marker also follows the columns.
@@ -27,16 +37,22 @@ export function completeResponse(packets: readonly Packet[]): ServerResponse | n
 }
 
 /**
- * Lockstep's own session with a MariaDB or MySQL server. It cannot reconnect, because Lockstep does not know the
+ * Lockstep's own session with a MariaDB or MySQL server. It cannot reconnect by itself, because Lockstep does not know the
  * password.
  */
 export class MariadbSession {
-  private readonly peer: Peer;
+  private peer: Peer;
   private readonly queue = new TaskQueue();
   private database: string | null = null;
 
   constructor(peer: Peer) {
     this.peer = peer;
+  }
+
+  /** Continues on another connection, after the server has closed the first one. */
+  resume(peer: Peer): void {
+    this.peer = peer;
+    this.database = null;
   }
 
   get isOpen(): boolean {
@@ -63,6 +79,10 @@ export class MariadbSession {
     return (await this.query(statement, database)).map((row) => Object.values(row).map(String));
   }
 
+  async databases(): Promise<readonly string[]> {
+    return (await this.texts('show databases')).flat();
+  }
+
   close(): void {
     this.peer.socket.end();
   }
@@ -73,7 +93,7 @@ export class MariadbSession {
     for (;;) {
       packets.push(await this.peer.read(parsePacket));
       const response = completeResponse(packets);
-      if (response?.kind === 'error') throw new Error(response.message);
+      if (response?.kind === 'error') throw new MariadbError(response.message, response.code);
       if (response !== null) return response.kind === 'rows' ? rowsOf(response) : [];
     }
   }

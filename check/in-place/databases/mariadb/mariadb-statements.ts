@@ -1,63 +1,224 @@
-import { replaceAsync } from '../replace-async.ts';
+import { classify } from '../../../experiment/sql/classify.ts';
+import { statementsOf } from '../../../experiment/sql/statement.ts';
+import type { Statement } from '../../../experiment/sql/statement.ts';
+import { tableReferences } from '../../../experiment/sql/tables.ts';
+import type { TableReference } from '../../../experiment/sql/tables.ts';
+import { replaceTokens, stringLiteral } from '../../../experiment/sql/tokens.ts';
+import type { Syntax, Token } from '../../../experiment/sql/tokens.ts';
+import { comparedWithNames } from '../name-comparisons.ts';
+import {
+  SYSTEM_DATABASE,
+  changedDatabases,
+  qualifyingDatabases,
+  shownDatabases,
+  usedDatabases,
+} from './mariadb-names.ts';
+import type { KnownDatabases } from './mariadb-names.ts';
 
-/** Maps the names of databases to those of their copies. */
-export interface DatabaseNames {
+/** What the rewriting of statements needs from their server. */
+export interface MariadbContext extends KnownDatabases {
   /** Returns the name of the copy, which is made if the original exists. The server's own databases keep their names. */
   copyOf(name: string): Promise<string>;
-  /** Whether there is an original or a copy of this name. */
-  exists(name: string): boolean;
-  /** Whether an original has a table or a routine of this name. */
-  contains(name: string, object: string): boolean;
+  /** Records a statement that affects the whole server. */
+  passedOn(command: string): void;
+  /** Throws because something could change an original, unless that is allowed. */
+  refuse(what: string): void;
 }
 
-const name = (group: string): string =>
-  String.raw`(?<${group}>\x60(?:[^\x60]|\x60\x60)+\x60|[\w$\x80-\xff]+)`;
-/** The server runs the text of a comment that begins with `/*!` or `/*M!`, so that does not count as a comment. */
-const COMMENT = String.raw`(?:#|--(?=\s))[^\n]*(?![^\n])|/\*(?!M?!)(?:(?!\*/)[^])*\*/`;
-const GAP = String.raw`(?:\s|${COMMENT}|/\*M?!\d*|\*/)+`;
-/** `USE` is a reserved word, whose only other meaning is an index hint. */
-const USE = String.raw`(?<![.@])use(?!${GAP}(?:index|key)\b)`;
-const BEFORE_OBJECT =
-  'from|join|into|update|table|tables|exists|references|view|trigger|procedure|function|event|sequence|call|truncate|to|like';
-/**
- * Matches one token of a statement. The alternatives are, in order: a comparison with a database name, a string or a
- * comment, a clause that names a database, a qualified name, and any other identifier.
- */
-const TOKEN = new RegExp(
-  [
-    String.raw`(?<column>\x60?\b\w*schema(?:_name)?\x60?\s*=\s*|\bshow\s+(?:databases|schemas)\s+like\s+)['"](?<literal>[^'"\\]*)['"]`,
-    String.raw`'(?:[^'\\]|\\[^]|'')*'|"(?:[^"\\]|\\[^]|"")*"|${COMMENT}`,
-    String.raw`(?<verb>(?:${USE}|\b(?:create(?:\s+or\s+replace)?|drop|alter)${GAP}(?:database|schema)(?:${GAP}if${GAP}(?:not${GAP})?exists)?|\bshow\s+(?:full\s+)?(?:tables|table\s+status|triggers)\s+(?:from|in))(?:${GAP}|(?=\x60)))${name('database')}`,
-    String.raw`(?<keyword>\b(?:${BEFORE_OBJECT})\s+)?${name('qualifier')}(?=\s*\.\s*${name('object')}(?<third>\s*\.)?)`,
-    String.raw`\x60(?:[^\x60]|\x60\x60)*\x60|[\w$\x80-\xff]+`,
-  ].join('|'),
-  'gi',
-);
+/** A batch that affects only copies. */
+export interface RewrittenBatch {
+  readonly sql: string;
+  /** The indexes of the parameters that hold the name of a database. */
+  readonly nameParameters: readonly number[];
+  readonly parameterCount: number;
+  readonly mayChangeSchema: boolean;
+}
 
-/** Removes the backticks from an identifier, and decodes it as UTF-8. `text` has one character for each byte. */
-const unquote = (text: string): string =>
-  Buffer.from(text.startsWith('`') ? text.slice(1, -1).replaceAll('``', '`') : text, 'latin1').toString();
+const NAME_SOURCES = { column: /^(?:\w+_schema|schema_name|db)$/, call: 'database|schema ( )' };
+const SERVER_WIDE = [
+  'create|alter|drop|rename or? replace? user|role|server',
+  'set @? @? global|persist|persist_only|password',
+  'set default role',
+  'install|uninstall|kill',
+];
+/** The tables of these engines keep their rows in other tables, which may be originals. */
+const REMOTE_ENGINE = /^(?:federated|connect|spider)$/;
 
-/**
- * Rewrites a statement, given with one character for each byte, so that it affects only copies. In `shop.orders`, `shop`
- * may also be a table. It is a database if the syntax says so, or if the statement could otherwise reach an original.
- */
-export function rewriteStatement(statement: string, names: DatabaseNames): Promise<string> {
-  return replaceAsync(
-    statement,
-    TOKEN,
-    async ({ column, literal, verb, database, keyword = '', qualifier, object = '', third }, whole) => {
-      if (literal !== undefined)
-        return names.exists(unquote(literal)) ? `${column}'${await names.copyOf(unquote(literal))}'` : whole;
-      // ALTER DATABASE may leave out the name.
-      if (database !== undefined)
-        return /^(?:default|character|charset|collate)$/i.test(database)
-          ? whole
-          : `${verb?.replace(/ +$/, '')} \`${await names.copyOf(unquote(database))}\``;
-      if (qualifier === undefined || !names.exists(unquote(qualifier))) return whole;
-      const isDatabase =
-        keyword !== '' || third !== undefined || names.contains(unquote(qualifier), unquote(object));
-      return isDatabase ? `${keyword}\`${await names.copyOf(unquote(qualifier))}\`` : whole;
-    },
+/** Rewrites the statements of one session, so that they affect only copies. */
+export class MariadbRewriter {
+  /** Whether the current database may be one of the server's own. */
+  isInSystemDatabase = false;
+  private readonly context: MariadbContext;
+  /** A database that a string has named which may become a part of dynamic SQL. */
+  private nameInString: string | undefined;
+
+  constructor(context: MariadbContext) {
+    this.context = context;
+  }
+
+  /** Returns the name of the copy for a database that the session selects. */
+  select(database: string): Promise<string> {
+    this.isInSystemDatabase = SYSTEM_DATABASE.test(database);
+    return this.context.copyOf(database);
+  }
+
+  /** Returns the name of the copy if a value is the name of a database, and otherwise the value. */
+  async lookUp(value: string): Promise<string> {
+    return this.context.exists(value) ? this.context.copyOf(value) : value;
+  }
+
+  async rewrite(sql: string, syntax: Syntax): Promise<RewrittenBatch> {
+    const statements = statementsOf(sql, syntax);
+    const replacements = new Map<Token, string>();
+    const parameters = statements.flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'parameter'));
+    const nameParameters: number[] = [];
+    const isDynamic = statements.some((statement) => dynamicTexts(statement).length > 0);
+    let mayChangeSchema = false;
+    for (const statement of statements) {
+      const tables = tableReferences(statement);
+      const replace = async (at: number, map: (value: string) => Promise<string>): Promise<void> => {
+        const token = statement.token(at);
+        const name = await map(statement.value(at));
+        const quote = token.kind === 'word' ? '' : token.text.slice(-1);
+        if (name !== statement.value(at)) replacements.set(token, quote + name + quote);
+      };
+      for (const at of usedDatabases(statement)) await replace(at, (name) => this.select(name));
+      const granted = grantedDatabases(statement);
+      for (const at of granted) await replace(at, (pattern) => this.copyForGrant(pattern));
+      for (const at of [
+        ...changedDatabases(statement),
+        ...shownDatabases(statement),
+        ...qualifyingDatabases(statement, tables, this.context),
+      ])
+        if (!granted.includes(at)) await replace(at, (name) => this.context.copyOf(name));
+      for (const at of this.comparedValues(statement, tables))
+        if (statement.token(at).kind === 'parameter')
+          nameParameters.push(parameters.indexOf(statement.token(at)));
+        else await replace(at, (value) => this.lookUp(value));
+      if (isDynamic || statement.has('@')) await this.rewriteDynamic(statement, replacements);
+      this.checkReach(statement, tables);
+      if (changesEscapes(statement) && sql.includes('\\', statement.tokens.at(-1)?.end))
+        this.context.refuse('a batch that changes the meaning of its own backslashes');
+      mayChangeSchema ||= statement.has('create|alter|drop|rename|execute');
+    }
+    return {
+      sql: replaceTokens(sql, replacements),
+      nameParameters,
+      parameterCount: parameters.length,
+      mayChangeSchema,
+    };
+  }
+
+  private isSystemTable({ qualifier }: TableReference): boolean {
+    return qualifier === '' ? this.isInSystemDatabase : SYSTEM_DATABASE.test(qualifier);
+  }
+
+  private comparedValues(statement: Statement, tables: readonly TableReference[]): readonly number[] {
+    const listed = statement
+      .afterEach('show databases|schemas like')
+      .filter((at) => at < statement.tokens.length);
+    return [
+      ...listed,
+      ...comparedWithNames(
+        statement,
+        tables.filter((table) => this.isSystemTable(table)),
+        NAME_SOURCES,
+      ),
+    ];
+  }
+
+  private copyForGrant(pattern: string): Promise<string> {
+    if (pattern.includes('%')) this.context.refuse(`privileges on the databases ${pattern}`);
+    return this.context.copyOf(pattern.replaceAll('\\_', '_'));
+  }
+
+  /** Dynamic SQL is rewritten if it is a constant. Otherwise none of the strings that it may consist of must name a database. */
+  private async rewriteDynamic(statement: Statement, replacements: Map<Token, string>): Promise<void> {
+    const { syntax, tokens } = statement;
+    const texts = dynamicTexts(statement);
+    const constants = texts.filter(
+      (at) => tokens[at]?.kind === 'string' && (at === tokens.length - 1 || statement.is('using', at + 1)),
+    );
+    for (const at of constants) {
+      const { sql } = await this.rewrite(statement.value(at), syntax);
+      if (sql !== statement.value(at)) replacements.set(statement.token(at), stringLiteral(sql, syntax));
+    }
+    this.nameInString ??= statement
+      .positions(
+        (at, token) => token.kind === 'string' && !constants.includes(at) && !replacements.has(token),
+      )
+      .flatMap((at) => statement.value(at).split(/[\s`"'.,;()]+/))
+      .find((word) => this.context.exists(word));
+    if (texts.length > constants.length && (this.nameInString !== undefined || this.isInSystemDatabase))
+      this.context.refuse(`dynamic SQL that may name the database ${this.nameInString ?? 'mysql'}`);
+  }
+
+  /** Refuses or records a statement that reaches beyond the copies even after its names have been replaced. */
+  private checkReach(statement: Statement, tables: readonly TableReference[]): void {
+    const { context } = this;
+    const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
+    if (serverWide !== undefined)
+      return context.passedOn(statement.spelling(serverWide).replaceAll('@ ', ''));
+    if (statement.has('revoke all privileges? ,')) return context.refuse('REVOKE ALL for all databases');
+    if (statement.hasVerb('grant|revoke')) {
+      if (!statement.has('on') || statement.has('* . *'))
+        context.passedOn(statement.spelling('grant|revoke'));
+      return;
+    }
+    if (statement.is('shutdown')) context.refuse('SHUTDOWN');
+    if (
+      statement.has('table') &&
+      statement.afterEach('engine =?').some((at) => REMOTE_ENGINE.test(statement.name(at)))
+    )
+      context.refuse('a table whose engine connects to a server');
+    if (this.changesSystemDatabase(statement, tables))
+      context.refuse('a statement that changes a system database such as mysql');
+  }
+
+  private changesSystemDatabase(statement: Statement, tables: readonly TableReference[]): boolean {
+    const isSystem = (at: number): boolean => SYSTEM_DATABASE.test(statement.name(at));
+    const qualifiers = statement
+      .afterEach('.')
+      .map((at) => at - 2)
+      .filter(isSystem);
+    const changed = changedDatabases(statement);
+    if (statement.is('show|flush|prepare|execute')) return false;
+    if (changed.length > 0) return changed.some(isSystem);
+    if (!this.isInSystemDatabase && qualifiers.length === 0) return false;
+    const written = tables.filter(({ isWritten }) => isWritten);
+    if (written.some((table) => this.isSystemTable(table))) return true;
+    if (classify(statement).kind !== 'unknown' && !statement.is('call')) return false;
+    // It is unknown what the statement changes, so it may name a system database only to read a table.
+    const isRead = (at: number): boolean =>
+      tables.some((table) => table.at === at) || statement.is('.', at + 3);
+    return (
+      !qualifiers.every(isRead) ||
+      (this.isInSystemDatabase && (written.length === 0 || statement.has('rename')))
+    );
+  }
+}
+
+/** The position of the database in `GRANT … ON shop.*`. It is a pattern, and need not exist. */
+function grantedDatabases(statement: Statement): readonly number[] {
+  return statement.has('grant|revoke')
+    ? statement
+        .afterEach('on table|function|procedure?')
+        .filter((at) => statement.isName(at) && statement.is('.', at + 1))
+    : [];
+}
+
+/** The position of each expression whose value the server runs as a statement. */
+function dynamicTexts(statement: Statement): readonly number[] {
+  const prepared = statement.afterEach('prepare').filter((at) => statement.is('from', at + 1));
+  return [...prepared.map((at) => at + 2), ...statement.afterEach('execute immediate')];
+}
+
+/** Whether a statement may switch `NO_BACKSLASH_ESCAPES`, which applies to the rest of its batch at once. */
+function changesEscapes(statement: Statement): boolean {
+  const { tokens, syntax } = statement;
+  return (
+    statement.is('set') &&
+    tokens.some(({ key }) => key === 'sql_mode') &&
+    tokens.some(({ text }) => /no_backslash_escapes/i.test(text)) === syntax.hasBackslashEscapes
   );
 }

@@ -1,9 +1,11 @@
-import { documentsOf } from '../../../../programs/databases/mongodb/collections.ts';
+import { documentsOf, listCollections, partsOf } from '../../../../programs/databases/mongodb/collections.ts';
 import { bson } from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
 import { MongodbStore } from '../../../experiment/state/mongodb-store.ts';
+import type { Checksums } from '../data-guard.ts';
 import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';
+import type { SchemaObjects } from '../initial-state.ts';
 import type { MongodbSession } from './mongodb-session.ts';
 
 const BATCH_SIZE = 100;
@@ -26,7 +28,7 @@ export class MongodbCopy implements DatabaseCopy {
     this.session = session;
     this.name = name;
     this.key = `mongodb ${name}`;
-    this.store = new MongodbStore({ kind: 'mongodb', run: (command) => this.runForStore(command) });
+    this.store = new MongodbStore({ kind: 'mongodb', run: (command) => this.runForStore(command) }, name);
   }
 
   /** Records the session of a client's command if that command starts a transaction in this copy. */
@@ -51,14 +53,20 @@ export class MongodbCopy implements DatabaseCopy {
   disconnect(): void {}
 
   /**
-   * Runs a command of the store, and hides all other databases and sessions from it. The store would otherwise restore
-   * the whole server, and end the sessions of other programs.
+   * Runs a command of the store, and hides all other sessions from it, so that it ends none of another program. A user
+   * needs no privilege to list and to end its own sessions.
    */
   private async runForStore(command: Document): Promise<Document> {
-    if ('listDatabases' in command) return { databases: [{ name: this.name }] };
+    const killed = command['killAllSessionsByPattern'] as readonly Document[] | undefined;
+    if (killed !== undefined) return this.session.run({ killSessions: killed.map(({ lsid }) => lsid) });
     const listsSessions = command['$db'] === 'admin' && 'aggregate' in command;
     if (!listsSessions) return this.session.run(command);
-    const open = this.sessionIds.size === 0 ? [] : await documentsOf(this.session, command);
+    const [, ...filters] = command['pipeline'] as readonly Document[];
+    const ofThisUser = { ...command, pipeline: [{ $currentOp: { idleSessions: true } }, ...filters] };
+    const open =
+      this.sessionIds.size === 0
+        ? []
+        : await documentsOf(this.session, command).catch(() => documentsOf(this.session, ofThisUser));
     return {
       cursor: {
         id: bson().Long.ZERO,
@@ -80,8 +88,7 @@ export async function copyDatabase(
   name: string,
   shownName: string,
 ): Promise<void> {
-  const bytes = Number((await session.run({ dbStats: 1, $db: source }))['dataSize']);
-  if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
+  await expectSmall(session, source, shownName);
   const filter = { name: { $not: { $regex: '^system\\.' } } };
   for (const { name: collection, type, options } of await documentsOf(session, {
     listCollections: 1,
@@ -102,4 +109,34 @@ export async function copyDatabase(
         $db: name,
       });
   }
+}
+
+/** @throws {Refusal} if a database is too large */
+export async function expectSmall(session: MongodbSession, $db: string, shownName: string): Promise<void> {
+  const bytes = Number((await session.run({ dbStats: 1, $db }))['dataSize']);
+  if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
+}
+
+/** Reads the checksum of each collection of a database, and that of its options and indexes. */
+export async function checksumsOf(session: MongodbSession, $db: string): Promise<Checksums> {
+  const { collections } = await session.run({ dbHash: 1, $db });
+  const schema = [...(await objectsOf(session, $db).list())].map(String).sort().join();
+  return new Map([...Object.entries(collections as Record<string, string>), ['its schema', schema]]);
+}
+
+/** The collections, views and indexes of a database. Each command is JSON. */
+export function objectsOf(session: MongodbSession, $db: string): SchemaObjects {
+  return {
+    async list() {
+      const objects = new Map<string, string>();
+      for (const { namespace, type, options } of await listCollections(session, $db)) {
+        const [, name] = partsOf(namespace);
+        objects.set(JSON.stringify({ drop: name }), JSON.stringify(options));
+        for (const index of type === 'view' ? [] : await documentsOf(session, { listIndexes: name, $db }))
+          objects.set(JSON.stringify({ dropIndexes: name, index: index['name'] }), JSON.stringify(index));
+      }
+      return objects;
+    },
+    drop: (command) => session.run({ ...(JSON.parse(command) as Document), $db }),
+  };
 }

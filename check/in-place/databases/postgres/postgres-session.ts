@@ -103,20 +103,27 @@ export async function logIn(
 export class PostgresSession {
   private readonly open: () => Promise<{ readonly peer: Peer }>;
   private readonly queue = new TaskQueue();
+  private readonly prelude: string;
   private peer: Peer | null = null;
 
+  /** A session that may go through a pooler repeats its `settings` in each transaction, and leaves none behind. */
   constructor(
     address: Address,
     role: Role,
     database: string,
     settings: Readonly<Record<string, string>> = {},
+    mayBePooled = false,
   ) {
+    const local = Object.entries(mayBePooled ? settings : {}).map(
+      ([name, value]) => `set local ${name.replace(/^default_/, '')} = '${value}';`,
+    );
+    this.prelude = local.join('');
     this.open = () =>
       logIn(address, role, {
         database,
         application_name: APPLICATION_NAME,
         client_encoding: 'UTF8',
-        ...settings,
+        ...(!mayBePooled && settings),
       });
   }
 
@@ -129,7 +136,7 @@ export class PostgresSession {
     return this.queue.run(async () => {
       if (this.peer?.socket.writable !== true) this.peer = (await this.open()).peer;
       const { peer } = this;
-      peer.write(encodeMessage({ kind: 'Q', body: Buffer.from(`${statements}\0`) }));
+      peer.write(encodeMessage({ kind: 'Q', body: Buffer.from(`${this.prelude}${statements}\0`) }));
       let row: Buffer | undefined;
       let error: PostgresError | undefined;
       for (

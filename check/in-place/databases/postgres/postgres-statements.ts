@@ -1,167 +1,219 @@
-import { MessageReader, encodeMessage } from '../../../../programs/databases/postgres/messages.ts';
-import type { Message } from '../../../../programs/databases/postgres/messages.ts';
-import { replaceCopyNames } from '../copy-names.ts';
-import { Refusal } from '../database-server.ts';
-import { replaceAsync } from '../replace-async.ts';
+import { statementsOf } from '../../../experiment/sql/statement.ts';
+import type { Statement } from '../../../experiment/sql/statement.ts';
+import { isCatalog, tableReferences } from '../../../experiment/sql/tables.ts';
+import type { TableReference } from '../../../experiment/sql/tables.ts';
+import { replaceTokens, stringLiteral } from '../../../experiment/sql/tokens.ts';
+import type { Syntax, Token } from '../../../experiment/sql/tokens.ts';
+import { beyondCopy } from '../database-server.ts';
+import { comparedWithNames } from '../name-comparisons.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';
 
-/** Maps the names of databases to those of their copies. */
-export interface DatabaseNames {
+/** What the rewriting of a connection's statements needs from its server. */
+export interface PostgresContext {
   /** The prefix of the names of this run's copies. */
   readonly prefix: string;
   /** Returns the name of the copy for a statement that creates, changes or drops a database. */
   forChange(name: string): Promise<string>;
   /** Returns the name of the copy if there is one already, and otherwise the name itself. */
   forLookup(name: string): Promise<string>;
+  /** Whether a role owns an original database or a tablespace, or has privileges on one. Null is the current role. */
+  hasSharedObjects(role: string | null, as: 'owner' | 'grantee'): Promise<boolean>;
+  /** Records a statement that affects the whole server. */
+  passedOn(command: string): void;
 }
 
-const MAY_NAME_DATABASE = /database|datname|_catalog|_backend/i;
-const NAME = String.raw`(?<name>"(?:[^"]|"")+"|[\p{L}_][\p{L}\d_$]*)`;
-const GAP = String.raw`(?:\s|--[^\n]*|/\*[^]*?\*/)+`;
-const SKIPPED = String.raw`\be'(?:[^'\\]|\\[^]|'')*'|'(?:[^']|'')*'|--[^\n]*|/\*[^]*?\*/|\$(?<tag>\w*)\$[^]*?\$\k<tag>\$`;
-const CHANGE = new RegExp(
-  String.raw`${SKIPPED}|\b(?<before>(?:create|drop|alter|(?:grant|revoke|comment)\b[^;']*?\bon)${GAP}database${GAP}(?:if${GAP}exists${GAP})?)${NAME}(?<options>(?:'[^']*'|[^;'])*)`,
-  'giu',
-);
-const OTHER_DATABASE = new RegExp(
-  String.raw`(?<before>\btemplate\s*[=\s]\s*|^\s*rename\s+to\s+|^\s*,\s*)(?:${NAME}|'(?<literal>[^']*)')`,
-  'giu',
-);
-const LOOKUP =
-  /(?<before>(?:datname|\w_catalog)"?\)?\s*=\s*(?:lower\()?)(?:'(?<literal>[^']*)'|\$(?<parameter>\d+))/gi;
-/** Matches an update of `pg_database`, with which scripts set `datallowconn` before they drop a database. */
-const CATALOG_UPDATE = /\bupdate\s+(?:pg_catalog\.)?pg_database\b/i;
-const SIGNAL =
-  /\b(?<call>pg_(?:terminate|cancel)_backend)\s*\((?:\s*(?<pid>[\w."$:]+|pg_backend_pid\(\))\s*(?=[,)]))?/gi;
+/** The parameters of a statement that hold the name of a database, by their number, with the way to map each. */
+export type NameParameters = ReadonlyMap<number, 'forChange' | 'forLookup'>;
 
-const unquote = (name: string): string =>
-  name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name.toLowerCase();
+const NAME_SOURCES = { column: /^(?:datname|catalog_name|\w+_catalog)$/, call: 'current_database ( )' };
+const LISTS_DATABASES = /^pg_(?:database|stat_\w+)$/;
+/** The catalog tables that all databases of a server share. */
+const SHARED_CATALOG =
+  /^pg_(?:database|db_role_setting|authid|auth_members|tablespace|shdepend|shdescription|shseclabel|parameter_acl|subscription)$/;
+const SERVER_WIDE = ['create|alter|drop role|user|group|tablespace', 'alter system'];
+const REMOTE_FUNCTION = /^dblink(?:_exec|_connect|_connect_u)?$/;
+/** The phrases that the name of a database follows in a fragment of dynamic SQL. */
+const BEFORE_DATABASE = 'alter|on|in database';
 
-/** Rewrites the statements of one connection that name a database, so that they affect its copy. */
-export class PostgresRewriter {
-  private readonly names: DatabaseNames;
-  /** The numbers of the parameters that hold the name of a database, by prepared statement. */
-  private readonly nameParameters = new Map<string, readonly number[]>();
+/**
+ * Rewrites a batch so that it affects only copies.
+ *
+ * @throws {CopyRefusal} if that is impossible
+ */
+export async function rewriteBatch(
+  sql: string,
+  syntax: Syntax,
+  context: PostgresContext,
+): Promise<{ readonly sql: string; readonly parameters: NameParameters }> {
+  const rewrite = new BatchRewrite(context);
+  for (const statement of statementsOf(sql, syntax)) await rewrite.add(statement);
+  return { sql: replaceTokens(sql, rewrite.replacements), parameters: rewrite.parameters };
+}
 
-  constructor(names: DatabaseNames) {
-    this.names = names;
+class BatchRewrite {
+  readonly replacements = new Map<Token, string>();
+  readonly parameters = new Map<number, 'forChange' | 'forLookup'>();
+  private readonly context: PostgresContext;
+
+  constructor(context: PostgresContext) {
+    this.context = context;
   }
 
-  /** Rewrites the statements and the bound parameters in `unit`, which must consist of whole messages. */
-  async rewrite(unit: Buffer): Promise<Buffer> {
-    if (this.nameParameters.size === 0 && !MAY_NAME_DATABASE.test(unit.toString('latin1'))) return unit;
-    const rewritten: Buffer[] = [];
-    for (const { kind, body } of new MessageReader().take(unit)) {
-      const changed =
-        kind === 'Q' || kind === 'P'
-          ? await this.rewriteText(kind, body)
-          : kind === 'B'
-            ? await this.rewriteBind(body)
-            : body;
-      rewritten.push(encodeMessage({ kind, body: changed }));
+  async add(statement: Statement): Promise<void> {
+    const tables = tableReferences(statement);
+    await this.refuseOwnedObjects(statement);
+    refuseOtherConnections(statement);
+    for (const at of changedDatabases(statement)) await this.rename(statement, at, 'forChange');
+    for (const at of qualifyingDatabases(statement, tables)) await this.rename(statement, at, 'forLookup');
+    const catalogs = tables.filter((table) => isCatalog(table) || LISTS_DATABASES.test(table.name));
+    const mapping = updatesDatabaseRow(statement, tables) ? 'forChange' : 'forLookup';
+    for (const at of comparedWithNames(statement, catalogs, NAME_SOURCES))
+      await this.rename(statement, at, mapping);
+    this.limitSignals(statement);
+    await this.rewriteCode(statement);
+    const command = serverWideCommand(statement);
+    if (command !== null) this.context.passedOn(command);
+  }
+
+  private async rename(statement: Statement, at: number, mapping: 'forChange' | 'forLookup'): Promise<void> {
+    const token = statement.tokens[at];
+    if (token?.kind === 'parameter') this.parameters.set(Number(token.text.slice(1)), mapping);
+    if (token === undefined || (token.kind !== 'string' && !statement.isName(at))) return;
+    const copy = await this.context[mapping](statement.value(at));
+    const quote = token.kind === 'string' ? "'" : '"';
+    if (copy !== statement.value(at)) this.replacements.set(token, ` ${quote}${copy}${quote}`);
+  }
+
+  /** These statements also apply to the databases themselves, in whichever of them they run. */
+  private async refuseOwnedObjects(statement: Statement): Promise<void> {
+    for (const [verb, as] of [
+      ['drop', 'grantee'],
+      ['reassign', 'owner'],
+    ] as const)
+      for (const at of statement.afterEach(`${verb} owned by`).flatMap((from) => statement.list(from))) {
+        const role = statement.is('current_user|current_role|session_user', at) ? null : statement.value(at);
+        if (await this.context.hasSharedObjects(role, as))
+          throw beyondCopy(
+            `${verb.toUpperCase()} OWNED for a role that ${as === 'owner' ? 'owns' : 'has privileges on'} an original database`,
+          );
+      }
+  }
+
+  /** Turns the id of any process other than the tests' own sessions into null, for which these functions do nothing. */
+  private limitSignals(statement: Statement): void {
+    const own = `array(select pid from pg_stat_activity where datname like '${this.context.prefix}%' and application_name <> '${APPLICATION_NAME}' order by 1)`;
+    for (const at of callsOf(statement, /^pg_(?:terminate|cancel)_backend$/)) {
+      const end = statement.tokens[statement.endOfArgument(at)];
+      if (end === undefined) continue;
+      this.replacements.set(statement.token(at - 1), `((${own})[array_position(${own}, (`);
+      this.replacements.set(end, `)::int)]${end.text}`);
     }
-    return Buffer.concat(rewritten);
   }
 
-  /** @throws {Refusal} if the statement may end a session of another program */
-  async rewriteStatement(statement: string): Promise<string> {
-    const { names } = this;
-    const changed = await replaceAsync(
-      statement,
-      CHANGE,
-      async ({ before, name = '', options = '' }, whole) => {
-        if (before === undefined) return whole;
-        const rest = await replaceAsync(options, OTHER_DATABASE, async (other, text) => {
-          const source = other['literal'] ?? unquote(other['name'] ?? '');
-          return /^template[01]$/.test(source) ? text : `${other['before']}${await names.forChange(source)}`;
-        });
-        return `${before}${await names.forChange(unquote(name))}${rest}`;
-      },
-    );
-    const lookUp = CATALOG_UPDATE.test(statement) ? 'forChange' : 'forLookup';
-    const lookedUp = await replaceAsync(changed, LOOKUP, async ({ before, literal }, whole) =>
-      literal === undefined ? whole : `${before}'${await names[lookUp](literal)}'`,
-    );
-    return replaceAsync(lookedUp, SIGNAL, ({ call, pid }) => {
-      if (pid === undefined)
-        throw new Refusal(`the tests call ${call} in a way that may reach sessions outside the copies`);
-      const own = `select pid from pg_stat_activity where datname like '${names.prefix}%' and application_name <> '${APPLICATION_NAME}'`;
-      return `${call}(case when ${pid} = any(array(${own})) then ${pid} end`;
-    });
-  }
-
-  private async rewriteText(kind: 'Q' | 'P', body: Buffer): Promise<Buffer> {
-    const start = kind === 'P' ? body.indexOf(0) + 1 : 0;
-    const end = body.indexOf(0, start);
-    const text = body.toString('utf8', start, end);
-    if (kind === 'P') {
-      const name = body.toString('latin1', 0, start);
-      const parameters = [...text.matchAll(LOOKUP)]
-        .flatMap(({ groups }) => groups?.['parameter'] ?? [])
-        .map(Number);
-      if (parameters.length > 0) this.nameParameters.set(name, parameters);
-      else this.nameParameters.delete(name);
+  /** Rewrites the strings that hold code: the body of a block or a routine, and a constant after EXECUTE. */
+  private async rewriteCode(statement: Statement): Promise<void> {
+    const { syntax } = statement;
+    const hasBody = statement.hasVerb('do') || statement.hasVerb('create or? replace? function|procedure');
+    const isCode = (at: number, { kind }: Token): boolean =>
+      kind === 'string' && (hasBody ? !statement.is('default|=', at - 1) : isExecuted(statement, at));
+    for (const at of statement.positions(isCode)) {
+      const code = statement.value(at);
+      refuseDynamicNames(statementsOf(code, syntax));
+      const { sql, parameters } = await rewriteBatch(code, syntax, this.context);
+      if ([...parameters.values()].includes('forChange'))
+        throw beyondCopy('a routine that updates pg_database');
+      if (sql !== code) this.replacements.set(statement.token(at), ` ${stringLiteral(sql, syntax)}`);
     }
-    const changed = MAY_NAME_DATABASE.test(text) ? await this.rewriteStatement(text) : text;
-    return changed === text
-      ? body
-      : Buffer.concat([body.subarray(0, start), Buffer.from(changed), body.subarray(end)]);
-  }
-
-  private async rewriteBind(body: Buffer): Promise<Buffer> {
-    const nameAt = body.indexOf(0) + 1;
-    const formatsAt = body.indexOf(0, nameAt) + 1;
-    const parameters = this.nameParameters.get(body.toString('latin1', nameAt, formatsAt));
-    if (parameters === undefined) return body;
-    const countAt = formatsAt + 2 + 2 * body.readUInt16BE(formatsAt);
-    const { values, end } = parseValues(body, countAt);
-    const changed = await Promise.all(
-      values.map(async (value, at) =>
-        value !== null && parameters.includes(at + 1)
-          ? Buffer.from(await this.names.forLookup(String(value)))
-          : value,
-      ),
-    );
-    return Buffer.concat([body.subarray(0, countAt), encodeValues(changed), body.subarray(end)]);
   }
 }
 
-/** Gives the copies in a row, an error or a notice the names of their originals. Tests often verify `current_database()` before they delete anything. */
-export function withOriginalNames(
-  message: Message,
-  prefix: string,
-  originalOf: (name: string) => string,
-): Message {
-  const { kind, body } = message;
-  if (!'DEN'.includes(kind) || !body.includes(prefix)) return message;
-  if (kind !== 'D') return { kind, body: Buffer.from(replaceCopyNames(body.toString(), originalOf)) };
-  const values = parseValues(message.body, 0).values.map((value) =>
-    value?.indexOf(prefix) === 0 ? Buffer.from(originalOf(value.toString('latin1'))) : value,
+const isExecuted = (statement: Statement, at: number): boolean =>
+  at === statement.tokens.length - 1 && statement.is('execute', at - 1);
+
+/** The position of the first argument in each call of some functions. */
+function callsOf(statement: Statement, name: RegExp): readonly number[] {
+  return statement.hasVerb('grant|revoke')
+    ? []
+    : statement.afterEach('(').filter((at) => name.test(statement.name(at - 2)));
+}
+
+/** The positions of the databases that a statement creates, changes, drops or uses as a template. */
+function changedDatabases(statement: Statement): readonly number[] {
+  if (statement.hasVerb('grant|revoke|comment|security'))
+    return statement.afterEach('on database').flatMap((at) => statement.list(at));
+  if (statement.hasVerb('alter role|user')) return statement.afterEach('in database');
+  if (!statement.hasVerb('create|alter|drop|reindex database')) return [];
+  const [name = 0] = statement.afterEach('database if? exists? concurrently?');
+  const template = statement
+    .afterEach('template =?')
+    .filter((at) => at > name + 1 && statement.is('create') && at < statement.tokens.length)
+    .slice(0, 1)
+    .filter((at) => !statement.is('default', at) && !/^template[01]$/.test(statement.value(at)));
+  return [name, ...template, ...statement.afterEach('rename to')];
+}
+
+/** The positions of the database in `shop.public.items`, and in `shop.public.items.id`. */
+function qualifyingDatabases(statement: Statement, tables: readonly TableReference[]): readonly number[] {
+  const parts = (at: number): number => (statement.lastPart(at) - at) / 2 + 1;
+  return [
+    ...tables.map(({ at }) => at).filter((at) => parts(at) === 3),
+    ...statement.positions((at) => parts(at) === 4),
+  ];
+}
+
+/**
+ * Whether a statement updates the row of one named database, as scripts do before they drop it.
+ *
+ * @throws {CopyRefusal} if it changes a shared catalog in any other way
+ */
+function updatesDatabaseRow(statement: Statement, tables: readonly TableReference[]): boolean {
+  const shared = tables.find(({ name, isWritten }) => isWritten && SHARED_CATALOG.test(name));
+  if (shared === undefined) return false;
+  const last = statement.tokens.length - 1;
+  const isPlain =
+    tables.length === 1 &&
+    statement.hasVerb('update') &&
+    statement.afterEach('datname').length === 1 &&
+    statement.is('where datname =', last - 3) &&
+    ['string', 'parameter'].includes(statement.token(last).kind);
+  if (!isPlain) throw beyondCopy(`a statement that changes ${shared.name}`);
+  return true;
+}
+
+/** The server itself would open these connections, so they would not be redirected. */
+function refuseOtherConnections(statement: Statement): void {
+  if (callsOf(statement, REMOTE_FUNCTION).length > 0) throw beyondCopy('dblink');
+  if (statement.hasVerb('create foreign table') || statement.hasVerb('import foreign schema'))
+    throw beyondCopy('a foreign table');
+  if (statement.hasVerb('create subscription')) throw beyondCopy('CREATE SUBSCRIPTION');
+  if (statement.hasVerb('copy') && statement.has('from|to program')) throw beyondCopy('COPY with a program');
+}
+
+/** Code may put a statement on a database together only if it takes the name from `current_database()`. */
+function refuseDynamicNames(code: readonly Statement[]): void {
+  if (!code.some((statement) => statement.has('execute'))) return;
+  const usesCurrent = code.some((statement) => statement.has('current_database|current_catalog'));
+  const fragments = code.flatMap((statement) =>
+    statement
+      .positions(
+        (at, { kind }) => kind === 'string' && !isExecuted(statement, at) && !statement.hasVerb('raise'),
+      )
+      .flatMap((at) => statementsOf(statement.value(at), statement.syntax)),
   );
-  return { kind: 'D', body: encodeValues(values) };
+  for (const fragment of fragments)
+    if (
+      fragment.has('drop|reassign owned') ||
+      fragment.afterEach(BEFORE_DATABASE).some((at) => !usesCurrent || /^[^%]/.test(fragment.name(at)))
+    )
+      throw beyondCopy('dynamic SQL that changes a database');
 }
 
-/** Parses the list of values in a Bind or a DataRow message. */
-function parseValues(
-  body: Buffer,
-  countAt: number,
-): { readonly values: readonly (Buffer | null)[]; readonly end: number } {
-  let end = countAt + 2;
-  const values = Array.from({ length: body.readUInt16BE(countAt) }, () => {
-    const length = body.readInt32BE(end);
-    end += 4 + Math.max(0, length);
-    return length < 0 ? null : body.subarray(end - length, end);
-  });
-  return { values, end };
-}
-
-function encodeValues(values: readonly (Buffer | null)[]): Buffer {
-  const count = Buffer.alloc(2);
-  count.writeUInt16BE(values.length);
-  const encoded = values.flatMap((value) => {
-    const length = Buffer.alloc(4);
-    length.writeInt32BE(value?.length ?? -1);
-    return value === null ? [length] : [length, value];
-  });
-  return Buffer.concat([count, ...encoded]);
+/** The name of a statement that changes roles or settings for all databases, or null for any other. */
+function serverWideCommand(statement: Statement): string | null {
+  if (statement.hasVerb('grant|revoke') && (!statement.has('on') || statement.has('on tablespace|parameter')))
+    return statement.hasVerb('grant') ? 'GRANT' : 'REVOKE';
+  const phrase = SERVER_WIDE.find((each) => statement.hasVerb(each));
+  return phrase === undefined || statement.has('in database') || statement.has('user mapping')
+    ? null
+    : statement.spelling(phrase);
 }

@@ -76,7 +76,7 @@ for key, time in pairs(cjson.decode(ARGV[2])) do
   redis.call('PEXPIRE', (key:gsub('..', function(pair) return string.char(tonumber(pair, 16)) end)), time)
 end`;
 
-/** A numbered Redis database that was empty, and now holds the copy of another one. */
+/** A numbered Redis database that is disposable, or that was empty and now holds the copy of another one. */
 export class RedisCopy implements DatabaseCopy {
   readonly kind = 'redis';
   readonly key: string;

@@ -1,18 +1,17 @@
 import { ErrorReply, encodeCommand } from '../../../../programs/databases/redis/protocol.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { RedisProtocol } from '../../../experiment/protocols/redis.ts';
-import type { CopyNames } from '../copy-names.ts';
-import { CopyTable, Refusal } from '../database-server.ts';
-import type { Client, DatabaseServer, Redirection } from '../database-server.ts';
+import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
+import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
+import { saveInitialState } from '../initial-state.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
-import { rewriteCommand } from './redis-commands.ts';
+import { argumentsOf, rewriteCommand, selectedBy, withOriginalChannels } from './redis-commands.ts';
 import { MARKER_KEY, REDIS_NODE, RedisCopy, RedisSession, exchange, parseReply } from './redis-copy.ts';
+import { EvictionGuard, MAX_KEYS, checksumReader } from './redis-originals.ts';
 
 /** These commands touch no key, so they may reach the server before a copy is selected. */
 const OPENING_COMMAND = /^(?:auth|hello|info|ping|quit|client (?:setinfo|setname|id|maint_notifications))\b/i;
-/** The copy of a database with more keys than this starts empty, because all keys are read before each request. */
-const MAX_COPIED_KEYS = 2000;
 
 /** A Lua script that returns the marker of each database, or an empty string for a database without one. */
 const READ_MARKERS = `local markers = {}
@@ -34,7 +33,7 @@ redis.call('SET', '${MARKER_KEY}', ARGV[2])
 if not ARGV[3] then return 0 end
 redis.call('SELECT', ARGV[3])
 local count = redis.call('DBSIZE')
-if count > ${MAX_COPIED_KEYS} then return count end
+if count > ${MAX_KEYS} then return count end
 for _, key in ipairs(redis.call('KEYS', '*')) do
   local dump, time = redis.call('DUMP', key), redis.call('PTTL', key)
   if dump and key ~= '${MARKER_KEY}' then
@@ -54,12 +53,13 @@ const peekCommand: Parser<readonly string[]> = (bytes) => {
 
 /** Redirects the clients of a Redis server by selecting another of its numbered databases for them. */
 export class RedisServer implements DatabaseServer {
-  private readonly names: CopyNames;
+  private readonly context: ServerContext;
   private readonly copies = new CopyTable<RedisCopy>();
   private session: RedisSession | null = null;
+  private evictions: EvictionGuard | null = null;
 
-  constructor(names: CopyNames) {
-    this.names = names;
+  constructor(context: ServerContext) {
+    this.context = context;
   }
 
   async accept(client: Client): Promise<Redirection | null> {
@@ -74,18 +74,54 @@ export class RedisServer implements DatabaseServer {
       return copy.index;
     };
     await exchange(server, ['SELECT', String(await select(opening.index))]);
+    const protocol = new RedisProtocol(REDIS_NODE);
+    if (this.context.isDisposable)
+      return {
+        server,
+        protocol,
+        async rewrite(unit) {
+          const index = selectedBy(argumentsOf(unit));
+          if (index !== null) await select(index);
+          return unit;
+        },
+      };
     const all = (): readonly number[] => [...this.copies.of(owner).values()].map(({ index }) => index);
+    const originalOf = (index: number): string =>
+      this.copies.originalOf(owner, (copy) => copy.index === index) ?? String(index);
+    let unread: Buffer = Buffer.alloc(0);
     return {
       server,
-      protocol: new RedisProtocol(REDIS_NODE),
-      rewrite: (unit) => rewriteCommand(unit, { select, all }),
+      protocol,
+      rewrite: async (unit) => {
+        await this.evictions?.reserve(unit.length);
+        return rewriteCommand(unit, {
+          select,
+          all,
+          passedOn: (command) => this.context.guard.passedOn(command),
+        });
+      },
+      regroup(data) {
+        const replies: Buffer[] = [];
+        unread = Buffer.concat([unread, data]);
+        for (
+          let next = parseReply(unread);
+          next !== null;
+          next = parseReply((unread = unread.subarray(next[1])))
+        )
+          replies.push(withOriginalChannels(next[0].bytes, originalOf));
+        return replies.length === 0 ? [] : [Buffer.concat(replies)];
+      },
     };
   }
 
+  settled(): Promise<void> {
+    return this.copies.settled();
+  }
+
   async removeCopies(): Promise<void> {
-    await this.copies.settled();
     try {
-      if (this.session !== null) await flushMarked(this.session, (marker) => this.names.isOwn(marker));
+      if (this.session !== null)
+        await flushMarked(this.session, (marker) => this.context.names.isOwn(marker));
     } finally {
       this.session?.close();
     }
@@ -98,12 +134,17 @@ export class RedisServer implements DatabaseServer {
   ): Promise<RedisCopy> {
     return this.copies.get(owner, String(original), async (parent) => {
       const session = (this.session ??= new RedisSession(address, credentials));
-      const name = this.names.next();
+      if (this.context.isDisposable) return this.adopt(session, original);
+      const name = this.context.names.next();
       try {
-        await flushMarked(session, (marker) => this.names.isLeftOver(marker));
+        await flushMarked(session, (marker) => this.context.names.isLeftOver(marker));
         const markers = (await session.evaluate(READ_MARKERS)) as readonly string[];
         const clients = (await session.command('CLIENT', 'LIST')) as string;
         const source = parent?.index ?? (markers[original] === '' ? original : undefined);
+        this.evictions ??= new EvictionGuard(session);
+        if (source === original)
+          await this.context.guard.watch(`Redis database ${original}`, checksumReader(session, original));
+        if (source !== undefined) await this.evictions.reserveCopy(source);
         // Database 0 is every client's default, and a database that a client has selected is in use, even if it is empty.
         for (let index = markers.length - 1; index > 0; index -= 1) {
           if (index === original || clients.includes(` db=${index} `)) continue;
@@ -115,17 +156,27 @@ export class RedisServer implements DatabaseServer {
               ...(source === undefined ? [] : [String(source)]),
             ),
           );
-          if (keys > MAX_COPIED_KEYS)
-            owner.note(`the ${keys} keys of Redis database ${original}: its copy started empty`);
+          if (keys > MAX_KEYS)
+            owner.note(
+              `the ${keys} keys of Redis database ${original}: its copy started empty (--disposable uses the original)`,
+            );
           if (keys >= 0) return new RedisCopy(session, index, name);
         }
       } catch (error) {
-        throw new Refusal(`Redis database ${original} cannot be copied: ${messageOf(error)}`);
+        if (error instanceof Refusal) throw error;
+        throw new CopyRefusal(`Redis database ${original} cannot be copied: ${messageOf(error)}`);
       }
-      throw new Refusal(`Redis has no empty database for a copy of database ${original}`, [
+      throw new CopyRefusal(`Redis has no empty database for a copy of database ${original}`, [
         'Empty one, raise the setting `databases`, or run the tests with fewer workers.',
       ]);
     });
+  }
+
+  /** Uses a disposable database in place of a copy. */
+  private async adopt(session: RedisSession, index: number): Promise<RedisCopy> {
+    const database = new RedisCopy(session, index, this.context.names.next());
+    await this.context.guard.restoreAtEnd(`Redis database ${index}`, () => saveInitialState(database));
+    return database;
   }
 }
 

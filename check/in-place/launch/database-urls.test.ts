@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withDirectConnections } from './drivers.ts';
+import { withDirectConnections } from './database-urls.ts';
 
 describe('the MongoDB URL of a native client', () => {
   it.each([
