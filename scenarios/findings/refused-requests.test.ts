@@ -7,19 +7,14 @@ it('reports a join that is requested at the moment at which the node starts', ()
   expect(refused).toMatchObject([{ code: 'NOT_RUNNING', found: 'ctrl4 was not running' }]);
 });
 
-it('reports a request that a busy client could not send, and that no controller refused', () => {
+it('reports no refusal for a request whose client has a full queue', () => {
   const faults = [
     '{ at: 20s, crash: ctrl1, for: 20s }',
     '{ at: 20s, crash: ctrl2, for: 20s }',
     '{ at: 35s, remove: ctrl1, by: client1 }',
   ];
   const attention = attentionAfter('controllers', '{ nodes: 3 }', faults, '60s', '{ clients: 1, rate: 5/s }');
-  expect(attention?.refused).toMatchObject([
-    {
-      code: 'CLIENT_QUEUE_FULL',
-      found: 'client1 did not send it: too many of its own requests were pending',
-    },
-  ]);
+  expect(attention?.refused ?? []).toEqual([]);
 });
 
 it('reports a leadership transfer to the member that already leads', () => {

@@ -122,8 +122,6 @@ export class RefusedRequests implements ClusterMonitor {
       return { code: body.code, found: 'this controller may not bootstrap a cluster', remedy: body.message };
     if (body.kind !== 'outcome' || (body.status !== 'failed' && body.status !== 'unknown')) return undefined;
     const { reason } = body;
-    // Only clients refuse with this reason, so no controller has seen the request.
-    if (reason === 'OVERLOADED') return notSent(this.view.name(node));
     if (reason === 'INVALID_CHANGE' && target !== undefined && this.isLeader(target))
       return {
         code: reason,
@@ -162,18 +160,6 @@ export class RefusedRequests implements ClusterMonitor {
     const times = (before?.times ?? 0) + 1;
     this.refused.set(key, { verb, request, code, found, remedy: hint, at: before?.at ?? at, times });
   }
-}
-
-/**
- * Returns the refusal for a request that a client could not send, because too many of its earlier requests
- * were pending.
- */
-function notSent(client: string): Refusal {
-  return {
-    code: 'CLIENT_QUEUE_FULL',
-    found: `${client} did not send it: too many of its own requests were pending`,
-    remedy: 'Wait until some of them complete, then retry.',
-  };
 }
 
 /**

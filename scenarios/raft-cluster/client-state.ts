@@ -74,7 +74,7 @@ export interface PendingOperation {
 /** The state of a client. It executes one operation at a time, and queues the others. */
 export interface ClientState {
   readonly fixed: ClientFixed;
-  /** The queue of operations, whose first is in progress. It holds at most {@link ClientFixed.maxQueue}. */
+  /** The queue of operations, whose first is in progress. */
   readonly operations: readonly PendingOperation[];
   /** The index in `fixed.servers` of the server that was contacted last. */
   readonly server: number;
@@ -107,5 +107,6 @@ export interface ClientFixed {
   readonly backoff: readonly [min: Micros, max: Micros];
   /** The timeout of a whole operation, after which its outcome is unknown. */
   readonly patience: Micros;
+  /** The length of the queue from which further reads and writes are refused. */
   readonly maxQueue: number;
 }

@@ -150,6 +150,16 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     }
   });
 
+  it("sends an operator's actions in order and before the queued reads, although the queue is full and they are overdue", () => {
+    const setup = standing(50);
+    setup.step(ask(1, get));
+    setup.step(ask(2, get));
+    for (const id of [3, 4]) setup.step(ask(id, { kind: 'operation', op: 'transfer', target: id }));
+    expect(setup.client().operations.map(({ request }) => request)).toEqual([1, 3, 4, 2]);
+    expect(setup.step({ kind: 'timer', timer: 0 }, 100)[1]).toMatch(/"transfer".*"target":3/);
+    expect(setup.step({ kind: 'timer', timer: 0 }, 200)[1]).toMatch(/"transfer".*"target":4/);
+  });
+
   it('refuses operations beyond its queue', () => {
     const setup = standing();
     setup.step(ask(1, get));

@@ -65,6 +65,10 @@ function onTimer(client: ClientState, timer: number, now: Micros, out: Out): Cli
   return sendRequest(withServer(client, (client.server + 1) % client.fixed.servers.length), now, out);
 }
 
+/**
+ * Queues an operation. An operator's action is part of the scenario, so the workload must not displace it: it is never
+ * refused, and goes ahead of all reads and writes that have not started.
+ */
 function enqueue(
   client: ClientState,
   request: number,
@@ -72,12 +76,17 @@ function enqueue(
   now: Micros,
   out: Out,
 ): ClientState {
-  if (client.operations.length >= client.fixed.maxQueue) {
+  const { operations } = client;
+  const isAction = isOperatorAction(operation);
+  if (!isAction && operations.length >= client.fixed.maxQueue) {
     out.respond(request, { kind: 'outcome', status: 'failed', reason: 'OVERLOADED' });
     return client;
   }
   const pending: PendingOperation = { request, operation, arrivedAt: now };
-  const queued = withOperations(client, [...client.operations, pending]);
+  const position = isAction
+    ? Math.max(1, operations.findLastIndex((each) => isOperatorAction(each.operation)) + 1)
+    : operations.length;
+  const queued = withOperations(client, operations.toSpliced(position, 0, pending));
   return client.phase === 'idle' ? begin(queued, now, out) : queued;
 }
 
@@ -99,12 +108,17 @@ function begin(client: ClientState, now: Micros, out: Out): ClientState {
   );
 }
 
-/** Sends the current request to the current server, or gives the operation up if it has timed out. */
+/**
+ * Sends the current request to the current server, or gives the operation up if it has timed out. An operator's action
+ * is sent at least once.
+ */
 function sendRequest(client: ClientState, now: Micros, out: Out): ClientState {
   const first = client.operations[0];
   const server = client.fixed.servers[client.server];
   if (first === undefined || server === undefined) return client;
-  if (now - first.arrivedAt >= client.fixed.patience) return giveUp(client, 'TIMEOUT', now, out);
+  const isUnsentAction = client.sends === 0 && isOperatorAction(first.operation);
+  if (now - first.arrivedAt >= client.fixed.patience && !isUnsentAction)
+    return giveUp(client, 'TIMEOUT', now, out);
   out.send(server, requestFor(client, first.operation));
   out.setTimer(ATTEMPT, client.fixed.attemptTimeout, client.fixed.attemptTimeout);
   out.clearTimer(BACKOFF);
@@ -248,6 +262,10 @@ function finish(client: ClientState, outcome: ClientOutcome, now: Micros, out: O
   const first = client.operations[0];
   if (first !== undefined) out.respond(first.request, outcome);
   return begin(withOperations(client, client.operations.slice(1)), now, out);
+}
+
+function isOperatorAction(operation: ClientOperation): boolean {
+  return !('key' in operation);
 }
 
 function isWrite(operation: ClientOperation): boolean {
