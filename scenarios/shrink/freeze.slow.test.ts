@@ -1,9 +1,17 @@
+import { readdirSync } from 'node:fs';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { VOCABULARY } from '../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
+import { parseScenario } from '../file/parse-scenario.ts';
+import { printScenario } from '../file/scenario-schema.ts';
 import { fileOf } from './shrink-run.ts';
 import { freezeScenario } from './freeze.ts';
+
+const NAMES = readdirSync(new URL('..', import.meta.url)).flatMap(
+  (file) => /^(.+)\.yaml$/.exec(file)?.[1] ?? [],
+);
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 
@@ -47,14 +55,20 @@ describe('a frozen scenario, which lists everything that a seed has generated,',
     }
   });
 
-  it('can be written to a file and read back', () => {
-    const scenario = openScenario('swarm');
-    for (const seed of SEEDS.slice(0, 4)) {
-      const candidate = {
-        scenario: freezeScenario(scenario, generateRun(scenario, seed), 'log-matching'),
-        seed,
-      };
-      expect(fileOf(candidate, VOCABULARY)).toContain('requests:');
-    }
+  it.each(NAMES)('can be written to a file that gives the same run, for any seed of %s', (name) => {
+    const scenario = openScenario(name);
+    fc.assert(
+      fc.property(fc.nat(), (seed) => {
+        const frozen = freezeScenario(scenario, generateRun(scenario, seed), 'log-matching');
+        // Thousands of reads and writes take long to parse, and differ only in their numbers.
+        const candidate = { scenario: { ...frozen, requests: frozen.requests?.slice(0, 20) ?? [] }, seed };
+        const parsed = parseScenario('frozen.yaml', printScenario(candidate.scenario), VOCABULARY);
+        expect(parsed.ok ? generateRun(parsed.scenario, seed) : parsed.problems).toEqual(
+          generateRun(candidate.scenario, seed),
+        );
+        expect(fileOf(candidate, VOCABULARY)).not.toBeNull();
+      }),
+      { seed: 1, numRuns: name === 'chaos' || name === 'swarm' ? 10 : 1 },
+    );
   });
 });

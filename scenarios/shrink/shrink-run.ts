@@ -10,6 +10,7 @@ import {
   withCause,
 } from '../../sim/index.ts';
 import type { ListOf, Violation } from '../../sim/index.ts';
+import { toPortable } from '../../sim/values/portable-json.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
@@ -126,7 +127,8 @@ export function fileOf({ scenario, seed }: Candidate, vocabulary: Vocabulary): s
   const text = printScenario({ ...scenario, seed });
   const parsed = parseScenario('shrunk.yaml', text, vocabulary);
   if (!parsed.ok || parsed.scenario.seed !== seed) return null;
-  const serialize = (generated: GeneratedRun): string => JSON.stringify(generated);
+  // The portable form has sorted keys. The generator and the parser do not write them in the same order.
+  const serialize = (generated: GeneratedRun): string => JSON.stringify(toPortable(generated));
   return serialize(generateRun(parsed.scenario, seed)) === serialize(generateRun(scenario, seed))
     ? text
     : null;
