@@ -7,7 +7,7 @@ import { BUILT_IN, objectiveProperties, worldFidelity } from '../../sim/index.ts
 /** The introduction of each family's section in the document. */
 const ABOUT: Readonly<Record<string, string>> = {
   'in every run':
-    'These properties belong to the simulator, so every system has them, and they cannot be deselected. The limit of _no-storm_ is 100,000 events, and 2,000 more for each node, clients included, unless the run states another.',
+    'These properties belong to the simulator, so every system has them, and they cannot be deselected. The limit of _no-storm_ is 100,000 events, and 2,000 more for each node, clients included, unless the run states another. A timer of a state machine that keeps firing while no virtual time passes violates it after about 8,000 events, or proportionally later with a higher limit.',
   objectives:
     'These properties check the objectives that a scenario or a system states: see [Service-level objectives](objectives.md).',
   'single-leader':

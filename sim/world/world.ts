@@ -16,6 +16,7 @@ import { FaultResolver } from './faults/fault-resolver.ts';
 import { LinkFaults } from './faults/link-faults.ts';
 import { StallWatch } from './limits/stall-watch.ts';
 import { StormWatch, defaultEventsPerSecond } from './limits/storm-watch.ts';
+import { TimerLoopWatch } from './limits/timer-loop-watch.ts';
 import { Network } from './network/network.ts';
 import { peerOf } from './network/peer-condition.ts';
 import { incarnations } from './nodes/incarnations.ts';
@@ -65,6 +66,7 @@ export class World<T extends ProcessTypes> {
   private readonly agenda: Agenda<T>;
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
+  private readonly timerLoopWatch: TimerLoopWatch<T>;
   private readonly order: GivenOrder<T> | undefined;
   private isOver = false;
   private stalled = false;
@@ -127,6 +129,7 @@ export class World<T extends ProcessTypes> {
     this.stallWatch = new StallWatch<T>(spec.system, spec.span, view);
     const limit = spec.span.eventsPerSecond ?? defaultEventsPerSecond(machines.length);
     this.stormWatch = new StormWatch<T>(world, limit);
+    this.timerLoopWatch = new TimerLoopWatch<T>(world, limit);
     this.schedule();
   }
 
@@ -191,7 +194,8 @@ export class World<T extends ProcessTypes> {
   /** Runs the checks that follow every event, once all its effects have been performed. */
   private afterEvent(): void {
     const { world, checker } = this;
-    if (world.events >= this.stormWatch.dueAt) this.checkForStorm();
+    if (world.events >= this.stormWatch.dueAt) this.checkForStorm(this.stormWatch);
+    if (world.events >= this.timerLoopWatch.dueAt) this.checkForStorm(this.timerLoopWatch);
     const stopped = world.recorder !== null && !world.recorder.end();
     if (stopped || checker.endsRun) this.isOver = true;
   }
@@ -324,8 +328,8 @@ export class World<T extends ProcessTypes> {
     }
   }
 
-  private checkForStorm(): void {
-    const storm = this.stormWatch.check();
+  private checkForStorm(watch: Pick<StormWatch<T>, 'check'>): void {
+    const storm = watch.check();
     if (storm !== null) this.checker.eventLimitExceeded(storm);
   }
 

@@ -51,6 +51,15 @@ export class EventRateRecorder<T extends ProcessTypes> implements Monitor<T> {
     return [...this.counted.values()].sort((a, b) => b.times - a.times).slice(0, MAX_ACTIVITIES);
   }
 
+  /** Returns the timer that has fired most often, if any has. */
+  busiestTimer(): Activity | undefined {
+    // A message involves two nodes, and the other activities have no subject.
+    const timers = [...this.counted.values()].filter(
+      ({ nodes, subject }) => nodes.length === 1 && subject !== undefined,
+    );
+    return timers.sort((a, b) => b.times - a.times)[0];
+  }
+
   onSend(from: NodeIndex, to: NodeIndex, payload: Payload<T>): void {
     const { system } = this.world;
     const kind = system.messageKinds[system.kindOf(payload)] ?? 'messages';

@@ -104,6 +104,21 @@ describe('no-storm', () => {
     });
   });
 
+  it('ends a loop of timers without a delay long before the limit, but not a short one or one that takes time', () => {
+    const looping = (times: number, delay: number) => {
+      let fired = 0;
+      const script: Script = {
+        timers: ['now'],
+        start: (_self, out) => void out.setTimer(0, 5, 5),
+        input: (_input, out) => void ((fired += 1) < times && out.setTimer(0, delay, delay)),
+      };
+      return runScripted({ script, members: ['a'] }).result.violation;
+    };
+    expect(looping(Infinity, 0)).toMatchObject({ property: 'no-storm', node: 'a', atMicros: 5 });
+    expect(looping(Infinity, 0)?.event).toBeLessThan(8_000);
+    expect([looping(5_000, 0), looping(10_000, 1)]).toEqual([null, null]);
+  });
+
   it('names the faults if they cause the storm', () => {
     const flapping: ScriptedRun = {
       faults: [[1_000, { kind: 'flap', target: 'a', up: 1, down: 1 }]],
@@ -116,15 +131,15 @@ describe('no-storm', () => {
 
   it('defaults its limit by the number of nodes, and rejects an invalid limit', () => {
     expect(defaultEventsPerSecond(9)).toBe(118_000);
-    const still: ScriptedRun = {
+    const fast: ScriptedRun = {
       members: ['a'],
       script: {
         timers: ['now'],
-        start: (_self, out) => void out.setTimer(0, 0, 0),
-        input: (_input, out) => void out.setTimer(0, 0, 0),
+        start: (_self, out) => void out.setTimer(0, 1, 1),
+        input: (_input, out) => void out.setTimer(0, 1, 1),
       },
     };
-    expect(run(specOf(still)).events).toBe(102_000);
+    expect(run(specOf(fast)).events).toBe(102_000);
     expect(() => createWorld(specOf({ eventsPerSecond: 0 }))).toThrow('span.eventsPerSecond');
   });
 });
