@@ -4,6 +4,7 @@ import { useNeutralLocale } from '../programs/node/globals/neutral-locale.ts';
 import { CAMPAIGN_JOB } from '../runner/campaign/workers/campaign-threads.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { SEARCH_JOB } from '../runner/explore/search-threads.ts';
+import { SHRINK_JOB } from '../runner/shrink/shrink-threads.ts';
 import { serveTasks } from '../runner/threads/thread-pool.ts';
 import type { ThreadData } from '../runner/threads/thread-pool.ts';
 import { command } from './command.ts';
@@ -22,4 +23,7 @@ if (isMainThread) {
 /** The function that runs each task in a worker thread; null in the main thread. */
 export default isMainThread
   ? null
-  : serveTasks(workerData as ThreadData, [CAMPAIGN_JOB, SEARCH_JOB, CHECK_JOB], { host, backend });
+  : serveTasks(workerData as ThreadData, [CAMPAIGN_JOB, SHRINK_JOB, SEARCH_JOB, CHECK_JOB], {
+      host,
+      backend,
+    });

@@ -15,7 +15,7 @@ const run = {
   properties: null,
   mutant: null,
   out: 'reports/out',
-  shrinkMs: 60_000,
+  shrinkMs: null,
   junit: null,
   json: false,
   quiet: false,
@@ -97,8 +97,8 @@ describe('the options of a single run', () => {
     expect(request(`--seed=${text}`)).toEqual({ ...run, seed });
   });
 
-  it('accept --jobs, which has no effect', () => {
-    expect(request('--jobs', '2')).toEqual(run);
+  it('accept --jobs, for shrinking', () => {
+    expect(request('--jobs', '2')).toEqual({ ...run, jobs: 2 });
   });
 
   it('treat --verbose as the opposite of --quiet', () => {
@@ -130,7 +130,7 @@ describe('the options of a campaign', () => {
     properties: null,
     mutant: null,
     out: 'reports/out',
-    shrinkMs: 60_000,
+    shrinkMs: null,
     json: false,
     junit: null,
     quiet: false,

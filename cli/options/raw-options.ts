@@ -1,4 +1,4 @@
-import { DEFAULT_OUT, DEFAULT_SHRINK_MS } from '../../runner/backend/run-request.ts';
+import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import type { ShowOptions } from './command-request.ts';
@@ -55,10 +55,10 @@ export function showOptionsOf({ json, quiet, verbose }: RawOptions): ShowOptions
   return { json: json === true, quiet: quiet === true, ...(verbose === true ? { verbose } : {}) };
 }
 
-/** Returns the time limit for shrinking in milliseconds, or 0 if shrinking is disabled. */
-export function shrinkTimeOf({ shrink, shrinkFor }: RawOptions): number {
+/** Returns the time limit for shrinking in milliseconds, null for the default budget, or 0 if shrinking is disabled. */
+export function shrinkTimeOf({ shrink, shrinkFor }: RawOptions): number | null {
   if (shrink !== false)
-    return shrinkFor === undefined ? DEFAULT_SHRINK_MS : durationValue('--shrink-for', shrinkFor) / 1000;
+    return shrinkFor === undefined ? null : durationValue('--shrink-for', shrinkFor) / 1000;
   if (shrinkFor === undefined) return 0;
   throw new CommandError('usage', '--shrink-for cannot be used with --no-shrink: use only one');
 }

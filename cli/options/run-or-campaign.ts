@@ -67,6 +67,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
       command: 'run',
       seed,
       trace: raw.trace === true,
+      ...(jobs !== null && { jobs }),
       ...(raw.report === true ? { page: true } : {}),
       ...(raw.explain === true ? { explainMs: explainTimeOf(raw.explainFor) } : {}),
       ...options,

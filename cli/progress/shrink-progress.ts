@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress';
-import { count, formatCount, duration, fitLine } from '../../reports/index.ts';
+import { count, formatCount, fitLine } from '../../reports/index.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter, ShrinkState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
@@ -27,25 +27,19 @@ export function explanationProgress(
   };
 }
 
-/** Returns the progress bar for shrinking, measured against its time limit. */
-export function shrinkProgress(
-  shrinkMs: number,
-  options: Pick<ShowOptions, 'quiet'>,
-  host: CommandHost,
-): Meter<ShrinkState> {
+/** Returns the progress bar for shrinking, measured against its budget. */
+export function shrinkProgress(options: Pick<ShowOptions, 'quiet'>, host: CommandHost): Meter<ShrinkState> {
   const stream = barStream(options, host);
   if (stream === null) return NO_METER;
   const bar = new SingleBar(barOptions(stream));
-  bar.start(100, 0, { status: `shrinking, at most ${duration(shrinkMs)} left` });
+  bar.start(100, 0, { status: 'shrinking' });
   return {
-    update({ best, attempts, elapsedMs }) {
-      const left = duration(Math.max(0, Math.round((shrinkMs - elapsedMs) / 1000) * 1000));
-      bar.update(Math.min(100, (elapsedMs / shrinkMs) * 100), {
+    update({ best, attempts, share }) {
+      bar.update(Math.min(100, share * 100), {
         status: fitLine(
           [
             { text: best === null ? 'shrinking' : `shrunk to ${sizeOf(best)}`, rank: 1 },
             { text: `${count(attempts)} runs`, rank: 3 },
-            { text: `at most ${left} left`, short: `${left} left`, rank: 0 },
             { text: best === null ? '' : 'Ctrl-C keeps this', rank: 2 },
           ],
           statusWidth(stream),

@@ -1,4 +1,4 @@
-import { duration, printable } from '../../reports/index.ts';
+import { printable } from '../../reports/index.ts';
 import type { ProgressListener } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { Printer } from '../output/printer.ts';
@@ -17,13 +17,13 @@ export function terminalProgress(show: Printer, host: CommandHost): ProgressList
     },
     warning: toStderr,
     seedDrawn: (seed) => show.aside(`seed ${seed} (random)`),
-    shrinkingFailure(seed, property, maxMs) {
+    shrinkingFailure(seed, property) {
       // Without a progress bar, it would look as if nothing happened.
       if (!host.stderr.isTerminal && !show.quiet && !show.json)
-        toStderr(`shrinking seed ${seed} (${property}), ${duration(maxMs)} at most`);
+        toStderr(`shrinking seed ${seed} (${property})`);
     },
     run: (what) => runProgress(what, show, host),
-    shrinking: (maxMs) => shrinkProgress(maxMs, show, host),
+    shrinking: () => shrinkProgress(show, host),
     explanation: (maxMs) => explanationProgress(maxMs, show, host),
     work: (plan) => workProgress(plan, show, host),
     search: (maxMs) => searchProgress(maxMs, show, host),

@@ -17,7 +17,6 @@ import type {
   PreparedRun,
   ScenarioChanges,
   ShrinkSearch,
-  ShrunkRun,
   SimulationBackend,
 } from '../../runner/backend/simulation-backend.ts';
 
@@ -174,9 +173,17 @@ class FakeShrinking implements ShrinkSearch {
     this.smallest = smallest;
   }
 
-  get best(): ShrunkRun | null {
-    if (this.attempts === 0 || violatedResult.violation === null) return null;
+  get best(): ShrinkSearch['best'] {
+    if (this.attempts === 0 || violatedResult.violation === null) return 'not-writable';
     return { file: 'name: shrunk\n', violation: violatedResult.violation, prepared: this.smallest() };
+  }
+
+  get effort(): ShrinkSearch['effort'] {
+    return { runs: this.attempts, events: 100_000 * this.attempts };
+  }
+
+  run(): never {
+    throw new Error('a fake search has no candidates');
   }
 
   makeRobust(): Promise<void> {
@@ -187,11 +194,8 @@ class FakeShrinking implements ShrinkSearch {
     return Promise.resolve(null);
   }
 
-  async step(yieldNow: YieldNow): Promise<boolean> {
-    if (this.attempts === this.steps) return false;
-    await yieldNow(MIDDLE);
-    this.attempts += 1;
-    return true;
+  async reduce(yieldNow: YieldNow): Promise<void> {
+    for (; this.attempts < this.steps; this.attempts += 1) await yieldNow(MIDDLE);
   }
 }
 

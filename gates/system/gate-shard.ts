@@ -1,4 +1,4 @@
-import { campaignSummary, duration } from '../../reports/index.ts';
+import { campaignSummary } from '../../reports/index.ts';
 import type { CampaignRequest } from '../../runner/backend/run-request.ts';
 import type { OpenScenario, ScenarioChanges } from '../../runner/backend/simulation-backend.ts';
 import { runCampaign } from '../../runner/campaign/campaign.ts';
@@ -72,8 +72,8 @@ export async function runGateShard(
     // Progress is logged at once, for whoever waits for the test.
     progress: {
       ...machine.progress,
-      shrinkingFailure(seed, property, maxMs) {
-        console.log(`shrinking seed ${seed} (${property}), ${duration(maxMs)} at most`);
+      shrinkingFailure(seed, property) {
+        console.log(`shrinking seed ${seed} (${property})`);
       },
       work: () => ({
         update({ done }) {

@@ -1,6 +1,5 @@
 import { runSummary } from '../../reports/index.ts';
 import type { GateCommand, Paint, Seed } from '../../reports/index.ts';
-import { DEFAULT_SHRINK_MS } from '../../runner/backend/run-request.ts';
 import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import { replayTrace } from '../../runner/replay/replay-trace.ts';
@@ -18,7 +17,7 @@ export const DEFAULT_OPTIONS = {
   config: null,
   properties: null,
   mutant: null,
-  shrinkMs: DEFAULT_SHRINK_MS,
+  shrinkMs: null,
 } as const;
 
 /** Runs and shrinks a failing seed, writes its files into the test's folder, and returns the test's message. */

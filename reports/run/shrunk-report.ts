@@ -13,15 +13,15 @@ export interface ShrunkReport {
   /** The number of runs that shrinking made. `realMs` is their wall-clock time. */
   readonly attempts: number;
   readonly realMs: number;
-  /** Why shrinking stopped: nothing more could be removed, time ran out, or the user pressed Ctrl-C. */
-  readonly ending: 'nothing-left' | 'out-of-time' | 'interrupted';
+  /** Why shrinking stopped: nothing more could be removed, the time or the budget of simulated work ran out, or the user pressed Ctrl-C. */
+  readonly ending: 'nothing-left' | 'out-of-time' | 'out-of-work' | 'interrupted';
   /** The content of the shrunk scenario file. */
   readonly text: string;
   /** The causal chain of the shrunk run. */
   readonly chain: readonly ChainStep[];
   /** The point at which the nearest passing run diverges from the shrunk one, if one is known. */
   readonly nearestPass?: NearestPass;
-  /** How reliably the shrunk scenario fails. Absent if time ran out before that was measured. */
+  /** How reliably the shrunk scenario fails. Absent if the budget ran out before that was measured. */
   readonly robustness?: Robustness;
   /** The command that runs the shrunk scenario. */
   readonly rerun: string;

@@ -149,8 +149,10 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
     `  ${shrunkLine(shrunk)}:`,
     `  ${shrunk.scenario}`,
     ...(withReport ? [`  ${shrunk.report}`] : []),
-    ...(shrunk.ending === 'out-of-time'
-      ? [`  time limit reached at ${left}: --shrink-for 5m may find a smaller run`]
+    ...(shrunk.ending === 'out-of-time' || shrunk.ending === 'out-of-work'
+      ? [
+          `  ${shrunk.ending === 'out-of-time' ? 'time' : 'work'} limit reached at ${left}: --shrink-for 5m may find a smaller run`,
+        ]
       : []),
   ];
 }

@@ -92,6 +92,8 @@ export function formatShrinkEffort({ attempts, realMs, ending }: ShrunkReport): 
       return made;
     case 'out-of-time':
       return `${made}: time limit reached, a smaller run may exist`;
+    case 'out-of-work':
+      return `${made}: work limit reached, --shrink-for 5m may find a smaller run`;
     case 'interrupted':
       return `${made}: interrupted, a smaller run may exist`;
   }

@@ -56,7 +56,7 @@ const shrunk = z.strictObject({
   violation,
   runs: count,
   realMs: count,
-  ending: z.enum(['nothing-left', 'out-of-time', 'interrupted']),
+  ending: z.enum(['nothing-left', 'out-of-time', 'out-of-work', 'interrupted']),
   robustness: z.strictObject({ runs: count, seeds: count, timings: count, percent: count }).optional(),
   kept: kept.optional(),
 });

@@ -2,6 +2,7 @@ import type { Seed } from '../../reports/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { QueueAddress } from './queue-address.ts';
 import type { Shard } from './shard.ts';
+import type { ScenarioChanges } from './simulation-backend.ts';
 
 /** The options that single runs and campaigns share. */
 export interface RunOptions {
@@ -21,8 +22,10 @@ export interface RunOptions {
   readonly upgradeFrom?: string;
   /** Directory for traces and reports. */
   readonly out: string;
-  /** The time limit for shrinking a failure, in milliseconds. 0 disables shrinking. */
-  readonly shrinkMs: number;
+  /** The time limit for shrinking a failure in milliseconds, or null for the default budget. 0 disables shrinking. */
+  readonly shrinkMs: number | null;
+  /** The number of parallel runs, in a campaign and while shrinking. Null or absent: one per processor. */
+  readonly jobs?: number | null;
   /** Whether to shrink a scenario that is already a result of shrinking. Default: false. */
   readonly shrinksAgain?: boolean;
   /** Whether each shrunk failure is stored as a regression test. Default: false. */
@@ -59,7 +62,6 @@ export interface CampaignRequest extends RunOptions {
   readonly to: number | null;
   /** The wall-clock time limit in milliseconds, or null. */
   readonly forMs: number | null;
-  /** The number of parallel runs, or null for one per processor. */
   readonly jobs: number | null;
   /** Whether to resume an interrupted campaign with the same options. */
   readonly resume: boolean;
@@ -92,8 +94,10 @@ export interface GateIdentity {
 /** Where traces and reports go by default, as a path from the current directory. */
 export const DEFAULT_OUT = 'reports/out';
 
-/** The default time limit of shrinking, in milliseconds. */
-export const DEFAULT_SHRINK_MS = 60_000;
+/** Returns the options that override settings of the scenario. */
+export function changesOf({ nodes, durationMicros, config, properties }: RunOptions): ScenarioChanges {
+  return { nodes, durationMicros, config, properties };
+}
 
 /** Identifies a trace file, and the code that it is to be run with. */
 export interface TraceRequest {

@@ -1,9 +1,7 @@
 import type {
   FinalNodeState,
-  NearestPass,
   RecheckReport,
   RecordedRun,
-  Robustness,
   RunEvidence,
   Seed,
   Vocabulary,
@@ -37,6 +35,7 @@ import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { FailureAnalysis } from './failure-analysis.ts';
 import type { ExternalInputs } from './external-inputs.ts';
+import type { SearchOver } from './shrink-search.ts';
 import type { Mutant } from './mutant-catalogue.ts';
 
 /** The runner's interface to scenarios and the simulator. Tests replace it with a fake. */
@@ -138,39 +137,7 @@ export interface OpenScenario {
 }
 
 /** A search for a smaller run that fails in the same way. */
-export interface ShrinkSearch {
-  /** The number of runs that shrinking has made so far. */
-  readonly attempts: number;
-  /**
-   * The smallest failing run so far. Null before the first step, and while the run cannot be written as a
-   * scenario file.
-   */
-  readonly best: ShrunkRun | null;
-  /** Tries one more reduction. Returns false if there was none left to try. */
-  step(yieldNow: YieldNow): Promise<boolean>;
-  /**
-   * Measures how reliably the smallest run fails, and moves its times so that it fails more often. Call it
-   * after the last step.
-   */
-  makeRobust(yieldNow: YieldNow): Promise<void>;
-  /**
-   * Returns the passing run, among those tried, that matches the smallest run for the longest time, or null
-   * if there is none.
-   */
-  nearestPass(yieldNow: YieldNow): Promise<NearestPass | null>;
-}
-
-/** The smallest failing run that shrinking has found. */
-export interface ShrunkRun {
-  /**
-   * The content of the scenario file that reproduces this run with the seed of {@link ShrunkRun.prepared}.
-   */
-  readonly file: string;
-  readonly violation: Violation;
-  readonly prepared: PreparedRun;
-  /** How reliably the run fails, if that was measured. */
-  readonly robustness?: Robustness;
-}
+export type ShrinkSearch = SearchOver<PreparedRun>;
 
 /** A fully determined run that is ready to start. Every execution of it gives the same result. */
 export interface PreparedRun {
@@ -240,6 +207,8 @@ export interface ProcessSystem {
 /** A user's system of Node programs, which get their clocks and random numbers from the simulation. */
 export interface ProgramSystem {
   readonly kind: 'programs';
+  /** Whether one of its nodes is a real database server. */
+  readonly hasDatabase: boolean;
   /** Compares two new runs, and describes where they first differ. Call it after a run has come out differently. */
   causesOfDifference(): Promise<readonly string[]>;
 }

@@ -10,8 +10,9 @@ import {
 } from '../../reports/index.ts';
 import type { CampaignSettings, CampaignSummary, Rerun } from '../../reports/index.ts';
 import { InputCollector } from '../backend/external-inputs.ts';
+import { changesOf } from '../backend/run-request.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
-import type { ScenarioChanges, SimulationBackend } from '../backend/simulation-backend.ts';
+import type { SimulationBackend } from '../backend/simulation-backend.ts';
 import { inputsOfRun } from '../files/inputs.ts';
 import { expectWritable } from '../files/output-file.ts';
 import { addStepSummary } from '../files/step-summary.ts';
@@ -220,8 +221,4 @@ function formatResumption(record: CampaignRecord, tally: CampaignTally, from: nu
   return tally.runs === 0
     ? `nothing to resume at ${record.shown}: starting at seed ${from}`
     : `resuming after ${formatCount(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;
-}
-
-function changesOf({ nodes, durationMicros, config, properties }: CampaignRequest): ScenarioChanges {
-  return { nodes, durationMicros, config, properties };
 }

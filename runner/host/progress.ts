@@ -32,7 +32,8 @@ export interface ShrinkState {
   /** The size of the smallest failing run so far; null before the first one is found. */
   readonly best: { readonly faults: number; readonly nodes: number } | null;
   readonly attempts: number;
-  readonly elapsedMs: number;
+  /** The fraction of the budget that is spent. */
+  readonly share: number;
 }
 
 /** The state of an exhaustive search. */
@@ -63,11 +64,11 @@ export interface ProgressListener {
   warning(line: string): void;
   /** Called when no seed was given and a random one is used. */
   seedDrawn(seed: Seed): void;
-  /** Called before a campaign shrinks one of its failures for at most `maxMs` milliseconds. */
-  shrinkingFailure(seed: Seed, property: string, maxMs: number): void;
+  /** Called before a campaign shrinks one of its failures. */
+  shrinkingFailure(seed: Seed, property: string): void;
   /** Called when a single run or a replay starts. `what` describes it, such as `chaos, seed 42`. */
   run(what: string): Meter<RunPosition>;
-  shrinking(maxMs: number): Meter<ShrinkState>;
+  shrinking(): Meter<ShrinkState>;
   /** Called when the shrunk run is rerun to explain its violation. */
   explanation(maxMs: number): Meter<void>;
   work(plan: WorkPlan): Progress;

@@ -97,7 +97,7 @@ export async function runSeed(
     let result: SeedResult;
     if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
       const next = nextAfterRun(report, rerun);
-      const alreadyShrunk = request.shrinkMs > 0 && isShrunk(scenario.name);
+      const alreadyShrunk = request.shrinkMs !== 0 && isShrunk(scenario.name);
       const { required } = scenario;
       const kept = request.keeps === true && violation === null ? keepFixed(request.scenario, host) : null;
       result = {

@@ -15,7 +15,9 @@ const START: SystemInput = {
 
 async function searched(fails: (input: SystemInput) => boolean) {
   const [plans, inputs]: [unknown[], SystemInput[]] = [[], []];
-  const counted = (input: SystemInput) => Promise.resolve(inputs.push(input) > 0 && fails(input));
+  async function* counted(all: readonly SystemInput[]) {
+    for (const input of all) yield await Promise.resolve(inputs.push(input) > 0 && fails(input));
+  }
   for await (const { input, robustness } of robustPlans(START, counted))
     plans.push([input.span.chaos, robustness.seeds, robustness.timings]);
   return { plans, inputs };

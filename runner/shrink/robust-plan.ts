@@ -46,8 +46,8 @@ const PROLONGED = [1.5, 4];
  */
 const MAX_ROUNDS = 3;
 
-/** Whether the run of an input fails in the same way as the shrunk run. */
-type Fails = (input: SystemInput) => Promise<boolean>;
+/** Yields, for each input in order, whether its run fails in the same way as the shrunk run. */
+type Fails = (inputs: readonly SystemInput[]) => AsyncIterable<boolean>;
 
 /** A failing input, with a measure of how reliably its plan fails. */
 export interface RobustPlan {
@@ -99,13 +99,17 @@ async function measurePlan(
   rival: MeasuredPlan | null,
 ): Promise<MeasuredPlan | null> {
   const maxPassing = rival === null ? TRIALS.length : rival.passing.length - MIN_GAIN;
-  const passing: RobustnessTrial[] = [];
   // A plan that is no better mostly passes where its rival does, so a few runs rule it out.
-  for (const trial of new Set([...(rival?.passing ?? []), ...TRIALS])) {
-    const { seed, isRetimed } = trial;
-    if (await fails(isRetimed ? retimed(input, seed, MEASURED_SPREAD) : { ...input, seed })) continue;
-    if (passing.push(trial) > maxPassing) return null;
+  const trials = [...new Set([...(rival?.passing ?? []), ...TRIALS])];
+  const inputs = trials.map(({ seed, isRetimed }) =>
+    isRetimed ? retimed(input, seed, MEASURED_SPREAD) : { ...input, seed },
+  );
+  const failed: boolean[] = [];
+  for await (const isFailure of fails(inputs)) {
+    failed.push(isFailure);
+    if (failed.filter((each) => !each).length > maxPassing) return null;
   }
+  const passing = trials.filter((_, index) => failed[index] === false);
   const failing = TRIALS.filter((trial) => !passing.includes(trial));
   const seeds = failing.filter(({ isRetimed }) => !isRetimed).map(({ seed }) => seed);
   const seed = rival === null || seeds.some((each) => each === input.seed) ? input.seed : seeds[0];
@@ -117,11 +121,10 @@ async function measurePlan(
 
 /** Returns the input with the mean intervals of its failing variations, rounded for readability. */
 async function centerIntervals(input: SystemInput, fails: Fails, round: number): Promise<SystemInput> {
-  const failing: number[][] = [];
-  for (const seed of SEEDS) {
-    const varied = retimed(input, seed + round * SEEDS.length, SEARCHED_SPREAD);
-    if (await fails(varied)) failing.push(intervalsOf(varied));
-  }
+  const varied = SEEDS.map((seed) => retimed(input, seed + round * SEEDS.length, SEARCHED_SPREAD));
+  const failed: boolean[] = [];
+  for await (const isFailure of fails(varied)) failed.push(isFailure);
+  const failing = varied.filter((_, index) => failed[index] === true).map(intervalsOf);
   if (failing.length === 0) return input;
   const means = intervalsOf(input).map(
     (_, index) => failing.reduce((sum, intervals) => sum + (intervals[index] ?? 0), 0) / failing.length,

@@ -1,10 +1,20 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { NearestPass, Robustness } from '../../reports/index.ts';
 import { SpecError, createWorld } from '../../sim/index.ts';
 import type { Failing, ProcessTypes, RunSpec, Shrinker, SystemInput, Violation } from '../../sim/index.ts';
-import type { PreparedRun, ShrinkSearch, ShrunkRun } from '../backend/simulation-backend.ts';
+import { NO_HELPERS } from '../backend/shrink-search.ts';
+import type {
+  CandidateResult,
+  ShrinkEffort,
+  ShrinkObstacle,
+  ShrunkRun,
+  TrialHelpers,
+} from '../backend/shrink-search.ts';
+import type { PreparedRun, ShrinkSearch } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from '../run/run-world.ts';
 import { nearestPass } from './nearest-pass.ts';
+import { orderedTrials } from './ordered-trials.ts';
 import { robustPlans } from './robust-plan.ts';
 
 /** The operations that shrinking needs on its candidates, for any kind of system. */
@@ -35,26 +45,27 @@ interface Candidates<C, T extends ProcessTypes> {
  */
 const PASSED_KEPT = 20;
 
+/**
+ * Trying candidates ahead takes a replay of all the shrinker's decisions. After each accepted candidate, it resumes only
+ * when this many events for each decision have been simulated since the last replay, which bounds that overhead.
+ */
+const EVENTS_PER_REPLAYED_ATTEMPT = 5;
+
+const BETWEEN_RUNS = { now: 0, events: 0 };
+
 /** The search for a smaller run that fails in the same way. */
 export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
+  effort: ShrinkEffort = { runs: 0, events: 0 };
   private readonly start: C;
   private readonly candidates: Candidates<C, T>;
   /** The shrinker. It is null until the original failure has been reproduced from its scenario alone. */
   private shrinker: Shrinker<C, Violation> | null = null;
-  private isUnreproducible = false;
-  /**
-   * The more robust variant that replaces the shrinker's result, or null until robustness has been measured.
-   */
+  /** The more robust variant that replaces the shrinker's result, or null until robustness has been measured. */
   private robust: (Failing<C, Violation> & { readonly robustness: Robustness }) | null = null;
-  /**
-   * A cache for {@link RunShrinking.best}: the failure that it was last computed for, and the resulting run.
-   */
-  private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun } | null = null;
-  /**
-   * Whether any failing candidate so far could be written as a scenario file. From then on, shrinking accepts
-   * only such candidates.
-   */
-  private isWritable = false;
+  /** A cache for {@link RunShrinking.best}: the failure that it was last computed for, and the resulting run. */
+  private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun<PreparedRun> } | null = null;
+  /** The scenario files of the accepted candidates. Once there is one, every accepted candidate has one. */
+  private readonly files = new Map<C, string>();
   /** The last candidates that violated nothing. */
   private readonly passed: C[] = [];
 
@@ -67,53 +78,56 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     return this.shrinker?.attempts ?? 0;
   }
 
-  get best(): ShrunkRun | null {
-    const { shrinker } = this;
-    if (shrinker === null || !this.isWritable) return null;
-    const best = this.robust ?? shrinker.best;
-    // Generating and printing a plan can take as long as a candidate's run, and this getter is called after
-    // each one.
+  get best(): ShrunkRun<PreparedRun> | ShrinkObstacle {
+    const { shrinker, robust } = this;
+    if (shrinker === null) return this.effort.runs === 0 ? 'not-started' : 'not-reproduced';
+    const best = robust ?? shrinker.best;
+    const file = this.files.get(best.candidate);
+    if (file === undefined) return 'not-writable';
+    // Preparing a run can take as long as executing it, and this getter is called after each candidate.
     if (this.bestRun?.of !== best) {
-      const file = this.candidates.fileOf(best.candidate);
-      if (file === null) return null;
       const run = { file, violation: best.failure, prepared: this.candidates.runOf(best.candidate) };
-      this.bestRun = {
-        of: best,
-        run: this.robust === null ? run : { ...run, robustness: this.robust.robustness },
-      };
+      this.bestRun = { of: best, run: robust === null ? run : { ...run, robustness: robust.robustness } };
     }
     return this.bestRun.run;
   }
 
-  async step(yieldNow: YieldNow): Promise<boolean> {
-    if (this.isUnreproducible) return false;
-    if (this.shrinker === null) {
-      const failure = await this.tryCandidate(this.start, yieldNow);
-      if (failure === null) this.isUnreproducible = true;
-      else this.shrinker = this.candidates.search({ candidate: this.start, failure });
-      return failure !== null;
+  async reduce(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
+    const original = await this.tryAlone(this.start, yieldNow);
+    if (original === null) return;
+    const shrinker = this.candidates.search({ candidate: this.start, failure: original });
+    this.shrinker = shrinker;
+    const usable = isCopyable(this.start) ? helpers : NO_HELPERS;
+    let replayAt = 0;
+    while (shrinker.next !== null) {
+      const triesAhead = this.effort.events >= replayAt;
+      if (triesAhead) replayAt = this.effort.events + EVENTS_PER_REPLAYED_ATTEMPT * shrinker.attempts;
+      for await (const violation of this.trials(
+        triesAhead ? shrinker.upcoming() : [shrinker.next],
+        yieldNow,
+        usable,
+      )) {
+        const failure = this.accept(shrinker.next, violation);
+        shrinker.tell(failure);
+        if (failure !== null) break;
+      }
     }
-    const { next } = this.shrinker;
-    if (next === null) return false;
-    this.shrinker.tell(await this.tryCandidate(next, yieldNow));
-    return true;
   }
 
-  async makeRobust(yieldNow: YieldNow): Promise<void> {
+  async makeRobust(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
     const { candidates } = this;
     const shrunk = this.shrinker?.best;
-    if (shrunk === undefined || !this.isWritable || candidates.withPlanOf === undefined) return;
+    if (shrunk === undefined || !this.files.has(shrunk.candidate) || candidates.withPlanOf === undefined)
+      return;
     const start = candidates.inputOf(shrunk.candidate);
     if (start.order !== undefined) return;
     const candidateOf = candidates.withPlanOf.bind(candidates, shrunk.candidate);
-    const fails = async (input: SystemInput): Promise<boolean> => {
-      await yieldNow({ now: 0, events: 0 });
-      const violation = await this.violationOf(candidateOf(input), yieldNow);
-      return violation !== undefined && violation !== null && candidates.isSame(violation);
-    };
+    const usable = isCopyable(shrunk.candidate) ? helpers : NO_HELPERS;
+    const fails = (inputs: readonly SystemInput[]): AsyncIterable<boolean> =>
+      this.failures(inputs.map(candidateOf), yieldNow, usable);
     for await (const { input, robustness } of robustPlans(start, fails)) {
       const candidate = this.robust === null ? shrunk.candidate : candidateOf(input);
-      const failure = this.robust === null ? shrunk.failure : await this.tryCandidate(candidate, yieldNow);
+      const failure = this.robust === null ? shrunk.failure : await this.tryAlone(candidate, yieldNow);
       if (failure === null) break;
       this.robust = { candidate, failure, robustness };
     }
@@ -122,46 +136,84 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     this.passed.length = 0;
     for (const input of withoutOneItem(candidates.inputOf(this.robust.candidate))) {
       const candidate = candidateOf(input);
-      if ((await this.violationOf(candidate, yieldNow)) === null) this.passed.push(candidate);
+      if ((await this.run(candidate, yieldNow)).violation === null) this.passed.push(candidate);
     }
   }
 
   async nearestPass(yieldNow: YieldNow): Promise<NearestPass | null> {
     const { best, candidates } = this;
-    if (this.shrinker === null || best === null) return null;
+    if (this.shrinker === null || typeof best === 'string') return null;
     const passing = this.passed.map((candidate) => candidates.specOf(candidate));
     const failing = candidates.specOf((this.robust ?? this.shrinker.best).candidate);
     return nearestPass(failing, passing, best.prepared.vocabulary, yieldNow);
   }
 
-  /**
-   * Runs a candidate and returns its violation. Returns null if it passes, fails differently, or cannot be
-   * written as a file. The last condition applies only once some candidate could be written, because a busy
-   * run has too many requests for a file until it is shortened.
-   */
-  private async tryCandidate(candidate: C, yieldNow: YieldNow): Promise<Violation | null> {
-    const failure = await this.violationOf(candidate, yieldNow);
-    if (failure === null && this.passed.push(candidate) > PASSED_KEPT) this.passed.shift();
-    if (failure === null || failure === undefined || !this.candidates.isSame(failure)) return null;
-    const isWritable = this.candidates.fileOf(candidate) !== null;
-    if (this.isWritable && !isWritable) return null;
-    this.isWritable = isWritable;
-    return failure;
-  }
-
-  /**
-   * Returns the violation of a candidate's run: null if it passes, and undefined if the candidate is not a
-   * valid run.
-   */
-  private async violationOf(candidate: C, yieldNow: YieldNow): Promise<Violation | null | undefined> {
+  async run(candidate: C, yieldNow: YieldNow): Promise<CandidateResult> {
+    await yieldNow(BETWEEN_RUNS);
     try {
       const world = createWorld(this.candidates.specOf(candidate));
       await inSlices(world, yieldNow);
-      return world.result().violation;
+      const { violation, events } = world.result();
+      return { violation, events };
     } catch (error) {
-      if (error instanceof SpecError) return undefined;
+      if (error instanceof SpecError) return { violation: undefined, events: 0 };
       throw error;
     }
+  }
+
+  /**
+   * Yields the violations of the candidates in order. It calls `yieldNow` before each, whichever thread ran it, so that a
+   * budget of work always ends at the same candidate.
+   */
+  private async *trials(
+    candidates: Iterable<C>,
+    yieldNow: YieldNow,
+    helpers: TrialHelpers,
+  ): AsyncGenerator<CandidateResult['violation']> {
+    for await (const result of orderedTrials(candidates, (each) => this.run(each, yieldNow), helpers)) {
+      await yieldNow(BETWEEN_RUNS);
+      yield this.counted(result);
+    }
+  }
+
+  private async *failures(
+    candidates: readonly C[],
+    yieldNow: YieldNow,
+    helpers: TrialHelpers,
+  ): AsyncGenerator<boolean> {
+    for await (const violation of this.trials(candidates, yieldNow, helpers))
+      yield violation !== undefined && violation !== null && this.candidates.isSame(violation);
+  }
+
+  private async tryAlone(candidate: C, yieldNow: YieldNow): Promise<Violation | null> {
+    return this.accept(candidate, this.counted(await this.run(candidate, yieldNow)));
+  }
+
+  private counted({ violation, events }: CandidateResult): CandidateResult['violation'] {
+    this.effort = { runs: this.effort.runs + 1, events: this.effort.events + events };
+    return violation;
+  }
+
+  /**
+   * Returns the violation of a candidate's run, or null if it passes, fails differently, or cannot be written as a file.
+   * The last condition applies only once some candidate could be written, because a busy run has too many requests for a
+   * file until it is shortened.
+   */
+  private accept(candidate: C, failure: CandidateResult['violation']): Violation | null {
+    if (failure === null && this.passed.push(candidate) > PASSED_KEPT) this.passed.shift();
+    if (failure === null || failure === undefined || !this.candidates.isSame(failure)) return null;
+    const file = this.candidates.fileOf(candidate);
+    if (file !== null) this.files.set(candidate, file);
+    return file === null && this.files.size > 0 ? null : failure;
+  }
+}
+
+/** Whether a candidate arrives unchanged in another thread. One with an instance of a user's class does not. */
+function isCopyable(candidate: unknown): boolean {
+  try {
+    return isDeepStrictEqual(structuredClone(candidate), candidate);
+  } catch {
+    return false;
   }
 }
 

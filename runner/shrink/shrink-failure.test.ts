@@ -92,6 +92,28 @@ describe('a run that fails', () => {
     expect(shrunk?.runs).toBeLessThan(20);
   });
 
+  it('stops shrinking after the same work on a slow machine, unless a time limit replaces that budget', async () => {
+    bench.shrinks = 100;
+    const shrunkWith = async (tickMs: number, ...argv: string[]) => {
+      sandbox.tickMs = tickMs;
+      await run('--seed', '7', '--json', ...argv);
+      const { shrunk } = runDocumentSchema.parse(document());
+      return [shrunk?.ending, shrunk?.runs];
+    };
+    expect(await shrunkWith(1)).toEqual(['out-of-work', 53]);
+    expect(await shrunkWith(60_000)).toEqual(['out-of-work', 53]);
+    expect(await shrunkWith(1, '--shrink-for', '1m')).toEqual(['nothing-left', 100]);
+  });
+
+  it('says why it is not shrunk or kept', async () => {
+    sandbox.tickMs = 100;
+    await run('--seed', '7', '--shrink-for', '1ms', '--keep');
+    expect(sandbox.stderr).toMatch(/seed 7 is not shrunk or kept: .* time limit .* --shrink-for\n/);
+    bench.shrinks = 0;
+    await run('--seeds', '7..7');
+    expect(sandbox.stderr).toContain('seed 7 is not shrunk: its run cannot be written as a scenario file');
+  });
+
   it('stops shrinking on Ctrl-C, and keeps the best result so far and the verdict', async () => {
     let yields = 0;
     sandbox.onYield = () => {

@@ -11,7 +11,10 @@ import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import { keepScenario } from '../keep/keep-scenario.ts';
 import { execute, rerunCommand } from '../run/execute.ts';
-import type { SmallestRun } from './shrink-result.ts';
+import { shrinkBudget } from './shrink-budget.ts';
+import { whyNotShrunk } from './shrink-result.ts';
+import type { NotShrunk, SmallestRun } from './shrink-result.ts';
+import { ShrinkThreads } from './shrink-threads.ts';
 import { smallestRun } from './smallest-run.ts';
 import type { FailedRun } from './smallest-run.ts';
 
@@ -23,13 +26,13 @@ export function isToBeShrunk(
   { shrinkMs, shrinksAgain = false }: Pick<RunOptions, 'shrinkMs' | 'shrinksAgain'>,
   { name }: Pick<OpenScenario, 'name'>,
 ): boolean {
-  return shrinkMs > 0 && (shrinksAgain || !isShrunk(name));
+  return shrinkMs !== 0 && (shrinksAgain || !isShrunk(name));
 }
 
 /**
- * Shrinks a failure within the time that the options allow, and writes the smallest run found beside the original: its
- * scenario file, its trace and its report. Ctrl-C ends the search and keeps the smallest run so far. Null if the run
- * cannot be written as a scenario file.
+ * Shrinks a failure within its budget, and writes the smallest run found beside the original: its scenario file, its
+ * trace and its report. Ctrl-C ends the search and keeps the smallest run so far. If there is no such run, it warns with
+ * the reason, and returns null. A caller with several failures passes `shared` threads, and closes them.
  */
 export async function shrinkFailure(
   failed: FailedRun,
@@ -37,22 +40,48 @@ export async function shrinkFailure(
   options: RunOptions,
   host: Host,
   interrupt: Pick<Interrupt, 'pressed'>,
+  shared?: ShrinkThreads,
 ): Promise<ShrunkReport | null> {
   const { scenario: name, seed } = failed.prepared;
   const directory = resolve(host.directory, shrunkDirectory(name, seed, options));
-  const found = await smallestRun(failed, { scenario, directory }, options, host, interrupt);
-  if (found === null) {
-    if (options.keeps === true)
-      host.progress.warning(`seed ${seed} is not kept: its run cannot be written as a scenario file`);
-    return null;
+  const threads = shared ?? new ShrinkThreads(options, scenario, host);
+  try {
+    const found = await smallestRun(failed, { scenario, directory, threads }, options, host, interrupt);
+    if ('obstacle' in found) {
+      warnNotShrunk(seed, found, options, host);
+      return null;
+    }
+    return await writeShrunk(
+      found.smallest,
+      () => Promise.resolve(found.prepared),
+      { name, seed },
+      options,
+      host,
+    );
+  } finally {
+    if (shared === undefined) await threads.close();
   }
-  return writeShrunk(found.smallest, () => Promise.resolve(found.prepared), { name, seed }, options, host);
+}
+
+/** Warns that a failure has no shrunk run, and says why. */
+export function warnNotShrunk(
+  seed: Seed,
+  result: NotShrunk,
+  { keeps }: Pick<RunOptions, 'keeps'>,
+  host: Host,
+): void {
+  host.progress.warning(
+    `seed ${seed} is not shrunk${keeps === true ? ' or kept' : ''}: ${whyNotShrunk(result)}`,
+  );
 }
 
 /** Returns the directory of a failure's files, relative to the current directory. */
 export function shrunkDirectory(scenario: string, seed: Seed, { out }: Pick<RunOptions, 'out'>): string {
   return join(out, runDirectory(scenario, seed));
 }
+
+/** The time limit for analysing the shrunk run, unless the user has set one. The scenario does not depend on it. */
+const DEFAULT_EXPLAIN_MS = 60_000;
 
 /**
  * Matches a scenario that stores its seed. That seed is rarely the original failure's, so its command omits
@@ -82,7 +111,9 @@ export async function writeShrunk(
   const { seed, nearestPass, ending, realMs } = smallest;
   const prepared = await preparedOf(file);
   // After Ctrl-C the user is waiting for the command to end, so skip the analysis.
-  const explainMs = ending === 'interrupted' ? 0 : Math.max(0, options.shrinkMs - realMs);
+  const leftMs =
+    ending === 'interrupted' ? 0 : Math.max(0, shrinkBudget(prepared, options.shrinkMs).ms - realMs);
+  const explainMs = options.shrinkMs === null ? Math.min(leftMs, DEFAULT_EXPLAIN_MS) : leftMs;
   const progress = host.progress.explanation(explainMs);
   const { report, context } = await execute(() => prepared, {
     host,

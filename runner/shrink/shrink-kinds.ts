@@ -5,9 +5,10 @@ import type { OpenScenario } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import { isToBeShrunk, shrinkFailure } from './shrink-failure.ts';
+import { ShrinkThreads } from './shrink-threads.ts';
 
 /**
- * The maximum number of failure kinds that a campaign shrinks, at up to a minute each. To shrink another one,
+ * The maximum number of failure kinds that a campaign shrinks, each with its own budget. To shrink another one,
  * run its seed.
  */
 const KINDS_SHRUNK = 10;
@@ -53,16 +54,21 @@ export async function withShrunkKinds(
   if (!isToBeShrunk(options, scenario)) return summary;
   const soonest = new ShortestFailures(summary.failures);
   const failures: CampaignFailure[] = [];
-  for (const failure of summary.failures) {
-    const { seed, violation } = failure;
-    if (!soonest.has(failure) || interrupt.pressed()) {
-      failures.push(failure);
-      continue;
+  const threads = new ShrinkThreads(options, scenario, host);
+  try {
+    for (const failure of summary.failures) {
+      const { seed, violation } = failure;
+      if (!soonest.has(failure) || interrupt.pressed()) {
+        failures.push(failure);
+        continue;
+      }
+      host.progress.shrinkingFailure(seed, violation.property);
+      const failed = { prepared: scenario.prepare(seed), violation };
+      const shrunk = await shrinkFailure(failed, scenario, options, host, interrupt, threads);
+      failures.push(shrunk === null ? failure : { ...failure, shrunk });
     }
-    host.progress.shrinkingFailure(seed, violation.property, options.shrinkMs);
-    const failed = { prepared: scenario.prepare(seed), violation };
-    const shrunk = await shrinkFailure(failed, scenario, options, host, interrupt);
-    failures.push(shrunk === null ? failure : { ...failure, shrunk });
+  } finally {
+    await threads.close();
   }
   return { ...summary, failures };
 }

@@ -13,11 +13,13 @@ it(
   { timeout: 120_000 },
   () => {
     const sandbox = new Sandbox();
-    const sim = (...argv: string[]): { status: number | null; stdout: string } => {
+    const sim = (...argv: string[]) => {
       const options = { cwd: sandbox.directory, encoding: 'utf8' } as const;
       return spawnSync(process.execPath, [LAUNCHER, 'sim', ...argv, ...BUG], options);
     };
-    const found = runDocumentSchema.parse(JSON.parse(sim('--seed', '1', '--json').stdout));
+    const first = sim('--seed', '1', '--jobs', '2', '--json');
+    expect(first.stderr).not.toContain('continues in one thread');
+    const found = runDocumentSchema.parse(JSON.parse(first.stdout));
     const { shrunk } = found;
     expect(shrunk?.ending).toBe('nothing-left');
     expect(shrunk?.nodes).toBeLessThanOrEqual(5);

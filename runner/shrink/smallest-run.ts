@@ -1,12 +1,16 @@
 import type { RunSize, ShrunkReport } from '../../reports/index.ts';
 import type { FaultPlan, Violation } from '../../sim/index.ts';
 import type { RunOptions } from '../backend/run-request.ts';
+import { NO_HELPERS } from '../backend/shrink-search.ts';
 import type { OpenScenario, PreparedRun, ShrinkSearch } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
+import type { ShrinkState } from '../host/progress.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { OutOfTime, orOnTimeout, withTimeLimit } from '../host/time-limit.ts';
-import type { SmallestRun } from './shrink-result.ts';
+import { shrinkBudget, workShare } from './shrink-budget.ts';
+import type { NotShrunk, SmallestRun } from './shrink-result.ts';
+import type { ShrinkThreads } from './shrink-threads.ts';
 
 /** A failed run that is to be shrunk. */
 export interface FailedRun {
@@ -15,51 +19,73 @@ export interface FailedRun {
 }
 
 /**
- * The fractions of the time limit at which shrinking, the search for robust timings, and the comparison with
- * passing runs end. The rest is for analysing the violation.
+ * The fractions of the budget at which shrinking, the search for robust timings, and the comparison with passing runs
+ * end. The rest of a time limit is for analysing the violation.
  */
 const SHRINK_END = 0.75;
 const ROBUSTNESS_END = 0.85;
 const COMPARISON_END = 0.9;
 
-/** The scenario of a failure that is shrunk, and the directory for the result. */
+/** The context in which a failure is shrunk. */
 interface ShrunkFrom {
   readonly scenario: OpenScenario;
   /** The absolute path of the directory that will hold the shrunk scenario. */
   readonly directory: string;
+  /** If absent, all candidates run in this thread. */
+  readonly threads?: ShrinkThreads;
 }
 
-/**
- * Shrinks a failed run within the options' time limit. Ctrl-C ends the search and keeps the smallest run so
- * far. Returns null if the run cannot be written as a scenario file.
- */
+/** Shrinks a failed run within its budget. Ctrl-C ends the search and keeps the smallest run so far. */
 export async function smallestRun(
   { prepared, violation }: FailedRun,
-  { scenario, directory }: ShrunkFrom,
+  { scenario, directory, threads }: ShrunkFrom,
   options: Pick<RunOptions, 'shrinkMs'>,
   host: Host,
-  interrupt: Pick<Interrupt, 'pressed'>,
-): Promise<{ readonly smallest: SmallestRun; readonly prepared: PreparedRun } | null> {
-  const shrinking = scenario.shrink(prepared.seed, violation, directory);
+  { pressed }: Pick<Interrupt, 'pressed'>,
+): Promise<{ readonly smallest: SmallestRun; readonly prepared: PreparedRun } | NotShrunk> {
+  const { seed } = prepared;
+  const shrinking = scenario.shrink(seed, violation, directory);
+  const helpers = threads?.helpersFor({ seed, violation, directory }) ?? NO_HELPERS;
+  const budget = shrinkBudget(prepared, options.shrinkMs);
   const start = host.clock();
   const elapsed = (): number => host.clock() - start;
-  const ending = await shrinkUntilDone(shrinking, options, host, interrupt, elapsed);
-  const yieldNow: YieldNow = async () => {
-    await host.yieldNow();
-    if (interrupt.pressed() || elapsed() >= ROBUSTNESS_END * options.shrinkMs) throw new OutOfTime();
-  };
-  await orOnTimeout(() => shrinking.makeRobust(yieldNow), undefined);
+  const progress = host.progress.shrinking();
+
+  /** Runs one phase of the search until it ends, or until the fraction `end` of the budget is spent. */
+  async function phase(
+    end: number,
+    work: (yieldNow: YieldNow) => Promise<void>,
+  ): Promise<ShrunkReport['ending']> {
+    let ending: ShrunkReport['ending'] = 'nothing-left';
+    const yieldNow: YieldNow = async () => {
+      await host.yieldNow();
+      const [ofWork, ofTime] = [workShare(budget, shrinking.effort), elapsed() / budget.ms];
+      progress.update(stateOf(shrinking, Math.max(ofWork, ofTime)));
+      if (pressed()) ending = 'interrupted';
+      else if (ofWork >= end) ending = 'out-of-work';
+      else if (ofTime >= end) ending = 'out-of-time';
+      else return;
+      throw new OutOfTime();
+    };
+    await orOnTimeout(() => work(yieldNow), undefined);
+    return ending;
+  }
+
+  let ending: ShrunkReport['ending'];
+  try {
+    ending = await phase(SHRINK_END, (yieldNow) => shrinking.reduce(yieldNow, helpers));
+    await phase(ROBUSTNESS_END, (yieldNow) => shrinking.makeRobust(yieldNow, helpers));
+  } finally {
+    progress.end();
+  }
   const { best } = shrinking;
-  if (best === null) return null;
+  if (typeof best === 'string') return { obstacle: best, ending };
   const comparing = withTimeLimit(
     () => host.clock(),
-    COMPARISON_END * options.shrinkMs - elapsed(),
+    COMPARISON_END * budget.ms - elapsed(),
     () => host.yieldNow(),
   );
-  const nearestPass = interrupt.pressed()
-    ? null
-    : await orOnTimeout(() => shrinking.nearestPass(comparing), null);
-  const realMs = elapsed();
+  const nearestPass = pressed() ? null : await orOnTimeout(() => shrinking.nearestPass(comparing), null);
   const smallest: SmallestRun = {
     seed: best.prepared.seed,
     violation: best.violation,
@@ -67,7 +93,7 @@ export async function smallestRun(
     before: sizeOf(prepared, violation),
     after: sizeOf(best.prepared, best.violation),
     attempts: shrinking.attempts,
-    realMs,
+    realMs: elapsed(),
     ending,
     ...(nearestPass === null ? {} : { nearestPass }),
     ...(best.robustness === undefined ? {} : { robustness: best.robustness }),
@@ -75,32 +101,10 @@ export async function smallestRun(
   return { smallest, prepared: best.prepared };
 }
 
-async function shrinkUntilDone(
-  shrinking: ShrinkSearch,
-  options: Pick<RunOptions, 'shrinkMs'>,
-  host: Host,
-  { pressed }: Pick<Interrupt, 'pressed'>,
-  elapsed: () => number,
-): Promise<ShrunkReport['ending']> {
-  const progress = host.progress.shrinking(options.shrinkMs);
-  const over = (): boolean => pressed() || elapsed() >= SHRINK_END * options.shrinkMs;
-  const yieldNow: YieldNow = async () => {
-    const prepared = shrinking.best?.prepared;
-    const best =
-      prepared === undefined ? null : { faults: prepared.plan.faults.length, nodes: prepared.nodes };
-    progress.update({ best, attempts: shrinking.attempts, elapsedMs: elapsed() });
-    await host.yieldNow();
-    if (over()) throw new OutOfTime();
-  };
-  try {
-    while (await shrinking.step(yieldNow)) await yieldNow({ now: 0, events: 0 });
-    return 'nothing-left';
-  } catch (error) {
-    if (!(error instanceof OutOfTime)) throw error;
-    return pressed() ? 'interrupted' : 'out-of-time';
-  } finally {
-    progress.end();
-  }
+function stateOf({ best, attempts }: ShrinkSearch, share: number): ShrinkState {
+  if (typeof best === 'string') return { best: null, attempts, share };
+  const { plan, nodes } = best.prepared;
+  return { best: { faults: plan.faults.length, nodes }, attempts, share };
 }
 
 function sizeOf({ plan, nodes, clients }: PreparedRun, { atMicros }: Violation): RunSize {

@@ -161,7 +161,7 @@ export function openSystem(
       };
       return new RunShrinking(reduction.start, {
         ...reduction,
-        specOf: (candidate) => specOf(loaded, recipeOf(candidate)),
+        specOf: (candidate) => specOf(loaded, { input: reduction.inputOf(candidate), selected: only }),
         runOf: (candidate) => systemRun(loaded, recipeOf(candidate), host),
       });
     },

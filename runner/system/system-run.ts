@@ -96,6 +96,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
       ...prepared,
       system: {
         kind: 'programs',
+        hasDatabase: system.programs.some(({ isDatabase }) => isDatabase === true),
         causesOfDifference: () => causesOfDifference(() => specOf(loaded, recipe)),
       },
     };

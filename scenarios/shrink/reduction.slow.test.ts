@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { NO_HELPERS } from '../../runner/backend/shrink-search.ts';
+import { OutOfTime, orOnTimeout } from '../../runner/host/time-limit.ts';
 import { RunShrinking } from '../../runner/shrink/run-shrinking.ts';
 import { preparedRun } from '../../runner/run/prepared-run.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -47,11 +49,16 @@ it('a run is shrunk even if its generated values cannot be written to a file', a
       return preparedRun(run, sandbox.host());
     },
   });
-  expect(await shrinking.step(() => Promise.resolve())).toBe(true);
-  expect(shrinking.best).toBeNull();
-  for (let steps = 0; steps < 20; steps++) await shrinking.step(() => Promise.resolve());
+  const obstacles = new Set();
+  const yieldNow = () => {
+    if (typeof shrinking.best === 'string') obstacles.add(shrinking.best);
+    return shrinking.attempts < 20 ? Promise.resolve() : Promise.reject(new OutOfTime());
+  };
+  await orOnTimeout(() => shrinking.reduce(yieldNow, NO_HELPERS), undefined);
+  expect([...obstacles]).toEqual(['not-started', 'not-writable']);
   const { best } = shrinking;
-  expect(best?.file).toContain('properties: [ log-matching ]');
-  expect(best?.prepared.plan.requests.length).toBeLessThan(generated.plan.requests.length / 10);
+  if (typeof best === 'string') throw new Error(best);
+  expect(best.file).toContain('properties: [ log-matching ]');
+  expect(best.prepared.plan.requests.length).toBeLessThan(generated.plan.requests.length / 10);
   sandbox.remove();
 });

@@ -14,6 +14,10 @@ export class Shrinker<C, F> {
    * of unknown ones.
    */
   private readonly keys: { of(candidate: C): string };
+  /** Starts the search again. */
+  private readonly restart: () => Search<C, F>;
+  /** Every result that the search has received, including those of skipped candidates. */
+  private readonly results: (Failing<C, F> | null)[] = [];
   private readonly tried = new Set<string>();
   private step: IteratorResult<C, Failing<C, F>>;
   private found: Failing<C, F>;
@@ -24,7 +28,8 @@ export class Shrinker<C, F> {
     this.keys = { of: keyOf };
     this.found = start;
     this.tried.add(keyOf(start.candidate));
-    this.search = pass(start);
+    this.restart = () => pass(start);
+    this.search = this.restart();
     this.step = this.search.next();
     this.skipTried();
   }
@@ -42,6 +47,30 @@ export class Shrinker<C, F> {
   /** The next candidate to try, or null if the search is complete. */
   get next(): C | null {
     return this.step.done === true ? null : this.step.value;
+  }
+
+  /**
+   * Yields the values that {@link Shrinker.next} takes from now on while no candidate fails, so that they can be tried
+   * in parallel. The caller may record passing results meanwhile, but needs a new sequence after a failure.
+   */
+  *upcoming(): Generator<C> {
+    let yielded = this.tries;
+    // A caller that records each result before it takes the next candidate needs no copy of the search.
+    for (; yielded === this.tries; yielded += 1) {
+      if (this.step.done === true) return;
+      yield this.step.value;
+    }
+    // A generator cannot be copied, but a pass is deterministic, so the same results lead to the same state.
+    const copy = this.restart();
+    let step = copy.next();
+    for (const result of this.results) step = copy.next(result);
+    const tried = new Set(this.tried);
+    for (let isYielded = true; step.done !== true; step = copy.next(null), isYielded = false) {
+      const key = this.keys.of(step.value);
+      if (tried.has(key)) continue;
+      if (tried.size < MAX_REMEMBERED) tried.add(key);
+      if (!isYielded) yield step.value;
+    }
   }
 
   /** Records the result of {@link Shrinker.next}: its failure, or null if it passed or failed differently. */
@@ -65,6 +94,7 @@ export class Shrinker<C, F> {
   }
 
   private advance(found: Failing<C, F> | null): void {
+    this.results.push(found);
     this.step = this.search.next(found);
     if (this.step.done === true) this.found = this.step.value;
   }

@@ -1,15 +1,21 @@
 import { isAbsolute, normalize } from 'node:path';
 import type { NewJob, Queue } from 'bullmq';
-import { formatCount, duration } from '../../../reports/index.ts';
+import { formatCount } from '../../../reports/index.ts';
 import type { CampaignFailure, CampaignSummary } from '../../../reports/index.ts';
 import type { CampaignRequest } from '../../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../../backend/simulation-backend.ts';
 import { isScenarioPath } from '../../files/inputs.ts';
 import type { Host } from '../../host/host.ts';
 import type { Interrupt } from '../../host/interrupt.ts';
-import { isToBeShrunk, shrinkFailure, shrunkDirectory, writeShrunk } from '../../shrink/shrink-failure.ts';
+import {
+  isToBeShrunk,
+  shrinkFailure,
+  shrunkDirectory,
+  warnNotShrunk,
+  writeShrunk,
+} from '../../shrink/shrink-failure.ts';
 import { ShortestFailures } from '../../shrink/shrink-kinds.ts';
-import type { SmallestRun } from '../../shrink/shrink-result.ts';
+import type { NotShrunk, SmallestRun } from '../../shrink/shrink-result.ts';
 import type { ShrinkTask } from '../workers/worker-pool.ts';
 import type { QueueServer } from './queue-server.ts';
 import { queueOf } from './queued-campaign.ts';
@@ -78,8 +84,7 @@ export class SharedShrinking {
     const chosen =
       (await untilInterrupt(() => this.server.withRetries(() => this.offer(summary.failures)))) ?? [];
     if (chosen.length === 0) return summary;
-    const { request, log } = this.context;
-    log(`shrinking ${formatCount(chosen.length, 'failure')}, ${duration(request.shrinkMs)} at most for each`);
+    this.context.log(`shrinking ${formatCount(chosen.length, 'failure')}`);
     const shrunk = new Map<CampaignFailure, CampaignFailure>();
     for (const failure of chosen)
       shrunk.set(failure, (await untilInterrupt(() => this.withShrunkRun(failure))) ?? failure);
@@ -91,11 +96,14 @@ export class SharedShrinking {
     const { request, scenario, host, backend, interrupt } = this.context;
     const { seed, violation } = failure;
     const smallest = await this.awaitWorkerResult(seed);
-    if (smallest === null) return failure;
     if (smallest === undefined) {
       const failed = { prepared: scenario.prepare(seed), violation };
       const shrunk = await shrinkFailure(failed, scenario, request, host, interrupt);
       return shrunk === null ? failure : { ...failure, shrunk };
+    }
+    if ('obstacle' in smallest) {
+      warnNotShrunk(seed, smallest, request, host);
+      return failure;
     }
     const preparedOf = async (file: string): ReturnType<Parameters<typeof writeShrunk>[1]> =>
       (await backend.backendFor(file, request.mutant)).open(file, NO_CHANGES).prepare(smallest.seed);
@@ -104,16 +112,17 @@ export class SharedShrinking {
   }
 
   /**
-   * Waits for a worker's shrinking result. Returns null if the result cannot be written as a scenario, and
-   * undefined if no worker is shrinking this seed.
+   * Waits for a worker's shrinking result. Returns undefined if no worker is shrinking this seed.
    */
-  private async awaitWorkerResult(seed: CampaignFailure['seed']): Promise<SmallestRun | null | undefined> {
+  private async awaitWorkerResult(
+    seed: CampaignFailure['seed'],
+  ): Promise<SmallestRun | NotShrunk | undefined> {
     for (;;) {
       const job = await this.server.withRetries(async () => (await this.queue.getJob(idOf(seed))) ?? null);
       if (job === null) return undefined;
       if (job.finishedOn !== undefined)
         return typeof job.returnvalue === 'string'
-          ? (JSON.parse(job.returnvalue) as SmallestRun | null)
+          ? (JSON.parse(job.returnvalue) as SmallestRun | NotShrunk)
           : undefined;
       if ((await this.server.withRetries(() => this.queue.getWorkersCount())) === 0) return undefined;
       await pause(POLL_MS);

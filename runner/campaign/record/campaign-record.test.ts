@@ -111,7 +111,7 @@ describe('an interrupted campaign', () => {
     sandbox.onYield = () => undefined;
     const seeds = async (...argv: string[]): Promise<unknown> => {
       bench.runs.length = 0;
-      expect(await run('--seeds', '1..20', '--json', ...argv)).toBe(1);
+      expect(await run('--seeds', '1..20', '--json', '--no-shrink', ...argv)).toBe(1);
       return bench.runs[0]?.seed;
     };
     expect(await seeds()).toBe(1);

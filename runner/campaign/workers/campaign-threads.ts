@@ -3,7 +3,7 @@ import { CommandError, asCommandError } from '../../host/command-error.ts';
 import type { StartThreads } from '../../host/host.ts';
 import { interruptedAt } from '../../host/interrupt.ts';
 import type { YieldNow } from '../../host/slices.ts';
-import type { SmallestRun } from '../../shrink/shrink-result.ts';
+import type { NotShrunk, SmallestRun } from '../../shrink/shrink-result.ts';
 import { deserializeError, serializeError } from '../../threads/serialized-error.ts';
 import type { SerializedError } from '../../threads/serialized-error.ts';
 import { startThreadPool } from '../../threads/thread-pool.ts';
@@ -27,7 +27,7 @@ interface Results {
   readonly runs: { readonly runs: readonly CompletedRun[]; readonly fault: SerializedError | null };
   readonly files: FailureFiles;
   readonly part: PartialRangeResult;
-  readonly smallest: SmallestRun | null;
+  readonly smallest: SmallestRun | NotShrunk;
 }
 
 type Task =

@@ -2,7 +2,7 @@ import type { FailureFiles, Rerun, RunEvidence, Seed } from '../../../reports/in
 import type { RunResult, Violation } from '../../../sim/index.ts';
 import type { CommandError } from '../../host/command-error.ts';
 import type { ExternalInputs } from '../../backend/external-inputs.ts';
-import type { SmallestRun } from '../../shrink/shrink-result.ts';
+import type { NotShrunk, SmallestRun } from '../../shrink/shrink-result.ts';
 import type { Outcome, ScenarioChanges } from '../../backend/simulation-backend.ts';
 
 /** An inclusive range of consecutive seeds. */
@@ -67,8 +67,8 @@ export interface PartialRangeResult {
 export interface ShrinkTask {
   readonly seed: Seed;
   readonly violation: Violation;
-  /** The time limit for shrinking, in milliseconds. */
-  readonly shrinkMs: number;
+  /** The time limit for shrinking in milliseconds, or null for the default budget. */
+  readonly shrinkMs: number | null;
   /** The directory of the shrunk scenario, relative to the current directory. */
   readonly directory: string;
 }
@@ -103,9 +103,9 @@ export interface CampaignThreads extends WorkerPool {
    */
   part(range: SeedRange): Promise<PartialRangeResult>;
   /**
-   * Shrinks a failure. Returns null if the result cannot be written as a scenario file.
+   * Shrinks a failure.
    *
    * @throws {CommandError} if the system or the simulator throws an error
    */
-  smallest(failure: ShrinkTask): Promise<SmallestRun | null>;
+  smallest(failure: ShrinkTask): Promise<SmallestRun | NotShrunk>;
 }

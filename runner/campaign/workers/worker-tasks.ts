@@ -9,7 +9,7 @@ import { NO_PROGRESS } from '../../host/progress.ts';
 import type { YieldNow } from '../../host/slices.ts';
 import { execute, repeatWithFiles } from '../../run/execute.ts';
 import type { Execution } from '../../run/execute.ts';
-import type { SmallestRun } from '../../shrink/shrink-result.ts';
+import type { NotShrunk, SmallestRun } from '../../shrink/shrink-result.ts';
 import { smallestRun } from '../../shrink/smallest-run.ts';
 import type { CampaignSetup, CompletedRange, CompletedRun, SeedRange, ShrinkTask } from './worker-pool.ts';
 
@@ -67,7 +67,7 @@ export class WorkerTasks {
   async smallest(
     { seed, violation, shrinkMs, directory }: ShrinkTask,
     pressed: () => boolean,
-  ): Promise<SmallestRun | null> {
+  ): Promise<SmallestRun | NotShrunk> {
     const { scenario, host } = this;
     const failed = { prepared: scenario.prepare(seed), violation };
     const place = { scenario, directory: resolve(host.directory, directory) };
@@ -78,7 +78,7 @@ export class WorkerTasks {
       { ...host, progress: NO_PROGRESS },
       { pressed },
     );
-    return found?.smallest ?? null;
+    return 'obstacle' in found ? found : found.smallest;
   }
 
   private async run(seed: number): Promise<CompletedRun> {
