@@ -16,20 +16,32 @@ cluster:
       electionTimeout: 2200ms..5s
       heartbeatTimeout: 1s..3s
       snapshotThreshold: 5..100
+      maxAppendEntries: 4..64
       trailingLogs: 0..20
 network: { latency: 50ms..200ms, duplicate: 0%..2% }
 clocks: { drift: 0ppm..500ppm }
-workload: { clients: 2, rate: 2/s, visits: 1/s }
-duration: 70s..140s
+workload: { clients: 4, rate: 1.5/s, queue: 64, visits: 1/s }
+duration: 80s..150s
 recovery: 20s
 chaos:
-  # These episodes occur in every run.
-  episodes: [joinWithoutApi, joinBlank, joinInitialized, isolateLeader, loseQuorum]
+  # failTransfer and missReplacement each occur in a quarter of the runs, and the other episodes in all.
+  episodes:
+    [
+      joinWithoutApi,
+      joinBlank,
+      joinInitialized,
+      isolateLeader,
+      failTransfer,
+      missReplacement,
+      divergeLogs,
+      loseQuorum,
+    ]
   # Additional faults, drawn from the seed. They are frequent, because idle heartbeats cost time and find few bugs.
   # After a change, `npm run bench -- --bugs --scenario chaos` shows whether the known bugs are still found.
   every: 500ms..4s
   lasts: 500ms..15s
   armed: 40%
+  fullRecovery: 10%
   kinds:
     {
       joinTrial: 6,
@@ -37,11 +49,14 @@ chaos:
       partition: 2,
       cut: 2,
       flap: 2,
-      clog: 1,
+      clog: 2,
+      slow: 4,
       crash: 3,
       pause: 2,
       transfer: 2,
       remove: 2,
+      demote: 1,
+      promote: 1,
       figure8: 1,
     }
 # The four documented properties, and the others that most runs exercise.

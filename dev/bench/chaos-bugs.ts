@@ -88,6 +88,7 @@ export const CHAOS_BUGS = [
   'list-version-of-who-is-away',
   'list-without-addresses',
   'lists-the-last-snapshot',
+  'longer-log-beats-later-term',
   'lost-proposal-refused-for-certain',
   'lost-snapshot-awaited',
   'missing-taken-for-removed',

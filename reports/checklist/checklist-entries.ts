@@ -25,7 +25,7 @@ export function checklistEntries(
   return [
     ...rows.map((row) => ({ status: row.status, title: row.title, text: textOf(row) })),
     ...others(held, 'held', hint),
-    ...others(notExercised, 'not-exercised', 'not exercised'),
+    ...others(notExercised, 'not-exercised', 'not exercised: the situation did not arise'),
   ];
 }
 

@@ -49,8 +49,8 @@ describe('the checklist', () => {
     expect(checklistLines(checklist({ ...ALL, 'rule-0': 0 }), plainPaint)).toEqual([
       '  ✓ lock                1 grant',
       '  ✓ waits               2 waits, slowest 2.13 s (limit 3 s), none early',
-      '  ✓ 13 more properties  (--verbose)',
-      '  – 1 more property     not exercised',
+      '  ✓ 13 more properties  held (--verbose lists them)',
+      '  – 1 more property     not exercised: the situation did not arise',
     ]);
   });
 

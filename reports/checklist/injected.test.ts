@@ -9,7 +9,7 @@ describe('the summary of injected faults', () => {
     ],
     [{ latency: [300, 1_700], faults: { start: 3, heal: 1 } }, 'latency 300 µs to 1.7 ms, no faults'],
     [{ latency: [1_000, 1_000], faults: { pause: 1 } }, 'latency 1 ms, 1 pause'],
-    [{ faults: { crash: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '1 crash, 7 others'],
+    [{ faults: { crash: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '1 crash, 7 other faults'],
     [{ faults: { clog: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '8 faults'],
   ] as const)('is formatted as one line: %j', (injected, text) => {
     expect(formatInjected(injected)).toBe(text);

@@ -69,7 +69,7 @@ export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KIN
     ...(all.length === 0 ? ['no faults'] : formatFaultCounts(Object.fromEntries(named))),
     ...(others === 0
       ? []
-      : [named.length === 0 ? formatCount(others, 'fault') : formatCount(others, 'other')]),
+      : [named.length === 0 ? formatCount(others, 'fault') : formatCount(others, 'other fault')]),
   ].join(', ');
 }
 

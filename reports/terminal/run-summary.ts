@@ -19,9 +19,11 @@ const MAX_LINES = 20;
 /** Formats the summary of a passing run: its verdict, checklist and warnings, and the suggested next command. */
 export function runSummary(report: RunReport, paint: Paint): string[] {
   const { result, realMs, isRoutine, next, explain, files, rerun, mutant } = report;
+  const whole = report.account?.();
   // The effects of generated faults are expected: `--verbose` lists them.
-  const account = isRoutine === true ? undefined : report.account?.();
+  const account = isRoutine === true ? undefined : whole;
   const evidence = evidenceOf(report);
+  const clients = whole?.clients === undefined ? clientLines(report.service, evidence) : [whole.clients];
   const vacuous = nothingTested(evidence);
   const injected = runInjected(report);
   const head = [
@@ -38,7 +40,7 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   const before = summaryFacts(
     [
       ['vacuous', vacuousLines(vacuous)],
-      ['clients', clientLines(report.service, evidence).flatMap(onOneLineOrMore)],
+      ['clients', clients.flatMap(onOneLineOrMore)],
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,
       ),

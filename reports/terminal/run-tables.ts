@@ -4,7 +4,7 @@ import { evidenceOf } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { attentionLine, attentionReport } from './attention-report.ts';
-import { clientTable } from './client-lines.ts';
+import { clientLines, clientTable } from './client-lines.ts';
 import { columns, facts } from './columns.ts';
 import type { Cell, Column } from './columns.ts';
 import { measureTable } from './measure-table.ts';
@@ -56,6 +56,7 @@ export function runTables(report: RunReport, paint: Paint): string[] {
     paint.bold('What happened'),
     ...whatHappened(report, paint),
     ...requestTable(evidenceOf(report), paint),
+    ...allClientLines(report, paint),
     ...clientTable(report.service, paint),
     ...measureTable(result.measures, paint),
     ...(report.operator === undefined ? [] : operatorReport(report.operator, result.measures, paint)),
@@ -63,6 +64,17 @@ export function runTables(report: RunReport, paint: Paint): string[] {
     ...untestedLines(nothingTested(evidenceOf(report))),
     '',
     `${formatRunSpeed(report)}  ${paint.dim('hash')} ${result.hash}`,
+  ];
+}
+
+/** Formats the figures of all requests, if the summary has the system's own line in their place. */
+function allClientLines(report: RunReport, paint: Paint): string[] {
+  if (report.account?.().clients === undefined) return [];
+  const phrases = clientLines(report.service, evidenceOf(report)).flat();
+  return [
+    '',
+    paint.bold('All requests, including those during outages'),
+    ...phrases.map((phrase) => `  ${phrase}`),
   ];
 }
 

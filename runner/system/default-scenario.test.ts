@@ -33,6 +33,8 @@ describe('the default scenario', () => {
       ['status convergence', 'held'],
       ['leaderless warning', 'held'],
       ['join validation', 'held'],
+      ['membership changes', 'held'],
+      ['leader endpoint', 'held'],
     ]);
   });
 

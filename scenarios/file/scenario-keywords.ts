@@ -62,6 +62,9 @@ export const EPISODES = [
   'isolateLeader',
   'loseQuorum',
   'joinWithoutApi',
+  'divergeLogs',
+  'failTransfer',
+  'missReplacement',
 ] as const;
 
 /** One of {@link EPISODES}. */

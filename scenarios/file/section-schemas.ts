@@ -172,7 +172,7 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
   optional(
     'queue',
     countRange(1, 1000),
-    'Max operations that wait at one client; more are refused. Default 8.',
+    "Max operations that wait at one client; more reads and writes are refused. An operator's action goes ahead of them, and is always sent. Default 8.",
   ),
 ]);
 
@@ -189,7 +189,12 @@ export const chaosSchema = record('chaos: { every, kinds, … }', [
   optional(
     'episodes',
     listOf(oneOf(EPISODES), 'episodes', { distinct: true }),
-    'Sequences of faults and requests that every run has, with `system: controllers`; the seed decides their times and targets. A run is extended to fit them, to at most 15 minutes, unless `--duration` is given. Default: none.',
+    'Sequences of faults and requests that the runs have, with `system: controllers`; the seed decides their times and targets. A run is extended to fit them, to at most 15 minutes, unless `--duration` is given. Default: none.',
+  ),
+  optional(
+    'fullRecovery',
+    share,
+    'Share of the runs in which a short `recovery` is extended to its default length, which the liveness properties need. Default 0%.',
   ),
   optional('every', pace, 'Time from one fault to the next. Default 5s..40s.'),
   optional(

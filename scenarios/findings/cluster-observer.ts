@@ -5,6 +5,7 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import { operatorReport } from '../operator/operator-report.ts';
 import { operatorWatch } from '../operator/operator-watch.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { contextOf } from '../system/prepare.ts';
 import { accountOf, countsOf } from './account.ts';
 import type { ClusterFindings } from './account.ts';
 import { watchBalancer } from './balancer.ts';
@@ -13,6 +14,7 @@ import { watchClocks } from './clocks.ts';
 import { watchDifferences } from './differences.ts';
 import { watchIneffectiveFaults } from './ineffective-faults.ts';
 import { watchLeaderlessReports } from './leaderless-reports.ts';
+import { MajorityService } from './majority-service.ts';
 import { severalClusters, watchFullDisks, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
 import { RefusedRequests } from './refused-requests.ts';
@@ -24,20 +26,29 @@ import { RefusedRequests } from './refused-requests.ts';
 export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObserver<ClusterTypes> {
   const finding = findingsWatch(generated);
   const watching = whole && generated.controller !== undefined ? operatorWatch(generated) : null;
+  const isRoutine = generated.stated === undefined;
+  let service: MajorityService | undefined;
+  const watchService: Watch<ClusterTypes> = (view) =>
+    (service = new MajorityService(contextOf(generated), view));
   return {
-    watches: watching === null ? [finding.watch] : [finding.watch, watching.watch],
+    watches: [
+      finding.watch,
+      ...(watching === null ? [] : [watching.watch]),
+      ...(whole && isRoutine ? [watchService] : []),
+    ],
     findings(result) {
       const operator = watching?.result(result) ?? null;
       const collected = finding.result(result);
       if (collected === null) return {};
       const { found, attempts, facts } = collected;
+      const clients = service?.summary();
       return {
         ...(operator && { operator: (layout, measures) => operatorReport(operator, measures, layout) }),
         ...(attempts && { attempts: [attempts] }),
         findings: found.findings,
-        ...(generated.stated === undefined && { isRoutine: true }),
+        ...(isRoutine && { isRoutine }),
         counts: countsOf(found),
-        account: () => accountOf(found, facts),
+        account: () => ({ ...accountOf(found, facts), ...(clients && { clients }) }),
       };
     },
   };

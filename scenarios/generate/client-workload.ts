@@ -82,6 +82,18 @@ function recoveryRequests(clients: number, keys: number, { chaos, recovery }: Ru
   });
 }
 
+/** Returns one write of every client for each of the given times. */
+export function simultaneousWrites(clients: number, times: readonly Micros[]): TimedRequest[] {
+  return times.flatMap((at, round) =>
+    Array.from({ length: clients }, (_, client): TimedRequest => {
+      // The values count down from those of the recovery.
+      const value = (client + 1) * VALUES_PER_CLIENT - RECOVERY_ROUNDS.length - round;
+      const put: ClientOperation = { kind: 'operation', op: 'put', key: 0, value };
+      return { at, node: clientName(client), body: put };
+    }),
+  );
+}
+
 function generateOperations(
   behaviour: ClientBehaviour,
   client: number,

@@ -22,6 +22,8 @@ export interface Episodes {
   readonly quietUntil: Micros;
   /** The shortest duration that has room for all episodes. */
   readonly minDuration: Micros;
+  /** The times at which every client writes. */
+  readonly writes: readonly Micros[];
   /** Returns the faults and requests of all episodes, for a run whose chaos phase ends at `end`. */
   actions(end: Micros): readonly ScenarioAction[];
 }
@@ -41,6 +43,8 @@ interface EpisodeParts {
   readonly later?: Sequence;
   /** Whether `quiet` must wait for a second election round, because it has no effect if there is no leader yet. */
   readonly needsLeader?: boolean;
+  /** The time after the start of `quiet` at which every client writes. */
+  readonly writesAt?: Micros;
 }
 
 /** The maximum duration to which episodes lengthen a run, whatever the warning threshold is. */
@@ -49,12 +53,18 @@ const MAX_DURATION: Micros = 15 * MINUTE;
 /** The number of consecutive messages in an election: a request and a response for the pre-vote and the vote. */
 const ELECTION_MESSAGES = 4;
 
+/** The share of the runs that have an episode which takes long, and which few bugs need. */
+const OCCASIONAL = 0.25;
+
 const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Stream) => EpisodeParts>> = {
   joinBlank,
   joinInitialized,
   isolateLeader,
   loseQuorum,
   joinWithoutApi,
+  divergeLogs,
+  failTransfer,
+  missReplacement,
 };
 
 /**
@@ -69,19 +79,22 @@ export function generateEpisodes(
   const { heartbeatTimeout, electionTimeout, latency } = context.timing;
   const parts = names.map((name) => GENERATORS[name](context, streams.stream(`draw/episodes/${name}`)));
   const quiet: ScenarioAction[] = [];
+  const writes: Micros[] = [];
   // The first election normally ends within two heartbeat timeouts. After a split vote, it needs a second round.
   const firstRoundEnd = 2 * heartbeatTimeout + ELECTION_MESSAGES * latency[1];
   const secondRoundEnd = 2 * (heartbeatTimeout + electionTimeout);
   let quietUntil = names.length === 0 ? 0 : Math.min(firstRoundEnd, secondRoundEnd);
-  for (const { quiet: sequence, needsLeader } of parts) {
+  for (const { quiet: sequence, needsLeader, writesAt } of parts) {
     if (sequence === undefined) continue;
     if (needsLeader === true) quietUntil = Math.max(quietUntil, secondRoundEnd);
     quiet.push(...delayActions(sequence.actions, quietUntil));
+    if (writesAt !== undefined) writes.push(quietUntil + writesAt);
     quietUntil += sequence.length;
   }
   const later = parts.flatMap((part) => part.later ?? []);
   return {
     quietUntil,
+    writes,
     minDuration: Math.min(MAX_DURATION, quietUntil + Math.max(0, ...later.map(({ length }) => length))),
     actions(end) {
       const stream = streams.stream('draw/episodes/times');
@@ -179,6 +192,22 @@ function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): E
 }
 
 /**
+ * Generates the episode in which the leader is isolated just as every client writes, so that it has entries that it
+ * cannot commit. Its successors are isolated after their first few appends. So when it returns, its longer log competes
+ * with logs of a later term (Raft paper, section 5.4.1).
+ */
+function divergeLogs({ size, timing }: EpisodeContext, stream: Stream): EpisodeParts {
+  const length = drawMultiple(stream, timing.heartbeatTimeout, 2, 3);
+  const members = size.voters + Math.min(1, size.spares);
+  const successors = Array.from({ length: members }, (_, index): ScenarioAction => {
+    const when = { on: 'send', n: stream.int(members - 1, 2 * members), message: 'append' } as const;
+    return { at: 0, fault: { kind: 'isolate', node: memberName(index), when, for: length } };
+  });
+  const first = { at: 0, fault: { kind: 'isolate', node: '@leader', for: length } } as const;
+  return { quiet: { actions: [first, ...successors], length }, needsLeader: true, writesAt: 0 };
+}
+
+/**
  * Generates the episode in which the nodes are partitioned into three groups without a majority, for long
  * enough to log their leaderless warnings.
  */
@@ -193,6 +222,37 @@ function loseQuorum({ size, timing, warnAfter }: EpisodeContext, stream: Stream)
   // A follower notices within three heartbeat timeouts that its leader is gone.
   const length = 3 * timing.heartbeatTimeout + warnAfter + drawMultiple(stream, SECOND, 2, 10);
   return { later: { actions: [{ at: 0, fault: { kind: 'partition', groups, for: length } }], length } };
+}
+
+/** Generates the episode in which the operator transfers leadership to a voter that is paused until the transfer has failed. */
+function failTransfer({ size, timing }: EpisodeContext, stream: Stream): EpisodeParts {
+  if (!stream.chance(OCCASIONAL)) return {};
+  const to = anyVoter(size, stream);
+  const length = timing.electionTimeout + drawMultiple(stream, SECOND, 1, 2);
+  const actions: readonly ScenarioAction[] = [
+    { at: 0, operator: { kind: 'transfer', to } },
+    { at: timing.latency[0], fault: { kind: 'pause', node: to, for: length } },
+  ];
+  return { quiet: { actions, length }, needsLeader: true };
+}
+
+/**
+ * Generates the episode in which a voter is isolated while the first spare is removed, wiped and joins again. It returns
+ * just as the leader is isolated, and so requests votes with an outdated configuration.
+ */
+function missReplacement({ size, timing }: EpisodeContext, stream: Stream): EpisodeParts {
+  if (size.spares === 0 || !stream.chance(OCCASIONAL)) return {};
+  const node = memberName(size.voters);
+  const wiped = drawMultiple(stream, SECOND, 2, 4);
+  const length = wiped + drawMultiple(stream, SECOND, 4, 7);
+  const actions: readonly ScenarioAction[] = [
+    { at: 0, fault: { kind: 'isolate', node: anyVoter(size, stream), for: length } },
+    { at: 0, operator: { kind: 'remove', node } },
+    { at: wiped, fault: { kind: 'diskWipe', node: '@removed', for: 100 * MILLISECOND } },
+    { at: wiped + SECOND, operator: { kind: 'join', node } },
+    { at: length, fault: { kind: 'isolate', node: '@leader', for: 2 * timing.electionTimeout } },
+  ];
+  return { quiet: { actions, length }, needsLeader: true };
 }
 
 function anyVoter({ voters }: ClusterSize, stream: Stream): NodeRef {

@@ -20,7 +20,7 @@ import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 import { generateBalancer, generateVisits } from './balancer-visits.ts';
 import { generateChaos, swarmEvery } from './chaos-faults.ts';
-import { generateWorkload } from './client-workload.ts';
+import { generateWorkload, simultaneousWrites } from './client-workload.ts';
 import { generateSize } from './cluster-size.ts';
 import type { ClusterSize } from './cluster-size.ts';
 import { generateController, generateSystem } from './controller-settings.ts';
@@ -63,7 +63,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const episodes = generateEpisodes(scenario.chaos?.episodes ?? [], { size, timing, warnAfter }, streams);
   const chaos = overrides.duration ?? Math.max(generateDuration(scenario, streams), episodes.minDuration);
   const discovery = generateDiscovery(scenario, streams, size, chaos);
-  const recovery = scenario.recovery ?? recoveryFor(timing);
+  const recovery = generateRecovery(scenario, streams, timing);
   const settings = { size, timing, options, controller, profile };
   const drawn = [
     ...generateStarts(scenario, streams, size),
@@ -79,6 +79,10 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   });
   const workload = [
     ...generateWorkload(scenario, streams, size.clients, { chaos, recovery }),
+    ...simultaneousWrites(
+      size.clients,
+      episodes.writes.filter((at) => at < chaos),
+    ),
     ...generateVisits(scenario, streams, size.voters + size.spares, { chaos, recovery }),
     ...(discovery?.lies ?? []),
   ];
@@ -121,6 +125,14 @@ function generateStarts(
   return Array.from({ length: voters }, (_, index) => {
     return { at: intIn(stream, starts), fault: { kind: 'start', node: memberName(index) } };
   });
+}
+
+/** Draws the duration of the recovery phase: the stated one, unless this run gets a full recovery. */
+function generateRecovery({ recovery, chaos }: Scenario, streams: Streams, timing: Timing): Micros {
+  if (recovery === undefined) return recoveryFor(timing);
+  const share = chaos?.fullRecovery;
+  const isFull = share !== undefined && streams.stream('draw/recovery').chance(share);
+  return isFull ? Math.max(recovery, recoveryFor(timing)) : recovery;
 }
 
 /**

@@ -1,9 +1,9 @@
 import type { Headline } from '../../sim/index.ts';
 
 /**
- * The four main guarantees that a run's summary shows (headlines): single leader, status convergence,
- * leaderless warning and join validation. Each has a main property, and related properties that check parts
- * of its mechanism and usually notice a bug first. Every other property is listed in
+ * The main guarantees that a run's summary shows (headlines): the four documented properties, and then the two other
+ * documented behaviours. Each has a main property, and related properties that check parts of its mechanism and usually
+ * notice a bug first. Every other property is listed in
  * {@link WITHOUT_HEADLINE}.
  */
 export const HEADLINES: readonly Headline[] = [
@@ -41,7 +41,7 @@ export const HEADLINES: readonly Headline[] = [
       ...['heeds-only-members', 'answers-its-leader', 'leadership-events'],
       // A lease ends before another leader can be elected.
       ...['one-answer-200', 'lease-covered', 'lease-sound', 'vote-guard', 'contact-is-with-the-leader'],
-      ...['responses-count-as-sent', 'endpoint-exact', 'obeys-timeout-now', 'transfer-ends'],
+      ...['responses-count-as-sent', 'obeys-timeout-now', 'transfer-ends'],
       ...['reads-by-lease', 'transfers-when-caught-up', 'transfer-moves-leadership'],
       // There is a leader.
       ...['leader-returns', 'leader-stays', 'stands-when-leader-is-silent', 'heartbeats-reach-every-member'],
@@ -52,7 +52,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'status convergence',
     property: 'converges-in-3s',
     measure: 'checkedConvergenceMs',
-    figure: '{checkedConvergenceMs.n} change(s), slowest {checkedConvergenceMs.max} (limit {limit})',
+    figure: '{checkedConvergenceMs.n} up/down change(s), slowest {checkedConvergenceMs.max} (limit {limit})',
     related: [
       ...['lists-are-right', 'record-converges', 'dynamic-threshold', 'nobody-offline-when-slow'],
       ...['nobody-offline-when-calm', 'newest-word', 'heard-leader-counts', 'active-sync', 'status-audit'],
@@ -107,10 +107,26 @@ export const HEADLINES: readonly Headline[] = [
       ...['promoted-when-caught-up', 'removed-for-a-reason'],
     ],
   },
+  {
+    title: 'membership changes',
+    property: 'membership-events',
+    figure: '{checks} event(s) logged, none missed or repeated',
+    related: [
+      ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
+      ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
+      ...['wish-is-committed', 'wish-is-visible', 'wish-answered', 'refused-wish-changes-nothing'],
+      ...['suffrage-is-asked-for', 'membership-remembered', 'listed-members'],
+    ],
+  },
+  {
+    title: 'leader endpoint',
+    property: 'endpoint-exact',
+    figure: '{checks} HTTP check(s), only the leader claims to lead',
+  },
 ];
 
 /**
- * The ids of the properties that support none of the four main guarantees in {@link HEADLINES}, grouped by
+ * The ids of the properties that support none of the main guarantees in {@link HEADLINES}, grouped by
  * subject. Coverage properties (`sometimes`) cannot be violated, and are not listed.
  */
 export const WITHOUT_HEADLINE = {
@@ -132,18 +148,10 @@ export const WITHOUT_HEADLINE = {
     ...['searches-in-order', 'seeds-are-remembered', 'gossip-spreads', 'gossip-buries', 'newer-rumours-win'],
     ...['suspects-get-time', 'suspects-only-the-silent', 'the-dead-are-probed', 'probes-are-passed-on'],
   ],
-  /** The properties about removals, evictions, and the other requests of operators. */
-  membership: [
-    ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
-    ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
-    ...['wish-is-committed', 'wish-is-visible', 'wish-answered', 'refused-wish-changes-nothing'],
-    ...['suffrage-is-asked-for', 'hands-over-to-preferred', 'preferred-leads'],
-  ],
-  /** The properties about the events and member lists that operators read. */
-  reporting: [
-    ...['membership-events', 'events-are-changes', 'membership-remembered', 'listed-members'],
-    ...['mode-events', 'listed-fields'],
-  ],
+  /** The properties about the handover to a preferred leader. */
+  preference: ['hands-over-to-preferred', 'preferred-leads'],
+  /** The properties about the other events and lists that operators read. */
+  reporting: ['events-are-changes', 'mode-events', 'listed-fields'],
   /**
    * The rules that apply to several mechanisms. Each violation names, in `protects`, the property that it
    * puts at risk.

@@ -24,7 +24,7 @@ const SPAN = 80 * SECOND;
 const SPARES = 2;
 const RUNS = 16;
 
-/** The four documented properties, and those that support them. */
+/** The documented properties, and those that support them. */
 const CHECKED = HEADLINES.flatMap(propertiesUnder);
 
 const namesOf = (voters: number) => Array.from({ length: voters + SPARES }, (_, index) => memberName(index));

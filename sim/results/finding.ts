@@ -39,6 +39,8 @@ export interface RunAccount {
    * plan']] }`. The parts of a line are stacked if they do not fit side by side.
    */
   readonly facts: Readonly<Record<string, readonly (readonly string[])[]>>;
+  /** Phrases on how the clients were served. They replace the general figures in the summary, which `--verbose` keeps. */
+  readonly clients?: readonly string[];
   /** The same report as data: the fields that its findings and its facts add to the command's JSON output. */
   readonly documents: { readonly findings: object; readonly facts: object };
 }

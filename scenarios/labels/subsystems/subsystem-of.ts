@@ -55,6 +55,9 @@ const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
   'transfer-ends': ['refused'],
   'transfer-moves-leadership': [...startingWith('operate'), 'operator-wish'],
   'leadership-events': ['cluster-event'],
+  'membership-events': ['cluster-event'],
+  'membership-remembered': ['cluster-event'],
+  'listed-members': ['cluster-event'],
   'peer-events': ['cluster-event'],
   'leader-events': ['cluster-event'],
   'repairs-when-warned': ['hello'],
@@ -125,13 +128,19 @@ function logState(member: MemberState): StateFields {
  */
 function definitions({ node, others }: Violation, names: NodeNames): Readonly<Record<string, Definition>> {
   const isInvolved = (name: string): boolean => others.length === 0 || name === node || others.includes(name);
+  const elections: Definition = {
+    kinds: ELECTION_KINDS,
+    timers: RAFT_TIMERS,
+    state: ofMember((member) => electionState(member, names)),
+    details: ofMember((member, time) => electionDetails(member, names, time)),
+  };
+  const membership: Definition = {
+    kinds: [...RAFT_KINDS, ...startingWith('operate', 'join'), 'evicted', 'preferred-handover'],
+    timers: [...RAFT_TIMERS, 'joining', 'operating', 'eviction', 'preference', ...CLIENT_TIMERS],
+  };
   return {
-    'single leader': {
-      kinds: ELECTION_KINDS,
-      timers: RAFT_TIMERS,
-      state: ofMember((member) => electionState(member, names)),
-      details: ofMember((member, time) => electionDetails(member, names, time)),
-    },
+    'single leader': elections,
+    'leader endpoint': elections,
     'status convergence': {
       kinds: ['heartbeat', 'sync-request', 'sync-response', 'local-status', 'audit'],
       timers: ['beat', 'expiry', 'repair'],
@@ -163,10 +172,8 @@ function definitions({ node, others }: Violation, names: NodeNames): Readonly<Re
       kinds: [...startingWith('hello', 'lookup', 'register', 'founding', 'gossip', 'init'), 'gossip', 'lie'],
       timers: ['discovery', 'founding', 'gossip'],
     },
-    membership: {
-      kinds: [...RAFT_KINDS, ...startingWith('operate', 'join'), 'evicted', 'preferred-handover'],
-      timers: [...RAFT_TIMERS, 'joining', 'operating', 'eviction', 'preference', ...CLIENT_TIMERS],
-    },
+    'membership changes': membership,
+    preference: membership,
   };
 }
 

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { run } from '../../sim/index.ts';
+import { parseScenario } from '../file/parse-scenario.ts';
+import { generateRun } from '../generate/generate-run.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
+import { contextOf, prepare } from '../system/prepare.ts';
+import { MajorityService } from './majority-service.ts';
+
+/** Returns the summary of three members, to which a client writes at 25 s, 30 s and 80 s. */
+function summaryWith(fault: string, patience: string) {
+  const text = `name: served
+summary: three writes
+cluster: { nodes: 3 }
+workload: { clients: 1, rate: 0/s, patience: ${patience} }
+duration: 90s
+recovery: 10s
+faults: [{ at: 30s, ${fault}, for: 30s }]
+requests: [${[25, 30, 80].map((at) => `{ at: ${at}s, client: client1, put: { key: 0, value: ${at} } }`).join()}]`;
+  const parsed = parseScenario('served.yaml', text, VOCABULARY);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  const generated = generateRun(parsed.scenario, 1);
+  let service: MajorityService | undefined;
+  run({
+    ...prepare(generated),
+    families: [],
+    watch: [(view) => (service = new MajorityService(contextOf(generated), view))],
+  });
+  return service?.summary()?.join().match(/\d+/g)?.map(Number);
+}
+
+// The client makes four more requests in the recovery.
+it.each([
+  ['isolate: ctrl1', '20s', [7, 7]],
+  ['partition: [[ctrl1], [ctrl2], [ctrl3]]', '20s', [6, 6, 1]],
+  ['isolate: "@leader"', '1s', [6, 7]],
+])(
+  'counts the served requests, those with a majority, and the others, after %s',
+  (fault, patience, counts) => {
+    expect(summaryWith(fault, patience)).toEqual(counts);
+  },
+);
