@@ -29,6 +29,21 @@ describe('the summary of a run of the cluster', () => {
     expect(textsOf({ findings })).toEqual(['ctrl1 stopped', 'ctrl2 logged a warning']);
   });
 
+  it('names every difference from OpenZiti in a row that warnings cannot displace', () => {
+    const findings = ['silent-peer', 'brief-leader'].map((id) => ({
+      kind: `openziti-${id}`,
+      subjects: [],
+      text: id,
+    }));
+    expect(accountOf({ ...nothing, findings }, {})).toMatchObject({
+      summary: [],
+      facts: {
+        OpenZiti: [['behaves differently (--verbose says how): a silent peer; a short-lived leader']],
+      },
+      sections: [{ inShort: '2 remarks' }],
+    });
+  });
+
   it('groups nodes and requests that have the same finding', () => {
     expect(textsOf({ nonMembers: ['a', 'b', 'c', 'd', 'e'].map(outsider) })).toEqual([
       'a, b, c, d and 1 more run, but are not members: removed from the cluster',

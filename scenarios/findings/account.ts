@@ -2,6 +2,7 @@ import { count, formatCount, durationOfMicros, moment } from '../../sim/format/t
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Absence, Finding, FindingSection, RunAccount, RunCounts, RunFacts } from '../../sim/index.ts';
 import { formatList } from '../../sim/format/text/enumeration.ts';
+import { differenceLines, isDifference } from './differences.ts';
 import { formatNames } from './node-names.ts';
 import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
 
@@ -31,7 +32,7 @@ export function accountOf(found: ClusterFindings, facts: RunFacts): RunAccount {
   return {
     summary: summaryOf(found),
     sections: sectionsOf(found),
-    facts: { servers: serverLines(facts) },
+    facts: { servers: serverLines(facts), OpenZiti: differenceLines(found.findings) },
     documents: {
       findings: {
         ...(refused.length > 0 && { refusedRequests: refused.map(refusalDocument) }),
@@ -89,7 +90,7 @@ function summaryOf({ refused, nonMembers, findings }: ClusterFindings): readonly
         const text = `${count(timesOf(group))} × ${verb} ${outcomeOf(code)}: ${code}`;
         return { ...finding, text, reason: isSame ? found : `first: ${found}`, remedy: hint };
       }),
-    ...findings.filter(({ remedy: hint }) => hint === undefined),
+    ...findings.filter((each) => each.remedy === undefined && !isDifference(each)),
   ];
 }
 

@@ -1,11 +1,28 @@
 import type { ControllerNote } from '../../core/controller/index.ts';
 import { memberWithId } from '../../core/raft/index.ts';
-import type { Micros, NodeIndex } from '../../sim/index.ts';
+import type { Finding, Micros, NodeIndex } from '../../sim/index.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
-import { describeDifference } from '../openziti/differences.ts';
+import { DIFFERENCES, describeDifference } from '../openziti/differences.ts';
 import type { DifferenceId } from '../openziti/differences.ts';
 import { addressIn } from '../raft-cluster/system.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
+
+const KIND_PREFIX = 'openziti-';
+
+/** Whether a finding reports a difference from OpenZiti. */
+export function isDifference({ kind }: Finding): boolean {
+  return kind.startsWith(KIND_PREFIX);
+}
+
+/** Names the differences among a run's findings. The summary has a row for them, because it cuts its warnings short. */
+export function differenceLines(findings: readonly Finding[]): readonly (readonly string[])[] {
+  const subjects = findings
+    .filter(isDifference)
+    .map(({ kind }) =>
+      DIFFERENCES[kind.slice(KIND_PREFIX.length) as DifferenceId].subject.replaceAll('`', ''),
+    );
+  return subjects.length === 0 ? [] : [[`behaves differently (--verbose says how): ${subjects.join('; ')}`]];
+}
 
 /**
  * Reports each difference from OpenZiti that a run of controllers has touched, because the run's result does not
@@ -90,6 +107,6 @@ export function watchDifferences({ view, generated }: FindingContext): FindingWa
       if (body.kind === 'http-response' && body.status === 429 && leads(node)) touched.add('endpoint-lease');
     },
     findings: () =>
-      [...touched].map((id) => ({ kind: `openziti-${id}`, subjects: [], text: describeDifference(id) })),
+      [...touched].map((id) => ({ kind: KIND_PREFIX + id, subjects: [], text: describeDifference(id) })),
   };
 }

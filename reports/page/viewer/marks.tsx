@@ -7,7 +7,7 @@ import type { TimeWindow } from './time-window.ts';
 
 /** The name of each kind of mark in the legend. */
 export const MARK_NAMES: Readonly<Record<PageMark['kind'], string>> = {
-  warning: 'warning',
+  warning: 'warning or worse',
   offline: 'peer offline',
   online: 'peer online',
   join: 'join',
