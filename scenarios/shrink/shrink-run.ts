@@ -43,6 +43,7 @@ const thenTruncate = (pass: RunPass): RunPass => inTurn(pass, truncateAtFailure)
 
 /** Proposes two other seeds for a shrunk scenario. It is used while runs are still long, and so expensive. */
 const fewSeeds = otherSeeds(2, Infinity);
+const someSeeds = otherSeeds(8, 600);
 const manySeeds = otherSeeds(24, 600);
 /**
  * Proposes up to 60 other seeds for a shrunk scenario, because the last actions of a long run may fail on
@@ -76,7 +77,7 @@ const smallCuts: RunPass = repeated(
     thenTruncate(lessWork),
     thenTruncate(redrawn(simplerSettings, fewSeeds)),
     thenTruncate(simplerActions),
-    thenTruncate(redrawn(shorterGaps, manySeeds)),
+    thenTruncate(redrawn(shorterGaps, someSeeds)),
   ),
 );
 
@@ -87,21 +88,28 @@ const smallCuts: RunPass = repeated(
 const QUICK_TRY = 10_000;
 const LONG_TRY = 80_000;
 
+/** With one fault left, the small runs have none. They differ little from each other, so fewer of them suffice. */
+const quickBudget = (faults: number): number => (faults > 1 ? QUICK_TRY : QUICK_TRY / 4);
+
 /**
  * The complete shrinking strategy. It first tries very small runs, then removes one part at a time, and
  * finally rounds the values to make the result easier to read.
  */
 const allPasses: RunPass = function* (from) {
   const original = yield* inTurn(truncateAtFailure, thenTruncate(noWork))(from);
-  const quickTry = thenTruncate(smallRuns(original, () => QUICK_TRY));
-  const longTry = thenTruncate(smallRuns(original, (faults) => (faults > FEW_FAULTS ? LONG_TRY : QUICK_TRY)));
+  // The first attempt stops at a few faults, because the large cuts make the remaining attempts much cheaper.
+  const firstTry = thenTruncate(smallRuns(original, (faults) => (faults > FEW_FAULTS ? QUICK_TRY : 0)));
+  const longTry = thenTruncate(
+    smallRuns(original, (faults) => (faults > FEW_FAULTS ? LONG_TRY : quickBudget(faults))),
+  );
+  const lastTry = thenTruncate(smallRuns(original, quickBudget));
   return yield* inTurn(
-    quickTry,
+    firstTry,
     largeCuts,
-    // The small cuts can use up the whole time limit, and rarely remove several faults.
+    // The small cuts can use up the whole budget, and rarely remove several faults.
     followedBy(longTry, largeCuts),
     smallCuts,
-    followedBy(quickTry, inTurn(largeCuts, smallCuts)),
+    followedBy(lastTry, inTurn(largeCuts, smallCuts)),
     rounderSettings,
     rounderActionTimes,
     roundLength,
