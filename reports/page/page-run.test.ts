@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { violatedReport } from '../testing/sample.ts';
+import { passedReport, violatedReport } from '../testing/sample.ts';
 import { pageRunOf } from './page-run.ts';
 import { MAX_STEPS } from './story.ts';
 
@@ -32,4 +32,16 @@ it("includes the run's warnings with their hints", () => {
   };
   const { findings } = pageRunOf({ ...violatedReport, findings: [finding] }, null, 'found');
   expect(findings).toEqual([{ text: finding.text, remedy: finding.remedy }]);
+});
+
+it("lists the findings that a system's summary leaves out", () => {
+  const findings = ['omitted', 'shown'].map((kind) => ({ kind, subjects: [], text: kind }));
+  const account = {
+    summary: findings.slice(1),
+    sections: [],
+    facts: {},
+    documents: { findings: {}, facts: {} },
+  };
+  const page = pageRunOf({ ...passedReport, findings, account: () => account }, null, 'found');
+  expect(page.findings?.map(({ text }) => text)).toEqual(['shown', 'omitted']);
 });

@@ -53,7 +53,10 @@ export function pageRunOf(
   const chain = context?.chain ?? [];
   const last = chain.find(({ isDeadline }) => isDeadline)?.n ?? result.violation?.event ?? 0;
   const clients = clientLines(report.service, evidenceOf(report)).map((parts) => parts.join('; '));
-  const findings = report.account?.().summary ?? mostUsefulFirst(report.findings ?? []);
+  const summary = report.account?.().summary ?? [];
+  // The page also has room for the kinds of finding that a system leaves out of its summary.
+  const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
+  const findings = [...summary, ...mostUsefulFirst(others)];
   return {
     role,
     scenario: scenarioTitle(report),
