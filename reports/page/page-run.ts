@@ -52,7 +52,10 @@ export function pageRunOf(
   const { counts } = result;
   const chain = context?.chain ?? [];
   const last = chain.find(({ isDeadline }) => isDeadline)?.n ?? result.violation?.event ?? 0;
-  const clients = clientLines(report.service, evidenceOf(report)).map((parts) => parts.join('; '));
+  const own = report.account?.().clients;
+  const clients = (own === undefined ? clientLines(report.service, evidenceOf(report)) : [own]).map((parts) =>
+    parts.join('; '),
+  );
   const summary = report.account?.().summary ?? [];
   // The page also has room for the kinds of finding that a system leaves out of its summary.
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));

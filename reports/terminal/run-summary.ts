@@ -16,6 +16,9 @@ import { SUMMARY_WIDTH, injectedLines, summaryFacts, timeLines, vacuousLines } f
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
 
+/** The lines that findings get even below a long checklist: enough for the first one with its hint. */
+const MIN_FINDING_LINES = 4;
+
 /** Formats the summary of a passing run: its verdict, checklist and warnings, and the suggested next command. */
 export function runSummary(report: RunReport, paint: Paint): string[] {
   const { result, realMs, isRoutine, next, explain, files, rerun, mutant } = report;
@@ -59,7 +62,10 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
     paint.dim,
   );
   // If nothing was tested, a finding is often the cause, such as a refused addon.
-  const room = vacuous.length > 0 ? Infinity : MAX_LINES - head.length - before.length - after.length;
+  const room =
+    vacuous.length > 0
+      ? Infinity
+      : Math.max(MIN_FINDING_LINES, MAX_LINES - head.length - before.length - after.length);
   const findings =
     account?.summary ?? mostUsefulFirst(withoutRepeatedRemarks(report.findings ?? [], evidence));
   const found = summaryFacts(

@@ -25,9 +25,10 @@ export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): stri
   );
 }
 
-/** The network's latency and the faults by kind. */
+/** The network's latency and the faults by kind. If they need more than two lines, only the main kinds are named. */
 export function injectedLines(injected: Injected): string[] {
-  return wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
+  const all = wrapAtCommas(formatInjected(injected, Infinity), SUMMARY_WIDTH);
+  return all.length <= 2 ? all : wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
 }
 
 /** Formats the lengths of a run's fault phase and recovery phase, for a summary. */

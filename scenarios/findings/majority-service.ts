@@ -20,9 +20,8 @@ export class MajorityService implements ClusterMonitor {
   private readonly applies: boolean;
   /** By request id: the true time at which a pending request began. */
   private readonly open = new Map<number, Micros>();
-  private served = 0;
-  private unserved = 0;
-  private inOutages = 0;
+  private readonly withMajority = { served: 0, total: 0 };
+  private readonly inOutages = { served: 0, total: 0 };
 
   constructor(context: ClusterContext, view: View) {
     this.view = view;
@@ -48,18 +47,21 @@ export class MajorityService implements ClusterMonitor {
 
   /** Returns the phrases for a summary, or null if no request had a connected majority. */
   summary(): readonly string[] | null {
-    const { served, unserved, inOutages } = this;
-    if (served + unserved === 0) return null;
-    const share = `${count(served)} of ${formatCount(served + unserved, 'request')}`;
+    const { withMajority, inOutages } = this;
+    if (withMajority.total === 0) return null;
+    const first = `${count(withMajority.served)} of ${formatCount(withMajority.total, 'request')} served while a majority was connected`;
+    if (inOutages.total === 0) return [first];
     return [
-      `${share} served while a majority was connected`,
-      ...(inOutages === 0 ? [] : [`${count(inOutages)} more met outages that the faults caused on purpose`]),
+      first,
+      `${count(inOutages.total)} more met outages caused on purpose: ${count(inOutages.served)} served, ${count(inOutages.total - inOutages.served)} not`,
     ];
   }
 
   private record(from: Micros, isServed: boolean): void {
-    if (!hasConnectedMajority(this.view, this.connectivity, from)) this.inOutages += 1;
-    else if (isServed) this.served += 1;
-    else this.unserved += 1;
+    const tally = hasConnectedMajority(this.view, this.connectivity, from)
+      ? this.withMajority
+      : this.inOutages;
+    tally.total += 1;
+    if (isServed) tally.served += 1;
   }
 }

@@ -52,7 +52,8 @@ export const HEADLINES: readonly Headline[] = [
     title: 'status convergence',
     property: 'converges-in-3s',
     measure: 'checkedConvergenceMs',
-    figure: '{checkedConvergenceMs.n} up/down change(s), slowest {checkedConvergenceMs.max} (limit {limit})',
+    figure:
+      '{checkedConvergenceMs.n} peer up/down change(s) seen in ≤ {checkedConvergenceMs.max} (limit {limit})',
     related: [
       ...['lists-are-right', 'record-converges', 'dynamic-threshold', 'nobody-offline-when-slow'],
       ...['nobody-offline-when-calm', 'newest-word', 'heard-leader-counts', 'active-sync', 'status-audit'],
@@ -64,7 +65,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'leaderless warning',
     property: 'warns-when-leaderless',
     measure: 'leaderlessWarningDelayMs',
-    figure: '{leaderlessWarningMs.n} warning(s) after {leaderlessWarningMs.min}, none missed',
+    figure: '{leaderlessWarningMs.n} logged after {leaderlessWarningMs.min} leaderless, none missed',
     related: [
       { property: 'never-warns-early', figure: 'none early' },
       ...[
@@ -81,7 +82,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'join validation',
     property: 'join-rejects-initialised',
     measure: 'joinRejectionMs',
-    figure: '{joinRejectionMs.n} initialized node(s) rejected, {joinMs.n} blank node(s) joined',
+    figure: '{joinRejectionMs.n} node(s) with cluster data rejected, {joinMs.n} blank one(s) joined',
     related: [
       ...['join-order', 'join-rejects-unreachable', 'join-rejects-misfits', 'join-atomic', 'join-settles'],
       ...[
@@ -110,7 +111,7 @@ export const HEADLINES: readonly Headline[] = [
   {
     title: 'membership changes',
     property: 'membership-events',
-    figure: '{checks} event(s) logged, none missed or repeated',
+    figure: 'members log each change that they see once ({checks} event(s))',
     related: [
       ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
       ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
