@@ -44,8 +44,8 @@ export function isStepOf(program: RunningProgram): boolean {
 
 /** Begins a step of this program; null ends the step. */
 export function setProgram(next: RunningProgram | null): void {
+  beat(next !== null && !next.kernel.isObserved);
   current = next;
-  beat(next !== null);
   installStackTraces(next);
   switchConstructors(next !== null);
   switchBuiltins(next);

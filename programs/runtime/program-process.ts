@@ -292,9 +292,9 @@ function switchToInstalledVersion(version: NodeVersion | null): StartNote {
 /** Runs program code to compute its state for properties: this takes no time and is not traced. */
 function runAsObserver<R>(program: RunningProgram, compute: () => R): R {
   const { kernel, files } = program;
+  kernel.isObserved = true;
   setProgram(program);
   files.disk.begin(kernel);
-  kernel.isObserved = true;
   try {
     return compute();
   } finally {

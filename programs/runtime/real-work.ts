@@ -1,3 +1,5 @@
+import { suspendHeartbeat } from './watchdog/heartbeat.ts';
+
 /**
  * Number of real operations, such as a database's, that the current step waits for. Virtual time stands still
  * meanwhile.
@@ -18,10 +20,12 @@ export function onRealWorkDone(callback: () => void): void {
 /** Runs real work; the current step ends only after it, however long that takes. */
 export async function runRealWork<T>(work: () => Promise<T>): Promise<T> {
   pendingCount += 1;
+  suspendHeartbeat(true);
   try {
     return await keepEventLoopAlive(work);
   } finally {
     pendingCount -= 1;
+    suspendHeartbeat(pendingCount > 0);
     if (pendingCount === 0 && resume !== null) {
       setImmediate(resume);
       resume = null;

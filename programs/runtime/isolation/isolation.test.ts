@@ -16,7 +16,6 @@ import { library } from '../modules/compile/libraries.ts';
 import { program } from '../program.ts';
 import { globalObject } from '../../node/globals/globals.ts';
 import { runToEnd } from '../settle.ts';
-import { THREAD_STATUS } from '../watchdog/watchdog.ts';
 
 /** These functions are synchronous, so Node creates no async resource for them that a hook could see. */
 const WITH_SYNCHRONOUS_CALLS = [fs, childProcess] as object[] as Record<string, () => unknown>[];
@@ -31,9 +30,7 @@ async function synchronousCallsOf(action: () => Promise<void>): Promise<readonly
   syncBuiltinESMExports();
   try {
     await action();
-    // On a busy machine, a step takes long enough for the watchdog to read its CPU time.
-    const isCounted = ([path]: unknown[]): boolean => path !== THREAD_STATUS;
-    return spies.filter(({ spy }) => spy.mock.calls.some(isCounted)).map(({ name }) => name);
+    return spies.filter(({ spy }) => spy.mock.calls.length > 0).map(({ name }) => name);
   } finally {
     for (const { spy } of spies) spy.mockRestore();
     syncBuiltinESMExports();

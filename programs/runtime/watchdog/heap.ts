@@ -25,26 +25,23 @@ const capacity = heapCapacity(
   [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv],
   getHeapStatistics().heap_size_limit,
 );
-let collectAt = MAX_SHARE * capacity;
+
+/** The size of live objects from which the heap counts as full. */
+export const MAX_HEAP_BYTES = MAX_SHARE * capacity;
+let collectAt = MAX_HEAP_BYTES;
 
 /** Whether the heap is almost full of objects that are still in use. */
 export function isHeapFull(): boolean {
   if (getHeapStatistics().used_heap_size <= collectAt) return false;
   collectGarbage();
   const used = getHeapStatistics().used_heap_size;
-  const isFull = used > MAX_SHARE * capacity;
-  collectAt = Math.max(MAX_SHARE * capacity, isFull ? 0 : used + SLACK * capacity);
+  const isFull = used > MAX_HEAP_BYTES;
+  collectAt = Math.max(MAX_HEAP_BYTES, isFull ? 0 : used + SLACK * capacity);
   return isFull;
 }
 
-/** Returns the bytes in use on the heap plus external memory, such as buffers. */
-export function usedBytes(): number {
-  const { used_heap_size: used, external_memory: external } = getHeapStatistics();
-  return used + external;
-}
-
 /** Runs a full garbage collection now. */
-export function collectGarbage(): void {
+function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
 }

@@ -1,83 +1,201 @@
-import { Worker, threadId } from 'node:worker_threads';
-import { HEARTBEAT, PAUSE_AT, PENDING, WATCHING, shared } from './heartbeat.ts';
+import type { NodeWorker, Profiler, Runtime, Session } from 'node:inspector';
 
-const TICK_MS = 100;
+/** The limit that a step has exceeded. */
+export type Resource = 'time' | 'memory';
 
-/**
- * The number of the watchdog's 100 ms intervals without progress after which it interrupts the watched thread
- * to inspect it. Growth of the process by `MAX_GROWTH_BYTES` also triggers an inspection.
- */
-const MAX_STALLED_TICKS = 3;
-const MAX_GROWTH_BYTES = 128 * 2 ** 20;
+/** The thread that a watchdog thread watches, and the limits of its steps. */
+export interface WatchedThread {
+  readonly threadId: number;
+  /** The thread's `stat` file in `/proc`, or null if there is none. The process's CPU time then counts. */
+  readonly statFile: string | null;
+  readonly heartbeat: Int32Array;
+  readonly watching: Int32Array;
+  /** An expression for the function that stops a step. It takes a {@link Resource}, and returns false to be retried. */
+  readonly stop: string;
+  readonly maxStepSeconds: number;
+  readonly maxStepBytes: number;
+  readonly maxHeapBytes: number;
+}
 
-/**
- * The number of the watchdog's 100 ms intervals after which a request to inspect the watched thread is
- * abandoned and made again.
- */
-const MAX_WAIT_TICKS = 100;
+interface HeapUsage {
+  readonly usedSize: number;
+  readonly totalSize: number;
+}
 
-/**
- * The source code of the watchdog thread. It uses the inspector, which can run code even on a thread that is
- * in an endless loop, but reaches worker threads only through the main thread.
- */
-const SOURCE = `
-const { workerData: { shared, expression, isMainThread } } = require('node:worker_threads');
-let [last, stuck, size, session, waited] = [0, 0, Infinity, null, 0];
-const attached = [];
-const disconnectIfDone = () => {
-  if (Atomics.load(shared, ${PENDING}) !== 0 && (waited += 1) < ${MAX_WAIT_TICKS}) return;
-  waited = 0;
-  // Sessions with workers would outlive this one, and keep a debugger from closing.
-  for (const sessionId of attached.splice(0)) session.post('NodeWorker.detach', { sessionId });
-  session?.disconnect();
-  session = null;
-};
-setInterval(() => {
-  disconnectIfDone();
-  const [beat, rss] = [Atomics.load(shared, ${HEARTBEAT}), process.memoryUsage.rss()];
-  [last, stuck, size] = [beat, beat === last ? stuck + 1 : 0, Math.min(size, rss)];
-  if (session !== null || beat === 0 || Atomics.load(shared, ${WATCHING}) === 0) return;
-  if (stuck < ${MAX_STALLED_TICKS} && rss - size < ${MAX_GROWTH_BYTES}) return;
-  const pauseAt = Atomics.load(shared, ${PAUSE_AT});
-  if (pauseAt !== 0 && process.uptime() * 10 >= pauseAt) return;
-  size = rss;
-  Atomics.store(shared, ${PENDING}, 1);
-  session = new (require('node:inspector').Session)();
-  session.connectToMainThread();
-  const done = () => setImmediate(disconnectIfDone);
-  if (isMainThread) return session.post('Runtime.evaluate', { expression }, done);
-  const message = JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression } });
-  session.on('NodeWorker.attachedToWorker', ({ params: { sessionId } }) => {
-    if (session === null) return;
-    attached.push(sessionId);
-    session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
-  });
-  session.on('NodeWorker.receivedMessageFromWorker', done);
-  session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
-}, ${TICK_MS});`;
+/** A step that the watchdog has seen running, with the readings at that moment. */
+interface Step {
+  readonly beat: number;
+  readonly threadSeconds: number;
+  readonly threadFaults: number;
+  readonly processFaults: number;
+  /** The smallest size of the process during the step. The garbage of earlier steps may be freed in this one. */
+  rss: number;
+  heap: HeapUsage | null;
+  /** For each limit, the share of it at which the step's stack is next compared with those of earlier runaways. */
+  readonly compareAt: Record<Resource, number>;
+  /** Set once the step must be stopped. `retryAt` is the thread's CPU time for the next attempt. */
+  verdict: { readonly exceeded: Resource; retryAt: number } | null;
+}
+
+type Post = <Result>(method: string, params?: object) => Promise<Result>;
 
 /**
- * Starts a thread that interrupts this one to call `inspect` during long steps and when the process grows.
- * `inspect` may return a function that stops the step.
+ * The main function of the watchdog thread. Its source text is run, so it must use nothing else of this module.
+ *
+ * JavaScript that interrupts other JavaScript corrupts it: a regular expression, for example, overwrites the matches
+ * of a `String.replace` in progress. So steps are measured from the outside, through the operating system and
+ * inspector methods that run no JavaScript. Code is evaluated in the watched thread only to end its run.
  */
-export function startWatchdogThread(inspect: () => (() => void) | null): void {
-  const key = `lockstep.watchdog.${threadId}`;
-  Object.defineProperty(globalThis, Symbol.for(key), {
-    configurable: true,
-    value() {
-      const done = (): void => void Atomics.store(shared, PENDING, 0);
-      const stop = inspect();
-      if (stop === null) return done();
-      // Delay the next inspection, or its message would be terminated instead of the program.
-      setTimeout(done);
-      stop();
-    },
-  });
-  const workerData = {
-    shared,
-    expression: `globalThis[Symbol.for('${key}')]?.()`,
-    isMainThread: threadId === 0,
-  };
-  // If the thread fails, runs continue without a watchdog.
-  new Worker(SOURCE, { eval: true, workerData, execArgv: [], env: {} }).on('error', () => {}).unref();
+export async function watchThread(watched: WatchedThread): Promise<never> {
+  const TICK_MS = 50;
+  /** A step is measured once it has used this much CPU time, or whenever the process has grown by this much. */
+  const SUSPECT = { seconds: 0.3, bytes: 32 * 2 ** 20 };
+  /** The shares of the limits for code that has exceeded them before. Shrinking repeats such a run many times. */
+  const REPEAT_SHARE = { time: 1 / 20, memory: 1 / 8 };
+  /** The CPU time after which a step that was stopped, but still runs, is stopped again. */
+  const RETRY_SECONDS = 2;
+
+  const { readFileSync } = process.getBuiltinModule('node:fs');
+  const inspector = process.getBuiltinModule('node:inspector');
+  const { heartbeat, watching, statFile } = watched;
+  const runawayStacks = { time: new Set<string>(), memory: new Set<string>() };
+
+  const processFaults = (): number => process.resourceUsage().minorPageFault;
+  /** Reads a field of a `stat` file by its number in proc(5). The second field, a name, may contain spaces. */
+  const statField = (file: string, field: number): number =>
+    Number(
+      readFileSync(file, 'utf8')
+        .replace(/^.*\) /, '')
+        .split(' ')[field - 3],
+    );
+  const threadFaults = (): number => (statFile === null ? processFaults() : statField(statFile, 10));
+  const threadSeconds = (): number =>
+    statFile === null ? process.cpuUsage().user / 1e6 : statField(statFile, 14) / 100;
+
+  /** The inspector reaches a worker thread only through the main thread. `attached` collects the sessions. */
+  async function workerPost(session: Session, attached: string[]): Promise<Post> {
+    const { sessionId } = await new Promise<NodeWorker.AttachedToWorkerEventDataType>((resolve) => {
+      session.on('NodeWorker.attachedToWorker', ({ params }) => {
+        attached.push(params.sessionId);
+        if (Number(/\d+/.exec(params.workerInfo.title)?.[0]) === watched.threadId) resolve(params);
+      });
+      session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
+    });
+    const pending: ((result: never) => void)[] = [];
+    session.on('NodeWorker.receivedMessageFromWorker', ({ params }) => {
+      const { id, result } = JSON.parse(params.message) as { id?: number; result: never };
+      if (id !== undefined) pending[id]?.(result);
+    });
+    return (method, params) =>
+      new Promise((resolve) => {
+        const message = JSON.stringify({ id: pending.push(resolve) - 1, method, params });
+        session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
+      });
+  }
+
+  /** Connects only for one action, because an open session would keep a debugger, or the process, from closing. */
+  async function withInspector(action: (post: Post) => Promise<void>): Promise<void> {
+    const session = new inspector.Session();
+    const attached: string[] = [];
+    session.connectToMainThread();
+    const mainPost: Post = (method, params) =>
+      new Promise((resolve) => session.post(method, params, (_error, result) => resolve(result as never)));
+    await action(watched.threadId === 0 ? mainPost : await workerPost(session, attached));
+    // A session must not be closed from within one of its own callbacks.
+    await new Promise(setImmediate);
+    for (const sessionId of attached) session.post('NodeWorker.detach', { sessionId });
+    session.disconnect();
+  }
+
+  /** Returns the functions on the watched thread's stack, which the CPU profiler records when it starts. */
+  async function currentStack(post: Post): Promise<string> {
+    void post('Profiler.enable');
+    void post('Profiler.start');
+    const { profile } = await post<Profiler.StopReturnType>('Profiler.stop');
+    const frames = profile.nodes
+      .map(({ callFrame }) => callFrame)
+      .filter(({ url }) => url !== '' && !url.startsWith('node:'));
+    return [...new Set(frames.map((at) => `${at.url}:${at.lineNumber}:${at.columnNumber}`))].sort().join();
+  }
+
+  /** Returns the share of its memory limit that a step uses, or Infinity if the heap is full. */
+  async function memoryShare(post: Post, step: Step): Promise<number> {
+    const heap = await post<HeapUsage>('Runtime.getHeapUsage');
+    if (heap.usedSize > watched.maxHeapBytes) return Infinity;
+    step.heap ??= heap;
+    // Buffers show only in the size of the process. Its growth is attributed to threads by their page faults.
+    const ownPart = (threadFaults() - step.threadFaults) / Math.max(1, processFaults() - step.processFaults);
+    const grown = (process.memoryUsage.rss() - step.rss) * Math.min(1, ownPart);
+    const unusedHeap = heap.totalSize - heap.usedSize;
+    return Math.max(heap.usedSize - step.heap.usedSize, grown - unusedHeap) / watched.maxStepBytes;
+  }
+
+  /** Like `memoryShare`, but without garbage if the result can stop the step. */
+  async function keptMemoryShare(post: Post, step: Step): Promise<number> {
+    const share = await memoryShare(post, step);
+    if (share < Math.min(1, step.compareAt.memory)) return share;
+    // Taking a heap profile collects garbage at once. `HeapProfiler.collectGarbage` would wait for the step to end.
+    void post('HeapProfiler.startSampling');
+    void post('HeapProfiler.stopSampling');
+    return memoryShare(post, step);
+  }
+
+  async function exceeds(post: Post, step: Step, resource: Resource, share: number): Promise<boolean> {
+    // A full heap leaves no time to look at the stack.
+    if (share === Infinity) return true;
+    if (share < Math.min(1, step.compareAt[resource])) return false;
+    step.compareAt[resource] = 2 * share;
+    const stack = await currentStack(post);
+    if (share < 1) return runawayStacks[resource].has(stack);
+    if (stack !== '' && Atomics.load(heartbeat, 0) === step.beat) runawayStacks[resource].add(stack);
+    return true;
+  }
+
+  async function inspect(post: Post, step: Step): Promise<void> {
+    const timeShare = (threadSeconds() - step.threadSeconds) / watched.maxStepSeconds;
+    if (step.verdict === null && (await exceeds(post, step, 'memory', await keptMemoryShare(post, step))))
+      step.verdict = { exceeded: 'memory', retryAt: 0 };
+    if (step.verdict === null && (await exceeds(post, step, 'time', timeShare)))
+      step.verdict = { exceeded: 'time', retryAt: 0 };
+    const { verdict, beat } = step;
+    if (verdict === null || threadSeconds() < verdict.retryAt) return;
+    if (Atomics.compareExchange(heartbeat, 0, beat, -beat) !== beat) return;
+    const expression = `${watched.stop}('${verdict.exceeded}')`;
+    const response = await post<Runtime.EvaluateReturnType | undefined>('Runtime.evaluate', { expression });
+    if (response?.result.value !== false) verdict.retryAt = threadSeconds() + RETRY_SECONDS;
+    Atomics.compareExchange(heartbeat, 0, -beat, beat);
+    Atomics.notify(heartbeat, 0);
+  }
+
+  function newStep(beat: number, rss: number): Step {
+    const first = (resource: Resource): number =>
+      runawayStacks[resource].size > 0 ? REPEAT_SHARE[resource] : 1;
+    const compareAt = { time: first('time'), memory: first('memory') };
+    return {
+      beat,
+      rss,
+      compareAt,
+      threadSeconds: threadSeconds(),
+      threadFaults: threadFaults(),
+      processFaults: processFaults(),
+      heap: null,
+      verdict: null,
+    };
+  }
+
+  // The interval also keeps this thread alive while it waits for the inspector.
+  let onTick = (): void => {};
+  setInterval(() => onTick(), TICK_MS);
+  let last = newStep(0, 0);
+  for (;;) {
+    await new Promise<void>((resolve) => (onTick = resolve));
+    const beat = Atomics.load(heartbeat, 0);
+    if (beat === 0 || Atomics.load(watching, 0) === 0) continue;
+    const rss = process.memoryUsage.rss();
+    const step = last;
+    step.rss = Math.min(step.rss, rss);
+    if (beat !== step.beat) last = newStep(beat, rss);
+    else if (threadSeconds() - step.threadSeconds >= SUSPECT.seconds || rss - step.rss >= SUSPECT.bytes)
+      await withInspector((post) => inspect(post, step));
+  }
 }

@@ -5,7 +5,6 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryProject } from '../../testing/temporary-project.ts';
-import { THREAD_STATUS } from './watchdog.ts';
 
 const SYSTEM = `
   import { defineSystem, httpClient, program } from 'lockstep';
@@ -24,8 +23,8 @@ function projectWith(handler: string, system = SYSTEM): string {
   });
 }
 
-function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512, system = SYSTEM) {
-  const cwd = projectWith(handler, system);
+function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512) {
+  const cwd = projectWith(handler);
   const options = [
     '--system',
     './system.mjs',
@@ -69,19 +68,8 @@ it('fails the run of an endless promise chain', { timeout: 130_000 }, () => {
 
 const ENDLESS_SCRIPT = "(await import('node:vm')).runInNewContext('for (;;);', {}, { timeout: 50 })";
 
-/** As on a busy machine, the thread is inside an inspection most of the time. */
-const SLOW_INSPECTIONS = `
-  import fs from 'node:fs';
-  import { syncBuiltinESMExports } from 'node:module';
-  const { readFileSync } = fs;
-  fs.readFileSync = (file, ...rest) => {
-    if (file === '${THREAD_STATUS}') for (const end = process.uptime() + 0.5; process.uptime() < end; );
-    return readFileSync(file, ...rest);
-  };
-  syncBuiltinESMExports();`;
-
 it('a vm script still times out while the watchdog is inspecting its step', { timeout: 130_000 }, () => {
-  const report = campaign(ENDLESS_SCRIPT, 1, '60', 512, SYSTEM + SLOW_INSPECTIONS);
+  const report = campaign(ENDLESS_SCRIPT, 1, '60');
   expect(report).toContain('Script execution timed out after 50ms');
 });
 
@@ -99,6 +87,8 @@ const LEAK = 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)';
 
 it.each([
   ['in one step', 'for (;;) kept.push(new Array(1e4).fill(1))', 1, 512],
+  ['in one step in threads of the campaign', 'for (;;) kept.push(new Array(1e4).fill(1))', 2, 512],
+  ['with buffers in one step', 'for (;;) kept.push(Buffer.alloc(1e6, 1))', 1, 512],
   ['over many steps', LEAK, 1, 512],
   ['over many steps in a small heap', LEAK, 1, 256],
   ['over many steps in threads of the campaign', LEAK, 2, 256],
