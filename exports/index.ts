@@ -126,6 +126,7 @@ export { linearizable } from '../programs/properties/linearizable.ts';
 export { runSystem } from '../programs/runtime/run-system.ts';
 
 // Ready-made properties.
+export { inTheEnd } from '../programs/properties/recovery/in-the-end.ts';
 export { answersInTheEnd } from '../programs/properties/ready-made/answers-in-the-end.ts';
 export type { AnswersOptions } from '../programs/properties/ready-made/answers-in-the-end.ts';
 export { confirmedIsKept } from '../programs/properties/ready-made/confirmed-is-kept.ts';

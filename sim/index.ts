@@ -135,7 +135,8 @@ export {
 export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
 // User-defined systems.
-export { always, propertyIdOf } from './invariants/always.ts';
+export { always, conditionMonitor, propertyIdOf } from './invariants/always.ts';
+export { UNDECIDED, UNENDED_OUTAGE } from './results/finding.ts';
 export type { ProgramHabits, ProgramProfile } from './input/calibration.ts';
 export type { FaultSelection } from './input/drawn-faults.ts';
 export type { FaultLimits } from './world/spec/fault-limits.ts';

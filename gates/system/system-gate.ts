@@ -120,7 +120,8 @@ async function runGateSeeds(
       const total = bounds.runs === null ? '' : ` of ${own.length + bounds.runs}`;
       return `${await subject.report(seed, result)}\n\nRun ${done + 1}${total} was the first to fail.`;
     }
-    for (const each of result.properties) if (each.exercised > 0) exercised.add(each.id);
+    for (const each of result.properties)
+      if (each.exercised > 0 || each.isWaived === true) exercised.add(each.id);
     const progress = done < own.length ? null : runBudget.progressMessage(done + 1 - own.length);
     if (progress !== null) console.log(progress);
   }

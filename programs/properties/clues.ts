@@ -9,7 +9,7 @@ import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
 import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
-import { waitsIn } from './waits.ts';
+import { placesOfWaiting } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
 
 /**
@@ -62,7 +62,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
           : null;
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
       const clues: Clue[] = [
-        { label: 'waits for', lines: kind === 'eventually' ? waitsIn(view) : [] },
+        { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, culprit) : [] },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
         {
           label: 'repeats',

@@ -9,12 +9,16 @@ import { serverErrors } from './server-errors.ts';
 import { silentConnections } from './silent-connections.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { uncheckedInvariants } from './unchecked-invariants.ts';
+import { recoveryFindings } from './recovery/recovery-findings.ts';
+import { unendedOutage } from './recovery/unended-outage.ts';
 
 /** Combines the observers that collect warnings and statistics about programs for the report. */
 export function programObserver(): RunObserver<ProcessTypes> {
   const observers = [
     programRecords(),
     programAttempts(),
+    recoveryFindings(),
+    unendedOutage(),
     neverListened(),
     caughtRefusals(),
     uncheckedInvariants(),

@@ -8,6 +8,7 @@ import type {
   ProcessTypes,
   PropertyFamily,
   Reporter,
+  ViolationDetail,
   WorldView,
 } from '../../sim/index.ts';
 import { programOf } from '../runtime/program-states.ts';
@@ -15,6 +16,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import { isServed } from './responses.ts';
+import { RecoveryWait } from './recovery/recovery-wait.ts';
 
 /** The id of the built-in property that programs can restart. Every system with a `program()` has it. */
 export const PROGRAMS_RESTART = 'programs-restart';
@@ -99,10 +101,19 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   private needsOperator = false;
   private hasRequests = false;
   private hasServed = false;
+  private readonly wait: RecoveryWait;
+  private hasWaited = false;
 
   constructor(view: WorldView<ProcessTypes>, report: Reporter) {
     this.view = view;
     this.report = report;
+    this.wait = new RecoveryWait(view, report, {
+      id: PROGRAMS_RESTART,
+      outstanding: () => {
+        const violation = this.violationAt(view.now);
+        return violation && { subject: violation.node, isOverdue: true, violation: () => violation };
+      },
+    });
   }
 
   onStep(node: NodeIndex, before: unknown): void {
@@ -134,10 +145,17 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   }
 
   onWake(): void {
+    this.wait.onWake();
     if (!this.hasFault) this.giveUp(({ since }) => this.view.now >= since + MAX_FIRST_START);
   }
 
   overtime(end: Micros): Micros {
+    if (this.wait.isWaiting) return this.wait.overtime(end);
+    if (!this.hasWaited && this.view.latestEnd !== undefined && this.violationAt(end) !== null) {
+      this.hasWaited = true;
+      this.wait.beginAt(end + 1);
+      return end + 1;
+    }
     const deadlines = this.stuckNodes().map(([, failing]) =>
       failing.count > 1 ? this.deadlineOf(failing) : end,
     );
@@ -146,23 +164,31 @@ class RestartMonitor implements Monitor<ProcessTypes> {
 
   onEnd(): void {
     this.giveUp(({ count, restarts }) => !restarts || count >= SUSPECT_AFTER_FAILURES);
+    const violation = this.violationAt(this.view.now);
+    if (violation !== null) this.report.violate(PROGRAMS_RESTART, violation);
+  }
+
+  private violationAt(now: Micros): ViolationDetail | null {
     for (const [node, failing] of this.stuckNodes()) {
       const { count, since, last, event } = failing;
-      if (count < SUSPECT_AFTER_FAILURES || this.view.now < this.deadlineOf(failing)) continue;
-      this.report.violate(PROGRAMS_RESTART, {
+      if (count < SUSPECT_AFTER_FAILURES || now < this.deadlineOf(failing)) continue;
+      return {
         node,
         message: 'A program can never start again.',
         expected: `${this.view.name(node)} runs again within ${durationOfMicros(MAX_RESTART)} after the last fault`,
-        seen: `${count} starts in ${durationOfMicros(this.view.now - since)} have failed, the last with ${last.error?.message ?? `exit code ${last.exitCode}`}`,
+        seen: `${count} starts in ${durationOfMicros(now - since)} have failed, the last with ${last.error?.message ?? `exit code ${last.exitCode}`}`,
         evidence: [event],
-      });
+      };
     }
+    return null;
   }
 
   private recordStart(node: NodeIndex): void {
     const current = programOf(this.view.state(node));
     // Lockstep's own servers and clients load no modules.
     if (current === undefined || current.loader === null) return;
+    if (this.nodes.has(node)) this.report.exercise(PROGRAMS_RESTART);
+    else this.report.nothingToCheck?.(PROGRAMS_RESTART);
     const before = this.nodes.get(node) ?? {
       hasListened: false,
       hasLoaded: false,
@@ -171,7 +197,6 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       failing: null,
     };
     this.nodes.set(node, { ...before, current });
-    this.report.exercise(PROGRAMS_RESTART);
   }
 
   /** Records that a node's program has ended. `exit` is null if a signal or a power loss ended it. */

@@ -6,6 +6,7 @@ import { shortenStatements } from '../databases/shared/short-statement.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
+import type { Connection } from '../os/tcp/connection.ts';
 
 /** A database session as monitors see it. */
 export interface OpenSession {
@@ -40,4 +41,17 @@ export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSessio
 export function formatIdle({ session, age }: OpenSession): string {
   const failure = session.error === null ? '' : `, which failed: ${shorten(session.error)}`;
   return `idle for ${durationOfMicros(age)} after ${shortenStatements([session.statement])}${failure}`;
+}
+
+/** Returns the connections that a program holds as their client, or their server, but that the other end has lost. */
+export function halfOpenConnections(
+  view: WorldView<ProcessTypes>,
+  { kernel }: RunningProgram,
+  own: Connection['side'] = 'client',
+): readonly Connection[] {
+  const to = own === 'client' ? 'server' : 'client';
+  return kernel.ports.established.filter(({ side, id, peer }) => {
+    const ends = programOf(view.state(peer))?.kernel.ports;
+    return side === own && ends?.receiverOf({ kind: 'keep-alive', connection: id, to }) === undefined;
+  });
 }

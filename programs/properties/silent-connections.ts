@@ -81,6 +81,11 @@ export function blackholeFamilies(isNamed: boolean): readonly PropertyFamily<Pro
   ];
 }
 
+/** Whether a silent connection excuses any lack of progress in this run, so that waiting for it decides nothing. */
+export function excusesLiveness(view: WorldView<ProcessTypes>): boolean {
+  return monitors.get(view)?.excusesLiveness === true;
+}
+
 /** Warns of each silent connection from which a program never recovered. */
 export function silentConnections(): RunObserver<ProcessTypes> {
   let monitor: BlackholeMonitor | undefined;
@@ -114,6 +119,15 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     this.isNamed = isNamed;
   }
 
+  get excusesLiveness(): boolean {
+    return this.silent.length > 0 && (!this.isNamed || this.outlastsFaults);
+  }
+
+  /** Liveness properties assume that all faults have ended when the recovery starts. */
+  private get outlastsFaults(): boolean {
+    return this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom);
+  }
+
   onNote(_node: NodeIndex, note: unknown): void {
     if (!isBlackholeNote(note)) return;
     const { now, events } = this.view;
@@ -137,8 +151,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   excuses({ id, kind }: PropertyInfo, violation: ViolationDetail): boolean {
     if (this.silent.length === 0 || id === SURVIVES_BLACKHOLE) return false;
     if (kind !== 'eventually') return OBJECTIVES.has(id) && !this.isNamed;
-    // Liveness properties assume that all faults have ended when the recovery starts.
-    if (this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom)) return true;
+    if (this.outlastsFaults) return true;
     if (this.isNamed) return false;
     this.stall ??= violation;
     return true;

@@ -49,6 +49,8 @@ export class Kernel {
   /** The names of all nodes, by node index. */
   readonly nodes: readonly string[];
   readonly startedAt: Micros;
+  /** The number of the event in which the program started. */
+  readonly startedIn: number;
   readonly tap: Tap | null;
   timers = new TimerQueue();
   /** The outbox that receives the effects of the current step. */
@@ -116,6 +118,7 @@ export class Kernel {
     this.startedAt = now;
     this.time = now;
     this.out = out;
+    this.startedIn = this.event;
     this.ports = new Ports(this);
   }
 

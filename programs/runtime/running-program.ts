@@ -17,12 +17,22 @@ import type { StackSettings } from './patches/stack-traces.ts';
 import { Termination } from './termination.ts';
 import type { HttpSession } from './requests/http-session.ts';
 import type { Entry, ProgramLoader } from './modules/program-loader.ts';
+import type { Micros } from '../../sim/index.ts';
 
 /** The part of a `net.Socket` that the runtime uses. */
 interface OpenSocket {
+  readonly localPort?: number | undefined;
   readonly _handle: object | null;
   hasRef(): boolean;
   dispose(): void;
+}
+
+/** A key or a timeout that expires inside a server. */
+export interface ServerExpiry {
+  readonly kind: 'key' | 'timeout';
+  readonly label: string;
+  /** The time at which it expires, on the server's clock. */
+  readonly due: Micros;
 }
 
 /** One start of a program: its process state and its access to the machine. */
@@ -80,6 +90,10 @@ export class RunningProgram {
   lastCompletedRequest: CompletedRequest | null = null;
   /** Direct access to the data of a database or mock; null for any other program. */
   admin: Admin | null = null;
+  /** Lists what is going to expire in a server; null for any other program. */
+  expiries: (() => readonly ServerExpiry[]) | null = null;
+  /** Whether even short timers remember their source line. That is slow, so it is off until the system seems stuck. */
+  recordsAllOrigins = false;
   /** The cookies and the login of an `httpClient()`. */
   httpSession: HttpSession | null = null;
   /** Whether the plan has sent the program a request since it finished loading. */

@@ -53,6 +53,11 @@ export class TimerQueue {
     return timer;
   }
 
+  /** The timers that have been neither called nor cancelled. */
+  get pending(): readonly Timer[] {
+    return this.heap.filter(({ callback }) => callback !== null);
+  }
+
   /** The owners of the timers that keep the program alive. */
   get owners(): readonly TimerOwner[] {
     return this.heap.flatMap((timer) => (keepsAlive(timer) && timer.owner !== null ? [timer.owner] : []));

@@ -58,6 +58,8 @@ export interface CampaignProperty {
   readonly exercised: number;
   /** The number of runs that exercised the property. */
   readonly runs: number;
+  /** The number of runs that ended before the property could be decided. Absent if there are none. */
+  readonly undecidedRuns?: number;
   /** Whether the scenario requires a campaign to exercise the property. */
   readonly required: boolean;
 }

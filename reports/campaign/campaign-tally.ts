@@ -84,6 +84,10 @@ interface PropertyTally {
   readonly exercised: number;
   readonly runs: number;
   readonly violated: boolean;
+  /** Set if some run has lifted the requirement to exercise the property. */
+  readonly isWaived?: true;
+  /** Absent if there are none. */
+  readonly undecidedRuns?: number;
 }
 
 const NOT_EXERCISED: PropertyTally = { exercised: 0, runs: 0, violated: false };
@@ -156,14 +160,7 @@ export class CampaignTally {
     this.virtualMicros += state.virtualMicros;
     this.skippedItems += state.skippedItems;
     this.skippedRuns += state.skippedRuns;
-    for (const [id, { exercised, runs, violated }] of state.properties) {
-      const before = this.byProperty.get(id) ?? NOT_EXERCISED;
-      this.byProperty.set(id, {
-        exercised: before.exercised + exercised,
-        runs: before.runs + runs,
-        violated: before.violated || violated,
-      });
-    }
+    for (const [id, property] of state.properties) this.addProperty(id, property);
     for (const [name, pooled] of state.measures) this.pooledMeasureOf(name).append(pooled);
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
     this.failed.append(state.failures, adopt);
@@ -245,14 +242,14 @@ export class CampaignTally {
     this.events += result.events;
     this.virtualMicros += result.virtualMicros;
     this.link(result.hash);
-    for (const { id, exercised, status } of result.properties) {
-      const before = this.byProperty.get(id) ?? NOT_EXERCISED;
-      this.byProperty.set(id, {
-        exercised: before.exercised + exercised,
-        runs: before.runs + (exercised > 0 ? 1 : 0),
-        violated: before.violated || status === 'violated',
+    for (const { id, exercised, status, isWaived, undecided } of result.properties)
+      this.addProperty(id, {
+        exercised,
+        runs: exercised > 0 ? 1 : 0,
+        violated: status === 'violated',
+        ...(isWaived && { isWaived }),
+        ...(undecided !== undefined && { undecidedRuns: 1 }),
       });
-    }
     for (const [name, values] of observations) this.pooledMeasureOf(name).add(values);
     for (const [name, measure] of Object.entries(result.measures)) {
       if (isShare(measure)) this.addShare(name, measure.right, measure.n);
@@ -323,12 +320,23 @@ export class CampaignTally {
 
   private properties(): CampaignProperty[] {
     const known = new Map(this.frame.properties.map((info) => [info.id, info]));
-    return [...this.byProperty].flatMap(([id, { exercised, runs, violated }]) => {
+    return [...this.byProperty].flatMap(([id, { exercised, runs, violated, isWaived, undecidedRuns }]) => {
       const info = known.get(id);
       if (info === undefined) return [];
       const status = violated ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
-      const required = this.frame.required.includes(id);
-      return [{ id, requirements: info.requirements, kind: info.kind, status, exercised, runs, required }];
+      const required = this.frame.required.includes(id) && (runs > 0 || isWaived !== true);
+      return [
+        {
+          id,
+          requirements: info.requirements,
+          kind: info.kind,
+          status,
+          exercised,
+          runs,
+          required,
+          ...(undecidedRuns !== undefined && { undecidedRuns }),
+        },
+      ];
     });
   }
 
@@ -355,6 +363,18 @@ export class CampaignTally {
           : [[measure, pooled.histogram(limit)] as const];
       }),
     );
+  }
+
+  private addProperty(id: string, more: PropertyTally): void {
+    const before = this.byProperty.get(id) ?? NOT_EXERCISED;
+    const undecidedRuns = (before.undecidedRuns ?? 0) + (more.undecidedRuns ?? 0);
+    this.byProperty.set(id, {
+      exercised: before.exercised + more.exercised,
+      runs: before.runs + more.runs,
+      violated: before.violated || more.violated,
+      ...((before.isWaived ?? more.isWaived) && { isWaived: true }),
+      ...(undecidedRuns > 0 && { undecidedRuns }),
+    });
   }
 
   private countInjected(more: Injected | undefined): void {

@@ -103,6 +103,8 @@ export interface CampaignPropertyDocument {
   readonly exercised: number;
   /** The number of runs that exercised the property. */
   readonly runs: number;
+  /** The number of runs that ended before the property could be decided. Absent if there are none. */
+  readonly undecidedRuns?: number;
 }
 
 /** One run that violated a property. */
@@ -149,9 +151,19 @@ export function campaignDocument(summary: CampaignSummary): CampaignDocument {
     eventsPerSecond: Math.round(summary.eventsPerSecond),
     virtualPerReal: Math.round(summary.virtualPerReal * 10) / 10,
     checklist: summary.checklist.rows,
-    properties: summary.properties.map(({ id, requirements, kind, status, exercised, runs }) => {
-      return { id, requirements, kind, status, exercised, runs };
-    }),
+    properties: summary.properties.map(
+      ({ id, requirements, kind, status, exercised, runs, undecidedRuns }) => {
+        return {
+          id,
+          requirements,
+          kind,
+          status,
+          exercised,
+          runs,
+          ...(undecidedRuns !== undefined && { undecidedRuns }),
+        };
+      },
+    ),
     failures: summary.failures.map(({ seed, violation, events, faults, skipped, shrunk, files }) => {
       return {
         seed,

@@ -101,6 +101,8 @@ export interface PropertyDocument {
   readonly kind: PropertyKind;
   readonly status: PropertyResult['status'];
   readonly exercised: number;
+  /** Why the run ended before the property could be decided, if it did. */
+  readonly undecided?: string;
 }
 
 /** A summary of a violation in JSON output. The report and the trace have the details. */
@@ -141,8 +143,8 @@ export function runDocument(report: RunReport): RunDocument {
     hash: result.hash,
     nodes: report.nodes,
     checklist: runChecklist({ result, properties: applicable }).rows,
-    properties: result.properties.map(({ id, requirements, kind, status, exercised }) => {
-      return { id, requirements, kind, status, exercised };
+    properties: result.properties.map(({ id, requirements, kind, status, exercised, undecided }) => {
+      return { id, requirements, kind, status, exercised, ...(undecided !== undefined && { undecided }) };
     }),
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),

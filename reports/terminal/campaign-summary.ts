@@ -31,6 +31,7 @@ import {
   vacuousLines,
 } from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { splitOpenEnds } from './open-ends.ts';
 
 /** The maximum number of failure kinds that are named, and of seeds for each. `--verbose` shows more. */
 const MAX_KINDS = 4;
@@ -43,10 +44,13 @@ const REQUIRED_NAMED = 3;
 export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
   const { events, realMs, hash, injected, checklist } = summary;
   const clearest = clearestFailure(summary.failures);
+  const warnings = remainingWarnings(summary);
+  const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
   return [
     ...wrapAtCommas(campaignVerdictLine(summary, paint)),
     ...summaryFacts(
       [
+        ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
         ['time', timeLines(injected)],
         ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
       ],
@@ -60,7 +64,7 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
         ['failed', failedLines(summary, clearest)],
         ['responses', responseLines(summary.measures, summary.evidence)],
         ['clients', campaignClientLines(summary.attention)],
-        ['warnings', campaignAttentionLines(remainingWarnings(summary))],
+        ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],
         ['runs', [`${count(events)} events in ${duration(realMs)}, hash ${hash}`]],
         ['html', optionalLine(summary.page)],
         ['next', optionalLine(nextCampaign(summary, rerun))],

@@ -12,6 +12,7 @@ import type { Paint } from './paint.ts';
 import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
 import { SUMMARY_WIDTH, injectedLines, summaryFacts, timeLines, vacuousLines } from './summary-facts.ts';
+import { splitOpenEnds } from './open-ends.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
@@ -29,10 +30,12 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   const clients = whole?.clients === undefined ? clientLines(report.service, evidence) : [whole.clients];
   const vacuous = nothingTested(evidence);
   const injected = runInjected(report);
+  const { openEnds, others } = splitOpenEnds(report.findings ?? []);
   const head = [
     ...wrapAtCommas(passedLine(report, paint)),
     ...summaryFacts(
       [
+        ['warning', findingLines(openEnds)],
         ['time', timeLines(injected)],
         ['injected', injectedLines(injected)],
       ],
@@ -66,8 +69,7 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
     vacuous.length > 0
       ? Infinity
       : Math.max(MIN_FINDING_LINES, MAX_LINES - head.length - before.length - after.length);
-  const findings =
-    account?.summary ?? mostUsefulFirst(withoutRepeatedRemarks(report.findings ?? [], evidence));
+  const findings = account?.summary ?? mostUsefulFirst(withoutRepeatedRemarks(others, evidence));
   const found = summaryFacts(
     [['warnings', isRoutine === true ? [] : findingLines(findings, room)]],
     paint.dim,

@@ -172,7 +172,7 @@ export const runDocumentSchema = z.strictObject({
   hash,
   nodes: count,
   checklist,
-  properties: z.array(property),
+  properties: z.array(property.extend({ undecided: z.string().optional() })),
   measures,
   violation: violation.optional(),
   plan,
@@ -257,7 +257,7 @@ export const campaignDocumentSchema = z.strictObject({
   eventsPerSecond: z.number().min(0),
   virtualPerReal: z.number().min(0),
   checklist,
-  properties: z.array(property.extend({ runs: count })),
+  properties: z.array(property.extend({ runs: count, undecidedRuns: count.optional() })),
   failures: z.array(
     z.strictObject({ seed, violation, events: count, plan, shrunk: shrunk.optional(), files }),
   ),

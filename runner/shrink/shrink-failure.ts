@@ -138,6 +138,8 @@ export async function writeShrunk(
   });
   return {
     ...smallest,
+    // The shrinker's runs are not observed, so only this one has clues.
+    violation: report.result.violation ?? smallest.violation,
     chain: context?.chain ?? [],
     rerun:
       host.gate === undefined && HOLDS_SEED.test(smallest.text)

@@ -17,6 +17,7 @@ import { settingField, statedValue } from '../../sim/format/scenario/setting-sch
 import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
 import { stepSchema } from '../../sim/format/scenario/step-schemas.ts';
 import type { Seed } from '../../sim/format/seed.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
 import { listOf } from '../../sim/format/yaml/list-schema.ts';
 import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
@@ -67,7 +68,7 @@ const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
  * The keys that a scenario file must not have together with `steps` (an explicit order of events), because
  * they would have no effect.
  */
-const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery'];
+const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery', 'maxRecovery'];
 
 /** The keys that the scenario file of every system has. */
 const FIELDS = [
@@ -87,6 +88,11 @@ const FIELDS = [
     'recovery',
     single(durations, [0, MAX_RUN]),
     'Duration of the recovery phase after it. Default 60s.',
+  ),
+  optional(
+    'maxRecovery',
+    single(durations, [0, MAX_RUN]),
+    'Duration to which the recovery may grow while a property waits for programs. Default: no wait.',
   ),
   optional(
     'faults',
@@ -270,6 +276,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
     span: {
       chaos: chaos + extraDurationOf(scenario, system),
       recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
+      ...ifDefined('maxRecovery', scenario.maxRecovery),
     },
     ...(scenario.steps !== undefined && { order: scenario.steps }),
     ...(generated?.settings !== undefined && { settings: generated.settings }),
@@ -317,6 +324,7 @@ export function scenarioOf(
     ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
     duration: singleValueRange(span.chaos),
     recovery: span.recovery,
+    ...ifDefined('maxRecovery', span.maxRecovery),
     ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
     ...(plan.requests.length === 0
       ? {}

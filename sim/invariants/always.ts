@@ -1,6 +1,6 @@
 import { HiddenState } from '../process/process.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { PropertyFamily, Reporter, ViolationDetail } from '../property/property.ts';
+import type { PropertyFamily, ViolationDetail } from '../property/property.ts';
 import { digestOfText } from '../values/rolling-hash.ts';
 import { patternOf } from '../property/message-pattern.ts';
 import { DeepFreeze } from '../values/deep-freeze.ts';
@@ -10,6 +10,7 @@ import { ResponseLog } from './responses.ts';
 import type { RequestWithResponse } from './responses.ts';
 import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
+import type { WorldView } from '../property/world-view.ts';
 
 /**
  * Details of an invariant violation, for the report.
@@ -105,100 +106,140 @@ export function always<State, Memory, Response = Parsed>(
 export function always(sentence: string, stated: Invariant['holds'] | Invariant): InvariantFamily {
   const id = propertyIdOf(sentence);
   const invariant = invariantOf(sentence, stated);
-  const { remember } = invariant;
-  // The error is created here so that its stack trace points to the invariant's declaration. A predicate that
-  // has returned is on no stack.
-  const resultError = new TypeError();
+  const condition = { declaredBy: 'always', sentence, invariant, resultError: new TypeError() };
   return {
     name: id,
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const responses = new ResponseLog(view);
-      const seen = trackAccess(stateViewOf(view), responses.all);
-      let memory = invariant.initial;
-      const holds = (world: typeof seen.world): unknown => invariant.holds(world, memory);
-      let nodeCount = -1;
-      let result: unknown;
-      const check = (node: NodeIndex, before?: unknown, after?: unknown): void => {
-        // Reuse the last result if nothing has changed. A program keeps the same frozen state object while
-        // its visible state is unchanged.
-        const isSame = before === after && Object.isFrozen(after) && after !== undefined;
-        if (!isSame || nodeCount !== view.nodeCount || seen.hasReadTime()) {
-          if (remember !== undefined) memory = remember(seen.world, memory);
-          result = holds(seen.world);
-        }
-        nodeCount = view.nodeCount;
-        if (result === null) return;
-        report.exercise(id);
-        if (result === true) return;
-        if (result !== false && !areDetails(result)) {
-          resultError.message = `always('${sentence}', …) must return true, false, { seen: '…' } or null, and returned ${kindOf(result)}`;
-          throw resultError;
-        }
-        const details = result === false ? null : result;
-        /**
-         * Whether the invariant is violated in the same way if the given members of the view are overridden.
-         */
-        const isViolatedWith = (other: PropertyDescriptorMap): boolean => {
-          const world = Object.create(seen.world, other) as typeof seen.world;
-          try {
-            const found: unknown = holds(world);
-            return details === null ? found === false : areDetails(found) && found.seen === details.seen;
-          } catch {
-            // The invariant may depend on a response that was omitted.
-            return false;
-          }
-        };
-        const partsOf = (of: NodeIndex): readonly StatePath[] => {
-          const name = view.name(of);
-          return neededParts(seen.world.state(name), (tried) => {
-            const state = (requested: string): unknown =>
-              requested === name ? tried : seen.world.state(requested);
-            return isViolatedWith({ state: { value: state } });
-          });
-        };
-        const more = (): ReturnType<NonNullable<ViolationDetail['more']>> => {
-          const evidence = seen.hasReadResponses()
-            ? responses.evidence((some) => isViolatedWith({ responses: { value: some } }))
-            : [];
-          /**
-           * The nodes whose state the invariant reads although they expose none. They get a hint only if they
-           * affect the result.
-           */
-          const hidden = new Set<string>();
-          const recordingState = (name: string): unknown => {
-            if (view.state(seen.world.nodes.indexOf(name)) instanceof HiddenState) hidden.add(name);
-            return seen.world.state(name);
-          };
-          isViolatedWith({ state: { value: recordingState } });
-          const withoutHidden = (name: string): unknown =>
-            hidden.has(name) ? undefined : seen.world.state(name);
-          const isAboutHidden = hidden.size > 0 && !isViolatedWith({ state: { value: withoutHidden } });
-          const { nodes } = seen.world;
-          const data = {
-            nodes,
-            states: nodes.map((name) => seen.world.state(name)),
-            responses: responses.all,
-            unanswered: responses.unanswered,
-            memory,
-          };
-          const hint = hiddenStateHint(isAboutHidden ? [...hidden] : []);
-          return {
-            ...(evidence.length > 0 && { evidence }),
-            ...(details !== null && {
-              pattern: patternOf(details.seen, invariant.holds, data, view.sources?.()),
-            }),
-            ...(hint !== undefined && { remedy: hint }),
-          };
-        };
-        violate(report, id, sentence, { stepped: node, details, names: seen.world.nodes, partsOf, more });
+      const { evaluate, responseHooks, hasReadTime } = conditionMonitor(condition, view, () =>
+        report.exercise(id),
+      );
+      const check = (node: NodeIndex | null, before?: unknown, after?: unknown): void => {
+        // A program keeps the same frozen state object while its visible state is unchanged.
+        const violation = evaluate(node, before === after && Object.isFrozen(after) && after !== undefined);
+        if (violation !== null) report.violate(id, violation);
       };
-      const hooks = responses.hooks((node) => {
-        if (seen.hasReadResponses()) check(node);
-      });
-      return { onStep: check, onStop: check, ...hooks };
+      const onEnd = (): void => {
+        // Only the time has changed since the last step.
+        if (view.latestEnd !== undefined && hasReadTime()) check(null);
+      };
+      return { onStep: check, onStop: check, onEnd, ...responseHooks(check) };
     },
+  };
+}
+
+/** A condition on the states and responses of a run, as a user has declared it. */
+interface Condition {
+  /** The name of the declaring function. */
+  readonly declaredBy: string;
+  readonly sentence: string;
+  readonly invariant: Invariant;
+  /** Created at the declaration, so that its stack points there. A predicate that has returned is on no stack. */
+  readonly resultError: TypeError;
+}
+
+/** The parts of a monitor that evaluates a {@link Condition}. */
+interface ConditionMonitor {
+  /** Returns the violation, if any. `node` has taken the last step, and `isSame` says that its state is unchanged. */
+  readonly evaluate: (node: NodeIndex | null, isSame?: boolean) => ViolationDetail | null;
+  /** Returns the hooks that record responses. They call `changed` if the condition depends on responses. */
+  readonly responseHooks: (changed: (node: NodeIndex) => void) => ReturnType<ResponseLog['hooks']>;
+  readonly hasReadTime: () => boolean;
+}
+
+/** Prepares a condition for one run. `exercise` is called whenever the condition has something to check. */
+export function conditionMonitor(
+  { declaredBy, sentence, invariant, resultError }: Condition,
+  view: WorldView<ProcessTypes>,
+  exercise: () => void,
+): ConditionMonitor {
+  const { remember } = invariant;
+  const responses = new ResponseLog(view);
+  const seen = trackAccess(stateViewOf(view), responses.all);
+  let memory = invariant.initial;
+  const holds = (world: typeof seen.world): unknown => invariant.holds(world, memory);
+  let nodeCount = -1;
+  let result: unknown;
+  const evaluate = (node: NodeIndex | null, isSame = false): ViolationDetail | null => {
+    // Reuse the last result if nothing has changed.
+    if (!isSame || nodeCount !== view.nodeCount || seen.hasReadTime()) {
+      if (remember !== undefined) memory = remember(seen.world, memory);
+      result = holds(seen.world);
+    }
+    nodeCount = view.nodeCount;
+    if (result === null) return null;
+    exercise();
+    if (result === true) return null;
+    if (result !== false && !areDetails(result)) {
+      resultError.message = `${declaredBy}('${sentence}', …) must return true, false, { seen: '…' } or null, and returned ${kindOf(result)}`;
+      throw resultError;
+    }
+    const details = result === false ? null : result;
+    /**
+     * Whether the invariant is violated in the same way if the given members of the view are overridden.
+     */
+    const isViolatedWith = (other: PropertyDescriptorMap): boolean => {
+      const world = Object.create(seen.world, other) as typeof seen.world;
+      try {
+        const found: unknown = holds(world);
+        return details === null ? found === false : areDetails(found) && found.seen === details.seen;
+      } catch {
+        // The invariant may depend on a response that was omitted.
+        return false;
+      }
+    };
+    const partsOf = (of: NodeIndex): readonly StatePath[] => {
+      const name = view.name(of);
+      return neededParts(seen.world.state(name), (tried) => {
+        const state = (requested: string): unknown =>
+          requested === name ? tried : seen.world.state(requested);
+        return isViolatedWith({ state: { value: state } });
+      });
+    };
+    const more = (): ReturnType<NonNullable<ViolationDetail['more']>> => {
+      const evidence = seen.hasReadResponses()
+        ? responses.evidence((some) => isViolatedWith({ responses: { value: some } }))
+        : [];
+      /**
+       * The nodes whose state the invariant reads although they expose none. They get a hint only if they
+       * affect the result.
+       */
+      const hidden = new Set<string>();
+      const recordingState = (name: string): unknown => {
+        if (view.state(seen.world.nodes.indexOf(name)) instanceof HiddenState) hidden.add(name);
+        return seen.world.state(name);
+      };
+      isViolatedWith({ state: { value: recordingState } });
+      const withoutHidden = (name: string): unknown =>
+        hidden.has(name) ? undefined : seen.world.state(name);
+      const isAboutHidden = hidden.size > 0 && !isViolatedWith({ state: { value: withoutHidden } });
+      const { nodes } = seen.world;
+      const data = {
+        nodes,
+        states: nodes.map((name) => seen.world.state(name)),
+        responses: responses.all,
+        unanswered: responses.unanswered,
+        memory,
+      };
+      const hint = hiddenStateHint(isAboutHidden ? [...hidden] : []);
+      return {
+        ...(evidence.length > 0 && { evidence }),
+        ...(details !== null && {
+          pattern: patternOf(details.seen, invariant.holds, data, view.sources?.()),
+        }),
+        ...(hint !== undefined && { remedy: hint }),
+      };
+    };
+    return violationOf(sentence, { stepped: node, details, names: seen.world.nodes, partsOf, more });
+  };
+  return {
+    evaluate,
+    hasReadTime: seen.hasReadTime,
+    responseHooks: (changed) =>
+      responses.hooks((node) => {
+        if (seen.hasReadResponses()) changed(node);
+      }),
   };
 }
 
@@ -254,22 +295,20 @@ const NO_DETAILS = "false (return { seen: '…' } instead to show what was seen)
 
 interface FoundViolation {
   /** The node whose step preceded the violation. It is blamed if the invariant names no nodes. */
-  readonly stepped: NodeIndex;
+  readonly stepped: NodeIndex | null;
   readonly details: InvariantDetails | null;
   readonly names: readonly string[];
   readonly partsOf: NonNullable<ViolationDetail['partsOf']>;
   readonly more: NonNullable<ViolationDetail['more']>;
 }
 
-function violate(
-  report: Reporter,
-  id: string,
+function violationOf(
   sentence: string,
   { stepped, details, names, partsOf, more }: FoundViolation,
-): void {
+): ViolationDetail {
   const concerned = (details?.nodes ?? []).map((name) => names.indexOf(name)).filter((node) => node >= 0);
   const [node = stepped, ...others] = concerned;
-  report.violate(id, {
+  return {
     node,
     others,
     message: details?.seen ?? NO_DETAILS,
@@ -278,7 +317,7 @@ function violate(
     ...(details?.cause === undefined ? {} : { cause: details.cause }),
     partsOf,
     more,
-  });
+  };
 }
 
 /** Returns a hint for an invariant that reads the state of a program without a `state` option. */

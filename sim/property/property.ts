@@ -138,6 +138,12 @@ export interface Reporter {
   wakeAt(at: Micros): void;
   /** Ends the run without a violation, because the program of this node fails at every start. */
   neverStarts?(node: NodeIndex): void;
+  /** Records that a check took place, but found nothing to inspect. That earns no tick, and is not vacuous either. */
+  nothingToCheck?(property: string): void;
+  /** Records that the run ends before the property can be decided. It then counts as not exercised. */
+  undecided?(property: string, reason: string): void;
+  /** Sends a request as the plan would, within a second. It works only in a recovery with a `maxRecovery`. */
+  probe?(node: NodeIndex, body: unknown): void;
 }
 
 /** Counts how often one property is exercised. */

@@ -50,6 +50,10 @@ export interface WorldView<T extends ProcessTypes> {
   readonly conditionVersion: number;
   /** True time at which the recovery starts: all faults are healed, and no more are injected. */
   readonly recoveryFrom: Micros;
+  /** True time at which the run ends, unless a monitor extends it. Absent if the order of events is given. */
+  readonly plannedEnd?: Micros;
+  /** True time up to which properties may wait for a recovery. Absent without {@link RunSpan.maxRecovery}. */
+  readonly latestEnd?: Micros;
 }
 
 /** The progress of a deployment at one node: the version that it runs, or the state of a migration. */

@@ -16,6 +16,12 @@ export interface Finding {
   readonly times?: number;
 }
 
+/** The kind of the finding that a property is undecided. */
+export const UNDECIDED = 'undecided';
+
+/** The kind of the finding that an outage lasted to the end of a run, which no property forbids. */
+export const UNENDED_OUTAGE = 'unended-outage';
+
 /** A group of findings under one heading of the full report. */
 export interface FindingSection {
   readonly title: string;

@@ -41,6 +41,9 @@ import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
 
+/** The longest time for which a run waits for programs to recover, unless the system states its `recovery`. */
+const MAX_RECOVERY = 60 * MINUTE;
+
 /**
  * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
  * `--system FILE`, or pass it to `gate` in a test.
@@ -91,7 +94,8 @@ export function defineSystem(
     const system = configured(values);
     const { names: nodes, members, clients, requests, properties } = system;
     const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
-    const span = { chaos: length, recovery };
+    const maxRecovery = recovery === definition.recovery ? recovery : MAX_RECOVERY;
+    const span = { chaos: length, recovery, ...(programs.length > 0 && { maxRecovery }) };
     const known = calibration?.habits ?? behavior;
     const choices = {
       nodes,

@@ -20,12 +20,15 @@ import { summarise } from '../property/summary.ts';
 import { WakeList } from '../property/wake-list.ts';
 import { RunawayError } from '../process/runaway-error.ts';
 import type { Violation } from '../property/violation.ts';
+import type { Probes } from './events/probes.ts';
 
 class Tally implements Counter {
   readonly info: PropertyInfo;
   exercised = 0;
   /** Whether a violation was discarded, so that the run says nothing about the property. */
   isExcused = false;
+  hadNothingToCheck = false;
+  undecided: string | null = null;
 
   constructor(info: PropertyInfo) {
     this.info = info;
@@ -49,6 +52,7 @@ const WAKES_PER_INSTANT = 1_000_000;
 export class PropertyChecker<T extends ProcessTypes> {
   readonly monitors: readonly Monitor<T>[];
   private readonly view: WorldView<T>;
+  private readonly probes: Probes<T> | undefined;
   private readonly tallies = new Map<string, Tally>();
   /** The tallies of the unselected properties, which are counted but never reported. */
   private readonly unselected = new Map<string, Tally>();
@@ -68,7 +72,9 @@ export class PropertyChecker<T extends ProcessTypes> {
     selected: readonly string[] | undefined,
     view: WorldView<T>,
     watch: Watch<T> | readonly Watch<T>[] = [],
+    probes?: Probes<T>,
   ) {
+    this.probes = probes;
     this.view = view;
     for (const info of BUILT_IN) this.tallies.set(info.id, new Tally(info));
     const wanted = selected === undefined ? null : new Set(selected);
@@ -157,9 +163,20 @@ export class PropertyChecker<T extends ProcessTypes> {
     const results: PropertyResult[] = [];
     for (const tally of this.tallies.values()) {
       const { id, requirements, kind } = tally.info;
-      const exercised = tally.isExcused && this.found?.property !== id ? 0 : tally.exercised;
+      const { undecided } = tally;
+      const exercised =
+        (tally.isExcused || undecided !== null) && this.found?.property !== id ? 0 : tally.exercised;
       const status = this.found?.property === id ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
-      results.push({ id, requirements, kind, status, exercised });
+      const isWaived = status === 'not-exercised' && (tally.hadNothingToCheck || undecided !== null);
+      results.push({
+        id,
+        requirements,
+        kind,
+        status,
+        exercised,
+        ...(isWaived && { isWaived }),
+        ...(isWaived && undecided !== null && { undecided }),
+      });
     }
     return results;
   }
@@ -256,6 +273,13 @@ export class PropertyChecker<T extends ProcessTypes> {
       neverStarts: (node) => {
         this.neverStarted ??= this.view.name(node);
       },
+      nothingToCheck: (property) => {
+        this.tallyOf(property).hadNothingToCheck = true;
+      },
+      undecided: (property, reason) => {
+        this.tallyOf(property).undecided ??= reason;
+      },
+      probe: (node, body) => this.probes?.add(node, body),
       wakeAt: (at) => {
         this.wakes.add(Math.max(at, this.view.now), monitor);
       },

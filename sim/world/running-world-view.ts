@@ -4,17 +4,25 @@ import { durableOf } from './state/simulated-node.ts';
 import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
 import type { LinkView, VersionState, WorldView } from '../property/world-view.ts';
+import type { RunSpan } from './spec/system.ts';
 
 /** The {@link WorldView} of a running world. */
 export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
   private readonly world: WorldState<T>;
   private readonly network: Network<T>;
   readonly recoveryFrom: Micros;
+  readonly plannedEnd?: Micros;
+  readonly latestEnd?: Micros;
 
-  constructor(world: WorldState<T>, network: Network<T>, recoveryFrom: Micros) {
+  /** `span` is null for a run with a given order of events, which has no phases. */
+  constructor(world: WorldState<T>, network: Network<T>, span: RunSpan | null) {
     this.world = world;
     this.network = network;
-    this.recoveryFrom = recoveryFrom;
+    this.recoveryFrom = span?.chaos ?? Infinity;
+    if (span === null) return;
+    this.plannedEnd = span.chaos + span.recovery;
+    if (span.maxRecovery !== undefined)
+      this.latestEnd = span.chaos + Math.max(span.recovery, span.maxRecovery);
   }
 
   get nodeCount(): number {

@@ -11,6 +11,7 @@ import type { KeptPlan } from './events/agenda.ts';
 import { EffectExecutor } from './events/effect-executor.ts';
 import { EventDispatcher, PROGRAMS_ARE_ASYNC } from './events/event-dispatcher.ts';
 import { GivenOrder, FIXED_PROFILE } from './events/given-order.ts';
+import { Probes } from './events/probes.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
 import { FaultResolver } from './faults/fault-resolver.ts';
 import { LinkFaults } from './faults/link-faults.ts';
@@ -41,6 +42,7 @@ import {
   MESSAGE,
   OUTDATED,
   PLAN_REQUEST,
+  PROBES,
   RECOVERY,
   RESUME,
   START,
@@ -64,6 +66,7 @@ export class World<T extends ProcessTypes> {
   private readonly injector: FaultInjector<T>;
   private readonly resolver: FaultResolver<T>;
   private readonly agenda: Agenda<T>;
+  private readonly probes: Probes<T>;
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
   private readonly timerLoopWatch: TimerLoopWatch<T>;
@@ -87,8 +90,9 @@ export class World<T extends ProcessTypes> {
     const world = new WorldState<T>(spec.system, profile, random, machines, hooks, recorder, order);
     recorder?.attach(world);
     const network = new Network<T>(world, profile.network);
-    const view = new RunningWorldView<T>(world, network, order === undefined ? spec.span.chaos : Infinity);
-    const checker = new PropertyChecker<T>(spec.families, spec.properties, view, spec.watch);
+    const view = new RunningWorldView<T>(world, network, order === undefined ? spec.span : null);
+    this.probes = new Probes<T>(world);
+    const checker = new PropertyChecker<T>(spec.families, spec.properties, view, spec.watch, this.probes);
     for (const monitor of checker.monitors) hooks.attach(monitor);
     const lists = new EffectListPool<T>();
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
@@ -154,7 +158,7 @@ export class World<T extends ProcessTypes> {
       // Inputs that waited in an inbox go first, because they arrived before anything in the queue.
       if (!this.dispatcher.takeWaiting()) {
         const event = world.queue.pop();
-        if (event === null || event.time > this.end) this.prolong(event?.time ?? Infinity);
+        if ((event === null || event.time > this.end) && !this.prolong(event?.time ?? Infinity)) return false;
         if (event === null || event.time > this.end) {
           this.finish(this.order === undefined ? this.end : world.now);
           return false;
@@ -253,6 +257,9 @@ export class World<T extends ProcessTypes> {
       case RECOVERY:
         this.injector.recover(event);
         return true;
+      case PROBES:
+        this.probes.send(event, this.additions);
+        return false;
       case OUTDATED:
         this.world.pool.release(event);
         return false;
@@ -319,13 +326,19 @@ export class World<T extends ProcessTypes> {
     return false;
   }
 
-  /** Extends the run towards the next event, as far as a monitor needs for its verdict. */
-  private prolong(next: Micros): void {
+  /**
+   * Extends the run towards the next event, as far as a monitor needs for its verdict. Returns false if a monitor
+   * has ended the run.
+   */
+  private prolong(next: Micros): boolean {
     while (this.end < next) {
+      // A check that is due before the end may find that it needs more time.
+      if (!this.wakeUntil(this.end)) return false;
       const end = this.checker.overtime(this.end);
-      if (end === this.end) return;
+      if (end === this.end) break;
       this.end = end;
     }
+    return true;
   }
 
   private checkForStorm(watch: Pick<StormWatch<T>, 'check'>): void {
@@ -348,5 +361,6 @@ export class World<T extends ProcessTypes> {
         this.power.scheduleStart(world.machine(index), 0);
     });
     if (this.order === undefined) this.agenda.schedule(spec.span.chaos, this.end);
+    if (this.view.latestEnd !== undefined) this.probes.startAt(spec.span.chaos);
   }
 }

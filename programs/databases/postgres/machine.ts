@@ -96,6 +96,8 @@ export class DatabaseMachine {
         this.syncMachineFile();
         return work(server);
       });
+    program.expiries = () =>
+      this.alarm === null ? [] : [{ kind: 'timeout', label: 'a timeout or a sleep', due: this.alarm.due }];
     program.admin = {
       kind: 'postgres',
       query: (statement, database) =>

@@ -19,6 +19,7 @@ import { Users } from './users.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
+import { KeyExpiries } from './key-expiries.ts';
 
 /** The range of the server's reply delay, in microseconds of virtual time. */
 const SERVICE_MICROS = [20, 300] as const;
@@ -67,6 +68,7 @@ export class RedisMachine {
   private readonly users: Users;
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
+  private readonly keys = new KeyExpiries();
   private adminConnection: Connection | null = null;
   private readonly sessions: ClientSessions;
   /** The `tcp-keepalive` setting for new connections, in seconds. 0 disables it. */
@@ -86,6 +88,7 @@ export class RedisMachine {
     this.tasks = new RealTasks(program);
     program.admin = { kind: 'redis', evaluate: (...call) => this.tasks.result(() => this.evaluate(...call)) };
     this.sessions = new ClientSessions(program);
+    program.expiries = () => (observer.hasTimers ? this.keys.list(program.kernel.now) : []);
     program.process.on('SIGTERM', () => this.shutDown());
     this.setAlarm();
   }
@@ -180,6 +183,7 @@ export class RedisMachine {
         return;
       }
       this.observer.receive();
+      await this.keys.refreshIfWanted(program.kernel.now, (script) => this.evaluate(script, ''));
       this.log?.copyAppended();
       for (const client of this.clients) this.reply(client);
       this.setAlarm();

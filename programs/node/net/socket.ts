@@ -32,6 +32,7 @@ import { pathIn } from './unix-socket.ts';
 import { bytesOf } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
+import { recordOrigin } from '../../runtime/origins.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -202,6 +203,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
       process.nextTick(() => this.destroy(failure));
       return this;
     }
+    recordOrigin(this.#program, this);
     this.connecting = true;
     this.#hasPath = path !== null;
     this._handle = this.newHandle();

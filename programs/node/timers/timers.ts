@@ -9,6 +9,7 @@ import { isEnrolled, cancelEnrolled } from './enrolled-timers.ts';
 import { SimulatedAsyncResource } from '../diagnostics/resources.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { TimerIds } from './timer-ids.ts';
+import { recordOrigin } from '../../runtime/origins.ts';
 
 type Callback = (...values: unknown[]) => void;
 
@@ -18,7 +19,10 @@ const REFED = Symbol('refed');
 const NO_VALUES: readonly unknown[] = [];
 
 /** The longest timer delay that Node allows, in milliseconds. Node replaces a longer one with 1 ms. */
-const TIMEOUT_MAX_MS = 2 ** 31 - 1;
+export const TIMEOUT_MAX_MS = 2 ** 31 - 1;
+
+/** The delay from which a timer can still be pending when a system is found stuck, and so needs its source line. */
+const LONG_DELAY_MS = 20_000;
 
 const timerIds = new ProgramLocal(() => new TimerIds<Timeout>());
 
@@ -53,6 +57,8 @@ export class Timeout {
     this._onTimeout = bindToContext(callback, 'Timeout', repeats, this);
     this._timerArgs = values.length === 0 ? undefined : values;
     this._repeat = repeats ? this._idleTimeout : null;
+    const owner = program();
+    if (repeats || ms >= LONG_DELAY_MS || owner.recordsAllOrigins) recordOrigin(owner, this);
     this.refresh();
   }
 

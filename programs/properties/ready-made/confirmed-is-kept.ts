@@ -1,4 +1,4 @@
-import type { PropertyWithWorkload } from '../../../sim/index.ts';
+import type { PropertyWithWorkload, ViolationDetail } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import {
@@ -18,6 +18,8 @@ import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
+import { RecoveryWait } from '../recovery/recovery-wait.ts';
+import type { Outstanding } from '../recovery/recovery-wait.ts';
 
 /** Options of {@link confirmedIsKept}. */
 export interface ConfirmedIsKeptOptions extends QuietOptions {
@@ -38,6 +40,10 @@ const POWER_LOSS_HINT =
 interface Write {
   readonly operation: Operation;
   readonly value: string;
+}
+
+function wasRead(reading: Operation): boolean {
+  return hasResponse(reading) && isServed(reading.response) === true;
 }
 
 /**
@@ -87,7 +93,18 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       let excusedUpTo = -1;
       let hasLostPower = false;
 
-      const checkKey = (reading: Operation, all: readonly Write[]): void => {
+      /** The first failure of each final read that has not succeeded since, by node and key. */
+      const failed = new Map<string, Outstanding & { readonly subject: Operation }>();
+      const wait = new RecoveryWait(view, report, {
+        id: ID,
+        quiet,
+        outstanding: () => [...failed.values()][0] ?? null,
+      });
+      const retry = (): void => {
+        for (const { subject } of failed.values()) report.probe?.(subject.node, subject.request);
+      };
+
+      const checkKey = (reading: Operation, all: readonly Write[]): ViolationDetail | null => {
         const acknowledgedWrites = all.filter(
           ({ operation }) =>
             isAcknowledged(operation) &&
@@ -95,17 +112,17 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
             operation.responseEvent < reading.requestEvent,
         );
         const last = acknowledgedWrites.at(-1);
-        if (last === undefined) return;
+        if (last === undefined) return null;
         report.exercise(ID);
-        const isRead = hasResponse(reading) && isServed(reading.response) === true;
+        const isRead = wasRead(reading);
         const tokens = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
         const found = all.filter(({ value }) => tokens.has(value));
         const replacing = ({ operation }: Write): Write | undefined =>
           acknowledgedWrites.findLast((later) => precedes(operation, later.operation));
-        if (found.some((each) => replacing(each) === undefined)) return;
+        if (found.some((each) => replacing(each) === undefined)) return null;
         const lost = (found[0] && replacing(found[0])) ?? last;
         const remedy = timeoutHint(reading) ?? (hasLostPower ? POWER_LOSS_HINT : null);
-        report.violate(ID, {
+        return {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
@@ -116,13 +133,33 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
             ...interruptions.since(lost.operation),
           ],
           ...(remedy !== null && { remedy }),
-        });
+        };
       };
       /** Checks a final read. A read without a key is checked against all keys. */
       const checkRead = (reading: Operation, key: string | undefined): void => {
         unanswered.delete(reading);
-        for (const all of key === undefined || !write.has('key') ? writes.values() : [writes.get(key) ?? []])
-          checkKey(reading, all);
+        const keys = key === undefined || !write.has('key') ? [...writes.values()] : [writes.get(key) ?? []];
+        const [violation] = keys.flatMap((all) => checkKey(reading, all) ?? []);
+        const name = `${reading.node} ${key}`;
+        const earlier = failed.get(name);
+        if (violation === undefined) {
+          // Another property may have repeated the write since, which does not bring the lost one back.
+          const isRewritten =
+            earlier?.needsExpiry === true &&
+            keys.flat().some(({ operation }) => operation.requestEvent > earlier.subject.requestEvent);
+          if (!isRewritten) failed.delete(name);
+          return;
+        }
+        const needsExpiry = wasRead(reading);
+        if (earlier === undefined || (needsExpiry && earlier.needsExpiry !== true))
+          failed.set(name, {
+            subject: reading,
+            isOverdue: true,
+            needsExpiry,
+            violation: () => violation,
+            retry,
+          });
+        wait.begin();
       };
 
       return {
@@ -132,10 +169,10 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           if (written !== null) {
             const { key = '', value = '' } = written;
             writes.set(key, [...(writes.get(key) ?? []), { operation, value }]);
-            time.restart();
+            if (!wait.isWaiting) time.restart();
             return null;
           }
-          const readFields = time.isOver ? read.fieldsOf(operation.request) : null;
+          const readFields = time.isOver || wait.isWaiting ? read.fieldsOf(operation.request) : null;
           if (readFields === null) return null;
           unanswered.set(operation, readFields.key);
           report.wakeAt(view.now + DEFAULT_TIMEOUT);
@@ -148,7 +185,9 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           if (syncs) hasLostPower = true;
           else excusedUpTo = view.events;
         },
+        overtime: (end) => wait.overtime(end),
         onWake() {
+          wait.onWake();
           for (const [reading, key] of unanswered)
             if (view.now >= reading.requestedAt + DEFAULT_TIMEOUT) checkRead(reading, key);
         },

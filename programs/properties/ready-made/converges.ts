@@ -1,6 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
-import { HiddenState } from '../../../sim/index.ts';
-import type { Monitor, ProcessTypes, PropertyWithWorkload, Reporter, WorldView } from '../../../sim/index.ts';
+import { HiddenState, UnseenState } from '../../../sim/index.ts';
+import type {
+  Monitor,
+  ProcessTypes,
+  PropertyWithWorkload,
+  Reporter,
+  ViolationDetail,
+  WorldView,
+} from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
@@ -12,6 +19,8 @@ import { storeWorkload } from './store-workload.ts';
 import type { StoreWorkloadOptions } from './store-workload.ts';
 import { QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
+import { RecoveryWait } from '../recovery/recovery-wait.ts';
+import type { Outstanding } from '../recovery/recovery-wait.ts';
 
 /** Options of {@link converges}. */
 export interface ConvergesOptions extends QuietOptions {
@@ -69,13 +78,17 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
   };
 }
 
-function divergenceDetails(quiet: QuietPeriod): {
-  readonly message: string;
-  readonly expected: string;
-  readonly remedy: string;
-} {
-  const expected = `the same at all nodes after ${quiet.label} without faults and writes`;
-  return { message: 'Two nodes differ in the end.', expected, remedy: quiet.hint };
+/** Describes two nodes that differ. */
+function divergence(detail: Omit<ViolationDetail, 'message' | 'expected'>): Outstanding {
+  return {
+    subject: ID,
+    isOverdue: true,
+    violation: (waited) => ({
+      ...detail,
+      message: 'Two nodes differ in the end.',
+      expected: `the same at all nodes after ${waited} without faults and writes`,
+    }),
+  };
 }
 
 function sameResponsesMonitor(
@@ -87,38 +100,65 @@ function sameResponsesMonitor(
   /** Whether a write has been acknowledged. Without one, the nodes agree vacuously. */
   let isWritten = write === null;
   const time = new QuietTimer(view, report, quiet);
-  /** The first read of each key after the quiet period. */
-  const firsts = new Map<string | undefined, Operation>();
+  /** The last served read after the quiet period, by key and node. */
+  const reads = new Map<string | undefined, Map<number, Operation>>();
+  /** The keys that were written while they differed. Their later reads say nothing about that difference. */
+  const rewritten = new Set<string | undefined>();
   const valueOf = (operation: Operation): unknown => {
     const content = contentOf(operation);
     return content === 'nothing' ? undefined : JSON.parse(content);
   };
-  return trackOperations(view, (operation) => {
-    const readFields = read.fieldsOf(operation.request);
-    if (readFields === null && !time.isOver) time.restart();
-    if (readFields === null)
-      return () => (isWritten ||= write?.fieldsOf(operation.request) !== null && isAcknowledged(operation));
-    if (!time.isOver) return null;
-    return () => {
-      // Other properties report a node that does not respond.
-      if (isServed(operation.response) !== true) return;
-      const first = firsts.get(readFields.key) ?? operation;
-      firsts.set(readFields.key, first);
-      if (first.node === operation.node) return;
-      // Two identical rejections, as for a wrong URL, do not exercise the property.
-      if (isWritten && (isAcknowledged(first) || isAcknowledged(operation))) report.exercise(ID);
-      if (isDeepStrictEqual(valueOf(first), valueOf(operation))) return;
-      report.violate(ID, {
-        ...divergenceDetails(quiet),
-        node: operation.node,
-        others: [first.node],
-        seen: [first, operation]
-          .map((each) => `at ${view.name(each.node)}, ${formatOperation(each)}`)
-          .join('; '),
-        evidence: eventsOf(first, operation),
-      });
-    };
+  const differences = () =>
+    [...reads].flatMap(([key, byNode]) => {
+      const [first, ...others] = byNode.values();
+      const other = first && others.find((each) => !isDeepStrictEqual(valueOf(each), valueOf(first)));
+      return first === undefined || other === undefined ? [] : { key, first, other, all: [first, ...others] };
+    });
+  const wait = new RecoveryWait(view, report, {
+    id: ID,
+    quiet,
+    outstanding() {
+      const found = differences();
+      if (found[0] === undefined) return null;
+      const { first, other } = found[0];
+      const seen = [first, other]
+        .map((each) => `at ${view.name(each.node)}, ${formatOperation(each)}`)
+        .join('; ');
+      return {
+        ...divergence({ node: other.node, others: [first.node], seen, evidence: eventsOf(first, other) }),
+        retry() {
+          for (const { node, request } of found.flatMap(({ all }) => all)) report.probe?.(node, request);
+        },
+      };
+    },
   });
+  const onRead = (operation: Operation, key: string | undefined): void => {
+    // Other properties report a node that does not respond.
+    if (isServed(operation.response) !== true || rewritten.has(key)) return;
+    const byNode = reads.get(key) ?? new Map<number, Operation>();
+    const isFirstReader = [...byNode.keys()][0] === operation.node;
+    // Outside a wait, all reads are compared with the very first.
+    if (isFirstReader && !wait.isWaiting) return;
+    reads.set(key, byNode.set(operation.node, operation));
+    if (byNode.size < 2) return;
+    // Two identical rejections, as for a wrong URL, do not exercise the property.
+    if (isWritten && [...byNode.values()].some(isAcknowledged)) report.exercise(ID);
+    if (new Set([...byNode.values()].map(contentOf)).size > 1) wait.begin();
+  };
+  return {
+    ...trackOperations(view, (operation) => {
+      const readFields = read.fieldsOf(operation.request);
+      if (readFields !== null) return time.isOver ? () => onRead(operation, readFields.key) : null;
+      const written = write?.fieldsOf(operation.request);
+      if (!time.isOver) time.restart();
+      else if (written !== null)
+        for (const { key } of differences())
+          if (key === undefined || key === written?.key) rewritten.add(key);
+      return () => (isWritten ||= written !== null && isAcknowledged(operation));
+    }),
+    onWake: () => wait.onWake(),
+    overtime: (end) => wait.overtime(end),
+  };
 }
 
 function sameStatesMonitor(
@@ -131,26 +171,35 @@ function sameStatesMonitor(
   const all = Array.from({ length: view.nodeCount }, (_, node) => node);
   const unknown = at?.find((name) => !all.some((node) => view.name(node) === name));
   if (unknown !== undefined) throw new TypeError(`converges: at names '${unknown}', which is not a node`);
-  return {
-    onRequest(_node, _id, _body, origin) {
-      if (origin < 0 && !time.isOver) time.restart();
-    },
-    onWake() {
-      if (!time.isOver) return;
+  const wait = new RecoveryWait(view, report, {
+    id: ID,
+    quiet,
+    outstanding() {
       const [first, ...others] = all.filter(
         (node) =>
           (at?.includes(view.name(node)) ?? view.isMember(node)) &&
           view.state(node) !== undefined &&
           !(view.state(node) instanceof HiddenState),
       );
-      if (first === undefined || others.length === 0) return;
-      report.exercise(ID);
+      if (first === undefined || others.length === 0) return null;
+      if (view.state(first) instanceof UnseenState) report.nothingToCheck?.(ID);
+      else report.exercise(ID);
       const other = others.find((node) => !isDeepStrictEqual(view.state(node), view.state(first)));
-      if (other === undefined) return;
+      if (other === undefined) return null;
       const seen = [first, other]
         .map((node) => `${view.name(node)} has ${shorten(JSON.stringify(view.state(node)))}`)
         .join('; ');
-      report.violate(ID, { ...divergenceDetails(quiet), node: other, others: [first], seen });
+      return divergence({ node: other, others: [first], seen });
     },
+  });
+  return {
+    onRequest(_node, _id, _body, origin) {
+      if (origin < 0 && !time.isOver) time.restart();
+    },
+    onWake() {
+      if (wait.isWaiting) wait.onWake();
+      else if (time.isOver) wait.begin();
+    },
+    overtime: (end) => wait.overtime(end),
   };
 }

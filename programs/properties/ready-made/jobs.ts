@@ -1,4 +1,4 @@
-import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
+import type { PropertyWithWorkload, ViolationDetail, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { assertionNote } from '../../node/assert/assertion-notes.ts';
 import {
@@ -13,6 +13,7 @@ import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { QuietPeriod, QuietTimer, bursts } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
+import { RecoveryWait } from '../recovery/recovery-wait.ts';
 
 /** Options of {@link doneAtLeastOnce} and {@link doneAtMostOnce}. */
 export interface JobOptions extends QuietOptions {
@@ -66,38 +67,57 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
       const requested = new Set<string>();
       const submitted = new Map<string, Operation>();
       const done = new Set<string>();
+      /** For each job, how often another property has submitted it again before it was done. */
+      const repeats = new Map<string, number>();
+      const wait = new RecoveryWait(view, report, {
+        id,
+        quiet,
+        outstanding() {
+          const [job, operation] = [...submitted].find(([each]) => !done.has(each)) ?? [];
+          if (operation === undefined) return null;
+          const violation = (waited: string): ViolationDetail => ({
+            node: operation.node,
+            message: 'A job that was accepted is not done.',
+            expected: `${job} is done, since ${formatOperationRequest(operation)} was acknowledged`,
+            seen: `not done after ${waited} without faults and new jobs`,
+            evidence: [...eventsOf(operation), ...interruptions.since(operation)],
+            ...(done.size === 0 &&
+              repeats.size === 0 && {
+                remedy: `No program has called done('${job}') of lockstep/assert, for this job or another.`,
+              }),
+          });
+          return { subject: operation, isOverdue: true, violation };
+        },
+      });
       return {
         parts: [interruptions],
         ...trackOperations(view, (operation) => {
           const job = submit.fieldsOf(operation.request)?.job;
-          // Another property may repeat a request at the end, which does not create a new job.
-          if (job === undefined || requested.has(job)) return null;
+          if (job === undefined) return null;
+          if (requested.has(job)) {
+            if (time.isOver && !done.has(job)) repeats.set(job, (repeats.get(job) ?? 0) + 1);
+            return null;
+          }
           requested.add(job);
           time.restart();
           return () => void (isAcknowledged(operation) && submitted.set(job, operation));
         }),
         onNote(_node, observed) {
           const note = assertionNote(observed);
-          if (note?.kind === 'done') done.add(note.job);
+          if (note?.kind !== 'done') return;
+          const repeated = repeats.get(note.job) ?? 0;
+          // A repeated submission must not hide the loss of the first.
+          if (repeated > 0 && wait.isWaiting) repeats.set(note.job, repeated - 1);
+          else done.add(note.job);
         },
         onWake() {
-          if (!time.isOver || submitted.size === 0) return;
-          report.exercise(id, submitted.size);
-          const [job, operation] = [...submitted].find(([each]) => !done.has(each)) ?? [];
-          if (operation === undefined) return;
-          const unreported =
-            done.size === 0
-              ? `No program has called done('${job}') of lockstep/assert, for this job or another. `
-              : '';
-          report.violate(id, {
-            node: operation.node,
-            message: 'A job that was accepted is not done.',
-            expected: `${job} is done, since ${formatOperationRequest(operation)} was acknowledged`,
-            seen: `not done after ${quiet.label} without faults and new jobs`,
-            evidence: [...eventsOf(operation), ...interruptions.since(operation)],
-            remedy: `${unreported}${quiet.hint}`,
-          });
+          if (wait.isWaiting) wait.onWake();
+          else if (time.isOver && submitted.size > 0) {
+            report.exercise(id, submitted.size);
+            wait.begin();
+          }
         },
+        overtime: (end) => wait.overtime(end),
       };
     },
   };

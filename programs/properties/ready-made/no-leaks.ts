@@ -1,11 +1,21 @@
 import { formatCount } from '../../../sim/format/text/number-format.ts';
-import type { PropertyWithWorkload } from '../../../sim/index.ts';
+import type { ProcessTypes, PropertyWithWorkload, WorldView } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
+import { RecoveryWait } from '../recovery/recovery-wait.ts';
+import type { Outstanding } from '../recovery/recovery-wait.ts';
+import { sessionsOf } from '../../databases/shared/client-sessions.ts';
+
+type View = WorldView<ProcessTypes>;
+
+/** A leak that was found. It remains one until it is released, even if later requests use its connection. */
+interface Leak extends Outstanding {
+  readonly lasts: () => boolean;
+}
 
 const TRANSACTION = 'no-leaked-transaction';
 const CONNECTION = 'no-leaked-connection';
@@ -41,56 +51,20 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
       },
     ],
     recovery: quiet.recovery,
-    monitor(view, report) {
+    monitor(view, report, selected) {
       const time = new QuietTimer(view, report, quiet);
+      const waits: RecoveryWait[] = [];
       let checkAt = Infinity;
       /** The connections that were closed but still checked out when the quiet period ended. */
       let closedBefore: ReadonlySet<object> = new Set();
-      const isClosed = (connection: object): boolean => socketOf(connection)?.destroyed === true;
 
-      const checkTransactions = (idle: readonly OpenSession[]): void => {
-        report.exercise(TRANSACTION);
-        const open = idle.find(({ session }) => session.isInTransaction);
-        if (open === undefined) return;
-        report.violate(TRANSACTION, {
-          node: open.session.client,
-          others: [open.database],
-          message: 'A transaction is neither committed nor rolled back.',
-          expected: `no open transaction after ${quiet.label} without faults and requests`,
-          seen: `a session of ${view.name(open.session.client)} is ${formatIdle(open)}`,
-          evidence: [open.session.respondedIn],
-        });
-      };
-
-      const checkPools = (idle: readonly OpenSession[]): void => {
-        report.exercise(CONNECTION);
-        for (const program of runningPrograms(view)) {
-          const node = program.kernel.self;
-          for (const { name, checkedOut, waiting } of poolsOf(program)) {
-            const closed = checkedOut.filter((each) => closedBefore.has(each));
-            const ports = checkedOut.map((each) => socketOf(each)?.localPort);
-            const unused = idle.filter(
-              ({ session }) =>
-                session.client === node && ports.includes(session.clientPort) && !session.hasSessionState,
-            );
-            const [first] = unused;
-            // A program may keep one connection for itself.
-            const isLeak = first !== undefined && (unused.length > 1 || waiting > 0);
-            if (closed.length === 0 && !isLeak) continue;
-            const what =
-              first !== undefined && isLeak
-                ? `${formatCount(unused.length, 'connection')} checked out, one ${formatIdle(first)}`
-                : `${formatCount(closed.length, 'closed connection')} checked out`;
-            report.violate(CONNECTION, {
-              node,
-              message: 'A connection is never released to its pool.',
-              expected: `all released after ${quiet.label} without faults and requests`,
-              seen: `the ${name} pool of ${view.name(node)} has ${what}`,
-              ...(isLeak && { evidence: [first.session.respondedIn] }),
-              remedy: 'Release the connection on every path, also if BEGIN or ROLLBACK fails.',
-            });
-          }
-        }
+      const check = (id: string, hasInspected: boolean, leaks: readonly Leak[]): void => {
+        if (hasInspected) report.exercise(id);
+        else report.nothingToCheck?.(id);
+        const outstanding = (): Leak | null => leaks.find(({ lasts }) => lasts()) ?? null;
+        const wait = new RecoveryWait(view, report, { id, quiet, outstanding });
+        waits.push(wait);
+        if (selected.has(id)) wait.begin();
       };
 
       return {
@@ -98,37 +72,106 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
           if (origin < 0 && !time.isOver) time.restart();
         },
         onWake() {
-          if (time.isOver && checkAt === Infinity) {
-            closedBefore = new Set(
-              runningPrograms(view)
-                .flatMap(poolsOf)
-                .flatMap(({ checkedOut }) => checkedOut.filter(isClosed)),
-            );
+          for (const wait of waits) wait.onWake();
+          if (waits.length > 0 || !time.isOver) return;
+          const programs = runningPrograms(view);
+          const pools = programs.flatMap(poolsOf);
+          if (checkAt === Infinity) {
+            const connections = pools.flatMap(({ checkedOut }) => checkedOut);
+            closedBefore = new Set(connections.filter((each) => socketOf(each)?.destroyed === true));
             checkAt = view.now + DEFAULT_TIMEOUT;
             report.wakeAt(checkAt);
           }
-          if (view.now !== checkAt) return;
+          if (view.now < checkAt) return;
           const idle = openSessions(view).filter(
             ({ session, age, isOrphaned }) =>
-              session.activity === 'idle' &&
-              age >= quiet.length &&
-              !isOrphaned &&
-              !awaitsResponse(session.client, session.clientPort),
+              session.activity === 'idle' && age >= quiet.length && !isOrphaned,
           );
-          checkTransactions(idle);
-          checkPools(idle);
+          const hasTransactions = programs.some(
+            (each) => sessionsOf(each)?.phases.has('transaction') === true,
+          );
+          check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
+          const unused = idle.filter((open) => !awaitsResponse(view, open) && !open.session.hasSessionState);
+          check(CONNECTION, pools.length > 0, leakedConnections(view, unused, closedBefore));
         },
+        overtime: (end) => Math.max(end, ...waits.map((wait) => wait.overtime(end))),
       };
-
-      /**
-       * Whether a client connection is still awaiting a response. TCP retransmits for minutes after a long
-       * partition, so a statement may still be in flight.
-       */
-      function awaitsResponse(client: number, port: number): boolean {
-        const ends =
-          runningPrograms(view).find(({ kernel }) => kernel.self === client)?.kernel.ports.established ?? [];
-        return ends.some((end) => end.sender === port && end.awaitsResponse);
-      }
     },
   };
+}
+
+function leakedTransactions(view: View, idle: readonly OpenSession[]): readonly Leak[] {
+  return idle
+    .filter(({ session }) => session.isInTransaction)
+    .map((open): Leak => {
+      const { session, database } = open;
+      const seen = `a session of ${view.name(session.client)} is ${formatIdle(open)}`;
+      const evidence = [session.respondedIn];
+      return {
+        subject: session,
+        isOverdue: !awaitsResponse(view, open),
+        lasts: () => session.isInTransaction && openSessions(view).some((each) => each.session === session),
+        violation: (waited) => ({
+          node: session.client,
+          others: [database],
+          message: 'A transaction is neither committed nor rolled back.',
+          expected: `no open transaction after ${waited} without faults and requests`,
+          seen,
+          evidence,
+        }),
+      };
+    })
+    .sort((a, b) => Number(b.isOverdue) - Number(a.isOverdue));
+}
+
+function leakedConnections(
+  view: View,
+  idle: readonly OpenSession[],
+  closedBefore: ReadonlySet<object>,
+): readonly Leak[] {
+  return runningPrograms(view).flatMap((program) =>
+    poolsOf(program).flatMap(({ name, checkedOut, waiting }, position): Leak | [] => {
+      const node = program.kernel.self;
+      const sessionOf = (connection: object): OpenSession | undefined =>
+        idle.find(
+          ({ session }) => session.client === node && session.clientPort === socketOf(connection)?.localPort,
+        );
+      const closed = checkedOut.filter((each) => closedBefore.has(each));
+      const unused = checkedOut.filter((each) => sessionOf(each) !== undefined);
+      // A program may keep one connection for itself.
+      const allowed = waiting > 0 ? 0 : 1;
+      const [first] = unused.length > allowed ? unused.map(sessionOf) : [];
+      if (closed.length === 0 && first === undefined) return [];
+      const what =
+        first === undefined
+          ? `${formatCount(closed.length, 'closed connection')} checked out`
+          : `${formatCount(unused.length, 'connection')} checked out, one ${formatIdle(first)}`;
+      const stillOut = (connections: readonly object[]): number =>
+        connections.filter((each) => poolsOf(program)[position]?.checkedOut.includes(each)).length;
+      return {
+        subject: checkedOut,
+        isOverdue: true,
+        lasts: () => !program.hasTerminated && (stillOut(closed) > 0 || stillOut(unused) > allowed),
+        violation: (waited) => ({
+          node,
+          message: 'A connection is never released to its pool.',
+          expected: `all released after ${waited} without faults and requests`,
+          seen: `the ${name} pool of ${view.name(node)} has ${what}`,
+          ...(first !== undefined && { evidence: [first.session.respondedIn] }),
+          remedy: 'Release the connection on every path, also if BEGIN or ROLLBACK fails.',
+        }),
+      };
+    }),
+  );
+}
+
+/**
+ * Whether a session's client is still awaiting a response. TCP retransmits for minutes after a long partition, so a
+ * statement may still be in flight.
+ */
+function awaitsResponse(view: View, { session }: OpenSession): boolean {
+  const ends =
+    runningPrograms(view).find(({ kernel }) => kernel.self === session.client)?.kernel.ports.established ??
+    [];
+  return ends.some((end) => end.sender === session.clientPort && end.awaitsResponse);
 }

@@ -37,7 +37,8 @@ export function noServerErrors(): PropertyWithWorkload {
         ...trackOperations(view, (operation) => () => {
           const { status } = Object(operation.response) as HttpResponse;
           if (status === undefined) return;
-          report.exercise(ID);
+          if (hasFault) report.nothingToCheck?.(ID);
+          else report.exercise(ID);
           isReady ||= status < 500;
           if (hasFault || status < 500 || (status === 503 && !isReady)) return;
           report.violate(ID, {

@@ -1,7 +1,7 @@
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
 import type { LostNote } from '../../os/disk/lost-files.ts';
 import { isServed } from '../responses.ts';
-import { formatRequest } from '../../runtime/requests/requests.ts';
+import { formatRequest, formatTarget } from '../../runtime/requests/requests.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
@@ -52,6 +52,11 @@ export function trackOperations(
       found.answered?.();
     },
   };
+}
+
+/** Returns the kind of a request. Requests that differ only in their arguments or body have the same kind. */
+export function kindOf(request: unknown): string {
+  return formatTarget(request) ?? JSON.stringify(request);
 }
 
 /** Whether the operation has received a response. */

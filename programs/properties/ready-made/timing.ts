@@ -10,7 +10,10 @@ export interface QuietOptions {
    * host.
    */
   readonly at?: readonly string[];
-  /** Time without faults and new requests before the check. Default: `'30s'`. */
+  /**
+   * The time without faults and new requests within which the system must recover. By default, the check comes after
+   * 30 s, and then waits for whatever can still expire.
+   */
   readonly quiet?: Duration;
 }
 
@@ -30,13 +33,17 @@ export class QuietPeriod {
   readonly length: Micros;
   /** The duration as the user wrote it, such as `30s`. */
   readonly label: string;
+  /** Whether the user has set it, which makes it a deadline. */
+  readonly isStated: boolean;
 
   /**
    * Parses the `quiet` option of the named property.
    *
    * @throws {TypeError} if it is not a duration
    */
-  constructor(property: string, quiet: Duration = '30s') {
+  constructor(property: string, stated?: Duration) {
+    const quiet = stated ?? '30s';
+    this.isStated = stated !== undefined;
     const length = parseDurationMicros(quiet);
     if (length === null)
       throw new TypeError(

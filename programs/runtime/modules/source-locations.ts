@@ -83,14 +83,16 @@ export class SourceLocations {
    * Returns the innermost location in an error's stack that lies in the project's own files rather than in a
    * package, or null.
    */
-  firstOwnLocation({ stack = '' }: Error): string | null {
-    for (const frame of stack.split('\n')) {
+  firstOwnLocation(error: Error): string | null {
+    return this.locationsIn(error).find((place) => !place.includes('node_modules')) ?? null;
+  }
+
+  /** Returns the locations of the program's frames in an error's stack, innermost first. */
+  locationsIn({ stack = '' }: Error): readonly string[] {
+    return stack.split('\n').flatMap((frame) => {
       const found = this.mapFrame(frame);
-      if (found === null) continue;
-      const place = relative(this.directory, found.place);
-      if (!place.includes('node_modules')) return place;
-    }
-    return null;
+      return found === null ? [] : relative(this.directory, found.place);
+    });
   }
 
   /**

@@ -53,6 +53,10 @@ export interface PropertyResult {
   readonly status: 'held' | 'violated' | 'not-exercised';
   /** Number of checks in which its precondition held. */
   readonly exercised: number;
+  /** Why the run ended before the property could be decided, if it did. Its status is then `not-exercised`. */
+  readonly undecided?: string;
+  /** Set if it is not exercised, but does not make a campaign vacuous: it is undecided, or had nothing to inspect. */
+  readonly isWaived?: true;
 }
 
 /** Event counts of a run. */

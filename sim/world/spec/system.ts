@@ -130,6 +130,11 @@ export interface RunSpan {
    */
   readonly recovery: Micros;
   /**
+   * The duration to which the recovery may grow while a property waits for programs to recover, and repeats requests
+   * to find out. Default: properties do neither.
+   */
+  readonly maxRecovery?: Micros;
+  /**
    * Ends the recovery early after this long without {@link System.progress}; detected within twice this time. Must
    * exceed every property's time bound. Default: no limit.
    */

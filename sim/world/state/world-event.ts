@@ -47,6 +47,8 @@ export const STOP: EventKind = 13;
  * an event stays in the queue, but is not mixed into the run's hash.
  */
 export const OUTDATED: EventKind = 14;
+/** The requests of monitors are sent. This event is not a step, and is not mixed into the run's hash. */
+export const PROBES: EventKind = 15;
 
 /**
  * An entry of the event queue. Its `kind` determines which fields are meaningful. Events are reused through

@@ -1,0 +1,273 @@
+import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import { MINUTE, SECOND } from '../../../sim/index.ts';
+import type {
+  Micros,
+  Monitor,
+  NodeIndex,
+  ProcessTypes,
+  Reporter,
+  ViolationDetail,
+  WorldView,
+} from '../../../sim/index.ts';
+import { TIMEOUT_MAX_MS } from '../../node/timers/timers.ts';
+import { isFetch } from '../../runtime/requests/requests.ts';
+import { runsAfter } from '../../runtime/termination.ts';
+import { isServiceFault } from '../../services/service-faults.ts';
+import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
+import { RecoveryWait } from '../recovery/recovery-wait.ts';
+import type { Outstanding } from '../recovery/recovery-wait.ts';
+import { isServed, responseKind } from '../responses.ts';
+import { halfOpenConnections, runningPrograms } from '../running-nodes.ts';
+import {
+  eventsOf,
+  formatOperation,
+  formatOperationRequest,
+  hasResponse,
+  hasSucceeded,
+  kindOf,
+  timeoutHint,
+  trackOperations,
+} from './operations.ts';
+import type { Operation } from './operations.ts';
+import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
+import type { QuietPeriod } from './timing.ts';
+
+/** The id of the property of `answersInTheEnd`. */
+export const ANSWERS_IN_THE_END = 'answers-in-the-end';
+
+/**
+ * How often each kind of request is sent after recovery. A single attempt may fail legitimately, for example
+ * on an idle connection that has broken.
+ */
+export const TRIES = 3;
+
+/** How often a request that has timed out is repeated without a timeout. A handler may hang only now and then. */
+const UNTIMED_TRIES = 10;
+
+/** The longest delay of TCP keep-alive that explains why a system has not recovered yet. */
+const MAX_KEEP_ALIVE_IDLE = 10 * MINUTE;
+
+/** An HTTP request that has timed out while no fault was active, so that its handler is either slow or stuck. */
+interface TimedOut {
+  readonly operation: Operation;
+  /** The request without its timeout. */
+  readonly untimed: object;
+  triesLeft: number;
+}
+
+/** The monitor of `answersInTheEnd`. */
+export class AnswersMonitor implements Monitor<ProcessTypes> {
+  readonly parts: readonly Monitor<ProcessTypes>[];
+  private readonly view: WorldView<ProcessTypes>;
+  private readonly report: Reporter;
+  private readonly time: QuietTimer;
+  private readonly wait: RecoveryWait;
+  /** The pending operations whose program is still running, oldest first. */
+  private readonly open = new Set<Operation>();
+  /** The last successful operation of each kind. */
+  private readonly served = new Map<string, Operation>();
+  /** The operations sent after the quiet period, keyed by node and kind. */
+  private readonly final = new Map<string, Operation[]>();
+  private readonly timedOut = new Map<string, TimedOut>();
+  /** The request without a timeout that has been sent, but has not reached its node yet. */
+  private sending: object | null = null;
+  private readonly exited = new Set<NodeIndex>();
+  private hasFault = false;
+  /** Whether the system was visibly catching up when the quiet period ended; undefined before that. */
+  private wasCatchingUp: boolean | undefined;
+  /** The time at which a request sent before the end of the quiet period last succeeded. */
+  private progressAt = -Infinity;
+  /** Whether the first check found a failure for which the system had no such excuse. */
+  private isOverdue = false;
+
+  constructor(
+    view: WorldView<ProcessTypes>,
+    report: Reporter,
+    quiet: QuietPeriod,
+    at: readonly string[] | undefined,
+  ) {
+    this.view = view;
+    this.report = report;
+    this.time = new QuietTimer(view, report, quiet);
+    this.wait = new RecoveryWait(view, report, {
+      id: ANSWERS_IN_THE_END,
+      quiet,
+      outstanding: () => this.outstanding(),
+    });
+    this.parts = [
+      trackOperations(view, (operation) =>
+        at?.includes(view.name(operation.node)) === false ? null : this.track(operation),
+      ),
+    ];
+  }
+
+  onFault(): void {
+    this.hasFault = true;
+  }
+
+  onNote(node: NodeIndex, note: unknown): void {
+    this.hasFault ||= isServiceFault(note);
+    const runs = runsAfter(note);
+    if (runs === true) this.onStart(node);
+    if (runs !== false) return;
+    this.exited.add(node);
+    this.onStop(node);
+  }
+
+  onStart(node: NodeIndex): void {
+    this.exited.delete(node);
+  }
+
+  onStop(node: NodeIndex): void {
+    for (const operation of this.open) if (operation.node === node) this.open.delete(operation);
+  }
+
+  onWake(): void {
+    if (this.time.isOver && this.wasCatchingUp === undefined) this.scheduleCheck();
+    this.wait.onWake();
+  }
+
+  overtime(end: Micros): Micros {
+    return this.wait.overtime(end);
+  }
+
+  /** Records a request. Returns the function that records its response. */
+  private track(operation: Operation): () => void {
+    const { node, request } = operation;
+    if (!this.exited.has(node)) this.open.add(operation);
+    if (request === this.sending) {
+      this.sending = null;
+      return () => void this.open.delete(operation);
+    }
+    const kind = kindOf(request);
+    const key = `${node} ${kind}`;
+    if (!this.time.isOver) this.time.restart();
+    else {
+      this.final.set(key, [...(this.final.get(key) ?? []), operation]);
+      this.scheduleCheck();
+    }
+    const isFinal = this.time.isOver;
+    return () => {
+      this.open.delete(operation);
+      if (isFetch(request) && (isFinal || !this.hasFault) && responseKind(operation.response) === 'no answer')
+        this.timedOut.set(kind, {
+          operation,
+          untimed: { ...request, timeout: TIMEOUT_MAX_MS },
+          triesLeft: UNTIMED_TRIES,
+        });
+      if (!hasSucceeded(operation)) return;
+      this.served.set(kind, operation);
+      if (!isFinal) this.progressAt = this.view.now;
+    };
+  }
+
+  private scheduleCheck(): void {
+    const { view } = this;
+    this.wasCatchingUp ??=
+      nodesWithBacklog(view).length > 0 ||
+      runningPrograms(view).some(
+        (program) =>
+          program.kernel.ports.isBackingOff ||
+          halfOpenConnections(view, program).some(
+            ({ keepAliveIdle }) => keepAliveIdle <= MAX_KEEP_ALIVE_IDLE,
+          ),
+      );
+    this.wait.beginAt(view.now + DEFAULT_TIMEOUT);
+  }
+
+  /** Nothing is sent while a request hangs, because a later request could wake it, and hide the bug. */
+  private outstanding(): Outstanding | null {
+    const { now } = this.view;
+    const [oldest] = this.open;
+    const failure =
+      oldest !== undefined && now - oldest.requestedAt >= DEFAULT_TIMEOUT
+        ? this.hanging(oldest)
+        : this.failing();
+    if (!this.wait.isWaiting) {
+      this.isOverdue =
+        failure !== null && this.wasCatchingUp === false && now - this.progressAt >= PROGRESS_WINDOW;
+      this.report.exercise(ANSWERS_IN_THE_END, this.open.size + this.comparable().length);
+    }
+    if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
+    this.isOverdue = false;
+    const unconfirmed = oldest ?? this.repeatWithoutTimeout();
+    return unconfirmed === null ? null : { ...this.hanging(unconfirmed), isOverdue: false };
+  }
+
+  private hanging(operation: Operation): Omit<Outstanding, 'isOverdue'> {
+    const age = Math.floor((this.view.now - operation.requestedAt) / SECOND) * SECOND;
+    return {
+      subject: operation,
+      violation: () =>
+        violationOf(
+          'A request never gets a response.',
+          `a response within ${durationOfMicros(age)}`,
+          operation,
+        ),
+    };
+  }
+
+  /** Returns the final requests of each node and kind, if that kind has ever succeeded. */
+  private comparable() {
+    return [...this.final.values()].flatMap((tries) => {
+      const last = tries.findLast(hasResponse) ?? tries.at(-1);
+      const earlier = last && this.served.get(kindOf(last.request));
+      return last === undefined || earlier === undefined ? [] : { tries, last, earlier };
+    });
+  }
+
+  private failing(): Omit<Outstanding, 'isOverdue'> | null {
+    const failing = this.comparable().filter(
+      ({ tries }) => !tries.some((each) => hasSucceeded(each) || isServed(each.response) === null),
+    );
+    if (failing[0] === undefined) return null;
+    const { tries, last, earlier } = failing[0];
+    return {
+      subject: tries[0],
+      violation: (waited) =>
+        violationOf(
+          'A request that succeeded before no longer succeeds.',
+          `${formatOperationRequest(last)} is served as before, after ${waited} without faults`,
+          last,
+          earlier,
+        ),
+      retry: () => {
+        if (this.open.size > 0) return;
+        for (const each of failing) this.report.probe?.(each.last.node, each.last.request);
+      },
+    };
+  }
+
+  /** Repeats a request that has timed out, one at a time. Returns its operation, or null if none is left. */
+  private repeatWithoutTimeout(): Operation | null {
+    for (const [kind, timedOut] of this.timedOut) {
+      if (this.sending !== null) return timedOut.operation;
+      if (timedOut.triesLeft === 0) {
+        this.timedOut.delete(kind);
+        continue;
+      }
+      timedOut.triesLeft -= 1;
+      this.sending = timedOut.untimed;
+      this.report.probe?.(timedOut.operation.node, timedOut.untimed);
+      return timedOut.operation;
+    }
+    return null;
+  }
+}
+
+function violationOf(
+  message: string,
+  expected: string,
+  failed: Operation,
+  ...others: readonly Operation[]
+): ViolationDetail {
+  const remedy = timeoutHint(failed);
+  return {
+    node: failed.node,
+    message,
+    expected,
+    seen: formatOperation(failed),
+    evidence: eventsOf(...others, failed),
+    ...(remedy !== null && { remedy }),
+  };
+}

@@ -1,0 +1,58 @@
+import { conditionMonitor, propertyIdOf } from '../../../sim/index.ts';
+import type { InvariantDetails, InvariantView, ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
+import { RecoveryWait } from './recovery-wait.ts';
+
+/**
+ * Declares a condition for the end of a run. `check` has the argument and the results of an invariant of `always`. If
+ * it is false in a system of programs, the run continues until it is true, or until nothing is left to wait for.
+ *
+ * ```ts
+ * inTheEnd<Queue>('no job is left', ({ state }) => state('worker')?.pending === 0);
+ * ```
+ *
+ * @throws {TypeError} if `check` is not a function
+ */
+export function inTheEnd<State = unknown, Response = ReturnType<typeof JSON.parse>>(
+  description: string,
+  check: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null,
+): PropertyFamily<ProcessTypes>;
+export function inTheEnd(
+  description: string,
+  check: (world: InvariantView<unknown>) => boolean | InvariantDetails | null,
+): PropertyFamily<ProcessTypes> {
+  if (typeof description !== 'string' || typeof check !== 'function')
+    throw new TypeError('inTheEnd takes a description and a function');
+  const id = propertyIdOf(description);
+  const condition = {
+    declaredBy: 'inTheEnd',
+    sentence: description,
+    invariant: { holds: check },
+    resultError: new TypeError(),
+  };
+  return {
+    name: id,
+    properties: [{ id, sentence: description, requirements: [], kind: 'eventually' }],
+    monitor(view, report) {
+      const { evaluate, responseHooks } = conditionMonitor(condition, view, () => report.exercise(id));
+      const hooks = responseHooks(() => {});
+      const { plannedEnd, latestEnd } = view;
+      if (plannedEnd === undefined || latestEnd === undefined || latestEnd === plannedEnd)
+        return {
+          ...hooks,
+          onEnd() {
+            const violation = evaluate(null);
+            if (violation !== null) report.violate(id, violation);
+          },
+        };
+      const wait = new RecoveryWait(view, report, {
+        id,
+        outstanding() {
+          const violation = evaluate(null);
+          return violation && { subject: id, isOverdue: false, violation: () => violation };
+        },
+      });
+      wait.beginAt(plannedEnd);
+      return { ...hooks, onWake: () => wait.onWake(), overtime: (end) => wait.overtime(end) };
+    },
+  };
+}
