@@ -25,6 +25,7 @@ export type {
   Outbox,
   Process,
   ProcessTypes,
+  ProgramTiming,
   ToldAction,
   TracedAction,
 } from './process/process.ts';
@@ -44,7 +45,7 @@ export type {
 export { SESSION_PHASES } from './plan/fault-plan.ts';
 export type { SessionPhase } from './plan/fault-plan.ts';
 export type { FaultKey } from './faults/descriptor/fault-key.ts';
-export type { Calibration } from './input/calibration.ts';
+export type { Calibration, WriteGap } from './input/calibration.ts';
 export type { Clue } from './process/clue.ts';
 export { faultKey, phaseOf } from './faults/descriptor/fault-key.ts';
 export { faultName, faultWord } from './faults/released-names.ts';

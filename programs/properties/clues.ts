@@ -11,6 +11,8 @@ import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
 import { placesOfWaiting } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
+import { ANSWERS_IN_THE_END } from './ready-made/answers-monitor.ts';
+import { DONE_AT_LEAST_ONCE } from './ready-made/jobs.ts';
 
 /**
  * An error counts as repeating if it has occurred at least this many times, most recently within
@@ -55,14 +57,15 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       logged.set(key, { node, text: note.text, times, lastAt: view.now });
       if (logged.size > MAX_ERRORS) logged.delete(logged.keys().next().value ?? '');
     },
-    clues({ kind }, culprit) {
+    clues({ id, kind }, culprit) {
+      const stuck = id === ANSWERS_IN_THE_END || id === DONE_AT_LEAST_ONCE ? culprit : null;
       const exit =
         lastExit !== null && (lastExit.node === culprit || view.now - lastExit.at < RECENT_WINDOW)
           ? lastExit.node
           : null;
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
       const clues: Clue[] = [
-        { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, culprit) : [] },
+        { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
         {
           label: 'repeats',

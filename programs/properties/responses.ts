@@ -5,6 +5,7 @@ import { PROGRAM_ENDED_MESSAGE } from '../runtime/current.ts';
 import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
 import type { HttpRequest } from '../runtime/requests/request-types.ts';
+import { TOO_MANY_CALLS } from '../runtime/requests/open-calls.ts';
 
 const REQUESTS_ANSWERED = 'requests-answered';
 
@@ -93,7 +94,7 @@ export function responseKind(response: unknown): string {
   if (typeof response !== 'object' || response === null) return 'a value';
   if ('error' in response) {
     const error = String(response.error);
-    if (error.startsWith(NO_RESPONSE)) return NOT_MADE;
+    if (error.startsWith(NO_RESPONSE) || error === TOO_MANY_CALLS) return NOT_MADE;
     if (error.startsWith('no answer within')) return 'no answer';
     if (error === PROGRAM_ENDED_MESSAGE) return 'an ended client';
     if (error === 'other side closed') return 'a closed connection';

@@ -20,48 +20,59 @@ export function waitsIn(view: View): readonly string[] {
 }
 
 /**
- * Describes where a stuck system waits. It gives only the most telling kind of place that it finds: a lock, a half-open
- * socket or a pool; a statement or a response; a timer of the stuck node; or nothing outside that node's program.
+ * Describes where a stuck system waits: for a lock, a half-open socket or a pool. Failing that, it follows the requests
+ * of the node `stuck` from socket to socket, and describes the statement or the timers at their end.
  */
 export function placesOfWaiting(view: View, stuck: NodeIndex | null): readonly string[] {
   const blocked = waitsIn(view);
-  if (blocked.length > 0) return blocked;
-  const statements = longStatements(view);
-  const responses = statements.length > 0 ? statements : awaitedResponses(view);
-  return responses.length > 0 || stuck === null ? responses : waitsInside(view, stuck);
+  return blocked.length > 0 || stuck === null ? blocked : waitsOf(view, stuck, []);
 }
 
-/** The time after which a statement counts as waiting. */
-const LONG_STATEMENT = 20 * SECOND;
+/** The time after which a statement counts as waiting, and no longer as recent. */
+const LONG_STATEMENT = 30 * SECOND;
 
-function longStatements(view: View): readonly string[] {
-  return openSessions(view)
-    .filter(({ session, age }) => session.activity === 'working' && age >= LONG_STATEMENT)
-    .slice(0, 1)
-    .map(
-      ({ session: { client, clientPort, statement }, database, age }) =>
-        `a statement: ${view.name(client)}${socketOrigin(view, client, clientPort)} has waited ${durationOfMicros(age)} for ${shortenStatements([statement])} in ${view.name(database)}`,
-    );
-}
-
-function awaitedResponses(view: View): readonly string[] {
-  return runningPrograms(view).flatMap(({ name, kernel }) => {
-    const socket = kernel.ports.established.find(
-      ({ side, awaitsResponse, queued }) => side === 'client' && awaitsResponse && queued === 0,
-    );
-    if (socket === undefined) return [];
-    return `a socket: ${name}${socketOrigin(view, kernel.self, socket.sender)} has sent data to ${view.name(socket.peer)}:${socket.port}, and received none since`;
-  });
-}
-
-/** Describes what a program can be waiting for if it awaits no other node. */
-function waitsInside(view: View, node: NodeIndex): readonly string[] {
-  if (!programOf(view.state(node))?.loader) return [];
-  const timers = expiriesIn(view).filter((each) => each.node === node);
-  if (timers.length === 0)
-    return [`no timer and no response: ${view.name(node)} is idle, so the cause is in its own state or data`];
-  const lines = timers.toSorted((a, b) => a.due - b.due).map((each) => [each.describe(), each] as const);
-  return [...new Map(lines).values()].map((each) => `perhaps ${formatExpiry(each, view.now)}`);
+function waitsOf(view: View, node: NodeIndex, callers: readonly NodeIndex[]): readonly string[] {
+  const program = programOf(view.state(node));
+  if (program === undefined || program.hasTerminated || callers.includes(node)) return [];
+  const { name, kernel, loader } = program;
+  const sessions = openSessions(view)
+    .filter(({ session, isOrphaned }) => session.client === node && !isOrphaned && session.statement !== '')
+    .sort((a, b) => a.age - b.age);
+  const format = ({ session, database, age }: OpenSession): string =>
+    `${name}${socketOrigin(view, node, session.clientPort)} sent ${shortenStatements([session.statement])} to ${view.name(database)} ${durationOfMicros(age)} ago`;
+  const running = sessions.find(
+    ({ session, age }) => session.activity === 'working' && age >= LONG_STATEMENT,
+  );
+  if (running !== undefined) return [`a statement: ${format(running)}, and has no response`];
+  const socket = kernel.ports.established.find(
+    ({ side, awaitsResponse, peer }) =>
+      side === 'client' &&
+      awaitsResponse &&
+      peer !== node &&
+      !sessions.some(({ database }) => database === peer),
+  );
+  if (socket !== undefined)
+    return [
+      `a socket: ${name}${socketOrigin(view, node, socket.sender)} has received nothing since its last write to ${view.name(socket.peer)}:${socket.port}`,
+      ...waitsOf(view, socket.peer, [...callers, node]),
+    ];
+  if (loader === null) return [];
+  const timers = expiriesIn(view)
+    .filter((each) => each.node === node)
+    .sort((a, b) => a.due - b.due);
+  const distinct = [...new Map(timers.map((each) => [each.describe(), each])).values()];
+  const guesses = [
+    ...sessions
+      .filter(({ age }) => age < LONG_STATEMENT)
+      .slice(0, 1)
+      .map((each) => `perhaps data: ${format(each)}`),
+    ...distinct.map((each) => `perhaps ${formatExpiry(each, view.now)}`),
+  ];
+  if (guesses.length > 0) return guesses;
+  const connections = kernel.ports.established.filter(({ side }) => side === 'client');
+  return [
+    `nothing that can end: ${name} has no timer, ${formatCount(connections.length, 'open connection')}, and awaits no response`,
+  ];
 }
 
 /** Returns the source line at which a program has opened the socket with this port, for use after its name. */

@@ -19,6 +19,7 @@ import { profileOfRun } from './baseline-profile.ts';
 import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
 import { runToEnd } from './settle.ts';
+import { WriteGapRecorder } from './windows/write-gaps.ts';
 
 /**
  * The maximum time that calibration waits for a service to start. Once one of the servers or programs that
@@ -34,6 +35,9 @@ const MAX_STRAGGLER_WAIT = 15 * SECOND;
 const SAMPLES = 12;
 const MAX_SAMPLING = 10 * SECOND;
 
+/** The limits of the time without requests at the end, in which the writes of timers are seen. */
+const TIMER_WATCH = { time: 60 * SECOND, events: 1000 };
+
 /** The safety factor for the measured startup time, which is longer with some seeds. */
 const STARTUP_MARGIN = 1.25;
 const GRANULARITY = 100 * MILLISECOND;
@@ -48,16 +52,33 @@ const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
 export async function calibrate(system: DefinedSystem, baseline: ProgramProfile): Promise<Calibration> {
   const sample = system.service?.sample() ?? system.generate('calibration');
   const targets = byTarget(sample.plan.requests);
-  const span = { chaos: targets.size === 0 ? SECOND : MAX_STARTUP + MAX_SAMPLING, recovery: 0 };
+  const hasDatabase = system.programs?.some(({ isDatabase }) => isDatabase === true) === true;
+  const span = { chaos: targets.size > 0 || hasDatabase ? MAX_STARTUP + MAX_SAMPLING : SECOND, recovery: 0 };
   const spec = system.build({ ...sample, span, plan: { faults: [], requests: probesOf(targets) } }, true);
   const properties = spec.families.map(({ name }) => name).filter((name) => name === PROGRAMS_RESTART);
   const probe = new ReadinessProbe([...targets.keys()]);
-  const world = createWorld({ ...spec, properties, watch: (view) => probe.monitor(view) });
+  const writes = new WriteGapRecorder();
+  const world = createWorld({
+    ...spec,
+    properties,
+    watch: [(view) => probe.monitor(view), (view) => writes.monitor(view)],
+  });
   const { view } = world;
+  let measured: (Pick<ReadinessProbe, 'readyAt' | 'serviceTime'> & { readonly events: number }) | undefined;
+  const step = (): boolean => {
+    if (measured === undefined && probe.isDone(view.now)) {
+      measured = { readyAt: probe.readyAt, serviceTime: probe.serviceTime, events: view.events };
+      world.branchOff('timers', { faults: new Set(), requests: new Set() });
+    }
+    if (measured === undefined) return world.step();
+    const isWatching =
+      view.now < measured.readyAt + TIMER_WATCH.time && view.events < measured.events + TIMER_WATCH.events;
+    return hasDatabase && isWatching && world.step();
+  };
   try {
     await runToEnd({
       hasPrograms: true,
-      step: () => !probe.isDone(view.now) && world.step(),
+      step,
       settle: () => world.settle(),
       get unsettled() {
         return world.unsettled;
@@ -69,12 +90,13 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramProfile)
   const phases = new Map<string, readonly SessionPhase[]>();
   for (const [node, { name }] of spec.system.nodes.entries())
     phases.set(name, [...(sessionsOf(programOf(view.state(node)))?.phases ?? [])]);
-  const { readyAt, serviceTime } = probe;
+  const { readyAt, serviceTime } = measured ?? probe;
   return {
     start: readyAt < GRANULARITY ? 0 : Math.ceil((readyAt * STARTUP_MARGIN) / GRANULARITY) * GRANULARITY,
     serviceTime,
     starts: world.result().neverStarted === undefined,
     phases,
+    writeGaps: writes.gaps,
     habits: mergeProfiles(baseline, profileOfRun(spec, view, probe.senders)),
   };
 }
@@ -179,7 +201,7 @@ class ReadinessProbe {
   }
 
   isDone(now: Micros): boolean {
-    if (this.targets.length === 0) return false;
+    if (this.targets.length === 0) return now > SECOND;
     if (this.ready.size < this.targets.length)
       return now > Math.min(...this.ready.values(), ...this.failing.values()) + MAX_STRAGGLER_WAIT;
     const { readyAt } = this;

@@ -31,6 +31,8 @@ import type { Invocation } from './simulated-process.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { checkHeap } from './watchdog/watchdog.ts';
+import { handlerMicros, withLatencies } from './windows/latencies.ts';
+import { withKillInGap } from './windows/write-gaps.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -152,7 +154,13 @@ export function createProgramProcess(
     faultIn: serviceFaultIn,
     requestProperties: responseProperties,
     defaultProperties,
-    serviceFaults: { withConnectionFaults, withStartupFaults, withBlackhole, blackholeFamilies },
+    serviceFaults: {
+      withConnectionFaults,
+      withStartupFaults,
+      withWindows: (input, choices) => withLatencies(withKillInGap(input, choices), choices),
+      withBlackhole,
+      blackholeFamilies,
+    },
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
       code = { ...code, ...code.loaded?.() };
@@ -208,6 +216,10 @@ export function createProgramProcess(
       const { version = null } = out;
       begin(active, () => {
         if (handled === null) return;
+        const hasHandler =
+          handled.kind === 'request' ||
+          (handled.kind === 'receive' && (handled.message as Segment).kind === 'data');
+        if (hasHandler && active.loader !== null) active.kernel.spend(handlerMicros(active.kernel));
         if (handled.kind === 'timer' && handled.name === 'SIGTERM' && isOutdated(version))
           program.termination.replace(program.process);
         else if (handled.kind === 'timer' && handled.name === 'reset') kernel.ports.resetOne();

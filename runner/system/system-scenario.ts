@@ -26,7 +26,7 @@ import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
-import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
+import { count, oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
@@ -41,6 +41,7 @@ import {
 import type {
   DefinedSystem,
   Objectives,
+  ProgramTiming,
   Settings,
   StatedSettings,
   SystemInput,
@@ -83,6 +84,17 @@ const FIELDS = [
     NETWORK_DOC,
   ),
   ...MACHINE_FIELDS,
+  optional('statementLatency', durationRange(0, MAX_RUN), 'Additional time of an SQL statement. Default 0.'),
+  optional(
+    'handlerLatency',
+    durationRange(0, MAX_RUN),
+    'Time for which some handlers keep a program busy. Default 0.',
+  ),
+  optional(
+    'maxOpenCalls',
+    count(1, 1_000_000),
+    'Open calls at which ready-made workloads spare a busy program. Default: no limit.',
+  ),
   optional('duration', durationRange(1, MAX_RUN), 'Duration of the fault phase. Default 5m.'),
   optional(
     'recovery',
@@ -246,6 +258,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   return {
     seed,
     profile: {
+      ...timingOf(scenario),
       network: {
         latency: network.latency ?? SCENARIO_DEFAULTS.latency,
         ...(clientLatency === undefined ? {} : { clientLatency }),
@@ -281,6 +294,15 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
     ...(scenario.steps !== undefined && { order: scenario.steps }),
     ...(generated?.settings !== undefined && { settings: generated.settings }),
     ...(objectives !== undefined && { objectives }),
+  };
+}
+
+/** Returns the fields that a profile and a scenario have in common. */
+function timingOf({ statementLatency, handlerLatency, maxOpenCalls }: ProgramTiming): ProgramTiming {
+  return {
+    ...ifDefined('statementLatency', statementLatency),
+    ...ifDefined('handlerLatency', handlerLatency),
+    ...ifDefined('maxOpenCalls', maxOpenCalls),
   };
 }
 
@@ -322,6 +344,7 @@ export function scenarioOf(
     },
     disk: { latency: disk.latency },
     ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
+    ...timingOf(profile),
     duration: singleValueRange(span.chaos),
     recovery: span.recovery,
     ...ifDefined('maxRecovery', span.maxRecovery),

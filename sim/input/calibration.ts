@@ -33,6 +33,18 @@ export interface Calibration {
   /** The phases that each database's sessions reached, keyed by the database's name. */
   readonly phases: ReadonlyMap<string, readonly SessionPhase[]>;
   readonly habits: ProgramProfile;
+  /** The gaps between writes to databases, the rarest first. Default: none. */
+  readonly writeGaps?: readonly WriteGap[];
+}
+
+/** The time between a program's write to a database and a different one that soon follows. */
+export interface WriteGap {
+  readonly node: string;
+  /** The pattern of the first write. */
+  readonly statement: string;
+  /** When the gap first occurred. */
+  readonly at: Micros;
+  readonly times: number;
 }
 
 /** An alias of {@link ProgramProfile}, kept for compatibility. */

@@ -30,13 +30,26 @@ export const PARTS = ['network', 'disk', 'clocks', 'faults', 'requests'] as cons
 /** Returns the replaceable parts of a run's input. */
 export function partsOf({ profile, plan, span, settings }: SystemInput): InputParts {
   const { faults, requests } = plan;
-  return { ...profile, faults, requests, chaos: span.chaos, ...(settings !== undefined && { settings }) };
+  const { network, disk, clocks } = profile;
+  return {
+    network,
+    disk,
+    clocks,
+    faults,
+    requests,
+    chaos: span.chaos,
+    ...(settings !== undefined && { settings }),
+  };
 }
 
 /** Returns the input with the given parts replaced. */
 export function withParts(input: SystemInput, parts: Partial<InputParts>): SystemInput {
   const { network, disk, clocks, faults, requests, settings } = { ...partsOf(input), ...parts };
-  const changed = { ...input, profile: { network, disk, clocks }, plan: { faults, requests } };
+  const changed = {
+    ...input,
+    profile: { ...input.profile, network, disk, clocks },
+    plan: { faults, requests },
+  };
   return settings === undefined ? changed : { ...changed, settings };
 }
 

@@ -7,6 +7,9 @@ import { streams } from '../random/streams.ts';
 import type { ProgramProfile } from './calibration.ts';
 import type { SystemInput } from './system-input.ts';
 
+/** Two calls still contend with each other. */
+const MAX_OPEN_CALLS = 2;
+
 /** The information about a run that a workload can use to generate its requests. */
 export interface WorkloadRun {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
@@ -71,5 +74,6 @@ export function withWorkloads(
     const stream = random.stream(`generate/workload/${workload.key}`);
     planned = [...planned, ...workload.requests(stream, { ...run, chaos, planned })];
   }
-  return { ...input, plan: { ...input.plan, requests: planned.toSorted((a, b) => a.at - b.at) } };
+  const profile = workloads.length === 0 ? input.profile : { ...input.profile, maxOpenCalls: MAX_OPEN_CALLS };
+  return { ...input, profile, plan: { ...input.plan, requests: planned.toSorted((a, b) => a.at - b.at) } };
 }

@@ -26,12 +26,18 @@ export type MicrosRange = readonly [min: Micros, max: Micros];
  * - `saved`: the n-th save from now becomes durable, before later effects take place.
  * - `send`: right after the n-th send of a message of that kind (default: any kind). An isolation also loses
  *   that message. With `phase`: when a database session that the node serves or uses is in that phase for the
- *   n-th time.
+ *   n-th time. With `statement`, only statements that begin with that text count, whatever their values.
  */
 export type FaultTrigger =
   | { readonly on: 'save'; readonly n: number; readonly of?: 'change' }
   | { readonly on: 'saved'; readonly n: number }
-  | { readonly on: 'send'; readonly n: number; readonly message?: string; readonly phase?: SessionPhase };
+  | {
+      readonly on: 'send';
+      readonly n: number;
+      readonly message?: string;
+      readonly phase?: SessionPhase;
+      readonly statement?: string;
+    };
 
 /**
  * A moment in a database session. `connect`: the login arrives. `begin`, `commit`: that statement arrives. `statement`:

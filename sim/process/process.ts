@@ -138,6 +138,16 @@ export interface DiskCondition {
   readonly latency: MicrosRange;
 }
 
+/** The parts of a run's profile that apply only to programs and their servers. */
+export interface ProgramTiming {
+  /** The additional time of an SQL statement, and of a request to cancel one, in microseconds. Default: none. */
+  readonly statementLatency?: MicrosRange;
+  /** The time for which some handlers keep their program busy, in microseconds. Default: none. */
+  readonly handlerLatency?: MicrosRange;
+  /** The number of open calls at which ready-made workloads skip further calls to a busy program. Default: no limit. */
+  readonly maxOpenCalls?: number;
+}
+
 /** The current condition of another node, and of the links to and from it. */
 export interface PeerCondition<T extends ProcessTypes> {
   readonly process: Process<T>;
@@ -200,6 +210,7 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * All requests that the system's `requests` option declares, whether or not this run's plan contains them.
    */
   readonly statedRequests?: readonly unknown[];
+  readonly profile?: ProgramTiming;
   /** Whether any fault has been injected in this run so far. */
   followsFault?(): boolean;
   /** Whether the recovery phase has begun, so that no more faults are injected. */
@@ -221,9 +232,13 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
   /**
    * Reports that this database's session with a client has reached a phase, such as a commit. A kill that
    * waits for the phase is injected after the step. Returns `connection` or `session` if a triggered fault
-   * requires the process to close it, or else null.
+   * requires the process to close it, or else null. `matches` compares the statement with a trigger's pattern.
    */
-  reach?(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null;
+  reach?(
+    phase: SessionPhase,
+    client: NodeIndex,
+    matches?: (pattern: string) => boolean,
+  ): 'connection' | 'session' | null;
   /** Whether a fault currently makes the node's name lookups fail. */
   isDnsDown?(): boolean;
   /** The number of the event that the process is handling. Absent if events are not numbered. */

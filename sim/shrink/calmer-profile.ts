@@ -8,6 +8,10 @@ import { rounderTimes } from '../plan/simpler-number.ts';
  */
 export function* calmerProfiles(profile: WorldProfile): Generator<WorldProfile> {
   const { network, disk, clocks } = profile;
+  for (const key of ['statementLatency', 'handlerLatency', 'maxOpenCalls'] as const) {
+    const { [key]: removed, ...others } = profile;
+    if (removed !== undefined) yield others;
+  }
   if (network.loss > 0) yield { ...profile, network: { ...network, loss: 0 } };
   if (network.duplicate > 0) yield { ...profile, network: { ...network, duplicate: 0 } };
   if (network.order !== 'fifo') yield { ...profile, network: { ...network, order: 'fifo' } };

@@ -133,7 +133,7 @@ export function defineSystem(
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
     return {
-      ...generator.withBlackhole(started, ofService),
+      ...generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };

@@ -98,6 +98,7 @@ export class World<T extends ProcessTypes> {
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
     outbox.peers = (node, other) => peerOf(world, network, node, other);
     outbox.statedRequests = spec.system.requests ?? [];
+    outbox.profile = profile;
     outbox.followsFault = () => world.counts.faults.size > 0;
     outbox.isRecovering = () => world.now >= spec.span.chaos;
     outbox.armedAt = (node) => world.machine(node).armed;

@@ -16,6 +16,7 @@ import type { WatchedRows } from './watched-rows.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
+import { statementMicros } from '../../runtime/windows/latencies.ts';
 
 /** The range of the server's response delay, in microseconds of virtual time. */
 const SERVICE_MICROS = [100, 1000] as const;
@@ -155,8 +156,9 @@ export class MariaMachine {
     if (bytes.length === 0 && !isOver) return;
     this.isStale = true;
     if (isOver) this.clients.delete(client);
+    const service = kernel.random.int(...SERVICE_MICROS) + statementMicros(kernel);
     // Responses on a connection stay in order.
-    client.respondsAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.respondsAt + 1);
+    client.respondsAt = Math.max(kernel.now + service, client.respondsAt + 1);
     const error = conversation.takeError();
     if (error !== null) this.sessions.onError(client.session, error);
     if (statement === null)

@@ -5,6 +5,7 @@ import { BULK_WORK, lastLines, serverTimeout, timeoutError } from '../shared/dea
 import { MessageReader, encodeMessage, encodeStartupMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 import { errorField } from './statements.ts';
+import { withCancelError } from './slow-statement.ts';
 
 /** A connection to one backend process of the real PostgreSQL server. */
 export class Backend {
@@ -28,7 +29,7 @@ export class Backend {
     this.socket = socket;
     socket.unref();
     socket.on('data', (data) => {
-      for (const message of this.reader.take(data)) this.receive(message);
+      for (const message of this.reader.take(data).map(withCancelError)) this.receive(message);
       this.wake?.();
     });
     socket.on('error', () => {});

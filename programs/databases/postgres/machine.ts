@@ -10,7 +10,7 @@ import type { Server } from './server.ts';
 import { AdminSession } from './admin-session.ts';
 import { AsyncCommits } from './async-commits.ts';
 import type { DatabaseData } from './database-data.ts';
-import type { StartupPacket } from './messages.ts';
+import type { Message, StartupPacket } from './messages.ts';
 import { signal } from '../shared/real-process.ts';
 import type { ReplicationRole } from './replication/role.ts';
 import { Responder } from './responder.ts';
@@ -24,6 +24,8 @@ import { errorField, statementsIn } from './statements.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
+import { statementMicros } from '../../runtime/windows/latencies.ts';
+import { asCanceled, canBeSlow } from './slow-statement.ts';
 
 /**
  * The initial and maximum real time to wait for a response before checking whether the session is blocked, in
@@ -44,6 +46,7 @@ const UNKNOWN_DATABASE = '3D000';
  *
  * - *Starting*: `backend` is null, because the client's startup message has not arrived yet.
  * - *Idle*: `backend` is open and `waitsSince` is null. Its process waits for the client.
+ * - *Slow*: like idle, but `slow` holds a statement that takes virtual time. Further requests stay queued.
  * - *Blocked*: `waitsSince` is set. Its statement waits for a lock or sleeps, its process is stopped, and
  *   further requests of its client stay queued. Only this class continues the process: after another process
  *   has woken it, when its timer is due, or to cancel or terminate it.
@@ -215,24 +218,41 @@ export class DatabaseMachine {
   private async serve(session: Session): Promise<void> {
     if (session.backend === null) await this.open(session);
     const { backend } = session;
-    while (backend !== null && !backend.isClosed && session.waitsSince === null) {
+    while (backend !== null && !backend.isClosed && session.waitsSince === null && session.slow === null) {
       const exchange = session.nextExchange();
       if (exchange === null) return;
       if (exchange.at(-1)?.kind === 'X') {
         await this.end(session);
         return;
       }
-      if (
-        !statementsIn(exchange, session.prepared).every((each) =>
-          this.clients.onStatement(session.client, each),
-        )
-      )
-        return;
-      if (this.hasUncheckedCommit) await this.checkInvariants();
-      await this.asyncCommits.holdIfAsync(exchange);
-      backend.send(exchange);
-      await this.awaitAndForwardResponse(session);
+      const statements = statementsIn(exchange, session.prepared);
+      if (!statements.every((each) => this.clients.onStatement(session.client, each))) return;
+      const { kernel } = this.program;
+      const micros = session.socket.destroyed ? 0 : statementMicros(kernel);
+      if (micros === 0 || !canBeSlow(exchange, statements)) await this.execute(session, exchange);
+      else
+        session.slow = {
+          exchange,
+          timer: kernel.after(micros, () => this.enqueue(() => this.finishSlow(session))),
+        };
     }
+  }
+
+  private async execute(session: Session, exchange: readonly Message[]): Promise<void> {
+    if (this.hasUncheckedCommit) await this.checkInvariants();
+    await this.asyncCommits.holdIfAsync(exchange);
+    session.backend?.send(exchange);
+    await this.awaitAndForwardResponse(session);
+  }
+
+  /** Executes or cancels the session's slow statement, if it has one, and serves the requests behind it. */
+  private async finishSlow(session: Session, isCanceled = false): Promise<void> {
+    const { slow, backend } = session;
+    if (slow === null || backend?.isClosed !== false) return;
+    session.slow = null;
+    slow.timer.callback = null;
+    await this.execute(session, isCanceled ? asCanceled(slow.exchange) : slow.exchange);
+    await this.serve(session);
   }
 
   private async open(session: Session): Promise<void> {
@@ -245,8 +265,13 @@ export class DatabaseMachine {
       if (packet.kind === 'gssapi') session.socket.write('N');
       if (packet.kind === 'unknown') session.socket.end();
       if (packet.kind === 'cancel') {
-        await this.cancel(packet.session);
-        session.socket.end();
+        const pid = packet.session;
+        // The server closes this connection after it has sent the signal, and careful clients wait for that.
+        const cancel = (): Promise<void> => this.cancel(pid).then(() => void session.socket.end());
+        const micros = statementMicros(this.program.kernel);
+        session.socket.allowHalfOpen ||= micros > 0;
+        if (micros === 0) await cancel();
+        else this.program.kernel.after(micros, () => this.enqueue(cancel));
       }
       if (packet.kind === 'start') await this.start(session, packet);
     }
@@ -428,6 +453,8 @@ export class DatabaseMachine {
   /** Wakes a session whose timer is due, by sending it SIGALRM. */
   private async wake({ session, backend }: SessionProcess): Promise<void> {
     const machine = this.data.server?.machine;
+    // A slow statement has arrived, so its session must not time out as idle.
+    if (session.slow !== null) return this.finishSlow(session);
     // If the process had not yet reached its wait after a response, it would count the signal as handled.
     if (session.waitsSince === null) await this.waitUntilIdle(backend);
     // The expired alarm is cleared before the signal, because the handler may set the next one.
@@ -437,10 +464,11 @@ export class DatabaseMachine {
     if (session.waitsSince !== null || backend.isClosed) await this.awaitAndForwardResponse(session);
   }
 
-  /** Cancels a session's statement if it is still blocked. */
+  /** Cancels a session's statement if it is slow or blocked. */
   private async cancel(pid: number): Promise<void> {
-    const session = this.sessions.find((other) => other.backend?.pid === pid && other.waitsSince !== null);
+    const session = this.sessions.find((other) => other.backend?.pid === pid);
     if (session === undefined) return;
+    if (session.waitsSince === null) return this.finishSlow(session, true);
     this.data.server?.machine.signal(pid, 'SIGINT', 'SIGCONT');
     while (!session.hasResponse) await session.backend?.waitForData(50);
     await this.awaitAndForwardResponse(session);
@@ -451,6 +479,7 @@ export class DatabaseMachine {
    * statement completes and may commit.
    */
   private async disconnect(session: Session): Promise<void> {
+    await this.finishSlow(session);
     if (session.waitsSince === null || session.backend?.isClosed !== false) return this.end(session);
     session.isAbandoned = true;
     await session.backend.closeInput();

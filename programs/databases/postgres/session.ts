@@ -5,6 +5,7 @@ import type { Message, StartupPacket } from './messages.ts';
 import { errorField } from './statements.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
+import type { SlowStatement } from './slow-statement.ts';
 
 /** The types of the client messages to which the server responds with ReadyForQuery. */
 const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
@@ -24,6 +25,8 @@ export class Session {
    * The virtual time since which the session has been waiting for a lock or sleeping, or null if it is not.
    */
   waitsSince: number | null = null;
+  /** The statement that is taking virtual time, or null. */
+  slow: SlowStatement | null = null;
   /** The number of the client's open explicit transaction, or null. */
   transaction: number | null = null;
   /** The virtual time at which the latest response is sent, in microseconds. */

@@ -117,7 +117,8 @@ export class RedisMachine {
           if (client === null || (session.statement === '' && !this.sessions.onLogin(session))) return;
           for (const command of client.conversation.fromClient(data)) {
             assertCommandSupported(this.program.name, command);
-            if (!this.sessions.onStatement(session, statementOf(command))) return;
+            const writes = (): boolean => this.commands.keysIn(command).changes.length > 0;
+            if (!this.sessions.onStatement(session, statementOf(command), writes)) return;
             await this.users.ensureUser(command);
           }
           client.connection.send(data);

@@ -2,9 +2,11 @@ import type { Micros, NodeIndex, SessionPhase } from '../../../sim/index.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { matchesPattern } from './statement-pattern.ts';
 
 const BEGIN = /^\s*(?:begin|start\s+transaction|multi)\b/i;
 const COMMIT = /^\s*(?:commit|end|exec)\b/i;
+const SQL_WRITE = /(?<!\bfor\s+|\bkey\s+)\b(?:insert|update|delete|merge|replace|truncate|call)\s/i;
 
 /**
  * Matches statements that give a client a reason to keep its connection: subscriptions and session-level
@@ -70,6 +72,8 @@ export class ClientSessions {
    */
   readonly phases = new Set<SessionPhase>();
   readonly errors = new Map<string, RepeatedError>();
+  /** Called for each statement that makes a change permanent: a commit, or a write outside a transaction. */
+  onWrite: ((client: NodeIndex, statement: string) => void) | null = null;
   private readonly program: RunningProgram;
 
   constructor(program: RunningProgram) {
@@ -99,13 +103,19 @@ export class ClientSessions {
    * Records the arrival of a statement. Returns false if a fault has terminated the session, in which case
    * the statement must not be executed.
    */
-  onStatement(session: ClientSession, statement: string): boolean {
+  onStatement(
+    session: ClientSession,
+    statement: string,
+    writes = (): boolean => SQL_WRITE.test(statement),
+  ): boolean {
     session.statement = statement;
     session.error = null;
     session.since = this.program.kernel.now;
     session.activity = 'working';
     session.hasSessionState ||= SESSION_STATE.test(statement);
     const phase = BEGIN.test(statement) ? 'begin' : COMMIT.test(statement) ? 'commit' : null;
+    if (this.onWrite !== null && (phase === 'commit' || (!session.isInTransaction && writes())))
+      this.onWrite(session.client, statement);
     return (phase === null || this.survivesPhase(session, phase)) && this.survivesPhase(session, 'statement');
   }
 
@@ -157,9 +167,14 @@ export class ClientSessions {
     kernel.after(connection === undefined ? 1 : TRUNCATION_MICROS, () => reset(session));
   }
 
-  private reachPhase({ client }: ClientSession, phase: SessionPhase): 'connection' | 'session' | null {
+  private reachPhase(
+    { client, statement }: ClientSession,
+    phase: SessionPhase,
+  ): 'connection' | 'session' | null {
     this.phases.add(phase);
-    return this.program.kernel.out.reach?.(phase, client) ?? null;
+    return (
+      this.program.kernel.out.reach?.(phase, client, (pattern) => matchesPattern(statement, pattern)) ?? null
+    );
   }
 }
 

@@ -21,6 +21,9 @@ export interface JobOptions extends QuietOptions {
   readonly submit: Ask;
 }
 
+/** The id of the property of {@link doneAtLeastOnce}. */
+export const DONE_AT_LEAST_ONCE = 'done-at-least-once';
+
 function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined): Workload {
   return {
     key: JSON.stringify([submit.text, at]),
@@ -50,7 +53,7 @@ function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined)
  * @throws {TypeError} if the options are invalid
  */
 export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
-  const id = 'done-at-least-once';
+  const id = DONE_AT_LEAST_ONCE;
   expectKnown('doneAtLeastOnce', options, ['submit', 'at', 'quiet']);
   const submit = new RequestTemplate('doneAtLeastOnce: submit', options.submit, ['job']).expect('job');
   const quiet = new QuietPeriod('doneAtLeastOnce', options.quiet);

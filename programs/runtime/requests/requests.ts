@@ -13,6 +13,7 @@ import type {
 } from './request-types.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { earlierResponsesOf } from './earlier-responses.ts';
+import { TOO_MANY_CALLS, admitCall, closeCall } from './open-calls.ts';
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
@@ -21,8 +22,13 @@ const DEFAULT_TIMEOUT_MS = 5000;
  */
 export function handlePlanRequest(own: RunningProgram, id: number, request: unknown): void {
   own.wasCalled ||= own.hasLoaded && !own.hasTerminated;
+  if (isCall(request) && request.whenLoaded === true && !admitCall(own, id)) {
+    own.kernel.respond(id, { error: TOO_MANY_CALLS });
+    return;
+  }
   void executeRequest(request, earlierResponsesOf(own.kernel.nodes, own.name)).then((done) => {
     if (done.request !== null) own.lastCompletedRequest = done;
+    closeCall(own, id);
     own.kernel.respond(id, done.answer);
   });
 }

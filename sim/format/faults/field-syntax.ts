@@ -4,7 +4,7 @@ import { ifDefined } from '../yaml/if-defined.ts';
 import { durationRange, durations, partsPerMillion, percentages, single } from '../yaml/quantity.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import type { AnyField, RecordOf } from '../yaml/record.ts';
-import { count, oneOf, booleanSchema } from '../yaml/scalars.ts';
+import { count, oneOf, booleanSchema, text } from '../yaml/scalars.ts';
 import type { JsonSchema, Schema } from '../yaml/schema.ts';
 import { linkEnds, linkOf } from './node-name-schemas.ts';
 import type { FaultNames } from './node-name-schemas.ts';
@@ -177,14 +177,25 @@ function triggerSyntax({ message }: FaultNames): FieldSyntax {
 function phaseSyntax(): FieldSyntax {
   const keys = [
     optional('phase', oneOf(SESSION_PHASES), 'The phase of a database session that the fault waits for.'),
+    optional(
+      'statement',
+      text('the beginning of a statement', '\\S.*', 300),
+      'Only statements that begin like this count.',
+    ),
     optional('n', COUNT, 'Which time that phase is reached; without it, the next.'),
   ] as const;
   return withKeys(keys, {
-    read: ({ phase, n }): FaultTrigger | undefined =>
-      phase === undefined && n === undefined
+    read: ({ phase, statement, n }): FaultTrigger | undefined =>
+      phase === undefined && statement === undefined && n === undefined
         ? undefined
-        : { on: 'send', n: n ?? 1, phase: phase ?? 'statement' },
+        : { on: 'send', n: n ?? 1, phase: phase ?? 'statement', ...ifDefined('statement', statement) },
     write: (when: FaultTrigger) =>
-      when.on === 'send' ? { ...ifDefined('phase', when.phase), ...(when.n > 1 && { n: when.n }) } : {},
+      when.on === 'send'
+        ? {
+            ...ifDefined('phase', when.phase),
+            ...ifDefined('statement', when.statement),
+            ...(when.n > 1 && { n: when.n }),
+          }
+        : {},
   });
 }

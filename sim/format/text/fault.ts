@@ -29,7 +29,7 @@ export function formatFault(fault: Fault): string {
 export function formatFired(fault: ArmableFault): string {
   const { when, ...now } = fault;
   const phase = when?.on === 'send' ? when.phase : undefined;
-  return `${formatFault(now)}${phase === undefined ? '' : ` at a ${PHASES[phase]}`}`;
+  return `${formatFault(now)}${phase === undefined ? '' : ` at a ${PHASES[phase]}`}${statementOf(when)}`;
 }
 
 const PHASES = {
@@ -63,9 +63,13 @@ function formatWhen(when: FaultTrigger | undefined): string {
     case 'saved':
       return ` as its ${nth(when.n, 'save')} becomes durable`;
     case 'send':
-      if (when.phase !== undefined) return ` at its ${nth(when.n, PHASES[when.phase])}`;
+      if (when.phase !== undefined) return ` at its ${nth(when.n, PHASES[when.phase])}${statementOf(when)}`;
       return ` right after its ${nth(when.n, when.message === undefined ? 'send' : `send of ${when.message}`)}`;
   }
+}
+
+function statementOf(when: ArmableFault['when']): string {
+  return when?.on === 'send' && when.statement !== undefined ? ` "${when.statement}"` : '';
 }
 
 function forTime(micros: number | undefined): string {

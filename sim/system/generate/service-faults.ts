@@ -31,6 +31,8 @@ export interface ServiceFaultGenerator {
   withConnectionFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
   /** Adds faults before the service is ready. It is called only for a calibrated service. */
   withStartupFaults(input: SystemInput, choices: ServiceChoices): SystemInput;
+  /** Widens the windows of races in some runs, and aims faults at narrow ones. */
+  withWindows?(input: SystemInput, choices: ServiceChoices): SystemInput;
   /** Replaces the faults of some runs with a silent connection. It is called last. */
   withBlackhole(input: SystemInput, choices: ServiceChoices): SystemInput;
   /** Returns the monitors that follow silent connections. `isNamed` is true if the system asks for that fault. */

@@ -57,6 +57,10 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   checkRange('profile.disk.latency', profile.disk.latency);
   checkPpm('profile.clocks.driftPpm', profile.clocks.driftPpm);
   if (profile.clocks.driftPpm < 0) throw new SpecError('profile.clocks.driftPpm', 'must not be negative');
+  if (profile.statementLatency !== undefined)
+    checkRange('profile.statementLatency', profile.statementLatency);
+  if (profile.handlerLatency !== undefined) checkRange('profile.handlerLatency', profile.handlerLatency);
+  if (profile.maxOpenCalls !== undefined) checkInteger('profile.maxOpenCalls', profile.maxOpenCalls, 1);
   checkInteger('span.chaos', span.chaos, 0);
   checkInteger('span.recovery', span.recovery, 0);
   checkInteger('span', span.chaos + span.recovery, 0);

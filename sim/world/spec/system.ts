@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
-import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
+import type { Disk, NodeIndex, Process, ProcessTypes, ProgramTiming } from '../../process/process.ts';
 import type { WorldView } from '../../property/world-view.ts';
 import type { FaultModel } from './fault-limits.ts';
 
@@ -57,7 +57,7 @@ export interface ClockProfile {
 }
 
 /** The network, disks and clocks of a run, as JSON. */
-export interface WorldProfile {
+export interface WorldProfile extends ProgramTiming {
   readonly network: NetworkProfile;
   readonly disk: DiskProfile;
   readonly clocks: ClockProfile;

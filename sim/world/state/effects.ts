@@ -12,6 +12,7 @@ import type {
 import type { ArmedFault } from './simulated-node.ts';
 import type { SessionPhase } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
+import type { WorldProfile } from '../spec/system.ts';
 
 /** The opcodes of effects. They are small integers, so that the switch that performs them is fast. */
 export const SEND = 1;
@@ -132,6 +133,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   /** Returns the condition of another node as seen from one node. Null if the outbox belongs to no world. */
   peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
   statedRequests: readonly unknown[] = [];
+  profile: Partial<WorldProfile> = {};
   followsFault = (): boolean => false;
   isRecovering = (): boolean => false;
   isDnsDown = (): boolean => false;
@@ -176,12 +178,19 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
     this.list.add(CHANGED, 0, undefined);
   }
 
-  reach(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null {
+  reach(
+    phase: SessionPhase,
+    client: NodeIndex,
+    matches?: (pattern: string) => boolean,
+  ): 'connection' | 'session' | null {
     let ended: 'connection' | 'session' | null = null;
     for (const node of client === this.node ? [client] : [this.node, client]) {
       // A session can be closed only once, so further faults wait for the next one.
       for (const armed of this.armedAt(node)) {
         if (ended !== null || armed.on !== phase || armed.left === 0) continue;
+        const { when } = armed.fault;
+        if (when?.on === 'send' && when.statement !== undefined && matches?.(when.statement) !== true)
+          continue;
         armed.left -= 1;
         if (armed.left > 0) continue;
         this.list.add(PHASE, node, undefined);

@@ -1,0 +1,26 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { matchesPattern, statementPattern } from './statement-pattern.ts';
+
+it('any statement matches its own pattern, which is one printable line', () => {
+  fc.assert(
+    fc.property(fc.string({ unit: 'binary-ascii', size: 'medium' }), (statement) => {
+      const pattern = statementPattern(statement);
+      expect(pattern).toMatch(/^[ -~]{0,60}$/);
+      expect(matchesPattern(statement, pattern)).toBe(true);
+    }),
+    { seed: 1 },
+  );
+});
+
+it('a pattern ignores values, spacing and letter case, but not the table', () => {
+  fc.assert(
+    fc.property(fc.nat(), fc.uuid(), (number, id) => {
+      const statement = `/* ${id} */ UPDATE  items\nSET stock = ${number} WHERE id = '${id}'`;
+      expect(matchesPattern(statement, "update items set stock = 1 where id = 'a'")).toBe(true);
+      expect(matchesPattern(statement, 'Update items')).toBe(true);
+      expect(matchesPattern(statement, 'update orders')).toBe(false);
+    }),
+    { seed: 1 },
+  );
+});

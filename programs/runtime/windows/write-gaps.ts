@@ -1,0 +1,82 @@
+import { MILLISECOND, SECOND, buildFault, descriptorOf, streams } from '../../../sim/index.ts';
+import type {
+  Micros,
+  Monitor,
+  NodeIndex,
+  ProcessTypes,
+  ServiceChoices,
+  SystemInput,
+  WorldView,
+  WriteGap,
+} from '../../../sim/index.ts';
+import { sessionsOf } from '../../databases/shared/client-sessions.ts';
+import { statementPattern } from '../../databases/shared/statement-pattern.ts';
+import { programOf } from '../program-states.ts';
+
+/** Two writes that are further apart are not taken for parts of one operation. */
+const MAX_GAP = SECOND;
+
+/** The number of gaps that get a seed of their own: 2, 4, 6 and so on. */
+const FIRST_GAPS = 8;
+
+/** The chance with which any other seed aims at a gap. */
+const LATER_CHANCE = 0.05;
+
+/** Finds the gaps between a program's consecutive, different writes to databases. */
+export class WriteGapRecorder {
+  private readonly found = new Map<string, WriteGap>();
+  private readonly last = new Map<NodeIndex, { readonly statement: string; readonly at: Micros }>();
+
+  /** The gaps, the rarest first, because random faults are the least likely to hit those. */
+  get gaps(): readonly WriteGap[] {
+    return [...this.found.values()].sort((a, b) => a.times - b.times || b.at - a.at);
+  }
+
+  monitor(view: WorldView<ProcessTypes>): Monitor<ProcessTypes> {
+    const onWrite = (client: NodeIndex, text: string): void => {
+      const [before, statement] = [this.last.get(client), statementPattern(text)];
+      this.last.set(client, { statement, at: view.now });
+      // Nothing can come between writes that arrive together.
+      if (before === undefined || before.at === view.now || view.now - before.at > MAX_GAP) return;
+      if (before.statement === statement && statement !== 'commit') return;
+      const key = `${client} ${before.statement}`;
+      const gap = this.found.get(key) ?? { ...before, node: view.name(client), times: 0 };
+      this.found.set(key, { ...gap, times: gap.times + 1 });
+    };
+    return {
+      onStep(_node, _before, state) {
+        const sessions = sessionsOf(programOf(state));
+        if (sessions !== undefined) sessions.onWrite = onWrite;
+      },
+    };
+  }
+}
+
+/** In some runs, kills a program right after the first of two writes that the calibration run saw. */
+export function withKillInGap(
+  input: SystemInput,
+  { calibration, kinds, servers }: ServiceChoices,
+): SystemInput {
+  if (calibration === null || !calibration.starts || !kinds.includes('kill')) return input;
+  const { plan, span } = input;
+  const { start, writeGaps = [] } = calibration;
+  const from = Math.max(MILLISECOND, kinds.includes('startup') ? 0 : start);
+  const gaps = writeGaps.filter(
+    ({ node, at, times }) => servers.includes(node) && at < span.chaos && (at >= from || times > 1),
+  );
+  if (gaps.length === 0) return input;
+  const stream = streams(input.seed).stream('generate/write-gaps');
+  const own = gaps.slice(0, FIRST_GAPS)[Number(input.seed) / 2 - 1];
+  if (own === undefined && !stream.chance(LATER_CHANCE)) return input;
+  const { node, statement, at, times } = own ?? stream.pick(gaps);
+  const n = own === undefined ? stream.int(1, Math.min(times, 4)) : 1;
+  const kill = {
+    at: from,
+    fault: buildFault('kill', { node, when: { on: 'send', n, phase: 'statement', statement } }),
+  };
+  // An earlier fault could keep the program from reaching the gap.
+  const others = plan.faults.filter(
+    (each) => each.at > Math.max(at, start) + MAX_GAP || descriptorOf(each.fault).scope === 'versions',
+  );
+  return { ...input, plan: { ...plan, faults: [kill, ...others].sort((a, b) => a.at - b.at) } };
+}
