@@ -244,7 +244,6 @@ describe('assertions in programs', () => {
       'a-turn-comes',
       'linearizable',
       'assertions-hold',
-      'programs-restart',
     ]);
   });
 

@@ -25,7 +25,7 @@ import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
 import { statementMicros } from '../../runtime/windows/latencies.ts';
-import { asCanceled, canBeSlow } from './slow-statement.ts';
+import { asCanceled, beginSlow, canBeSlow, delayCancel } from './slow-statement.ts';
 
 /**
  * The initial and maximum real time to wait for a response before checking whether the session is blocked, in
@@ -229,12 +229,9 @@ export class DatabaseMachine {
       if (!statements.every((each) => this.clients.onStatement(session.client, each))) return;
       const { kernel } = this.program;
       const micros = session.socket.destroyed ? 0 : statementMicros(kernel);
+      const finish = (): void => this.enqueue(() => this.finishSlow(session));
       if (micros === 0 || !canBeSlow(exchange, statements)) await this.execute(session, exchange);
-      else
-        session.slow = {
-          exchange,
-          timer: kernel.after(micros, () => this.enqueue(() => this.finishSlow(session))),
-        };
+      else beginSlow(session, exchange, kernel.after(micros, finish));
     }
   }
 
@@ -266,12 +263,12 @@ export class DatabaseMachine {
       if (packet.kind === 'unknown') session.socket.end();
       if (packet.kind === 'cancel') {
         const pid = packet.session;
+        const target = this.sessions.find((other) => other.backend?.pid === pid);
         // The server closes this connection after it has sent the signal, and careful clients wait for that.
         const cancel = (): Promise<void> => this.cancel(pid).then(() => void session.socket.end());
-        const micros = statementMicros(this.program.kernel);
-        session.socket.allowHalfOpen ||= micros > 0;
-        if (micros === 0) await cancel();
-        else this.program.kernel.after(micros, () => this.enqueue(cancel));
+        if (delayCancel(this.program.kernel, target, () => this.enqueue(cancel)))
+          session.socket.allowHalfOpen = true;
+        else await cancel();
       }
       if (packet.kind === 'start') await this.start(session, packet);
     }

@@ -27,6 +27,7 @@ export class Session {
   waitsSince: number | null = null;
   /** The statement that is taking virtual time, or null. */
   slow: SlowStatement | null = null;
+  readonly lateCancels = new Set<() => void>();
   /** The number of the client's open explicit transaction, or null. */
   transaction: number | null = null;
   /** The virtual time at which the latest response is sent, in microseconds. */

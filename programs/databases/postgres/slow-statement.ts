@@ -1,11 +1,22 @@
 import type { Timer } from '../../runtime/timer-queue.ts';
 import type { Message } from './messages.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
 
 /** A statement that takes virtual time. The real server gets it only at the end of that time. */
 export interface SlowStatement {
   readonly exchange: readonly Message[];
   readonly timer: Timer;
 }
+
+/** The part of a session that slow statements use. */
+interface SlowSession {
+  slow: SlowStatement | null;
+  /** Delivers each cancel request that waits for the session's next statement. */
+  readonly lateCancels: Set<() => void>;
+}
+
+/** The longest delay of a cancel request, as a multiple of that of a statement. */
+const MAX_CANCEL_DELAY = 3;
 
 /** Statements that do no work in which a cancel request could interrupt them. */
 const INSTANT = /^\s*(?:$|(?:begin|start|commit|end|rollback|abort|savepoint|release|set|reset|discard)\b)/i;
@@ -28,6 +39,30 @@ const executes = ({ kind }: Message): boolean => kind === 'Q' || kind === 'E';
 export function canBeSlow(exchange: readonly Message[], [first = '']: readonly string[]): boolean {
   const last = exchange.at(-1)?.kind;
   return (last === 'Q' || last === 'S') && exchange.some(executes) && !INSTANT.test(first);
+}
+
+/** Makes a statement the session's slow one, until the timer fires or a cancel request arrives. */
+export function beginSlow(session: SlowSession, exchange: readonly Message[], timer: Timer): void {
+  session.slow = { exchange, timer };
+  for (const deliver of session.lateCancels) deliver();
+}
+
+/**
+ * Delays a cancel request if statements take time in this run, and returns whether they do. Half of the requests aim
+ * at the worst moment: the start of the session's next statement, if that comes soon enough.
+ */
+export function delayCancel(kernel: Kernel, target: SlowSession | undefined, cancel: () => void): boolean {
+  const latency = kernel.out.profile?.statementLatency;
+  if (latency === undefined || target === undefined) return false;
+  const isLate = kernel.random.chance(0.5);
+  const deliver = (): void => {
+    timer.callback = null;
+    target.lateCancels.delete(deliver);
+    cancel();
+  };
+  const timer = kernel.after(isLate ? MAX_CANCEL_DELAY * latency[1] : kernel.random.int(...latency), deliver);
+  if (isLate) target.lateCancels.add(deliver);
+  return true;
 }
 
 /**

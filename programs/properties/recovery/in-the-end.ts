@@ -7,7 +7,7 @@ import { RecoveryWait } from './recovery-wait.ts';
  * it is false in a system of programs, the run continues until it is true, or until nothing is left to wait for.
  *
  * ```ts
- * inTheEnd<Queue>('no job is left', ({ state }) => state('worker')?.pending === 0);
+ * inTheEnd<Queue>('no job is left', (world) => world.state('worker')?.pending === 0);
  * ```
  *
  * @throws {TypeError} if `check` is not a function

@@ -44,7 +44,7 @@ const asking = (repair: string, code?: string) => ({
 const ending = (repair: string) => ({
   nodes: { app: app(repair) },
   properties: [
-    inTheEnd<{ isRepaired: boolean }>('it is repaired', ({ state }) => state('app')?.isRepaired === true),
+    inTheEnd<{ isRepaired: boolean }>('it is repaired', (world) => world.state('app')?.isRepaired === true),
   ],
 });
 const STORE = 'const data = {}; export const set = (key, value) => void (data[key] = value);';

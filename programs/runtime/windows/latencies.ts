@@ -34,7 +34,7 @@ export function withLatencies(
   };
 }
 
-/** Draws the time that an SQL server takes for a statement or a cancel request, besides its usual response time. */
+/** Draws the time that an SQL server takes for a statement, besides its usual response time. */
 export function statementMicros({ out, random }: Kernel): Micros {
   const latency = out.profile?.statementLatency;
   return latency === undefined ? 0 : random.int(...latency);

@@ -30,7 +30,7 @@ it('the first even seeds kill a program in each gap between the writes of a time
     properties: [
       always<{ keys: number }>(
         'all or nothing',
-        ({ now, state }) => now < 30 * SECOND || { seen: `${state('cache')?.keys} keys` },
+        (world) => world.now < 30 * SECOND || { seen: `${world.state('cache')?.keys} keys` },
       ),
     ],
   });
