@@ -138,7 +138,11 @@ describe('the report of a run in which requests hang', () => {
   it('counts the connections on which a program awaits a response from a database that has lost power', async () => {
     expect(await cluesOf({ kind: 'crash', node: 'db', for: SECOND }, 4.5)).toContainEqual({
       label: 'waits for',
-      lines: [expect.stringMatching(/^a half-open socket: app awaits a response on 3 connections that db/)],
+      lines: [
+        expect.stringMatching(
+          /^a half-open socket: app \(limited-server\.mjs:11:16\) awaits a response on 3 connections that db/,
+        ),
+      ],
     });
   });
 });

@@ -152,6 +152,14 @@ describe('the wait for a recovery', () => {
     expect((await runOf(asking(after(1) + after(3000)))).virtualMicros).toBe(CHAOS + 61 * SECOND);
   });
 
+  it('gives neither a violation nor a tick after a silent connection', async () => {
+    const server = programWith(`(await import('node:net')).createServer().listen(7);`);
+    const client = app(`(await import('node:net')).connect(7, 'server');`);
+    const faults = [{ at: SECOND, fault: { kind: 'blackhole', node: 'app' } } as const];
+    const run = await runOf({ ...ending(''), nodes: { server, app: client } }, { faults });
+    expect(run).toMatchObject({ outcome: 'not-exercised', warnings: ['silent-connection'] });
+  });
+
   it('shows the timer in which a call polls', async () => {
     const { violation } = await runOf(SYSTEMS['a polling call']?.('') as SystemParts);
     expect(violation?.clues?.[0]?.lines[0]).toMatch(/a timer of 19 s in app \(app\.mjs:1:/);

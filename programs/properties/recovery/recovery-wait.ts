@@ -139,11 +139,14 @@ export class RecoveryWait {
     this.checkAt = Infinity;
     if (outstanding === null) {
       if (this.overdue !== null) recordSlowRecovery(view, id, this.waited, this.overdue);
-    } else if (outstanding.isOverdue && (hasDeadline || excusesLiveness(view))) {
+    } else if (excusesLiveness(view)) {
+      // The violation is discarded, and takes the property's tick with it.
+      report.violate(id, outstanding.violation(this.waited));
+      if (!outstanding.isOverdue) report.nothingToCheck?.(id);
+    } else if (outstanding.isOverdue && hasDeadline) {
       const hint = outstanding.needsExpiry === true ? undefined : quiet?.hint;
       report.violate(id, withHint(outstanding.violation(quiet?.label ?? this.waited), hint));
-    } else if (excusesLiveness(view)) report.nothingToCheck?.(id);
-    else this.waitFor(outstanding);
+    } else this.waitFor(outstanding);
     if (this.checkAt === Infinity) [this.stall, this.overdue] = [null, null];
   }
 

@@ -19,8 +19,11 @@ const MAX_GAP = SECOND;
 /** The number of gaps that get a seed of their own: 2, 4, 6 and so on. */
 const FIRST_GAPS = 8;
 
-/** The chance with which any other seed aims at a gap. */
+/** The chance with which a seed after those aims at a gap. */
 const LATER_CHANCE = 0.05;
+
+/** The number of times from which a gap is expected to occur throughout a run. */
+const RECURRING = 4;
 
 /** Finds the gaps between a program's consecutive, different writes to databases. */
 export class WriteGapRecorder {
@@ -67,11 +70,13 @@ export function withKillInGap(
   if (gaps.length === 0) return input;
   const stream = streams(input.seed).stream('generate/write-gaps');
   const own = gaps.slice(0, FIRST_GAPS)[Number(input.seed) / 2 - 1];
-  if (own === undefined && !stream.chance(LATER_CHANCE)) return input;
+  const isEarly = Number(input.seed) <= 2 * FIRST_GAPS;
+  if (own === undefined && (isEarly || !stream.chance(LATER_CHANCE))) return input;
   const { node, statement, at, times } = own ?? stream.pick(gaps);
-  const n = own === undefined ? stream.int(1, Math.min(times, 4)) : 1;
+  const n = own === undefined ? stream.int(1, Math.min(times, RECURRING)) : 1;
   const kill = {
-    at: from,
+    // Some races can occur only among the first requests, so a gap that recurs is hit after those.
+    at: times >= RECURRING ? Math.min(start + MAX_GAP, span.chaos - 1) : from,
     fault: buildFault('kill', { node, when: { on: 'send', n, phase: 'statement', statement } }),
   };
   // An earlier fault could keep the program from reaching the gap.
