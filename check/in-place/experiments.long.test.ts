@@ -50,7 +50,7 @@ it('races two routes, and interrupts a request between its commits', async () =>
 });
 
 it('survives a crash and a leak of pooled connections, and reports both', async () => {
-  const { ids } = await check(`
+  const { ids, findings } = await check(`
     const counter = (pool) => async () => {
       const client = await pool.connect();
       await client.query('update counters set value = value + 1');
@@ -64,6 +64,7 @@ it('survives a crash and a leak of pooled connections, and reports both', async 
     });
     assert.equal((await query('select value from counters'))[0].value, 46);`);
   expect(ids).toEqual([expect.stringMatching(/^crash /), expect.stringMatching(/^no-recovery /)]);
+  expect(findings[0]?.cause).toContain("Client emits an 'error' event that has no listener");
 });
 
 it('reports a request that never responds after an error, but none that waits before it responds', async () => {

@@ -11,7 +11,7 @@ import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopLineOf } from './
 const PACKAGES = [
   ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
-  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17'],
+  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13'],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -201,4 +201,46 @@ it('follows postgres.js, and node-redis, which batches the commands of two reque
   const { ids, findings } = await servers.check(directory, 'node test.cjs');
   expect(ids).toEqual(['race POST /counts (counters)', 'race POST /likes (redis.likes)']);
   for (const { calls } of findings) expect(calls.map(({ by }) => by).sort()).toEqual(['A', 'A', 'B', 'B']);
+});
+
+it.each([JEST, 'mocha shop.test.js'])(
+  'ends %s when it has finished, although a job keeps polling',
+  async (runner) => {
+    const directory = projectWith({
+      'shop.test.js': `const { query } = require('./shop.cjs'), timers = require('node:timers');
+      const poll = () => query('select 1').then(() => timers.setTimeout(poll, 500));
+      it('counts', () => require('./shop-test.cjs').withShop((post) => post('/visits')).then(poll));`,
+    });
+    const result = await servers.check(
+      directory,
+      `${runner}; exit 7`,
+      '--single-pass',
+      '--max-silence',
+      '1m',
+    );
+    expect(result).toMatchObject({ complete: true, testRun: { exit: 'exit code 7' } });
+  },
+);
+
+it("takes the names of routes from each framework's router", async () => {
+  const directory = projectWith({
+    'test.cjs': `const visit = require('./shop.cjs').routes['/visits'], supertest = require('supertest');
+      (async () => {
+        for (const name of ['fastify', 'fastify4'])
+          await require(name)().register(async (app) => app.post('/:kind', visit), { prefix: '/' + name })
+            .inject({ method: 'POST', url: '/' + name + '/a' });
+        const hapi = require('@hapi/hapi').server();
+        hapi.route({ method: 'POST', path: '/hapi/{kind}', handler: visit });
+        await hapi.inject({ method: 'POST', url: '/hapi/a' });
+        const { Hono } = await import('hono');
+        await new Hono().use((_context, next) => next()).post('/hono/:kind', async (context) => context.json(await visit()))
+          .request('/hono/a', { method: 'POST' });
+        const router = new (require('@koa/router'))({ prefix: '/koa' }).post('/:kind', async (context) => (context.body = await visit()));
+        await supertest(new (require('koa'))().use(router.routes()).callback()).post('/koa/a');
+      })();`,
+  });
+  const { checkedRoutes } = await servers.check(directory, 'node test.cjs', '--experiments', '20');
+  expect(checkedRoutes).toEqual(
+    ['fastify', 'fastify4', 'hapi', 'hono', 'koa'].map((name) => `POST /${name}/:kind`),
+  );
 });

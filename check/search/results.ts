@@ -59,8 +59,9 @@ export class Results {
 
   /** The examples of each major finding that is not accepted. The worst come first, of findings and of examples. */
   get major(): readonly (readonly Candidate[])[] {
+    const isAccepted = this.acceptance();
     const groups = [...this.candidates().values()]
-      .map((all) => all.filter(({ finding }) => finding.harm > 0 && !isListed(finding, this.accepted.accept)))
+      .map((all) => all.filter((each) => each.finding.harm > 0 && !isAccepted(each)))
       .sort(([a], [b]) => (b?.finding.harm ?? 0) - (a?.finding.harm ?? 0));
     const shown = oneOfEachAlias(groups.flatMap((all) => all.slice(0, 1)));
     return groups.filter(([worst]) => worst !== undefined && shown.includes(worst));
@@ -134,7 +135,7 @@ export class Results {
     const worst = [...this.candidates().values()]
       .flatMap((all) => all.slice(0, 1))
       .sort((a, b) => (a.finding.id < b.finding.id ? -1 : 1));
-    const isAccepted = ({ finding }: Candidate): boolean => isListed(finding, this.accepted.accept);
+    const isAccepted = this.acceptance();
     return {
       checkedRoutes: [...this.checked].sort(),
       unchecked: routes.filter(({ route }) => !this.checked.has(route)),
@@ -148,6 +149,16 @@ export class Results {
       ignored: this.accepted.ignore,
       requiresComplete: this.accepted.requiresComplete,
     };
+  }
+
+  /** Returns a test for accepted findings. An id also covers the findings with the same alias and the same trigger. */
+  private acceptance(): (candidate: Candidate) => boolean {
+    const causeOf = ({ finding }: Candidate): string => JSON.stringify([shownId(finding), finding.trigger]);
+    const listed = [...this.candidates().values()]
+      .flat()
+      .filter(({ finding }) => isListed(finding, this.accepted.accept));
+    const causes = new Set(listed.map(causeOf));
+    return (candidate) => causes.has(causeOf(candidate));
   }
 
   /** The candidates by id, the worst example first. One whose log turns out to be read becomes its worse form. */

@@ -37,6 +37,8 @@ export interface CheckedInPlace extends Checked {
   readonly ids: readonly string[];
   readonly testRun: { readonly exit: string | null; readonly log: string };
   readonly findings: readonly (Checked['findings'][number] & {
+    readonly alias?: string;
+    readonly cause?: string;
     readonly repeat: string;
     readonly calls: readonly { readonly by: string; readonly text: string; readonly source: string | null }[];
   })[];

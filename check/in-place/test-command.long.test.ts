@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { SHOP_RACE, ShopServers, shopProject } from './testing/shop-servers.ts';
+
+const servers = new ShopServers();
+
+const VISIT = "await withShop((post) => post('/visits'));";
+const FOREVER = "require('node:net').createServer().listen(0, '127.0.0.1');";
+
+it('waits for tests that work quietly, in each way for longer than idle tests get', async () => {
+  const directory = shopProject(
+    `${VISIT}
+    const repeat = async (work) => { for (const end = Date.now() + 8000; Date.now() < end; ) await work(); };
+    await query('select pg_sleep(8)');
+    await require('node:timers/promises').setTimeout(8000);
+    await repeat(() => {});
+    await repeat(() => require('node:util').promisify(require('node:crypto').pbkdf2)('a', 'b', 1e6, 8, 'sha1'));`,
+    { 'last.cjs': "const { testShop, withShop } = require('./shop-test.cjs'); withShop(testShop);" },
+  );
+  const result = await servers.check(directory, 'node test.cjs && sleep 8 && node last.cjs', '--single-pass');
+  expect(result).toMatchObject({ ids: [SHOP_RACE], complete: true, testRun: { exit: 'exit code 0' } });
+});
+
+it.each([
+  ['a server', FOREVER],
+  ['an interval that polls', "setInterval(() => query('select value from counters'), 1000);"],
+])('ends tests that have finished, but have left %s', async (_name, code) => {
+  const directory = shopProject(`${VISIT} ${code} await new Promise(() => {});`);
+  expect(await servers.check(directory, 'node test.cjs', '--single-pass')).toMatchObject({
+    code: 0,
+    complete: true,
+    testRun: { exit: null },
+  });
+});
+
+it('runs the next file of node:test after one that does not exit', async () => {
+  const file = (code: string): string =>
+    `const { testShop, withShop } = require('./shop-test.cjs'), { describe, it, before } = require('node:test');
+    describe('the shop', () => { before(() => {}); it.skip('is skipped'); it('works', async () => { ${code} }); });`;
+  const directory = shopProject('', {
+    'a.cjs': file(VISIT + FOREVER),
+    'b.cjs': file('await withShop(testShop);'),
+  });
+  expect(
+    await servers.check(directory, 'node --test --test-concurrency=1 a.cjs b.cjs', '--max-silence', '1m'),
+  ).toMatchObject({
+    ids: [SHOP_RACE],
+    complete: true,
+  });
+});
+
+it.each([
+  ['--max-silence', "await query('select pg_sleep(60)');"],
+  ['killed', "process.kill(process.pid, 'SIGKILL');"],
+  ['only 1 with them', 'assert.equal(calls, 1);'],
+])('is incomplete if the tests are cut short: %s', async (reason, code) => {
+  const directory = shopProject(`let calls = 0;
+    const visit = routes['/visits'];
+    routes['/visits'] = () => ((calls += 1), visit());
+    ${VISIT} ${code} await withShop(testShop);`);
+  expect(await servers.check(directory, 'node test.cjs', '--max-silence', '3s')).toMatchObject({
+    code: 0,
+    complete: false,
+    cutShort: expect.stringContaining(reason) as string,
+  });
+});
