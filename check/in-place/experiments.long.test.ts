@@ -153,22 +153,6 @@ it('reports nothing about a token that holds whole seconds', async () => {
   expect(result.minor.filter(({ id }) => id.startsWith('race '))).toEqual([]);
 });
 
-it('points to the simulation if the tests roll back a shared transaction', async () => {
-  const { code, unchecked } = await check(`
-    const client = await pool.connect();
-    await client.query('begin');
-    routes['/visits'] = async () => [200, await client.query('update counters set value = 1')];
-    await withShop((post) => post('/visits'));
-    await client.query('rollback');`);
-  expect(code).toBe(4);
-  expect(unchecked).toEqual([
-    {
-      route: 'POST /visits',
-      reason: expect.stringMatching(/their own transaction.*without --in-place/) as string,
-    },
-  ]);
-});
-
 // The real engine is downloaded from Prisma's own server. This one has the same constructor, and psql is its native client.
 const PRISMA_ENGINE = `const { createInterface } = require('node:readline');
   const start = require('node:child_process').ChildProcess.prototype.spawn;

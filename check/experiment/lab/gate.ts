@@ -31,6 +31,8 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
   /** The request whose transaction is open on this connection. */
   transactionOf: Actor | null = null;
   isInTransaction = false;
+  /** Whether the open transaction belongs to a test, even if requests make calls in it. */
+  hasTestTransaction = false;
   private readonly transport: Transport;
   private readonly protocol: Protocol;
   private readonly owner: GateOwner<Cause>;
@@ -116,7 +118,11 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     )) {
       const { cause = null, call = null } = this.pending.shift() ?? {};
       this.isInTransaction = reply.isInTransaction && this.protocol.hasSessions !== true;
-      this.transactionOf = this.isInTransaction ? (this.transactionOf ?? cause?.actor ?? null) : null;
+      this.hasTestTransaction &&= this.isInTransaction;
+      this.transactionOf =
+        this.isInTransaction && !this.hasTestTransaction
+          ? (this.transactionOf ?? cause?.actor ?? null)
+          : null;
       if (call === null || cause === null) continue;
       this.owner.traffic.end(cause.actor);
       this.owner.replied(cause, Object.assign(call, reply));

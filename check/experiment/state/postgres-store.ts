@@ -138,13 +138,14 @@ export class PostgresStore implements Store {
 
   /**
    * Reads the catalog, and prepares the statement `versions`, which detects changed tables. Every change
-   * alters a table's number of rows, or the sum of their transaction ids.
+   * alters a table's number of rows, or the sum of their transaction ids and hashed positions. Within one
+   * transaction, only the position of a row changes.
    */
   private async readCatalog(): Promise<PostgresCatalog> {
     const catalog = await this.json<PostgresCatalog>(CATALOG);
     const versions = catalog.tables.map(
       ({ name }) =>
-        `(select ${quoteLiteral(name)}::regclass::oid || ' ' || count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) from only ${name})`,
+        `(select ${quoteLiteral(name)}::regclass::oid || ' ' || count(*) || ' ' || coalesce(sum(xmin::text::bigint + hashtid(ctid)), 0) from only ${name})`,
     );
     const all = [CATALOG_VERSION, `(${POSTGRES_SEQUENCES})::text`, ...versions];
     const query = `select to_json(array[${all.join(', ')}])`;

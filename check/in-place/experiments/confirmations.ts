@@ -11,6 +11,8 @@ import type { InPlaceLab } from './in-place-lab.ts';
 const MAX_ATTEMPTS = 2;
 /** Timeouts are multiplied by this factor, because recording source lines slows the service down. */
 const TIME_FACTOR = 5;
+const WITHOUT_TRANSACTION =
+  "the request has no lock or transaction, unless the tests' own transaction replaces it";
 
 /**
  * Returns a finding if it is major. For a minor one, returns the major finding that it becomes if its table turns out
@@ -68,7 +70,16 @@ export class Confirmations {
       this.appeared.add(key);
       const finding = majorFormOf(again);
       if (finding !== undefined)
-        this.confirmed.set(key, reported({ finding: withRelativeLines(finding, this.directory), probe }));
+        this.confirmed.set(
+          key,
+          reported({
+            finding: {
+              ...(lab.sharesTransaction && { cause: WITHOUT_TRANSACTION }),
+              ...withRelativeLines(finding, this.directory),
+            },
+            probe,
+          }),
+        );
       return false;
     };
     const known = [...this.confirmed.keys()].filter(

@@ -29,6 +29,7 @@ import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
 import type { AgendaItem } from './probe-agenda.ts';
 import { RouteCoverage } from './route-coverage.ts';
+import { inSharedTransaction } from './shared-transaction.ts';
 
 /**
  * The maximum number of successful requests of a kind, and of refused requests of a route, that are followed by
@@ -50,6 +51,7 @@ const SHORT_AFTERMATH = 2 * MILLISECOND;
  */
 const SILENCE_MARGIN = 40 * MILLISECOND;
 
+const ON_ONE_CONNECTION = inSharedTransaction('only some interleavings can be tried, and no interruption');
 const USED_UP =
   "the test's own request succeeded, so a stub may work only once (let it serve every call), or the service keeps state in its memory";
 
@@ -96,6 +98,8 @@ export class Explorer implements RequestListener {
   private readonly histories = new Map<object, History>();
   private readonly read = new Set<string>();
   private readonly racedRoutes = new Set<string>();
+  /** The kinds of request that run in a transaction of the tests. */
+  private readonly sharedLabels = new Set<string>();
   private readonly visits = new Map<string, number>();
   /** The variant of each guessed route, and that of each route with a set of writes. */
   private readonly variants = new Map<string, string>();
@@ -114,13 +118,24 @@ export class Explorer implements RequestListener {
     const { status, changed } = example;
     const route = routeNameOf(example);
     if (!isSuccess(status)) {
-      const label = [...history.kinds].find(([, kind]) => kind.route === route)?.[0];
-      return label === undefined || !this.countVisit(`${route} refused`, MAX_VISITS)
+      // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
+      const label = [...history.kinds].find(
+        ([key, kind]) => kind.route === route && !this.sharedLabels.has(key),
+      )?.[0];
+      return label === undefined ||
+        observation.sharesTransaction ||
+        !this.countVisit(`${route} refused`, MAX_VISITS)
         ? null
         : this.probeVisit(history, label);
     }
-    const label = [route, this.variantOf(example, observation), ...changed.toSorted()].join('\n');
-    const skip = (reason: string): void => this.coverage.obstruct(label, { route, reason });
+    const label = [
+      route,
+      observation.sharesTransaction,
+      this.variantOf(example, observation),
+      ...changed.toSorted(),
+    ].join('\n');
+    const skip = (reason: string): void =>
+      this.coverage.obstruct(observation.sharesTransaction ? route : label, { route, reason });
     if (observation.obstacle !== null) skip(observation.obstacle);
     if (observation.obstacle !== null || changed.length === 0) return null;
     const known = history.kinds.get(label);
@@ -245,6 +260,11 @@ export class Explorer implements RequestListener {
       aftermath: lab.seesAllWork || lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
     };
     this.coverage.replayed(label);
+    // What a transaction of the tests rules out is recorded for the whole route, until a test without one reaches it.
+    if (lab.sharesTransaction) {
+      this.sharedLabels.add(label);
+      skip(ON_ONE_CONNECTION);
+    } else this.coverage.replayed(route);
     for (const name of lab.stores.uncompared) this.uncompared.add(name);
     history.kinds.set(label, { route, examples: [example], survey: { ...replayed, timing } });
     await this.runProbes(lab, this.openProbes(history, label));
@@ -281,12 +301,10 @@ export class Explorer implements RequestListener {
     const kind = kinds.get(label);
     if (kind === undefined) return [];
     const others = [...kinds.values()].filter((other) => other !== kind);
+    const isOnlyRaced = only?.startsWith('race ') === true || this.sharedLabels.has(label);
     const wanted = this.agenda
       .open(kind, label, others, examples, accepted.ignore)
-      .filter(
-        ({ probe }) =>
-          this.concerns(routesOf(probe)) && (only?.startsWith('race ') !== true || probe.kind === 'race'),
-      );
+      .filter(({ probe }) => this.concerns(routesOf(probe)) && (!isOnlyRaced || probe.kind === 'race'));
     const own = wanted.filter(({ probe }) => shard === null || isInShard(probe, shard));
     for (const item of wanted)
       if (own.includes(item)) this.agenda.plan(item);

@@ -138,6 +138,11 @@ export class InPlaceLab implements Lab {
     return !workspace.hasNativeClient && !traits.hasBackgroundWork && !this.hasSeenBackgroundWork;
   }
 
+  /** Whether the copies run in a transaction of the tests. */
+  get sharesTransaction(): boolean {
+    return this.options.data.shared !== null;
+  }
+
   get traffic(): Traffic {
     return this.options.workspace.traffic;
   }
@@ -194,7 +199,14 @@ export class InPlaceLab implements Lab {
   /** Reads the data after background work, such as a job that a copy has queued, has ended. */
   async read(): Promise<Snapshot> {
     if (this.hasSeenBackgroundWork) await this.options.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
-    return this.retryAfterCut('read', () => this.stores.read());
+    const { data } = this.options;
+    const obstacle = data.obstacleOf(this.traffic.calls);
+    const snapshot = await this.retryAfterCut('read', async () => {
+      if (obstacle !== null) await data.shared?.rollBack();
+      return this.stores.read();
+    });
+    if (obstacle !== null) throw new LabError(obstacle);
+    return snapshot;
   }
 
   async restore(snapshot: Snapshot): Promise<Snapshot> {
@@ -364,7 +376,10 @@ export class InPlaceLab implements Lab {
     try {
       return await work().catch(() => this.restart().then(work));
     } catch (error) {
-      throw new LabError(`the data cannot be ${done}: ${messageOf(error)}`);
+      const isOpen = [...this.options.workspace.connections].some(({ gate }) => gate.hasTestTransaction);
+      throw new LabError(
+        `the data cannot be ${done}${isOpen ? ' while a test has a transaction open' : ''}: ${messageOf(error)}`,
+      );
     }
   }
 }

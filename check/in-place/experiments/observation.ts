@@ -10,6 +10,8 @@ export interface Observation extends Step {
   readonly calls: number;
   /** The shapes of those calls that write. */
   readonly writeShapes: readonly string[];
+  /** Whether the request has run in a transaction of the tests. */
+  readonly sharesTransaction: boolean;
   /** The reason why a request that changes data cannot be used for experiments, or null. */
   readonly obstacle: string | null;
 }

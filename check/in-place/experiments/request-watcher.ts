@@ -7,7 +7,6 @@ import type { Crash } from '../../experiment/lab/lab.ts';
 import { routeWithPattern } from '../../experiment/plan/routes.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
-import type { ProxiedConnection } from '../hub/proxied-connection.ts';
 import type { Workspace } from '../hub/workspace.ts';
 import type { Exchange, RequestLine } from '../messages/messages.ts';
 import { BACKGROUND_SILENCE, InPlaceLab } from './in-place-lab.ts';
@@ -29,8 +28,6 @@ const MAX_SETTLE = 2 * SECOND;
 
 const READ_METHOD = /^(?:GET|HEAD|OPTIONS)$/;
 const OVERLAPPING = 'another request of the tests was in progress';
-const SHARED_TRANSACTION =
-  'the tests run it inside their own transaction, where no race is possible; run check without --in-place';
 
 /** The objects that all request watchers of a run share. */
 export interface RequestWatcherOptions {
@@ -48,8 +45,6 @@ interface Turn {
   readonly actor: Actor;
   readonly data: WatchedData;
   readonly beganAt: Micros;
-  /** The connections that were already in a transaction when the request began. */
-  readonly inTransaction: readonly ProxiedConnection[];
   isHeld: boolean;
 }
 
@@ -99,9 +94,8 @@ export class RequestWatcher implements RequestHandler {
       }
     }
     this.abandon(this.turn);
-    const data = new WatchedData();
+    const data = new WatchedData(workspace.connections);
     const actor = new Actor('A', workspace.now);
-    const inTransaction = [...workspace.connections].filter(({ gate }) => gate.isInTransaction);
     this.turn = {
       id,
       line,
@@ -110,7 +104,6 @@ export class RequestWatcher implements RequestHandler {
       actor,
       data,
       beganAt: workspace.now,
-      inTransaction,
       isHeld: false,
     };
     workspace.observer = data;
@@ -159,7 +152,7 @@ export class RequestWatcher implements RequestHandler {
 
   /** Finds out what a request has changed, and whether anything rules out experiments with it. */
   private async observe(turn: Turn, exchange: Exchange): Promise<Observation> {
-    const { actor, data, isRead, inTransaction } = turn;
+    const { actor, data, isRead } = turn;
     const { request, pattern, foreignServer } = exchange;
     const status = statusOf(exchange.status, exchange.body);
     const hasWritten = actor.calls.some(({ writes }) => writes.length > 0);
@@ -172,19 +165,21 @@ export class RequestWatcher implements RequestHandler {
       changed: [],
       obstacle: null,
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
+      sharesTransaction: data.shared !== null,
       calls: actor.calls.length,
       writeShapes: actor.calls.flatMap(({ writes, shape }) => (writes.length > 0 ? shape : [])),
     };
     actor.status = status;
     if (!isSuccess(status) || (isRead && !hasWritten)) return step;
-    if (hasWritten && inTransaction.some(({ lastActor }) => lastActor === actor))
-      return { ...step, obstacle: SHARED_TRANSACTION };
+    const obstacle = data.obstacleOf(actor.calls);
+    if (obstacle !== null) return hasWritten ? { ...step, obstacle } : step;
     if (!hasWritten) await this.workspace.waitUntil(() => false, BEFORE_WRITE);
-    await this.workspace.waitUntilQuiet(AFTER_WRITE, inTransaction.length > 0 ? 0 : MAX_LATE_WORK);
-    const after = await data.stores.read().catch((error: unknown) => void (data.failure ??= error));
-    if (after === undefined || data.failure !== null)
-      return { ...step, obstacle: `the data cannot be read: ${messageOf(data.failure)}` };
-    const changed = data.stores.changes(data.before, after).map(({ table }) => table);
+    await this.workspace.waitUntilQuiet(
+      AFTER_WRITE,
+      data.earlierTransactions.size > 0 ? BEFORE_WRITE : MAX_LATE_WORK,
+    );
+    const changed = await data.changedTables().catch(messageOf);
+    if (typeof changed === 'string') return { ...step, obstacle: `the data cannot be read: ${changed}` };
     const usesForeignServer = foreignServer !== null && changed.length > 0;
     return {
       ...step,
@@ -196,7 +191,7 @@ export class RequestWatcher implements RequestHandler {
   }
 
   private async experiment(
-    { service, data }: Turn,
+    { service, data, actor }: Turn,
     { copyPort }: Exchange,
     duration: Micros,
     visit: Visit,
@@ -205,8 +200,10 @@ export class RequestWatcher implements RequestHandler {
     const isAlone = (): boolean => [...this.unwatched.values()].every(({ hasEnded }) => hasEnded);
     if (!(await workspace.waitUntil(isAlone, MAX_SETTLE))) return visit.skip(OVERLAPPING);
     await workspace.freeze(service, async () => {
+      if (!(await workspace.waitUntilQuiet(BACKGROUND_SILENCE, MAX_LATE_WORK)))
+        workspace.setIdleTransactionsAside(actor);
       if (!(await workspace.waitUntilQuiet(BACKGROUND_SILENCE, MAX_SETTLE)))
-        return visit.skip('the tests or the service keep a transaction open');
+        return visit.skip('it leaves a transaction open, or a statement of the tests keeps running');
       try {
         await data.saveCheckpoint();
       } catch (error) {

@@ -1,15 +1,24 @@
 import type { Snapshot, Tables } from '../../experiment/flow/step.ts';
+import type { Call } from '../../experiment/lab/actor.ts';
 import { Stores } from '../../experiment/state/stores.ts';
+import type { Store } from '../../experiment/state/store.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
+import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.ts';
 import type { Observer } from '../hub/workspace.ts';
+import { SharedTransaction, inSharedTransaction } from './shared-transaction.ts';
 
 /** The data of the copies that one request of the tests may use. A copy joins as soon as a connection is about to use it. */
 export class WatchedData implements Observer {
   readonly stores = new Stores();
   /** The contents of each copy before the request could change it. */
   readonly before: Record<string, Tables> = {};
-  /** The first error from reading a copy, or null. */
-  failure: unknown = null;
+  /** The transaction of the tests in which the request runs, if any. */
+  shared: SharedTransaction | null = null;
+  /** The transactions that were open before the request. */
+  readonly earlierTransactions: ReadonlySet<Transaction>;
+  /** The connections that the request and its copies have written to. */
+  private readonly used = new Set<ProxiedConnection>();
+  private readonly failures = new Map<DatabaseCopy, unknown>();
   private readonly added = new Map<DatabaseCopy, Promise<void>>();
   /** The state in which the test continues, once experiments have begun. */
   private checkpoint: {
@@ -17,29 +26,73 @@ export class WatchedData implements Observer {
     readonly counters: (() => Promise<void>)[];
   } | null = null;
 
+  constructor(connections: Iterable<ProxiedConnection>) {
+    this.earlierTransactions = new Set([...connections].flatMap(({ transaction }) => transaction ?? []));
+  }
+
   get copies(): readonly DatabaseCopy[] {
     return [...this.added.keys()];
   }
 
   addCopy(copy: DatabaseCopy): Promise<void> {
-    const adding =
-      this.added.get(copy) ?? this.add(copy).catch((error: unknown) => void (this.failure ??= error));
+    const adding = this.added.get(copy) ?? this.add(copy, copy.store);
     this.added.set(copy, adding);
     return adding;
+  }
+
+  /** If the request enters an earlier transaction, the data are read again, as that transaction sees them. */
+  beforeWrite(connection: ProxiedConnection): Promise<void> | null {
+    const { transaction, opener } = connection;
+    this.used.add(connection);
+    const isEarlier = transaction !== null && this.earlierTransactions.has(transaction);
+    if (!isEarlier || this.shared !== null || this.checkpoint !== null) return null;
+    this.shared = new SharedTransaction(connection);
+    connection.setTransactionAside();
+    const [copy] = opener.copies;
+    return opener.kind === 'postgres' && copy !== undefined ? this.add(copy, this.shared.store) : null;
+  }
+
+  shares(connection: ProxiedConnection): boolean {
+    return this.shared?.connection === connection;
+  }
+
+  /** Says why the tests' transaction rules out a verdict on these calls, if it does. */
+  obstacleOf(calls: readonly Call[]): string | null {
+    const hasEntered = [...this.used].some(
+      (each) => each.gate.hasTestTransaction && !this.shares(each) && each.lastActor !== null,
+    );
+    const reason = hasEntered
+      ? 'its writes cannot be seen'
+      : (this.shared?.obstacleOf(calls, this.used) ?? null);
+    return reason === null ? null : inSharedTransaction(reason);
+  }
+
+  /**
+   * Returns the tables that have changed since the start of the request.
+   *
+   * @throws {Error} if a copy cannot be read now, or could not then
+   */
+  async changedTables(): Promise<readonly string[]> {
+    if (this.failures.size > 0) throw [...this.failures.values()][0];
+    return this.stores.changes(this.before, await this.stores.read()).map(({ table }) => table);
   }
 
   /** Saves the current state, with sequences and expiry times. */
   async saveCheckpoint(): Promise<void> {
     const counters = await Promise.all(this.copies.map((copy) => copy.saveCounters()));
     this.checkpoint = { data: { ...(await this.stores.read()) }, counters };
+    await this.shared?.save();
   }
 
   /** Restores the saved state, and returns the names of the tables that still differ from it. */
   async restoreCheckpoint(): Promise<readonly string[]> {
     const { stores, checkpoint } = this;
     if (checkpoint === null) return [];
+    await this.shared?.rollBack();
     await stores.read();
     const restored: Snapshot = await stores.restore(checkpoint.data);
+    // That also undoes the settings which the restore has made.
+    await this.shared?.rollBack();
     for (const restore of checkpoint.counters) await restore();
     // The keys of Redis are meant to differ in their expiry times.
     return stores
@@ -47,13 +100,18 @@ export class WatchedData implements Observer {
       .flatMap(({ table, kind }) => (kind === 'redis' ? [] : table));
   }
 
-  private async add(copy: DatabaseCopy): Promise<void> {
-    const tables = await copy.store.read();
-    this.before[copy.key] = tables;
-    this.stores.add(copy.key, copy.store);
-    if (this.checkpoint === null) return;
-    this.checkpoint.data[copy.key] = tables;
-    this.checkpoint.counters.push(await copy.saveCounters());
-    await this.stores.read();
+  private async add(copy: DatabaseCopy, store: Store): Promise<void> {
+    this.failures.delete(copy);
+    try {
+      const tables = await store.read();
+      this.before[copy.key] = tables;
+      this.stores.add(copy.key, store);
+      if (this.checkpoint === null) return;
+      this.checkpoint.data[copy.key] = tables;
+      this.checkpoint.counters.push(await copy.saveCounters());
+      await this.stores.read();
+    } catch (error) {
+      this.failures.set(copy, error);
+    }
   }
 }

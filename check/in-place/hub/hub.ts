@@ -222,7 +222,7 @@ export class Hub implements WorkspaceContext {
       const connection = new ProxiedConnection(
         peer,
         redirection,
-        { kind, agent: identity.agent, isPooled },
+        { kind, agent: identity.agent, isPooled, copies: used },
         workspace,
       );
       workspace.connections.add(connection);

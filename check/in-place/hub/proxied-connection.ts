@@ -3,9 +3,8 @@ import type { Micros } from '../../../sim/index.ts';
 import type { Actor, Origin } from '../../experiment/lab/actor.ts';
 import { Gate } from '../../experiment/lab/gate.ts';
 import type { Traffic } from '../../experiment/lab/traffic.ts';
-import type { Redirection } from '../databases/database-server.ts';
-import { TaskQueue } from '../databases/peer.ts';
-import type { Peer } from '../databases/peer.ts';
+import type { DatabaseCopy, Redirection } from '../databases/database-server.ts';
+import { Peer, TaskQueue } from '../databases/peer.ts';
 import type { DatabaseKind, WriteOrigin } from '../messages/messages.ts';
 
 /** The workspace of a proxied connection, which attributes its writes to requests and may delay them. */
@@ -14,7 +13,7 @@ export interface ConnectionOwner {
   readonly traffic: Traffic;
   /** Attributes a write to a request. `write` is null for a native client, which does not say what has caused it. */
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null;
-  /** Returns a promise if the write must wait until the experiments are over. */
+  /** Returns a promise if the write must wait, such as until the experiments are over. */
   barrierFor(origin: Origin | null, connection: ProxiedConnection): Promise<void> | null;
   /** Reports that data have passed in either direction. */
   moved(): void;
@@ -28,6 +27,14 @@ export interface Opener {
   readonly agent: string;
   /** Whether the client replaces the connection if it breaks. */
   readonly isPooled: boolean;
+  /** The copies that the connection has used. */
+  readonly copies: ReadonlySet<DatabaseCopy>;
+}
+
+/** An open transaction. Each has its own object, which tells it from a later one on the same connection. */
+export interface Transaction {
+  /** The request that has begun it, or null for a test or for background work. */
+  readonly owner: Actor | null;
 }
 
 const ignore = (): void => undefined;
@@ -40,6 +47,13 @@ export class ProxiedConnection {
   lastActor: Actor | null = null;
   /** The time of the last write on this connection that no request had caused. */
   backgroundAt: Micros = 0;
+  transaction: Transaction | null = null;
+  private readonly server: Peer;
+  /** Receives the server's data while Lockstep uses the connection itself. */
+  private borrower: Peer | null = null;
+  private readonly loans = new TaskQueue();
+  /** The peer through which Lockstep reads, once it has used the connection. */
+  private ownPeer: Peer | undefined;
   private readonly causes: { current: Origin | null } = { current: null };
   private readonly owner: ConnectionOwner;
   private readonly delayed = new TaskQueue();
@@ -58,9 +72,12 @@ export class ProxiedConnection {
       replied: ignore,
     });
     this.gate = gate;
+    this.server = server;
     gate.use(serverSide(redirection, (error) => owner.failed(error)));
     server.flowTo((data) => {
+      if (this.borrower !== null) return this.borrower.push(data, null);
       for (const reply of redirection.regroup?.(data) ?? [data]) gate.write(reply);
+      this.transaction = gate.isInTransaction ? (this.transaction ?? { owner: gate.transactionOf }) : null;
       owner.moved();
     });
     client.flowTo((data, write) => this.received(data, write));
@@ -70,13 +87,32 @@ export class ProxiedConnection {
     onClose(client, () => void this.delayed.run(() => gate.ended()));
   }
 
-  /** Whether a transaction or a statement is in progress. Clients of Redis and MongoDB also wait for replies when they are idle. */
+  /** Whether a statement, or a transaction that is not set aside, is in progress. Clients of Redis and MongoDB also wait for replies when they are idle. */
   get isBusy(): boolean {
     const { gate, opener } = this;
     return (
-      gate.isInTransaction ||
+      (gate.isInTransaction && !gate.hasTestTransaction) ||
       (gate.isAwaitingReply && (opener.kind === 'postgres' || opener.kind === 'mariadb'))
     );
+  }
+
+  /** Declares that the open transaction is a test's, so that experiments neither wait for it nor break it. */
+  setTransactionAside(): void {
+    this.gate.hasTestTransaction = true;
+    this.gate.transactionOf = null;
+  }
+
+  /**
+   * Lets Lockstep exchange its own messages with the server. The client sees nothing of them, and its writes wait.
+   *
+   * @throws {Error} if a statement of the client is in progress
+   */
+  borrow<T>(work: (server: Peer) => Promise<T>): Promise<T> {
+    return this.loans.run(async () => {
+      if (this.gate.isAwaitingReply) throw new Error("the connection of the tests' transaction is in use");
+      this.borrower = this.ownPeer ??= new Peer(this.server.socket);
+      return work(this.borrower).finally(() => (this.borrower = null));
+    });
   }
 
   private received(data: Buffer, write: WriteOrigin | null): void {
@@ -90,15 +126,15 @@ export class ProxiedConnection {
       owner.moved();
     };
     const barrier = owner.barrierFor(origin, this);
-    if (barrier === null && this.delayedCount === 0) {
+    if (barrier === null && this.delayedCount === 0 && this.borrower === null) {
       deliver();
       return;
     }
     this.delayedCount += 1;
     void this.delayed.run(async () => {
       await barrier;
+      await this.loans.run(deliver);
       this.delayedCount -= 1;
-      deliver();
     });
   }
 }

@@ -20,6 +20,10 @@ export interface WorkspaceContext {
 export interface Observer {
   /** Registers a copy before a connection uses it for the first time. */
   addCopy(copy: DatabaseCopy): Promise<void>;
+  /** Announces a write of a request to a connection. It waits for the returned promise, if there is one. */
+  beforeWrite(connection: ProxiedConnection): Promise<void> | null;
+  /** Whether the request runs in the tests' transaction on this connection. */
+  shares(connection: ProxiedConnection): boolean;
 }
 
 /** A set of copies, with the processes that share them and their connections. It runs one experiment at a time. */
@@ -166,15 +170,25 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     return actor === undefined || actor.isOver ? null : { actor, stack: write?.stack ?? [] };
   }
 
+  /** Sets aside the open transactions that the given request has not begun, and in which no statement is running. */
+  setIdleTransactionsAside(request: Actor): void {
+    for (const connection of this.connections) {
+      const { transaction, gate } = connection;
+      if (transaction !== null && transaction.owner !== request && !gate.isAwaitingReply)
+        connection.setTransactionAside();
+    }
+  }
+
   /**
-   * Returns a promise that delays a background write while the workspace is frozen. An open transaction is never
-   * delayed, because it would keep its locks.
+   * Returns a promise that delays a background write while the workspace is frozen. A transaction in progress is not
+   * delayed, because it would keep its locks. One that is set aside always is, because a restore would undo its commit.
    */
-  barrierFor(origin: Origin | null, { opener, isBusy }: ProxiedConnection): Promise<void> | null {
-    const { frozen } = this;
-    return frozen === null || origin !== null || opener.agent === frozen.service || isBusy
-      ? null
-      : frozen.thawed;
+  barrierFor(origin: Origin | null, connection: ProxiedConnection): Promise<void> | null {
+    const { frozen, observer } = this;
+    const { opener, isBusy, gate } = connection;
+    if (origin !== null) return observer?.beforeWrite(connection) ?? null;
+    if (frozen === null || isBusy || observer?.shares(connection) === true) return null;
+    return opener.agent === frozen.service && !gate.hasTestTransaction ? null : frozen.thawed;
   }
 
   /**

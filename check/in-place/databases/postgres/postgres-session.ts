@@ -98,6 +98,38 @@ export async function logIn(
 }
 
 /**
+ * Runs statements on an idle connection, and returns the first value of their result.
+ *
+ * @throws {PostgresError}
+ */
+export async function firstValue(peer: Peer, statements: string): Promise<string | null> {
+  peer.write(encodeMessage({ kind: 'Q', body: Buffer.from(`${statements}\0`) }));
+  let row: Buffer | undefined;
+  let error: PostgresError | undefined;
+  for (
+    let message = await peer.read(parseMessage);
+    message.kind !== 'Z';
+    message = await peer.read(parseMessage)
+  ) {
+    if (message.kind === 'D') row ??= message.body;
+    if (message.kind === 'E') error ??= new PostgresError(message.body);
+  }
+  if (error !== undefined) throw error;
+  const length = row?.readInt32BE(2) ?? -1;
+  return row === undefined || length < 0 ? null : row.toString('utf8', 6, 6 + length);
+}
+
+/** Anything that runs statements, and returns the first value of their result. */
+export type Queryable = Pick<PostgresSession, 'query'>;
+
+/** Runs a query, and returns its first column. */
+export async function firstColumn(session: Queryable, query: string): Promise<readonly string[]> {
+  return JSON.parse(
+    (await session.query(`select json_agg(value) from (${query}) list (value)`)) ?? '[]',
+  ) as string[];
+}
+
+/**
  * Lockstep's own session with a PostgreSQL server. It connects on first use, and reconnects after it has been closed.
  */
 export class PostgresSession {
@@ -135,29 +167,13 @@ export class PostgresSession {
   query(statements: string): Promise<string | null> {
     return this.queue.run(async () => {
       if (this.peer?.socket.writable !== true) this.peer = (await this.open()).peer;
-      const { peer } = this;
-      peer.write(encodeMessage({ kind: 'Q', body: Buffer.from(`${this.prelude}${statements}\0`) }));
-      let row: Buffer | undefined;
-      let error: PostgresError | undefined;
-      for (
-        let message = await peer.read(parseMessage);
-        message.kind !== 'Z';
-        message = await peer.read(parseMessage)
-      ) {
-        if (message.kind === 'D') row ??= message.body;
-        if (message.kind === 'E') error ??= new PostgresError(message.body);
-      }
-      if (error !== undefined) throw error;
-      const length = row?.readInt32BE(2) ?? -1;
-      return row === undefined || length < 0 ? null : row.toString('utf8', 6, 6 + length);
+      return firstValue(this.peer, this.prelude + statements);
     });
   }
 
   /** Runs a query, and returns its first column. */
-  async list(query: string): Promise<readonly string[]> {
-    return JSON.parse(
-      (await this.query(`select json_agg(value) from (${query}) list (value)`)) ?? '[]',
-    ) as string[];
+  list(query: string): Promise<readonly string[]> {
+    return firstColumn(this, query);
   }
 
   close(): void {

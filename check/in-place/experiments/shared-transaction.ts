@@ -1,0 +1,71 @@
+import type { Call } from '../../experiment/lab/actor.ts';
+import { statementsOf } from '../../experiment/sql/statement.ts';
+import type { Statement } from '../../experiment/sql/statement.ts';
+import { POSTGRES } from '../../experiment/sql/tokens.ts';
+import { firstValue } from '../databases/postgres/postgres-session.ts';
+import { TransactionStore } from '../databases/postgres/transaction-store.ts';
+import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.ts';
+
+/** Completes the reason why something was not checked in a transaction of the tests. */
+export const inSharedTransaction = (reason: string): string =>
+  `the tests run it inside their own transaction, where ${reason}; give it a test that commits`;
+
+/** The stores are kept, because each caches the catalog. */
+const stores = new WeakMap<ProxiedConnection, TransactionStore>();
+
+/**
+ * A transaction that a test has begun, and in which its request runs. Two copies of that request share its connection,
+ * and see each other's writes at once. That equals two connections without transactions, as long as no request takes a
+ * lock, controls a transaction or has a statement fail.
+ */
+export class SharedTransaction {
+  readonly connection: ProxiedConnection;
+  readonly store: TransactionStore;
+  private readonly transaction: Transaction | null;
+
+  constructor(connection: ProxiedConnection) {
+    this.connection = connection;
+    this.transaction = connection.transaction;
+    this.store = stores.get(connection) ?? new TransactionStore(this);
+    stores.set(connection, this.store);
+  }
+
+  /** Runs statements on the connection, which must lead to PostgreSQL. */
+  query(statements: string): Promise<string | null> {
+    return this.connection.borrow((server) => firstValue(server, statements));
+  }
+
+  /** Says why requests that have made these calls on these connections cannot be judged here, if they cannot. */
+  obstacleOf(calls: readonly Call[], used: ReadonlySet<ProxiedConnection>): string | null {
+    const { connection } = this;
+    if (connection.opener.kind !== 'postgres') return 'only PostgreSQL can be checked';
+    const own = calls.filter(({ server }) => server === 'postgres');
+    if (
+      connection.transaction !== this.transaction ||
+      own.some(({ shape }) => statementsOf(shape, POSTGRES).some(needsOwnSession))
+    )
+      return 'its own locks and transactions have no effect';
+    if (own.some(({ isError }) => isError)) return 'one failed statement makes all others fail';
+    const usesOthers = [...used].some((other) => other !== connection && other.opener.kind === 'postgres');
+    return usesOthers ? 'its other connections see other data' : null;
+  }
+
+  /** Marks the state to which {@link rollBack} returns. The savepoint ends with the transaction. */
+  async save(): Promise<void> {
+    await this.query('savepoint lockstep_checkpoint');
+  }
+
+  async rollBack(): Promise<void> {
+    await this.query('rollback to savepoint lockstep_checkpoint');
+  }
+}
+
+function needsOwnSession(statement: Statement): boolean {
+  return (
+    statement.is('begin|start|commit|end|rollback|abort|savepoint|release|lock|set|declare|do') ||
+    statement.has('for no? key? update|share') ||
+    statement.tokens.some((_, at) =>
+      /^pg_(?:try_)?advisory_|^(?:currval|lastval|set_config)$/.test(statement.name(at)),
+    )
+  );
+}
