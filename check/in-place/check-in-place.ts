@@ -1,7 +1,4 @@
-import { join, resolve } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
-import { COMMAND, duration, formatCount, shellQuote } from '../../reports/index.ts';
-import { writeFileWhole } from '../../runner/files/output-file.ts';
+import { COMMAND, formatCount, shellQuote } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
@@ -12,38 +9,30 @@ import { routesOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
 import { RouteCensus } from './budget/route-census.ts';
-import { Refusal } from './databases/database-server.ts';
-import type { DatabaseOptions } from './databases/database-servers.ts';
 import { Explorer } from './experiments/explorer.ts';
-import type { RequestListener } from './experiments/observation.ts';
-import { InPlaceRun } from './in-place-run.ts';
-import type { RunEnd } from './in-place-run.ts';
+import { TestPasses } from './test-passes.ts';
+import type { Pass, PassOptions } from './test-passes.ts';
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
 const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
 const NOT_REACHED = 'it changed data only in the pass without experiments';
-/** Matches an exit by a signal. A shell reports SIGABRT, SIGKILL, SIGSEGV and SIGTERM with these codes. */
-const KILLED = /^signal |^exit code (?:134|137|139|143)$/;
-const SHOWN_LINES = 25;
+/** The maximum number of passes with experiments. */
+const MAX_PASSES = 3;
 
 /** The options that only `check --in-place` has. */
-export interface InPlaceOptions extends DatabaseOptions {
+export interface InPlaceOptions extends Omit<PassOptions, 'tests' | 'out'> {
   /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
   /** Whether the pass that learns the routes is left out. */
   readonly isSinglePass: boolean;
-  /** How long working tests may go without a request or output. */
-  readonly maxSilenceMs: number;
 }
 
 /** The test command and all options of one run of `check --in-place`. */
-export interface InPlaceRequest extends InPlaceOptions {
-  readonly tests: readonly string[];
+export interface InPlaceRequest extends InPlaceOptions, PassOptions {
   readonly forMs: number;
   readonly maxExperiments: number | null;
   readonly shard: CheckShard | null;
-  readonly out: string;
   readonly accepted: Accepted;
   readonly acceptFile: string;
 }
@@ -58,9 +47,10 @@ export async function checkInPlace(
   host: Host,
   interrupt: Interrupt,
 ): Promise<CheckReport> {
-  const warnings = new Set<string>();
+  const passes = new TestPasses(request, host, interrupt);
+  const { warnings } = passes;
   try {
-    return { ...(await runPasses(request, host, interrupt, warnings)), warnings: [...warnings] };
+    return { ...(await runPasses(request, host, interrupt, passes)), warnings: [...warnings] };
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     throw [...warnings].reduce((each, warning) => each.withNote(`WARNING: ${warning}`), error);
@@ -71,32 +61,20 @@ async function runPasses(
   request: InPlaceRequest,
   host: Host,
   interrupt: Interrupt,
-  warnings: Set<string>,
+  passes: TestPasses,
 ): Promise<CheckReport> {
-  const { tests, shard, only, accepted, acceptFile } = request;
-  // One word is a line for the shell.
-  const line = tests.length === 1 ? tests.join('') : tests.map(shellQuote).join(' ');
-  const logFile = join(request.out, 'check', 'tests.log');
-  const runPass = async (listener: RequestListener, isStopped: () => boolean): Promise<Pass> => {
-    const run = new InPlaceRun(listener, request, host);
-    const end = await run.run(line, request.maxSilenceMs, isStopped);
-    for (const warning of run.warnings) warnings.add(warning);
-    const output = stripVTControlCharacters(end.output);
-    writeFileWhole(resolve(host.directory, logFile), output);
-    if (!interrupt.pressed()) expectNoFailure(end);
-    return { ...end, output, requests: listener.requests };
-  };
+  const { shard, only, accepted, acceptFile } = request;
+  const { line, logFile } = passes;
   host.progress.notes([
     `Running ${line} on ${request.isDisposable ? 'its disposable' : 'copies of its'} databases`,
   ]);
   const census = new RouteCensus(accepted.ignore);
-  const first =
-    request.isSinglePass || only !== null ? null : await runPass(census, () => interrupt.pressed());
-  if (first !== null && !interrupt.pressed()) {
-    expectRequests(first, line, logFile);
-    host.progress.notes([
-      `Running it again, with experiments on ${formatCount(census.routes.length, 'route')}`,
-    ]);
+  if (!request.isSinglePass && only === null) {
+    await passes.run(census, () => interrupt.pressed());
+    if (!interrupt.pressed())
+      host.progress.notes([
+        `Running it again, with experiments on ${formatCount(census.routes.length, 'route')}`,
+      ]);
   }
 
   const progress = host.progress.work({ total: null, forMs: null, what: 'experiments', atMost: false });
@@ -117,30 +95,18 @@ async function runPasses(
         elapsedMs: budget.elapsedMs,
       }),
   });
-  const last = first !== null && interrupt.pressed() ? Promise.resolve(first) : runPass(explorer, isStopped);
-  const end = await last.finally(() => progress.end());
-  if (first === null && !interrupt.pressed()) expectRequests(end, line, logFile);
-
-  const cutShort = isStopped() ? undefined : whyCutShort(end, first, request);
-  explorer.close();
-  // A guessed name may hold a random value, and then differs between two passes that have done the same.
-  for (const { name, isDeclared } of census.routes)
-    if (
-      !explorer.coverage.hasChanged(name) &&
-      (isDeclared || end.exit !== first?.exit || end.requests < first.requests)
-    )
-      explorer.results.skip(name, NOT_REACHED);
+  const end = await explore(explorer, census, passes, host).finally(() => progress.end());
   return {
     system: '',
     source: 'in-place',
     requests: explorer.requests,
     acceptFile,
-    cutShort,
+    cutShort: isStopped() ? undefined : passes.whyCutShort(end),
     ...findingsOf(explorer, request),
     ...explorer.results.report(budget.whyLeft),
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared],
-    notes: [...end.notes, ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []), ONLY_IN_SIMULATION],
+    notes: [...passes.notes, ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []), ONLY_IN_SIMULATION],
     testRun: { exit: end.exit, log: logFile },
     experiments: budget.experiments,
     shard: shard === null ? null : { ...shard, probesElsewhere: explorer.elsewhere.size },
@@ -149,49 +115,39 @@ async function runPasses(
   };
 }
 
-/** One run of the test command. */
-interface Pass extends RunEnd {
-  readonly requests: number;
-}
-
-/** Says why the pass with experiments has not reached the end of the tests, if it has not. */
-function whyCutShort(end: Pass, first: Pass | null, { maxSilenceMs }: InPlaceOptions): string | undefined {
-  if (end.hasTimedOut)
-    return `the tests had not finished, but were ended after ${duration(maxSilenceMs)} without a request or output: raise --max-silence`;
-  if (end.exit !== null && KILLED.test(end.exit)) return `the tests were killed (${end.exit})`;
-  if (first === null || end.requests >= first.requests || (end.exit === 'exit code 0' && end.requests > 0))
-    return undefined;
-  return `the tests sent ${formatCount(first.requests, 'request')} without experiments, and only ${end.requests} with them: let them continue after a failure, or use --single-pass if they cannot run twice`;
-}
-
-function expectNoFailure({ failure }: RunEnd): void {
-  if (failure?.error instanceof Refusal)
-    throw new CommandError('usage', `check --in-place has stopped the tests: ${failure.error.message}`, {
-      notes: failure.error.notes,
-    });
-  if (failure !== null) throw failure.error;
-}
-
-function expectRequests(
-  { exit, output, requests, hasSeenDatabase, connectionErrors }: Pass,
-  line: string,
-  logFile: string,
-): void {
-  if (requests > 0 && hasSeenDatabase) return;
-  const lastLines = (output.match(/.*\S.*/g) ?? [])
-    .filter((each) => !/^\s+at /.test(each))
-    .slice(-SHOWN_LINES);
-  const missing =
-    requests === 0
-      ? 'sent no HTTP request to a Node server'
-      : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
-  throw new CommandError('usage', `'${line}' has ${missing} (${exit ?? 'it was ended'})`, {
-    notes: [
-      ...lastLines.map((each) => `  ${each}`),
-      ...connectionErrors,
-      `The whole output is in ${logFile}.`,
-    ],
-  });
+/**
+ * Runs the tests with experiments, and returns the last pass. Experiments can make a test fail, as when it counts calls
+ * or depends on the time, and later tests may then miss their routes. A further pass experiments only with those.
+ */
+async function explore(
+  explorer: Explorer,
+  census: RouteCensus,
+  passes: TestPasses,
+  host: Host,
+): Promise<Pass> {
+  const { budget, isStopped } = explorer.options;
+  for (let count = 1; ; count += 1) {
+    const before = budget.experiments;
+    const pass = await passes.run(explorer, isStopped);
+    const hasDiverged = passes.hasDiverged(pass);
+    // A guessed name may hold a random value, and then differs between two passes that have done the same.
+    const missed = census.routes.filter(
+      ({ name, isDeclared }) => (isDeclared || hasDiverged) && !explorer.coverage.isReached(name),
+    );
+    const canCatchUp =
+      count < MAX_PASSES &&
+      budget.experiments > before &&
+      budget.hasTime &&
+      !isStopped() &&
+      !pass.hasTimedOut;
+    if (!canCatchUp || (missed.length === 0 && !passes.hasLostRequests(pass))) {
+      explorer.close();
+      for (const { name } of missed) explorer.results.skip(name, NOT_REACHED);
+      return pass;
+    }
+    host.progress.notes(['Running it again, for the requests that the experiments have kept the tests from']);
+    explorer.beginFurtherPass();
+  }
 }
 
 function findingsOf(

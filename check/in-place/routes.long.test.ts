@@ -89,6 +89,27 @@ it("judges a middleware's write once, but not a handler's write to the same tabl
   expect(minor).toMatchObject([{ id: 'half-done POST /a', alias: 'half-done middleware (counters)' }]);
 });
 
+it('takes a session that is saved after the response for the write of a middleware, but not a commit', async () => {
+  const directory = expressProject(
+    `app.use((request, response, next) => {
+      const { end } = response;
+      response.end = (...args) => Promise.resolve(request.save?.()).catch(() => {}).then(() => end.apply(response, args));
+      next();
+    });
+    app.post('/token', serve(async (request) => (request.save = routes['/visits'])));
+    app.post('/commit', serve(async (request) => {
+      const client = await pool.connect();
+      request.save = () => client.query('commit').finally(() => client.release(true));
+      await client.query('begin; update items set stock = 0');
+    }));`,
+    ['/token', '/commit'],
+  );
+  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({
+    ids: ['half-done POST /commit'],
+    minor: [{ alias: 'half-done middleware (counters)' }],
+  });
+});
+
 it('says that a stub has worked only once', async () => {
   const directory = shopProject(`const users = ['ann'];
     login.userOf = () => users.pop() ?? null;

@@ -51,15 +51,20 @@ it('runs the next file of node:test after one that does not exit', async () => {
 it.each([
   ['--max-silence', "await query('select pg_sleep(60)');"],
   ['killed', "process.kill(process.pid, 'SIGKILL');"],
-  ['only 1 with them', 'assert.equal(calls, 1);'],
+  ['only 1 with them', "require('node:fs').mkdirSync('only-once');"],
 ])('is incomplete if the tests are cut short: %s', async (reason, code) => {
-  const directory = shopProject(`let calls = 0;
-    const visit = routes['/visits'];
-    routes['/visits'] = () => ((calls += 1), visit());
-    ${VISIT} ${code} await withShop(testShop);`);
+  const directory = shopProject(`${VISIT} ${code} await withShop(testShop);`);
   expect(await servers.check(directory, 'node test.cjs', '--max-silence', '3s')).toMatchObject({
     code: 0,
     complete: false,
     cutShort: expect.stringContaining(reason) as string,
   });
+});
+
+it('catches up on the routes behind a test that the experiments make fail', async () => {
+  const directory = shopProject(`let calls = 0;
+    const visit = routes['/visits'];
+    routes['/visits'] = () => ((calls += 1), visit());
+    ${VISIT} assert.equal(calls, 1); await withShop(testShop);`);
+  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({ ids: [SHOP_RACE], complete: true });
 });

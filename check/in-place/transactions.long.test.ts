@@ -46,7 +46,7 @@ it.each(['superuser', 'nosuperuser'])(
     const result = await check(
       `${SHARE}
     await query("insert into items values ('rug', 1)");
-    const settings = { name: 'settings', text: 'select name, setting from pg_settings' }, before = await query(settings);
+    const settings = { name: 'settings', text: "select name, setting from pg_settings where source <> 'default'" }, before = await query(settings);
     await withShop(async (post) => [await post('/orders', { item: 'rug' }), await post('/visits'), await post('/visits')]);
     assert.deepEqual(await query("select orders.id, value from orders, counters where item = 'rug'"), [{ id: 4, value: 44 }]);
     assert.deepEqual(await query(settings), before);
@@ -78,9 +78,10 @@ it('names the correct routes that would look wrong on one connection', async () 
     routes['/advisory'] = count('select pg_advisory_lock(1)', 'select pg_advisory_unlock(1)');
     routes['/locked'] = count('select from counters FOR NO KEY UPDATE');
     routes['/nested'] = count('savepoint own', 'release savepoint own');
+    routes['/whole'] = count('begin; lock counters', 'commit');
     routes['/unique'] = count("insert into items values ('rug', 1)");
-    await withShop(async (post) => { for (const path of ['/advisory', '/locked', '/nested', '/unique']) await post(path); });
-    assert.equal((await query('select value from counters'))[0].value, 46);`);
+    await withShop(async (post) => { for (const path of ['/advisory', '/locked', '/nested', '/unique', '/whole']) await post(path); });
+    assert.equal((await query('select value from counters'))[0].value, 47);`);
   expect(ids).toEqual([]);
   expect(
     unchecked.map(({ route, reason }) => `${route}: ${/own locks|failed statement/.exec(reason)?.[0]}`),
@@ -89,5 +90,6 @@ it('names the correct routes that would look wrong on one connection', async () 
     'POST /locked: own locks',
     'POST /nested: own locks',
     'POST /unique: failed statement',
+    'POST /whole: own locks',
   ]);
 });

@@ -6,7 +6,7 @@ import type { ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-
 import { userOf } from '../experiment/plan/variants.ts';
 import type { Subject } from '../experiment/probes/probe.ts';
 import { shownId } from '../experiment/verdict/finding.ts';
-import type { FindingKind } from '../experiment/verdict/finding.ts';
+import type { FindingKind, ReportedCall } from '../experiment/verdict/finding.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
   race: 'RACE',
@@ -47,16 +47,6 @@ export function findingLines(
       ? [['B', second === undefined || first === undefined ? 'the same request' : otherText(second, first)]]
       : []),
   ];
-  const shown = calls.filter(({ isKey }) => isKey || isVerbose);
-  const statements = [
-    ...shown.flatMap(({ by, text, source, handler, remark }) => [
-      [by, text, handler === null ? (source ?? '') : `${handler} via ${basename(source ?? '')}`],
-      ...(remark === '' ? [] : [['', `↳ ${remark}`, '']]),
-    ]),
-    ...(shown.length < calls.length
-      ? [['', `… ${formatCount(calls.length - shown.length, 'other call')} (--verbose)`, '']]
-      : []),
-  ];
   const files =
     'files' in finding
       ? [
@@ -68,19 +58,43 @@ export function findingLines(
         ]
       : [];
   const parts = [
-    [...expected, ...seen].map(({ label, responses, state }) => [label, responses, state]),
-    requests,
-    statements,
-    [
-      ...(cause === undefined ? [] : [['cause', cause]]),
-      ['id', shownId(finding)],
-      ...files,
-      ...('repeat' in finding ? [['repeat', finding.repeat]] : []),
-    ],
+    table(
+      [...expected, ...seen].map(({ label, responses, state }) => [label, responses, state]),
+      paint,
+    ),
+    table(requests, paint),
+    callLines(calls, paint, isVerbose),
+    table(
+      [
+        ...(cause === undefined ? [] : [['cause', cause]]),
+        ['id', shownId(finding)],
+        ...files,
+        ...('repeat' in finding ? [['repeat', finding.repeat]] : []),
+      ],
+      paint,
+    ),
   ];
   return [
     `${heading}  ${title}`,
-    ...parts.filter((rows) => rows.length > 0).flatMap((rows) => [...table(rows, paint), '']),
+    ...parts.filter((lines) => lines.length > 0).flatMap((lines) => [...lines, '']),
+  ];
+}
+
+/** A remark has a line of its own, and does not widen the columns. */
+function callLines(calls: readonly ReportedCall[], paint: Paint, isVerbose: boolean): string[] {
+  const shown = calls.filter(({ isKey }) => isKey || isVerbose);
+  const rows = shown.map(({ by, text, source, handler }) => [
+    by,
+    text,
+    handler === null ? (source ?? '') : `${handler} via ${basename(source ?? '')}`,
+  ]);
+  const omitted = calls.length - shown.length;
+  return [
+    ...table(rows, paint).flatMap((line, at) => {
+      const remark = shown[at]?.remark ?? '';
+      return remark === '' ? line : [line, `     ↳ ${remark}`];
+    }),
+    ...(omitted === 0 ? [] : [`     … ${formatCount(omitted, 'other call')} (--verbose)`]),
   ];
 }
 

@@ -151,9 +151,15 @@ export class Results {
     };
   }
 
-  /** Returns a test for accepted findings. An id also covers the findings with the same alias and the same trigger. */
+  /** Returns a test for accepted findings. An id also covers the findings with the same alias at the same call. */
   private acceptance(): (candidate: Candidate) => boolean {
-    const causeOf = ({ finding }: Candidate): string => JSON.stringify([shownId(finding), finding.trigger]);
+    const causeOf = ({ finding }: Candidate): string => {
+      const { trigger } = finding;
+      return JSON.stringify([
+        shownId(finding),
+        trigger !== null && 'schedule' in trigger ? trigger.schedule.pauseAfter : trigger,
+      ]);
+    };
     const listed = [...this.candidates().values()]
       .flat()
       .filter(({ finding }) => isListed(finding, this.accepted.accept));

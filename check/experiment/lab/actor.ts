@@ -18,7 +18,7 @@ export interface CallName {
 }
 
 /** An operation that a request has sent to a server. */
-export interface Call extends Operation, CallName {
+export interface Call extends Operation, CallName, Pick<Origin, 'isOfMiddleware'> {
   readonly by: ActorName;
   readonly server: ServerKind;
   /**
@@ -59,6 +59,8 @@ export function isNamed(call: CallName, name: CallName | null | undefined): bool
 /** The request that causes a call, and the lines of its code that led there. */
 export interface Origin {
   readonly actor: Actor;
+  /** Whether a middleware is known to make the call, after the handler has ended its response. */
+  readonly isOfMiddleware?: boolean;
   /** The last stack of the user's code on the way here, the innermost line first. */
   readonly stack: readonly string[];
 }

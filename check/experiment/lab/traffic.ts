@@ -63,7 +63,7 @@ export class Traffic {
   }
 
   /** Records a call that is about to reach its server. Returns it, with the fault to inject. */
-  begin({ actor, stack }: Origin, operation: Operation, server: ServerKind): Call {
+  begin({ actor, stack, isOfMiddleware = false }: Origin, operation: Operation, server: ServerKind): Call {
     const { shape } = operation;
     const name = { shape, occurrence: actor.calls.filter((call) => call.shape === shape).length };
     const call: Call = {
@@ -72,6 +72,7 @@ export class Traffic {
       by: actor.name,
       server,
       stack,
+      isOfMiddleware,
       event: this.owner.event(),
       result: null,
       isError: false,

@@ -62,6 +62,8 @@ export interface ProbeEnd {
   readonly skipped: string | null;
   /** Whether it was skipped because the second request does not fit the data of the first, which leaves nothing to check. */
   readonly isInapplicable?: boolean;
+  /** Whether it was skipped because a request fails without any interference. */
+  readonly failsAlone?: boolean;
   /** Why some of its experiments do not count. */
   readonly gap?: string;
   /** The tables of its state that its requests need, as `node table`. */
@@ -76,7 +78,7 @@ export interface ProbeEnd {
 export function skipAsUnrepeatable(subject: Subject, difference: string | null): ProbeEnd {
   const detail = difference === null ? '' : ` (${difference})`;
   return {
-    skipped: `${routeNameOf(subject)} has another result when it is repeated on the same data${detail}: the service may keep state in its memory`,
+    skipped: `${routeNameOf(subject)} has another result when it is repeated on the same data${detail}: the service or a stub may keep state in its memory`,
   };
 }
 
@@ -84,5 +86,6 @@ export function skipAsUnrepeatable(subject: Subject, difference: string | null):
 export function skipAsFailingAlone(subject: Subject, status: number | undefined): ProbeEnd {
   return {
     skipped: `${routeNameOf(subject)} fails on its own (${formatStatus(status ?? 0)})`,
+    failsAlone: true,
   };
 }

@@ -2,7 +2,6 @@ import { routeNameOf } from '../probes/probe.ts';
 import type { Difference } from './differences.ts';
 import type { Evidence } from './evidence.ts';
 import type { CheckFinding, FindingKind } from './finding.ts';
-import type { Roles } from './table-roles.ts';
 
 /** Gives a finding the names that the framework's router has for its routes. Its id stays as it is. */
 export function withDeclaredRoutes(finding: CheckFinding, { A, B }: Evidence['subjects']): CheckFinding {
@@ -17,10 +16,10 @@ export function withDeclaredRoutes(finding: CheckFinding, { A, B }: Evidence['su
 export function middlewareAlias(
   kind: FindingKind,
   differences: readonly Difference[],
-  roles: Roles,
+  isMiddleware: (difference: Difference) => boolean,
 ): Pick<CheckFinding, 'alias'> {
   const [first] = differences;
-  return first !== undefined && differences.every((each) => roles.isMiddleware(each))
+  return first !== undefined && differences.every(isMiddleware)
     ? { alias: `${kind} middleware (${first.table})` }
     : {};
 }

@@ -2,6 +2,7 @@ import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
+import { resourceOf } from '../probes/footprint.ts';
 import { middlewareAlias } from './aliases.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
 import { describeAll, differencesOf } from './differences.ts';
@@ -108,8 +109,14 @@ export function evaluateInterruption(
     (each) => !(isFailed && roles.isCounter(each)),
   );
   if (all.length === 0) return found;
+  // A middleware that saves the session can no longer change the response, whatever the route has put into it.
+  const unsaved = outcome.calls.flatMap((call) =>
+    call.fault !== null && call.isOfMiddleware === true ? call.writes : [],
+  );
+  const isMiddleware = (each: Difference): boolean =>
+    roles.isMiddleware(each) || unsaved.includes(resourceOf({ table: each.table, kind: each.data }));
   // A stale cache entry with an expiry repairs itself, so it is minor after a failure of its server.
-  const major = significant(all).filter((each) => !each.expires && !roles.isMiddleware(each));
+  const major = significant(all).filter((each) => !each.expires && !isMiddleware(each));
   const reported = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
   // A client of Redis sends a command again if its reply is lost, by default.
@@ -143,7 +150,12 @@ export function evaluateInterruption(
   return [
     ...found,
     finding(
-      { id: `half-done ${route}`, kind: 'half-done', harm, ...middlewareAlias('half-done', reported, roles) },
+      {
+        id: `half-done ${route}`,
+        kind: 'half-done',
+        harm,
+        ...middlewareAlias('half-done', reported, isMiddleware),
+      },
       [...described.values()],
     ),
   ];
@@ -170,7 +182,7 @@ export function evaluateRepetition(
     major.every(({ kind, data }) => kind === 'extra rows' && (data === 'mail' || data === 'redis'));
   return {
     id: `repeat ${route}`,
-    ...middlewareAlias('repeat', reported, roles),
+    ...middlewareAlias('repeat', reported, roles.isMiddleware),
     kind: 'repeat',
     title: route,
     harm: isMinor || isToggle(done, again) ? HARM.minor : harmOf(major, HARM.duplicate),

@@ -113,7 +113,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
       : HARM.duplicate;
   return raceFinding(evidence, race, {
     id: `race ${route} (${differences[0]?.table})`,
-    ...middlewareAlias('race', differences, roles),
+    ...middlewareAlias('race', differences, roles.isMiddleware),
     kind: 'race',
     harm: isHarmless || isDoubleToggle(evidence, race) ? HARM.minor : harmOf(major, defaultHarm),
     describe: (of) => describeAll(shown, of === outcome ? seen : effects(of)),

@@ -80,8 +80,15 @@ export function staleReads({ outcome, serial }: Race): ReadonlyMap<Call, string>
   for (const call of outcome.calls) {
     const { by, result, writes } = call;
     const other = by === 'A' ? 'B' : 'A';
-    const resultIn = ({ calls }: Outcome): string | null =>
-      calls.find((each) => each.by === by && isNamed(each, call))?.result ?? null;
+    const sameIn = ({ calls }: Outcome): readonly Call[] =>
+      calls.filter((each) => each.by === by && each.text === call.text);
+    // One shape may serve many keys. So the text identifies a read, unless it has a value that differs in each run.
+    const hasStableText = sameIn(serial[by]).length > 0;
+    const resultIn = (order: Outcome): string | null =>
+      (hasStableText
+        ? sameIn(order)[sameIn(outcome).indexOf(call)]
+        : order.calls.find((each) => each.by === by && isNamed(each, call))
+      )?.result ?? null;
     const after = resultIn(serial[`${other}${by}` as 'AB' | 'BA']);
     if (writes.length > 0 || result === null || after === null || after === result) continue;
     if (result !== resultIn(serial[by])) continue;

@@ -15,7 +15,7 @@ export interface Roles {
   /** Whether a request counts in this table even when it is refused, as for a rate limit. */
   isCounter(difference: Difference): boolean;
   /** Whether the requests change this table only as a request without a route does, as for a session. */
-  isMiddleware(difference: Difference): boolean;
+  isMiddleware(this: void, difference: Difference): boolean;
 }
 
 /** Learns the roles of tables from what the service does with them. Their names play no part. */

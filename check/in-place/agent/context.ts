@@ -17,6 +17,8 @@ export interface RequestContext {
    * after the experiments.
    */
   readonly isCopy: boolean;
+  /** Whether the running code belongs to a middleware that has delayed the end of the response. */
+  readonly isInEndHook?: true;
   /** Whether its response has been released. A long-lived resource may keep the context after that. */
   isOver: boolean;
   /** The most recent stack of the request in the user's code, with the innermost line first. */

@@ -5,6 +5,7 @@ import { COPY_HEADER } from '../messages/messages.ts';
 import type { CopyMark } from '../messages/messages.ts';
 import { contexts, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
+import { markEndHooks } from './end-hooks.ts';
 import { patch } from './patch.ts';
 
 /** Hands a request to an application. */
@@ -101,6 +102,7 @@ export class CopyServer {
     const context = newContext(mark.request, true);
     this.served.add(context);
     intercepted.add(request);
+    markEndHooks(response, context);
     dispatchIn(context, request, () => application.dispatch(request, response));
   }
 }

@@ -9,6 +9,7 @@ import { contexts, liveContext, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
 import { CopyServer, dispatchIn, intercepted, takeHeader } from './copy-server.ts';
 import type { Application, Dispatch } from './copy-server.ts';
+import { markEndHooks } from './end-hooks.ts';
 import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
 import { bytesOf, patch } from './patch.ts';
@@ -90,6 +91,7 @@ export class Requests {
         });
         dispatchIn(context, request, () => {
           watchExpress(request);
+          markEndHooks(response, context);
           dispatch(request, response);
         });
       });

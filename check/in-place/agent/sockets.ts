@@ -160,7 +160,9 @@ export class Sockets {
       case 'database': {
         const { context } = state;
         const origin: WriteOrigin =
-          context === undefined ? {} : { request: context.id, stack: locate(context) };
+          context === undefined
+            ? {}
+            : { request: context.id, stack: locate(context), isOfMiddleware: context.isInEndHook === true };
         return write(encodeFrame(origin, bytesOf(args)), callback);
       }
       case 'own server': {

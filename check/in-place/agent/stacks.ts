@@ -100,7 +100,12 @@ function linesFor(context: RequestContext): readonly string[] | undefined {
   if (lines.length === 0) return inherited;
   // The callers of a query create their own promises before it is sent. They must not displace its line.
   if (!endsWith(context.stack, lines)) context.stack = lines;
-  return inherited !== undefined && endsWith(inherited, lines) ? inherited : lines;
+  if (inherited === undefined) return lines;
+  // V8 shows only the callers that await a function directly. The others are known from before its last `await`.
+  const outermost = lines.at(-1)?.replace(/\d+$/, '') ?? '';
+  const known = inherited.findLastIndex((line) => line.startsWith(outermost));
+  const whole = known < 0 ? lines : [...lines, ...inherited.slice(known + 1)];
+  return endsWith(inherited, whole) ? inherited : whole;
 }
 
 const endsWith = (stack: readonly string[], callers: readonly string[]): boolean =>

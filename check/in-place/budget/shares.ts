@@ -105,7 +105,8 @@ export class Shares {
   }
 }
 
-const hasRequestsLeft = ({ seen, requests }: Account): boolean => seen < requests;
+/** A route that has had no experiment may get one in a further pass. */
+const hasRequestsLeft = ({ seen, requests, spent }: Account): boolean => seen < requests || spent === 0;
 
 function essentialsLeft(account: Account): number {
   return hasRequestsLeft(account) ? Math.max(0, essentialCostOf(account) - account.spentOnEssentials) : 0;

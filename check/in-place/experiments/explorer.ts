@@ -65,7 +65,7 @@ export interface ExplorerOptions {
   readonly directory: string;
   /** Reports progress. It is called after each probe. */
   onProgress(): void;
-  isStopped(): boolean;
+  isStopped(this: void): boolean;
 }
 
 /** The requests that the tests have sent to one set of copies. Their states can be restored only there. */
@@ -73,6 +73,11 @@ interface History {
   readonly examples: Example[];
   /** The surveyed kinds of request, by a label that consists of the route and the tables that it changes. */
   readonly kinds: Map<string, SurveyedKind>;
+}
+
+/** A request that fails without interference has succeeded in its test, so the service is not to blame. */
+function withLikelyCause(end: ProbeEnd): ProbeEnd {
+  return end.failsAlone === true ? { ...end, skipped: `${end.skipped}; ${USED_UP}` } : end;
 }
 
 /** Decides which experiments follow each request of the tests, runs them, and collects their results. */
@@ -92,7 +97,7 @@ export class Explorer implements RequestListener {
   requests = 0;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
-  private readonly options: ExplorerOptions;
+  readonly options: ExplorerOptions;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
   private readonly histories = new Map<object, History>();
@@ -157,6 +162,13 @@ export class Explorer implements RequestListener {
     const before = this.histories.get(workspace)?.examples.at(-1)?.before ?? {};
     this.requests += 1;
     this.coverage.miss(this.routes.of({ request: { ...line, headers: {}, body: '' }, before }), reason);
+  }
+
+  /** Prepares another pass over the tests, which leaves alone the kinds of request that have had experiments. */
+  beginFurtherPass(): void {
+    this.requests = 0;
+    this.histories.clear();
+    for (const label of this.visits.keys()) this.visits.set(label, Infinity);
   }
 
   /** Completes the results when the tests have ended. */
@@ -356,7 +368,7 @@ export class Explorer implements RequestListener {
     };
     this.agenda.begin(item);
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
-    const end = answer instanceof LabError ? { skipped: answer.message } : answer;
+    const end = answer instanceof LabError ? { skipped: answer.message } : withLikelyCause(answer);
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
     const isStale = end.skipped !== null && !lab.isCurrent(probe.state);
     const relevant = findings.filter((finding) => only === null || isWanted(finding));

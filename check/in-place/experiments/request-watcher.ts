@@ -153,10 +153,15 @@ export class RequestWatcher implements RequestHandler {
   /** Finds out what a request has changed, and whether anything rules out experiments with it. */
   private async observe(turn: Turn, exchange: Exchange): Promise<Observation> {
     const { actor, data, isRead } = turn;
-    const { request, pattern, foreignServer } = exchange;
+    const { request, foreignServer } = exchange;
+    data.leaveEndedTransaction(actor.calls);
     const status = statusOf(exchange.status, exchange.body);
     const hasWritten = actor.calls.some(({ writes }) => writes.length > 0);
     const reads = actor.calls.flatMap((call) => data.stores.resolve(call).reads);
+    const writes = actor.calls.filter((call) => data.stores.resolve(call).writes.length > 0);
+    // All routes that only read, while a middleware saves their session, count as one.
+    const isMiddleware = isRead && hasWritten && writes.every(({ isOfMiddleware }) => isOfMiddleware);
+    const pattern = isMiddleware ? '(middleware)' : exchange.pattern;
     const step = {
       request,
       status,
@@ -167,7 +172,7 @@ export class RequestWatcher implements RequestHandler {
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
       sharesTransaction: data.shared !== null,
       calls: actor.calls.length,
-      writeShapes: actor.calls.flatMap(({ writes, shape }) => (writes.length > 0 ? shape : [])),
+      writeShapes: writes.map(({ shape }) => shape),
     };
     actor.status = status;
     if (!isSuccess(status) || (isRead && !hasWritten)) return step;

@@ -44,9 +44,12 @@ export class RouteCoverage {
     return (this.obstacles.get(label) ?? null) !== null;
   }
 
-  /** Whether a request of a route has changed data. */
-  hasChanged(route: string): boolean {
-    return this.outcomes.get(route)?.changed[0] !== undefined;
+  /** Whether a route has done its work. That of a GET request need not be a change, since it may only fill a cache. */
+  isReached(route: string): boolean {
+    const outcome = this.outcomes.get(route);
+    if (outcome === undefined || !isSuccess(outcome.status)) return false;
+    const hasObstacle = [...this.obstacles.values()].some((obstacle) => obstacle?.route === route);
+    return outcome.changed.length > 0 || outcome.request.method === 'GET' || hasObstacle;
   }
 
   /** The name of a route, and all that have been guessed for it. */

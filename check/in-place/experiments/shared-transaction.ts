@@ -30,6 +30,17 @@ export class SharedTransaction {
     stores.set(connection, this.store);
   }
 
+  private get hasEnded(): boolean {
+    return this.connection.transaction !== this.transaction;
+  }
+
+  /** Whether the transaction has ended, and not because a request with these calls has taken it for its own. */
+  hasEndedOnItsOwn(calls: readonly Call[]): boolean {
+    const untilEnd = calls.slice(0, calls.findIndex(({ ends }) => ends !== undefined) + 1);
+    const statements = untilEnd.flatMap(({ shape }) => statementsOf(shape, POSTGRES));
+    return this.hasEnded && !statements.some((statement) => statement.is('begin|start'));
+  }
+
   /** Runs statements on the connection, which must lead to PostgreSQL. */
   query(statements: string): Promise<string | null> {
     return this.connection.borrow((server) => firstValue(server, statements));
@@ -40,10 +51,7 @@ export class SharedTransaction {
     const { connection } = this;
     if (connection.opener.kind !== 'postgres') return 'only PostgreSQL can be checked';
     const own = calls.filter(({ server }) => server === 'postgres');
-    if (
-      connection.transaction !== this.transaction ||
-      own.some(({ shape }) => statementsOf(shape, POSTGRES).some(needsOwnSession))
-    )
+    if (this.hasEnded || own.some(({ shape }) => statementsOf(shape, POSTGRES).some(needsOwnSession)))
       return 'its own locks and transactions have no effect';
     if (own.some(({ isError }) => isError)) return 'one failed statement makes all others fail';
     const usesOthers = [...used].some((other) => other !== connection && other.opener.kind === 'postgres');

@@ -52,6 +52,13 @@ export class WatchedData implements Observer {
     return opener.kind === 'postgres' && copy !== undefined ? this.add(copy, this.shared.store) : null;
   }
 
+  /** Leaves a transaction that has ended before the response. It was that of background work, since a test's lasts longer. */
+  leaveEndedTransaction(calls: readonly Call[]): void {
+    if (this.shared?.hasEndedOnItsOwn(calls) !== true) return;
+    for (const copy of this.shared.connection.opener.copies) this.stores.add(copy.key, copy.store);
+    this.shared = null;
+  }
+
   shares(connection: ProxiedConnection): boolean {
     return this.shared?.connection === connection;
   }

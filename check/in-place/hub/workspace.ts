@@ -167,7 +167,9 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null {
     this.hasNativeClient ||= write === null && this.actors.size > 0;
     const actor = write === null ? this.likeliestActor(connection) : this.actors.get(write.request ?? NaN);
-    return actor === undefined || actor.isOver ? null : { actor, stack: write?.stack ?? [] };
+    return actor === undefined || actor.isOver
+      ? null
+      : { actor, stack: write?.stack ?? [], isOfMiddleware: write?.isOfMiddleware === true };
   }
 
   /** Sets aside the open transactions that the given request has not begun, and in which no statement is running. */

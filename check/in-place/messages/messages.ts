@@ -66,6 +66,7 @@ export interface WriteOrigin {
   /** The id of the request. It is absent for background work, and for the tests' own statements. */
   readonly request?: number;
   readonly stack?: readonly string[];
+  readonly isOfMiddleware?: boolean;
 }
 
 /** The method and the path of a request. */
