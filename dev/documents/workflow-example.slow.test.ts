@@ -71,6 +71,7 @@ const WORKFLOWS = [
   ['.github/workflows/ci.yml', own],
   ['docs/examples/github-actions.yml', example],
   ['docs/examples/github-shards.yml', shards],
+  ['docs/examples/github-check.yml', readFileSync(new URL('docs/examples/github-check.yml', ROOT), 'utf8')],
   ['the workflow of lockstep init', workflowFile(packageManagerOf('.')).text],
 ] as const;
 
