@@ -65,9 +65,9 @@ describe('the README and the manual', () => {
     const sandbox = new Sandbox();
     sandbox.tickMs = 0;
     expect(
-      await sandbox.run(createBackend(sandbox.host()), 'explain', '--scenario', 'swarm', '--seed', '1'),
+      await sandbox.run(createBackend(sandbox.host()), 'explain', '--scenario', 'swarm', '--seed', '4'),
     ).toBe(0);
-    expect(transcript('npx lockstep explain --scenario swarm --seed 1')).toEqual(timeless(sandbox.stdout));
+    expect(transcript('npx lockstep explain --scenario swarm --seed 4')).toEqual(timeless(sandbox.stdout));
     sandbox.remove();
   });
 
