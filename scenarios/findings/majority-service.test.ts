@@ -31,7 +31,7 @@ requests: [${[25, 30, 80].map((at) => `{ at: ${at}s, client: client1, put: { key
 // The client makes four more requests in the recovery.
 it.each([
   ['isolate: ctrl1', '20s', [7, 7]],
-  ['partition: [[ctrl1], [ctrl2], [ctrl3]]', '20s', [6, 6, 1, 0, 1]],
+  ['partition: [[ctrl1], [ctrl2], [ctrl3]]', '20s', [6, 6, 1, 1]],
   ['isolate: "@leader"', '1s', [6, 7]],
 ])(
   'counts the served requests, those with a majority, and the others, after %s',

@@ -53,7 +53,7 @@ export class MajorityService implements ClusterMonitor {
     if (inOutages.total === 0) return [first];
     return [
       first,
-      `${count(inOutages.total)} more met outages caused on purpose: ${count(inOutages.served)} served, ${count(inOutages.total - inOutages.served)} not`,
+      `${count(inOutages.total)} more met outages caused on purpose, and ${count(inOutages.total - inOutages.served)} of those failed`,
     ];
   }
 

@@ -111,7 +111,7 @@ export const HEADLINES: readonly Headline[] = [
   {
     title: 'membership changes',
     property: 'membership-events',
-    figure: 'members log each change that they see once ({checks} event(s))',
+    figure: '{checks} log line(s), one per change and member that saw it',
     related: [
       ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
       ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
