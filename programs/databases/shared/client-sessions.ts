@@ -72,8 +72,8 @@ export class ClientSessions {
    */
   readonly phases = new Set<SessionPhase>();
   readonly errors = new Map<string, RepeatedError>();
-  /** Called for each statement that makes a change permanent: a commit, or a write outside a transaction. */
-  onWrite: ((client: NodeIndex, statement: string) => void) | null = null;
+  /** Called for each write and each commit. */
+  onWrite: ((session: ClientSession, isCommit: boolean) => void) | null = null;
   private readonly program: RunningProgram;
 
   constructor(program: RunningProgram) {
@@ -114,8 +114,7 @@ export class ClientSessions {
     session.activity = 'working';
     session.hasSessionState ||= SESSION_STATE.test(statement);
     const phase = BEGIN.test(statement) ? 'begin' : COMMIT.test(statement) ? 'commit' : null;
-    if (this.onWrite !== null && (phase === 'commit' || (!session.isInTransaction && writes())))
-      this.onWrite(session.client, statement);
+    if (this.onWrite !== null && (phase === 'commit' || writes())) this.onWrite(session, phase === 'commit');
     return (phase === null || this.survivesPhase(session, phase)) && this.survivesPhase(session, 'statement');
   }
 

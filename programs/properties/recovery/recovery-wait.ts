@@ -220,7 +220,9 @@ export class RecoveryWait {
     const { view, report, waited } = this;
     const { id, quiet } = this.property;
     const violation = outstanding.violation(waited);
-    if (hasExpired && expiry === undefined && view.latestEnd !== undefined) {
+    // A longer wait is suggested only if something is left to wait for, or if the events have run out.
+    const isSettled = hasExpired || (outstanding.isOverdue && work === null && this.cost < this.maxCost);
+    if (isSettled && expiry === undefined && view.latestEnd !== undefined) {
       report.violate(id, violation);
       return;
     }

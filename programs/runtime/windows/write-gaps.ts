@@ -1,6 +1,5 @@
 import { MILLISECOND, SECOND, buildFault, descriptorOf, streams } from '../../../sim/index.ts';
 import type {
-  Micros,
   Monitor,
   NodeIndex,
   ProcessTypes,
@@ -12,6 +11,7 @@ import type {
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
 import { statementPattern } from '../../databases/shared/statement-pattern.ts';
 import { programOf } from '../program-states.ts';
+import type { ClientSession } from '../../databases/shared/client-sessions.ts';
 
 /** Two writes that are further apart are not taken for parts of one operation. */
 const MAX_GAP = SECOND;
@@ -28,7 +28,12 @@ const RECURRING = 4;
 /** Finds the gaps between a program's consecutive, different writes to databases. */
 export class WriteGapRecorder {
   private readonly found = new Map<string, WriteGap>();
-  private readonly last = new Map<NodeIndex, { readonly statement: string; readonly at: Micros }>();
+  /** Each program's last permanent change. For a transaction, `statement` is its commit, and `change` its last write. */
+  private readonly last = new Map<
+    NodeIndex,
+    Pick<WriteGap, 'statement' | 'at'> & { readonly change: string }
+  >();
+  private readonly uncommitted = new WeakMap<ClientSession, string>();
 
   /** The gaps, the rarest first, because random faults are the least likely to hit those. */
   get gaps(): readonly WriteGap[] {
@@ -36,14 +41,28 @@ export class WriteGapRecorder {
   }
 
   monitor(view: WorldView<ProcessTypes>): Monitor<ProcessTypes> {
-    const onWrite = (client: NodeIndex, text: string): void => {
-      const [before, statement] = [this.last.get(client), statementPattern(text)];
-      this.last.set(client, { statement, at: view.now });
+    const onWrite = (session: ClientSession, isCommit: boolean): void => {
+      const { client } = session;
+      const statement = statementPattern(session.statement);
+      if (session.isInTransaction && !isCommit) {
+        this.uncommitted.set(session, statement);
+        return;
+      }
+      const change = isCommit ? this.uncommitted.get(session) : statement;
+      this.uncommitted.delete(session);
+      if (change === undefined) return;
+      const before = this.last.get(client);
+      this.last.set(client, { statement, change, at: view.now });
       // Nothing can come between writes that arrive together.
       if (before === undefined || before.at === view.now || view.now - before.at > MAX_GAP) return;
-      if (before.statement === statement && statement !== 'commit') return;
+      if (before.change === change) return;
       const key = `${client} ${before.statement}`;
-      const gap = this.found.get(key) ?? { ...before, node: view.name(client), times: 0 };
+      const gap = this.found.get(key) ?? {
+        statement: before.statement,
+        at: before.at,
+        node: view.name(client),
+        times: 0,
+      };
       this.found.set(key, { ...gap, times: gap.times + 1 });
     };
     return {
