@@ -7,8 +7,8 @@ import { callerNames } from './stacks.ts';
 const { setTimeout: realSetTimeout } = timers;
 const realExit = process.exit.bind(process);
 
-/** When their tests, reports and teardown are over, jest and mocha add a listener for `exit` in these functions. */
-const LAST_STEP = /\/jest-cli\/build\/\S+ readResultsAndExit$|\/mocha\/lib\/cli\/\S+ exitLater$/;
+/** When their tests, reports and teardown are over, jest and mocha add a listener for `exit` from these places. */
+const LAST_STEP = /\/jest-cli\/build\/\S+ readResultsAndExit$|\/mocha\/lib\/cli\/run-helpers\./;
 const LISTENER_FRAMES = 12;
 const RUNNER_SCRIPT = /[\\/](?:jest|_?mocha)(?:\.js)?$/;
 /** A runner that has finished gets this long to exit on its own. */
@@ -28,8 +28,9 @@ export class TestRunner {
 
   install(): void {
     process.on('newListener' as 'message', (event) => {
-      if (event === 'exit' && callerNames(LISTENER_FRAMES).some((name) => LAST_STEP.test(name)))
-        realSetTimeout(() => this.exit(), EXIT_MS).unref();
+      if (event !== 'exit') return;
+      const caller = callerNames(LISTENER_FRAMES).find((name) => !name.startsWith('node:'));
+      if (LAST_STEP.test(caller ?? '')) realSetTimeout(() => this.exit(), EXIT_MS).unref();
     });
     // To the main process of `node --test`, each file is a test that lasts until its process exits.
     if (process.execArgv.includes('--test') && process.env['NODE_TEST_CONTEXT'] === undefined) return;
