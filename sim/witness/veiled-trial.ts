@@ -52,10 +52,14 @@ class MaskedView<T extends ProcessTypes> {
     this.whole = whole;
     this.mask = mask;
     this.last = last;
+    // Monitors read a hidden node's state at every event, and finding it takes time in proportion to the run's length.
+    const lastVisible = new Map<NodeIndex, T['State'] | undefined>();
     const state = (node: NodeIndex): T['State'] | undefined => {
       const from = mask.get(node);
       const isHidden = from !== undefined && whole.events >= from && !this.seenAtLast.has(node);
-      return isHidden ? log.before(node, from) : whole.state(node);
+      if (!isHidden) return whole.state(node);
+      if (!lastVisible.has(node)) lastVisible.set(node, log.before(node, from));
+      return lastVisible.get(node);
     };
     this.view = Object.create(whole, { state: { value: state } }) as WorldView<T>;
   }
