@@ -10,7 +10,7 @@ import type { TestProjectInlineConfiguration } from 'vitest/config';
  */
 const SLOW = '**/*.slow.test.ts';
 
-/** Test files that take minutes, install packages, or need Chromium or MariaDB. The long jobs run them. */
+/** Test files that take minutes, install packages, or need Chromium or MongoDB. The long jobs run them. */
 const LONG = '**/*.long.test.ts';
 
 /** The V8 flags of the worker threads. A thread takes no flags of its own, so they are set for the process. */

@@ -32,10 +32,10 @@ const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
  * The Debian packages for slow tests. `iproute2` creates the network namespaces in which tests isolate
  * controllers.
  */
-const SERVERS = [...DATABASES, 'haproxy', 'pgbouncer', 'iproute2'];
+const SERVERS = [...ALL_DATABASES, 'haproxy', 'pgbouncer', 'iproute2'];
 
 /** The Debian packages that the long test files need. */
-const LONG_TOOLS = [...SERVERS, ...ALL_DATABASES, 'chromium'];
+const LONG_TOOLS = [...SERVERS, 'chromium'];
 
 /**
  * The groups of long test files that have their own task, by path prefix. `compatibility-rest` runs all other
@@ -49,7 +49,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
-  check: ['check/check.', 'check/experiment/', 'dev/known-routes/'],
+  check: ['check/check.', 'check/spellings.', 'check/experiment/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],

@@ -1,13 +1,18 @@
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { encodeCommand } from '../../programs/databases/mongodb/protocol.ts';
 import { clientFolder, installClients } from '../../programs/databases/shared/testing/install-clients.ts';
 import { realProcess } from '../../programs/databases/shared/testing/real-process.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { freePort } from '../../runner/campaign/queue/testing/ports.ts';
+import { recordingServer } from './testing/recording-server.ts';
 import { checkedInPlace, failedOutput } from './testing/shop-servers.ts';
+import { throughHub } from './testing/through-hub.ts';
 
 beforeAll(() => installClients('mongodb'));
 
@@ -36,6 +41,29 @@ it.each(['--noauth', '--auth'])(
     const result = await checkedInPlace(directory, `node test.cjs ${url} test`);
     expect(failedOutput(directory, result)).toBe('');
     expect(result.ids).toEqual(['half-done POST /orders', 'race POST /orders (items)']);
+    expect(result).toMatchObject({ warnings: [] });
+    expect(run('dump')).toBe(before);
+
+    const limited = url.replace('app:', 'clerk:');
+    const disposable = await checkedInPlace(directory, `node test.cjs ${limited} sell`, '--disposable');
+    expect(failedOutput(directory, disposable)).toBe('');
+    expect(disposable).toMatchObject({ ids: result.ids, warnings: [] });
     expect(run('dump')).toBe(before);
   },
 );
+
+it('names the version of a driver that cannot log in again', async () => {
+  const { port } = await recordingServer(() => undefined);
+  const { refusals } = await throughHub(`mongodb://127.0.0.1:${port}`, async (url) => {
+    const socket = connect(Number(new URL(url).port), '127.0.0.1');
+    socket.write(
+      encodeCommand({
+        hello: 1,
+        saslSupportedMechs: 'admin.app',
+        client: { driver: { name: 'nodejs', version: '4.17.2' } },
+      }),
+    );
+    await once(socket, 'close');
+  });
+  expect(refusals).toEqual([expect.stringContaining('version 4.17.2, and 5.2 is needed')]);
+});

@@ -54,7 +54,7 @@ it('repeats no mail and no payment, on new and on open connections, and through 
       for (const path of ['/mail', '/pay', '/print', '/mail', '/late-mail']) assert.equal((await post(path))[0], 200);
     });
     await new Promise((resolve) => setTimeout(resolve, 2000));`);
-  const result = await servers.check(directory, 'node test.cjs');
+  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
   expect(failedOutput(directory, result)).toBe('');
   expect([
     mail.count('Thanks.'),
@@ -73,6 +73,51 @@ it('redirects a thread that has an environment of its own', () =>
     const code = "require('./shop.cjs').query('update counters set value = 1')";
     await require('node:events').once(new Worker(code, { eval: true, execArgv: [], env: { DATABASE_URL: process.env.DATABASE_URL } }), 'exit');
     await withShop(async (post) => assert.deepEqual(await post('/visits'), [200, { value: 2 }]));`));
+
+/** Makes `./client` a program that Lockstep does not know. */
+const UNKNOWN_CLIENT = `printf '#!/bin/sh\\nPATH=%s exec psql "$@"' '${process.env['PATH']}' > client; chmod +x client;`;
+
+it('redirects any program, from a shell and from Node, and shows Node its own URL', () =>
+  passes(
+    `const { execSync } = require('node:child_process');
+    const add = ' -c "update counters set value = value + 1"';
+    assert.equal(process.env.DATABASE_URL, '${servers.url('shop')}');
+    execSync('./client $DATABASE_URL' + add);
+    execSync('./client -U lockstep shop' + add, { env: { PGHOST: '127.0.0.1', PGPORT: new URL(process.env.DATABASE_URL).port } });
+    await withShop(async (post) => assert.deepEqual(await post('/visits'), [200, { value: 3 }]));`,
+    `${UNKNOWN_CLIENT} ./client $DATABASE_URL -c 'update counters set value = 0' && node test.cjs`,
+  ));
+
+it('refuses a program that uses a URL which cannot be redirected', async () => {
+  const code = `require('node:child_process').execSync('./client $OTHER -c "truncate orders"', { env: { OTHER: process.env.DATABASE_URL + '?host=127.0.0.1' } });`;
+  expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`)).toMatch(/the URL in OTHER[^]*--disposable/);
+});
+
+it('begins its report with a warning if a program has changed the original', async () => {
+  const line = `${servers.variables} ${UNKNOWN_CLIENT} node test.cjs; ./client $(cat url) -c 'update items set stock = 8'`;
+  const { stdout } = await lockstep(
+    shopProject(VISIT, { url: servers.url('shop') }),
+    'check',
+    '--in-place',
+    '--',
+    line,
+  );
+  expect(stdout).toMatch(
+    /^WARNING {2}the original PostgreSQL database shop has changed during the check \(items\)[^]*^PASSED/m,
+  );
+});
+
+it('does not count a route as checked whose write it has not seen', async () => {
+  const { checkedRoutes, unchecked } = await passes(`
+    await query(\`create function bump(int) returns int language sql as 'update counters set value = value + $1 returning value';
+      create operator !! (function = bump, rightarg = int)\`);
+    routes['/hidden'] = async () => [200, await query('select !! stock from items')];
+    await withShop((post) => post('/hidden'));`);
+  expect(checkedRoutes).toEqual([]);
+  expect(unchecked).toEqual([
+    { route: 'POST /hidden', reason: 'it changes counters, but none of its calls was seen to write' },
+  ]);
+});
 
 it('keeps flushes and selected databases away from the keys of Redis', async () => {
   servers.redis('SET', 'kept', '1');
@@ -122,9 +167,11 @@ it('logs in with a password, and copies the settings of a database for a role th
   expect(await refusal(VISIT, line)).toContain('the database shop cannot be copied: permission denied');
   process.env['LOCKSTEP_POSTGRES_SUPERUSER'] = 'lockstep';
   onTestFinished(() => void delete process.env['LOCKSTEP_POSTGRES_SUPERUSER']);
+  const { port } = new URL(servers.url('shop'));
+  const psql = `echo '127.0.0.1:${port}:*:app:se cret' > pgpass; PGPASSFILE=pgpass psql -w -h 127.0.0.1 -p ${port} -U app shop -c ''`;
   const { checkedRoutes } = await passes(
     `assert.equal((await query('show search_path'))[0].search_path, 'extra, public'); ${VISIT}`,
-    line,
+    `${psql} && ${line}`,
   );
   expect(checkedRoutes).toEqual(['POST /visits']);
 });
@@ -148,7 +195,7 @@ it('restores tables with foreign keys and triggers as their owner, who is no sup
 });
 
 it('refuses what it cannot copy or redirect, with the cause', async () => {
-  const redisPort = new URL(servers.variables.replace(/.*REDIS_URL=|;/g, '')).port;
+  const redisPort = new URL(servers.redisUrl).port;
   expect(await refusal(`${REDIS} await cache.swapdb(0, 1);`)).toContain("Redis's SWAPDB");
   expect(await refusal('', `redis-cli -p ${redisPort} flushall`)).toContain(
     'runs redis-cli without a database URL',
@@ -176,6 +223,7 @@ it('leaves the original unchanged when it is killed, and removes only its own le
   const command = new LaunchedCommand(directory, [
     'check',
     '--in-place',
+    '--single-pass',
     '--',
     `${servers.variables} node test.cjs`,
   ]);

@@ -25,7 +25,7 @@ const STATUS = { inTransaction: 1, moreResults: 8, cursorExists: 0x40, noBacksla
 const WITHOUT_RESPONSE: readonly number[] = [COMMANDS.quit, COMMANDS.longData, COMMANDS.close];
 
 /** What a packet of a response holds. */
-export type PacketRole = 'column' | 'row' | 'error' | 'other';
+export type PacketRole = 'ok' | 'column' | 'row' | 'error' | 'other';
 
 /** Receives the packets of one response, and returns after the last one. */
 type Grammar = Generator<void, void, Buffer>;
@@ -91,7 +91,7 @@ export class ResponseReader<Command> {
     this.isContinued = body.length === MAX_PACKET_BYTES;
     if (isSkipped) return { command, role: 'other', isLast: false };
     this.isReadingFile = false;
-    this.role = body[0] === ERROR ? 'error' : 'other';
+    this.role = body[0] === ERROR ? 'error' : body[0] === OK ? 'ok' : 'other';
     const isLast = body[0] === ERROR || grammar.next(body).done === true;
     if (isLast) this.pending.shift();
     return { command, role: this.isContinued ? 'other' : this.role, isLast };

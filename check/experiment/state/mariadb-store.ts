@@ -12,7 +12,8 @@ const IS_TABLE = `table_type in ('BASE TABLE', 'SYSTEM VERSIONED')`;
 const COLUMNS = `select c.table_name as owner, column_name as name, data_type as type, extra
   from information_schema.columns c join information_schema.tables t using (table_schema, table_name)
   where table_schema = database() and ${IS_TABLE} and coalesce(generation_expression, '') = '' order by c.table_name, ordinal_position`;
-const TRIGGERS = `select trigger_name as name from information_schema.triggers where trigger_schema = database() order by action_order, trigger_name`;
+const TRIGGERS = `select trigger_name, event_object_table from information_schema.triggers
+  where trigger_schema = database() and event_manipulation <> 'UPDATE' order by action_order, trigger_name`;
 const VIEWS = `select table_name, view_definition from information_schema.views where table_schema = database()`;
 const ROUTINES = `select routine_name, routine_definition from information_schema.routines where routine_schema = database()`;
 const REFERENCES = `select table_name, referenced_table_name from information_schema.referential_constraints where constraint_schema = database()`;
@@ -33,7 +34,8 @@ export class MariadbStore implements Store {
   private tables = new Map<string, Column[]>();
   /** The names of the tables and views when the catalog was read, or null if it must be read again. */
   private listing: string | null = null;
-  private triggers: readonly string[] = [];
+  /** The triggers that a restore of their table would fire. */
+  private triggers: readonly (readonly [name: string, table: string])[] = [];
   private readonly known = new Map<string, { readonly checksum: unknown; readonly rows: string }>();
 
   /** Without `database`, the store covers the database that has the node's schema. `covers` selects its tables. */
@@ -75,15 +77,16 @@ export class MariadbStore implements Store {
   async write(target: Tables, tables: readonly string[]): Promise<void> {
     if (tables.length === 0) return;
     // MariaDB cannot disable triggers.
+    const names = this.triggers.flatMap(([name, table]) => (tables.includes(table) ? name : []));
     const triggers = [];
-    for (const name of this.triggers)
+    for (const name of names)
       triggers.push((await this.query(`show create trigger ${quoteIdentifier(name)}`))[0]);
     const run = async (statements: readonly string[]): Promise<void> => {
       for (const statement of statements) await this.query(statement);
     };
     await run(['set session transaction read write', `set sql_mode = 'no_auto_value_on_zero'`]);
     try {
-      await run(this.triggers.map((name) => `drop trigger ${quoteIdentifier(name)}`));
+      await run(names.map((name) => `drop trigger ${quoteIdentifier(name)}`));
       await run(refillStatements({ kind: 'mariadb', tables: target }, tables));
     } finally {
       const create = triggers.map((row) =>
@@ -124,7 +127,7 @@ export class MariadbStore implements Store {
           { name, type, isSerial: extra.includes('auto_increment') },
         ]);
     this.tables = tables;
-    this.triggers = (await texts(TRIGGERS)).flat();
+    this.triggers = await pairs(TRIGGERS);
     this.schema = new Schema(
       {
         tables: [...tables.keys()],

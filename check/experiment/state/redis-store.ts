@@ -5,8 +5,8 @@ import type { Tables } from '../flow/step.ts';
 import type { Store, TableView } from './store.ts';
 
 /**
- * Takes the numbers of the databases, and returns `[database, key, dump, TTL, expiry, value]` for each key. Keys and
- * dumps are hexadecimal. Each string in a value has the prefix `t`, or `x` if it is hexadecimal. Servers before
+ * Takes the numbers of the databases and the hashes of the known dumps, and returns a {@link ReadKey} for each key. Keys
+ * and dumps are hexadecimal. Each string in a value has the prefix `t`, or `x` if it is hexadecimal. Servers before
  * version 7 report no expiry time.
  */
 const READ = `
@@ -39,15 +39,17 @@ local readers = {
     return entries
   end,
 }
-local found = {}
-for _, database in ipairs(cjson.decode(ARGV[1])) do
+local found, request = {}, cjson.decode(ARGV[1])
+for _, database in ipairs(request.databases) do
   redis.call('SELECT', database)
   for _, key in ipairs(sorted(redis.call('KEYS', '*'))) do
     local dump, read = redis.call('DUMP', key), readers[redis.call('TYPE', key).ok]
     local expiry = redis.pcall('PEXPIRETIME', key)
     if dump then
-      found[#found + 1] = { database, hex(key), hex(dump), redis.call('PTTL', key),
-        type(expiry) == 'number' and expiry, encode(read and read(key) or dump) }
+      local hash = redis.sha1hex(dump)
+      found[#found + 1] = { database, hex(key), redis.call('PTTL', key), type(expiry) == 'number' and expiry, hash,
+        not request.known[hash] and { hex(dump), encode(read and read(key) or dump) } }
+      request.known[hash] = true
     end
   end
 end
@@ -56,11 +58,17 @@ return #found == 0 and '[]' or cjson.encode(found)`;
 type ReadKey = [
   database: number,
   key: string,
-  dump: string,
   ttl: number,
   expiry: number | false,
-  value: unknown,
+  hash: string,
+  /** It is false if the hash is known. */
+  content: [dump: string, value: unknown] | false,
 ];
+
+interface Content {
+  readonly dump: string;
+  readonly value: unknown;
+}
 
 /** Takes `[database, key, dump, expiry time]` for each key. An empty dump deletes it. */
 const WRITE = `
@@ -85,6 +93,8 @@ export class RedisStore implements Store {
   private readonly node: string;
   private readonly clock: () => number;
   private readonly databases: readonly number[];
+  /** The contents of the last read by their hashes, so that the server sends only what has changed. */
+  private contents = new Map<string, Content>();
 
   /** `clock` returns milliseconds since 1970. `databases` are the numbers of those that are read. */
   constructor(admin: RedisAdmin, node: string, clock: () => number, databases = DEFAULT_DATABASES) {
@@ -95,11 +105,22 @@ export class RedisStore implements Store {
   }
 
   async read(): Promise<Tables> {
-    const keys = JSON.parse(await this.admin.evaluate(READ, JSON.stringify(this.databases))) as ReadKey[];
+    const { databases, contents: earlier } = this;
+    const known = Object.fromEntries([...earlier.keys()].map((hash) => [hash, true]));
+    const keys = JSON.parse(
+      await this.admin.evaluate(READ, JSON.stringify({ databases, known })),
+    ) as ReadKey[];
+    this.contents = new Map();
     return Object.fromEntries(
-      keys.map(([database, key, dump, ttl, expiry, value]) => {
+      keys.map(([database, key, ttl, expiry, hash, sent]) => {
+        const content =
+          sent === false
+            ? (earlier.get(hash) ?? this.contents.get(hash))
+            : { dump: Buffer.from(sent[0], 'hex').toString('base64'), value: decode(sent[1]) };
+        if (content === undefined) throw new Error(`Redis has left out the unknown content ${hash}`);
+        this.contents.set(hash, content);
         const expiresAt = ttl < 0 ? null : expiry === false ? Math.floor(this.clock()) + ttl : expiry;
-        const row = { dump: Buffer.from(dump, 'hex').toString('base64'), expiresAt, value: decode(value) };
+        const row = { dump: content.dump, expiresAt, value: content.value };
         return [`${database}:${Buffer.from(key, 'hex').toString('latin1')}`, JSON.stringify([row])];
       }),
     );

@@ -1,6 +1,6 @@
 import { messageOf } from '../../../runner/host/command-error.ts';
 
-/** A checksum for each part of a database, such as a table or its privileges, by the name that a warning shows. */
+/** A checksum for each part of a database, such as a table or its privileges, by the name that a warning shows. That of an empty part is empty. */
 export type Checksums = ReadonlyMap<string, string>;
 
 const MAX_NAMED_PARTS = 4;
@@ -29,7 +29,10 @@ export class DataGuard {
     await this.atEnd(`it is unknown whether the original ${database} has changed`, async () => {
       const before = await read();
       return async () => {
-        const after = await read();
+        // The tests may have started and stopped a server of their own, which had nothing to lose.
+        const after = await ([...before.values()].every((sum) => sum === '')
+          ? read().catch(() => before)
+          : read());
         const parts = [...new Set([...before.keys(), ...after.keys()])].filter(
           (part) => before.get(part) !== after.get(part),
         );

@@ -156,7 +156,7 @@ export class RequestWatcher implements RequestHandler {
     const { request, foreignServer } = exchange;
     data.leaveEndedTransaction(actor.calls);
     const status = statusOf(exchange.status, exchange.body);
-    const hasWritten = actor.calls.some(({ writes }) => writes.length > 0);
+    const hasWritten = actor.calls.some((call) => data.stores.resolve(call).writes.length > 0);
     const reads = actor.calls.flatMap((call) => data.stores.resolve(call).reads);
     const writes = actor.calls.filter((call) => data.stores.resolve(call).writes.length > 0);
     // All routes that only read, while a middleware saves their session, count as one.

@@ -167,7 +167,7 @@ export class Hub implements WorkspaceContext {
   }
 
   /** Opens a port for native clients. */
-  private async openPort(target: PortTarget, identity: Identity): Promise<number> {
+  async openPort(target: PortTarget, identity: Identity): Promise<number> {
     if ('refusal' in target) return this.listen(() => this.failed(new CopyRefusal(target.refusal)));
     const port = await this.listen((native) => void this.redirect(Peer.of(native), target, identity, true));
     this.nativeTargets.set(port, target);

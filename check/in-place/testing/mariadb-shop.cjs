@@ -69,6 +69,11 @@ async function test() {
     (await query('select id, item from orders order by id')).map(Object.values).join(' '),
     '1,desk 2,lamp 3,desk',
   );
+
+  // A table is replaced by one with the same name and other columns.
+  await admin.query('drop table t; create table t (m int); insert into t values (0)');
+  routes['/counts'] = () => query('update scratch.t set m = m + 1').then(() => 200);
+  assert.equal(await post('/counts'), 200);
 }
 
 void { create, dump, test }[step]().then(() => process.exit());

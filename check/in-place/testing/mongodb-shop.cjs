@@ -13,6 +13,9 @@ async function createUser() {
 }
 
 async function create() {
+  await client
+    .db('admin')
+    .command({ createUser: 'clerk', pwd: 'secret', roles: [{ role: 'readWrite', db: 'shop' }] });
   await items.createIndex({ name: 1 }, { unique: true });
   await items.insertMany([
     { name: 'lamp', stock: 1 },
@@ -34,7 +37,7 @@ async function order() {
   return 201;
 }
 
-async function test() {
+async function sell() {
   const server = createServer(async (_request, response) =>
     response.writeHead(await order().catch(() => 500)).end(),
   );
@@ -44,9 +47,18 @@ async function test() {
   assert.equal((await items.find().toArray()).length, 151);
   await assert.rejects(items.insertOne({ name: 'lamp' }), /duplicate key error collection: shop\.items/);
   assert.deepEqual([await post(), await post()], [201, 409]);
+}
+
+async function test() {
+  // A restore leaves this order alone, so a change stream would get no event for it.
+  await orders.insertOne({ item: 'desk' });
+  const oldest = () => orders.findOne({}, { showRecordId: true });
+  const before = await oldest();
+  await sell();
+  assert.deepEqual(await oldest(), before);
   await orders.rename('archive');
-  assert.equal(await shop.collection('archive').countDocuments(), 1);
+  assert.equal(await shop.collection('archive').countDocuments(), 2);
   await shop.dropDatabase();
 }
 
-void { createUser, create, dump, test }[step]().then(() => process.exit());
+void { createUser, create, dump, sell, test }[step]().then(() => process.exit());

@@ -59,7 +59,11 @@ export class ShopServers {
 
   /** The assignments of the variables that name the servers, as a prefix for a shell command. */
   get variables(): string {
-    return `export DATABASE_URL=${this.url('shop')} REDIS_URL=${this.servers?.[1].url};`;
+    return `export DATABASE_URL=${this.url('shop')} REDIS_URL=${this.redisUrl};`;
+  }
+
+  get redisUrl(): string {
+    return this.servers?.[1].url ?? '';
   }
 
   url(database: string): string {

@@ -14,7 +14,7 @@ import { CopyRefusal, Refusal } from '../database-server.ts';
 import type { Redirection } from '../database-server.ts';
 import type { Peer } from '../peer.ts';
 import type { MariadbRewriter } from './mariadb-statements.ts';
-import { NameParameters, mapValues, withLength } from './mariadb-values.ts';
+import { NameParameters, mapCurrentDatabase, mapValues, withLength } from './mariadb-values.ts';
 
 /** What a connection needs from its server. */
 export interface ConnectionContext {
@@ -141,6 +141,7 @@ export class MariadbConnection implements Redirection {
     const original = (text: string): string =>
       replaceCopyNames(text, (copy) => Buffer.from(this.context.originalOf(copy)).toString('latin1'));
     if (role === 'other') return body;
+    if (role === 'ok') return mapCurrentDatabase(body, original);
     if (role === 'error') return Buffer.from(original(body.toString('latin1')), 'latin1');
     if (role === 'column' || code === COMMANDS.query) return mapValues(body, original);
     // In a binary row, only a value that is a whole name can be recognised, by the length before it.

@@ -7,6 +7,7 @@ import { MariadbError } from './mariadb-session.ts';
 import type { MariadbSession } from './mariadb-session.ts';
 
 const UNKNOWN_DATABASE = 1049;
+const TRIGGER_EXISTS = 1359;
 /** Matches the tables that MariaDB and MySQL keep in the database `mysql`. */
 const SYSTEM_TABLE =
   /^(?:db|user|host|event|func|proc|plugin|servers|component|(?:general|slow)_log|\w+_(?:priv|stats|cost)|(?:help|gtid|slave|replication|ndb|wsrep|spider)_\w+|time_zone\w*|roles_mapping|role_edges|default_roles|global_grants|password_history|transaction_registry)$/;
@@ -72,9 +73,19 @@ export class MariadbCopy implements DatabaseCopy {
    * dropped them.
    */
   private async queryForStore(text: string): Promise<readonly Row[]> {
-    return text.startsWith('set session transaction')
-      ? []
-      : this.query(text.replace(/^create or replace /, 'create '));
+    if (text.startsWith('set session transaction')) return [];
+    const rows = await this.query(text.replace(/^create or replace /, 'create '));
+    if (text.startsWith('show create trigger')) await this.expectCreatable(rows);
+    return rows;
+  }
+
+  /** Keeps the store from dropping a trigger that this user cannot create again. The server checks privileges before names. */
+  private async expectCreatable([trigger = {}]: readonly Row[]): Promise<void> {
+    await this.query(String(trigger['SQL Original Statement'])).catch((error: unknown) => {
+      if (!(error instanceof MariadbError)) throw error;
+      if (error.code !== TRIGGER_EXISTS)
+        throw new Error(`the trigger ${String(trigger['Trigger'])} cannot be suspended: ${error.message}`);
+    });
   }
 
   /** A database that the tests have dropped, or have not yet created, is empty. */

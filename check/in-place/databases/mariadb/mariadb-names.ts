@@ -6,7 +6,8 @@ export const SYSTEM_DATABASE = /^(?:mysql|sys|information_schema|performance_sch
 /** The phrase that begins a statement on a whole database. */
 export const ON_DATABASE = 'create|drop|alter or? replace? database|schema if? not? exists?';
 
-const DATA_VERBS = ['select', 'with', 'insert', 'replace', 'update', 'delete'];
+const DATA_VERB = 'select|insert|replace|update|delete';
+const SCHEMA_VERB = 'create|alter|drop|rename|call|references';
 /** In a statement on the schema, these keywords precede the name of an object. */
 const BEFORE_OBJECT =
   'table|tables|exists|references|view|trigger|procedure|function|event|sequence|call|rename|to|as|like';
@@ -64,11 +65,23 @@ export function qualifyingDatabases(
       const isSequence =
         statement.is('nextval|lastval|setval (', at - 2) || statement.is('value for', at - 2);
       if (statement.is('.|(', at + 3) || isSequence || !isAlias(statement.name(at))) return true;
+      const verb = verbBefore(statement, at);
       // `DELETE shop.items FROM …` names a table before its list of tables.
-      if (statement.is('delete') && tables.every((table) => table.at > at)) return statement.isName(at + 2);
-      if (DATA_VERBS.includes(statement.verb) || !statement.isName(at + 2)) return false;
+      if (statement.is('delete', verb) && !tables.some((table) => table.at > verb && table.at < at))
+        return statement.isName(at + 2);
+      if (statement.is(DATA_VERB, verb) || !statement.isName(at + 2)) return false;
       return (
         statement.is(BEFORE_OBJECT, at - 1) || known.contains(statement.value(at), statement.value(at + 2))
       );
     });
+}
+
+/** The position of the nearest verb before a position, or -1. A view or a trigger has a statement on data inside it. */
+function verbBefore(statement: Statement, end: number): number {
+  const isVerb = (at: number): boolean =>
+    statement.is(SCHEMA_VERB, at) ||
+    (statement.is(DATA_VERB, at) &&
+      !statement.is('before|after|on|or', at - 1) &&
+      !statement.is('insert|replace (', at));
+  return statement.tokens.findLastIndex((_, at) => at < end && isVerb(at));
 }

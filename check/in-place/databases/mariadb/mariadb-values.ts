@@ -2,6 +2,8 @@ import { readLength } from '../../../experiment/protocols/mariadb-responses.ts';
 
 /** COM_STMT_EXECUTE begins with its code, the id of the statement, flags and a count of iterations. */
 const EXECUTE_HEADER_BYTES = 10;
+const STATUS_AND_WARNINGS_BYTES = 4;
+const SESSION_TRACK_SCHEMA = 1;
 /** The sizes of the binary types that have no length before their values: the integers, the floats, NULL and YEAR. */
 const FIXED_SIZES: Readonly<Record<number, number>> = {
   1: 1,
@@ -36,6 +38,27 @@ export function mapValues(body: Buffer, change: (text: string) => string): Buffe
     at = start + length;
   }
   return Buffer.concat(parts);
+}
+
+/** Changes the name of the current database in an OK packet that reports changes of the session's state. */
+export function mapCurrentDatabase(ok: Buffer, change: (text: string) => string): Buffer {
+  const [infoLength, infoAt] = readLength(
+    ok,
+    readLength(ok, readLength(ok, 1)[1])[1] + STATUS_AND_WARNINGS_BYTES,
+  );
+  const stateAt = infoAt + infoLength;
+  if (stateAt >= ok.length) return ok;
+  const entries: Buffer[] = [];
+  for (let [, at] = readLength(ok, stateAt); at < ok.length;) {
+    const [length, start] = readLength(ok, at + 1);
+    const data = ok.subarray(start, start + length);
+    entries.push(
+      ok.subarray(at, at + 1),
+      withLength(ok[at] === SESSION_TRACK_SCHEMA ? mapValues(data, change) : data),
+    );
+    at = start + length;
+  }
+  return Buffer.concat([ok.subarray(0, stateAt), withLength(Buffer.concat(entries))]);
 }
 
 /** The parameters of one prepared statement, of which some hold the name of a database. */

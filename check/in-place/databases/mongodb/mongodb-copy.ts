@@ -57,6 +57,12 @@ export class MongodbCopy implements DatabaseCopy {
    * needs no privilege to list and to end its own sessions.
    */
   private async runForStore(command: Document): Promise<Document> {
+    // The role readWrite may not bypass validation.
+    if ('insert' in command)
+      return this.session.run(command).catch((error: unknown) => {
+        if (!/not authorized/.test(String(error))) throw error;
+        return this.session.run({ ...command, bypassDocumentValidation: false });
+      });
     const killed = command['killAllSessionsByPattern'] as readonly Document[] | undefined;
     if (killed !== undefined) return this.session.run({ killSessions: killed.map(({ lsid }) => lsid) });
     const listsSessions = command['$db'] === 'admin' && 'aggregate' in command;

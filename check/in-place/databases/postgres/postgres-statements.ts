@@ -64,7 +64,8 @@ class BatchRewrite {
     await this.refuseOwnedObjects(statement);
     refuseOtherConnections(statement);
     for (const at of changedDatabases(statement)) await this.rename(statement, at, 'forChange');
-    for (const at of qualifyingDatabases(statement, tables)) await this.rename(statement, at, 'forLookup');
+    for (const at of [...qualifyingDatabases(statement, tables), ...databaseArguments(statement)])
+      await this.rename(statement, at, 'forLookup');
     const catalogs = tables.filter((table) => isCatalog(table) || LISTS_DATABASES.test(table.name));
     const mapping = updatesDatabaseRow(statement, tables) ? 'forChange' : 'forLookup';
     for (const at of comparedWithNames(statement, catalogs, NAME_SOURCES))
@@ -152,6 +153,14 @@ function changedDatabases(statement: Statement): readonly number[] {
   return [name, ...template, ...statement.afterEach('rename to')];
 }
 
+/** The positions of the strings and parameters that name a database for one of the server's functions. */
+function databaseArguments(statement: Statement): readonly number[] {
+  return [
+    ...callsOf(statement, /^pg_database_size$/),
+    ...callsOf(statement, /^has_database_privilege$/).flatMap((at) => statement.list(at).slice(-2, -1)),
+  ].filter((at) => !statement.isName(at));
+}
+
 /** The positions of the database in `shop.public.items`, and in `shop.public.items.id`. */
 function qualifyingDatabases(statement: Statement, tables: readonly TableReference[]): readonly number[] {
   const parts = (at: number): number => (statement.lastPart(at) - at) / 2 + 1;
@@ -173,8 +182,9 @@ function updatesDatabaseRow(statement: Statement, tables: readonly TableReferenc
   const isPlain =
     tables.length === 1 &&
     statement.hasVerb('update') &&
-    statement.afterEach('datname').length === 1 &&
-    statement.is('where datname =', last - 3) &&
+    statement.tokens.findIndex((_, at) => statement.name(at) === 'datname') === last - 2 &&
+    statement.is('where', last - 3) &&
+    statement.is('=', last - 1) &&
     ['string', 'parameter'].includes(statement.token(last).kind);
   if (!isPlain) throw beyondCopy(`a statement that changes ${shared.name}`);
   return true;
