@@ -28,19 +28,18 @@ const ALLOWED_IMPORTS = {
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
   reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
   live: { modules: ['core', 'sim'], packages: ['prom-client'], node: true },
-  // This entry must precede `check/experiment`, whose rules override these.
   check: {
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'check/experiment', 'runner'],
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'experiments', 'runner'],
     packages: ['esbuild', 'yaml'],
     node: true,
   },
-  'check/experiment': {
-    modules: ['sim', 'sim/format', 'programs', 'reports'],
+  experiments: {
+    modules: ['sim', 'sim/format', 'programs'],
     packages: ['bson'],
     node: true,
   },
   exports: {
-    modules: ['core', 'sim', 'scenarios', 'programs', 'check/experiment', 'live'],
+    modules: ['core', 'sim', 'scenarios', 'programs', 'experiments', 'live'],
     packages: [],
     node: true,
   },
@@ -213,7 +212,7 @@ export default defineConfig({
       rules: moduleRules({ ...ALLOWED_IMPORTS.runner, modules: ['scenarios', 'exports'] }),
     },
     {
-      files: ['sim', 'reports', 'runner', 'check', 'cli', 'gates'].flatMap((module) =>
+      files: ['sim', 'reports', 'runner', 'experiments', 'check', 'cli', 'gates'].flatMap((module) =>
         TESTS.map((tests) => `${module}/${tests}`),
       ),
       rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
@@ -232,7 +231,7 @@ export default defineConfig({
       files: ['cli', 'runner', 'check', 'core', 'live', 'reports', 'scenarios'].map(
         (folder) => `${folder}/**/*.ts`,
       ),
-      excludeFiles: [...TESTS, 'check/experiment/**'],
+      excludeFiles: TESTS,
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
@@ -248,7 +247,9 @@ export default defineConfig({
       rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
     },
     {
-      files: ['reports', 'runner', 'check', 'cli', 'gates'].map((module) => `${module}/**/*.ts`),
+      files: ['reports', 'runner', 'experiments', 'check', 'cli', 'gates'].map(
+        (module) => `${module}/**/*.ts`,
+      ),
       // The viewer has colours for the role names that most protocols use.
       excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },

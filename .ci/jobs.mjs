@@ -49,7 +49,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
-  check: ['check/check.', 'check/spellings.', 'check/experiment/', 'dev/known-routes/'],
+  check: ['check/check.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],

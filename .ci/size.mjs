@@ -13,7 +13,7 @@ const PARTS = [
   { name: 'the simulator', files: /^(sim|format)\// },
   { name: 'ordinary programs', files: /^programs\// },
   { name: 'reports', files: /^reports\// },
-  { name: 'check', files: /^check\// },
+  { name: 'check', files: /^(check|experiments)\// },
   { name: 'the runner', files: /^runner\// },
   { name: 'the command', files: /^cli\// },
   { name: 'gates and exports', files: /^(gates|exports)\// },

@@ -1,6 +1,6 @@
 import type { RunFiles } from '../reports/index.ts';
-import type { Subject } from './experiment/probes/probe.ts';
-import type { CheckFinding } from './experiment/verdict/finding.ts';
+import type { Subject } from '../experiments/probes/probe.ts';
+import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { CheckShard } from './shard.ts';
 
 /** A route that may change data, and was not checked. */

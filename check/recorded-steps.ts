@@ -1,6 +1,6 @@
-import { cookiesSetBy } from './experiment/flow/logins.ts';
-import { SEQUENCES, changedBetween, statusOf } from './experiment/flow/step.ts';
-import type { Snapshot, Step, StepRequest, Tables } from './experiment/flow/step.ts';
+import { cookiesSetBy } from '../experiments/flow/logins.ts';
+import { SEQUENCES, changedBetween, statusOf } from '../experiments/flow/step.ts';
+import type { Snapshot, Step, StepRequest, Tables } from '../experiments/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from './record/test-recording.ts';
 
 /** Converts a recorded request into the form that experiments send. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { routeNameOf } from './experiment/probes/probe.ts';
-import type { Probe } from './experiment/probes/probe.ts';
+import { routeNameOf } from '../experiments/probes/probe.ts';
+import type { Probe } from '../experiments/probes/probe.ts';
 import type { Shard } from '../runner/backend/shard.ts';
 
 /** One of several machines that share a check. */

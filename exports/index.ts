@@ -142,8 +142,8 @@ export type { OneOwnerOptions } from '../programs/properties/ready-made/one-owne
 export type { Ask } from '../programs/properties/ready-made/request-template.ts';
 
 // Checks without invariants.
-export { experiment } from '../check/experiment/experiment.ts';
-export type { Flow, FlowRequestOptions, FlowResponse } from '../check/experiment/flow/flow.ts';
+export { experiment } from '../experiments/experiment.ts';
+export type { Flow, FlowRequestOptions, FlowResponse } from '../experiments/flow/flow.ts';
 
 // Scripted tests.
 export { simulate } from '../programs/script/simulate.ts';

@@ -4,7 +4,7 @@ import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { CheckReport, ConfirmedFinding } from '../check-report.ts';
-import { shownId } from '../experiment/verdict/finding.ts';
+import { shownId } from '../../experiments/verdict/finding.ts';
 import { routesOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';

@@ -1,6 +1,6 @@
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
-import { routeNameOf } from '../experiment/probes/probe.ts';
+import { routeNameOf } from '../../experiments/probes/probe.ts';
 
 /** Builds the document of `check --json`. It omits the headers of requests, because they hold credentials. */
 export function checkDocument(report: CheckReport): object {

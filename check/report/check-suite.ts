@@ -2,7 +2,7 @@ import { plainPaint } from '../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../reports/index.ts';
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
-import { routeNameOf } from '../experiment/probes/probe.ts';
+import { routeNameOf } from '../../experiments/probes/probe.ts';
 import { checkSummary, checkVerdictLine } from './check-summary.ts';
 import { findingLines } from './finding-lines.ts';
 

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../reports/index.ts';
 import type { CheckReport, ConfirmedFinding } from '../check-report.ts';
-import type { Call } from '../experiment/lab/actor.ts';
-import { selectReportedCalls } from '../experiment/verdict/calls/reported-calls.ts';
-import { call, subject } from '../experiment/verdict/testing/outcomes.ts';
+import type { Call } from '../../experiments/lab/actor.ts';
+import { selectReportedCalls } from '../../experiments/verdict/calls/reported-calls.ts';
+import { call, subject } from '../../experiments/verdict/testing/outcomes.ts';
 import { checkAnnotations } from './check-annotations.ts';
 import { findingLines } from './finding-lines.ts';
 

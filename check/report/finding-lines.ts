@@ -3,10 +3,10 @@ import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
 import { columns, formatCount, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
 import type { ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
-import { userOf } from '../experiment/plan/variants.ts';
-import type { Subject } from '../experiment/probes/probe.ts';
-import { shownId } from '../experiment/verdict/finding.ts';
-import type { FindingKind, ReportedCall } from '../experiment/verdict/finding.ts';
+import { userOf } from '../../experiments/plan/variants.ts';
+import type { Subject } from '../../experiments/probes/probe.ts';
+import { shownId } from '../../experiments/verdict/finding.ts';
+import type { FindingKind, ReportedCall } from '../../experiments/verdict/finding.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
   race: 'RACE',

@@ -1,10 +1,10 @@
-import { withLogins } from '../experiment/flow/logins.ts';
-import type { Step } from '../experiment/flow/step.ts';
-import { examplesOf, kindsOf } from '../experiment/plan/plan-probes.ts';
-import { PARAMETER } from '../experiment/plan/routes.ts';
-import { userOf } from '../experiment/plan/variants.ts';
+import { withLogins } from '../../experiments/flow/logins.ts';
+import type { Step } from '../../experiments/flow/step.ts';
+import { examplesOf, kindsOf } from '../../experiments/plan/plan-probes.ts';
+import { PARAMETER } from '../../experiments/plan/routes.ts';
+import { userOf } from '../../experiments/plan/variants.ts';
 import type { Variables } from '../project/env-file.ts';
-import type { Survey } from '../experiment/probes/survey.ts';
+import type { Survey } from '../../experiments/probes/survey.ts';
 
 const USUAL_PREFIXES = ['/api', '/api/v1', '/v1'];
 const NOT_FOUND = 404;

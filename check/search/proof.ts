@@ -1,8 +1,8 @@
 import { dirname, resolve } from 'node:path';
-import { LAB_SEED } from '../experiment/lab/simulated/warm-world.ts';
-import { proofs } from '../experiment/proof.ts';
-import type { ExperimentData } from '../experiment/proof.ts';
-import { withRelativeLines } from '../experiment/verdict/calls/reported-calls.ts';
+import { LAB_SEED } from '../../experiments/lab/simulated/warm-world.ts';
+import { proofs } from '../../experiments/proof.ts';
+import type { ExperimentData } from '../../experiments/proof.ts';
+import { withRelativeLines } from '../../experiments/verdict/calls/reported-calls.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { interruptedAt } from '../../runner/host/interrupt.ts';

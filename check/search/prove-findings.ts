@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { dirname, join } from 'node:path';
-import type { Snapshot } from '../experiment/flow/step.ts';
-import { storedState } from '../experiment/proof.ts';
-import type { ExperimentData } from '../experiment/proof.ts';
+import type { Snapshot } from '../../experiments/flow/step.ts';
+import { storedState } from '../../experiments/proof.ts';
+import type { ExperimentData } from '../../experiments/proof.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeExperiment } from './proof.ts';

@@ -1,7 +1,7 @@
-import type { PlannedProbe } from '../experiment/plan/plan-probes.ts';
-import type { Probe, ProbeEnd, Subject } from '../experiment/probes/probe.ts';
-import { isListed, shownId } from '../experiment/verdict/finding.ts';
-import type { CheckFinding } from '../experiment/verdict/finding.ts';
+import type { PlannedProbe } from '../../experiments/plan/plan-probes.ts';
+import type { Probe, ProbeEnd, Subject } from '../../experiments/probes/probe.ts';
+import { isListed, shownId } from '../../experiments/verdict/finding.ts';
+import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { CheckReport, ReportedFinding, UncheckedRoute } from '../check-report.ts';
 import { routesOf } from '../shard.ts';

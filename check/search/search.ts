@@ -1,5 +1,5 @@
-import { formatStatus, isMeantToChange, isSuccess } from '../experiment/flow/step.ts';
-import type { Step } from '../experiment/flow/step.ts';
+import { formatStatus, isMeantToChange, isSuccess } from '../../experiments/flow/step.ts';
+import type { Step } from '../../experiments/flow/step.ts';
 import {
   PER_VARIANT,
   PRIORITY,
@@ -7,9 +7,9 @@ import {
   kindsOf,
   neverSuccessful,
   planProbes,
-} from '../experiment/plan/plan-probes.ts';
-import type { Example, PlannedProbe, RequestKind, SurveyedKind } from '../experiment/plan/plan-probes.ts';
-import type { Survey } from '../experiment/probes/survey.ts';
+} from '../../experiments/plan/plan-probes.ts';
+import type { Example, PlannedProbe, RequestKind, SurveyedKind } from '../../experiments/plan/plan-probes.ts';
+import type { Survey } from '../../experiments/probes/survey.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { Variables } from '../project/env-file.ts';

@@ -1,7 +1,7 @@
-import type { Snapshot, Step } from '../experiment/flow/step.ts';
-import type { Probe, ProbeEnd } from '../experiment/probes/probe.ts';
-import type { Survey } from '../experiment/probes/survey.ts';
-import type { CheckFinding } from '../experiment/verdict/finding.ts';
+import type { Snapshot, Step } from '../../experiments/flow/step.ts';
+import type { Probe, ProbeEnd } from '../../experiments/probes/probe.ts';
+import type { Survey } from '../../experiments/probes/survey.ts';
+import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import type { RunFiles } from '../../reports/index.ts';
 
 /**

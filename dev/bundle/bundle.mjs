@@ -8,7 +8,7 @@ import { descriptionOf, mutating } from './mutate.mjs';
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 /** The modules that determine a run. A change in one of them can change the run of a seed. */
-const CODE_MODULES = ['core', 'sim', 'programs', 'scenarios', 'check/experiment'];
+const CODE_MODULES = ['core', 'sim', 'programs', 'scenarios', 'experiments'];
 
 /** The other modules that a bundle can contain. */
 const OTHER_MODULES = ['live', 'reports', 'exports', 'runner', 'check', 'cli', 'dev/bench'];

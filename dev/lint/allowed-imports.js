@@ -11,7 +11,7 @@ import { pathInRepository } from './path-in-repository.js';
  */
 
 /** Subfolders with import rules of their own. */
-const NESTED_MODULES = ['sim/format', 'check/experiment', 'dev/bench'];
+const NESTED_MODULES = ['sim/format', 'dev/bench'];
 
 /** @type {Rule} */
 export const allowedImports = {

@@ -1,5 +1,5 @@
-import { BEST_PART } from '../../experiment/probes/probe-run.ts';
-import type { Probe } from '../../experiment/probes/probe.ts';
+import { BEST_PART } from '../../../experiments/probes/probe-run.ts';
+import type { Probe } from '../../../experiments/probes/probe.ts';
 
 /*
  * A cost is the number of experiments that some work is expected to need. The true number also has repetitions, which

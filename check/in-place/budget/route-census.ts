@@ -1,6 +1,6 @@
-import { isSuccess } from '../../experiment/flow/step.ts';
-import { Routes } from '../../experiment/plan/routes.ts';
-import { isIgnored } from '../../experiment/verdict/effects.ts';
+import { isSuccess } from '../../../experiments/flow/step.ts';
+import { Routes } from '../../../experiments/plan/routes.ts';
+import { isIgnored } from '../../../experiments/verdict/effects.ts';
 import type { Observation, RequestListener } from '../experiments/observation.ts';
 import { firstRaceCost } from './costs.ts';
 import type { ExpectedRoute } from './shares.ts';

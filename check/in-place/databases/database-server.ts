@@ -1,5 +1,5 @@
-import type { Protocol } from '../../experiment/protocols/protocol.ts';
-import type { Store } from '../../experiment/state/store.ts';
+import type { Protocol } from '../../../experiments/protocols/protocol.ts';
+import type { Store } from '../../../experiments/state/store.ts';
 import { DISPOSABLE_ADVICE } from '../messages/messages.ts';
 import type { Address, DatabaseKind } from '../messages/messages.ts';
 import type { CopyNames } from './copy-names.ts';

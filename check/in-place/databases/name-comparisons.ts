@@ -1,5 +1,5 @@
-import type { Statement } from '../../experiment/sql/statement.ts';
-import type { TableReference } from '../../experiment/sql/tables.ts';
+import type { Statement } from '../../../experiments/sql/statement.ts';
+import type { TableReference } from '../../../experiments/sql/tables.ts';
 
 /** Where a dialect has the names of databases as values. */
 export interface NameSources {

@@ -1,8 +1,8 @@
-import type { Probe } from '../../experiment/probes/probe.ts';
-import { runProbe } from '../../experiment/probes/run-probe.ts';
-import { withRelativeLines } from '../../experiment/verdict/calls/reported-calls.ts';
-import { isListed, shownId } from '../../experiment/verdict/finding.ts';
-import type { CheckFinding } from '../../experiment/verdict/finding.ts';
+import type { Probe } from '../../../experiments/probes/probe.ts';
+import { runProbe } from '../../../experiments/probes/run-probe.ts';
+import { withRelativeLines } from '../../../experiments/verdict/calls/reported-calls.ts';
+import { isListed, shownId } from '../../../experiments/verdict/finding.ts';
+import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import type { ReportedFinding } from '../../check-report.ts';
 import { reported } from '../../search/results.ts';
 import type { InPlaceLab } from './in-place-lab.ts';

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import type { Actor } from '../../experiment/lab/actor.ts';
+import type { Actor } from '../../../experiments/lab/actor.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { Workspace } from '../hub/workspace.ts';
 

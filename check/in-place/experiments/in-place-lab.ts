@@ -1,12 +1,12 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
-import type { Snapshot, StepRequest } from '../../experiment/flow/step.ts';
-import type { Actor, Call } from '../../experiment/lab/actor.ts';
-import { LabError } from '../../experiment/lab/lab-error.ts';
-import type { Crash, Lab, Sessions, Timeouts, WholeResponse } from '../../experiment/lab/lab.ts';
-import type { Traffic } from '../../experiment/lab/traffic.ts';
-import type { Stores, TableChange } from '../../experiment/state/stores.ts';
+import type { Snapshot, StepRequest } from '../../../experiments/flow/step.ts';
+import type { Actor, Call } from '../../../experiments/lab/actor.ts';
+import { LabError } from '../../../experiments/lab/lab-error.ts';
+import type { Crash, Lab, Sessions, Timeouts, WholeResponse } from '../../../experiments/lab/lab.ts';
+import type { Traffic } from '../../../experiments/lab/traffic.ts';
+import type { Stores, TableChange } from '../../../experiments/state/stores.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { Workspace } from '../hub/workspace.ts';
 import { isMakingProgress, waitUnlessIdle } from './idle-requests.ts';

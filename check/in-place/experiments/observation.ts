@@ -1,4 +1,4 @@
-import type { Step } from '../../experiment/flow/step.ts';
+import type { Step } from '../../../experiments/flow/step.ts';
 import type { RequestLine } from '../messages/messages.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 

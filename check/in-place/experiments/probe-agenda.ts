@@ -1,8 +1,8 @@
-import { PRIORITY, planProbes } from '../../experiment/plan/plan-probes.ts';
-import type { Example, PlannedProbe, SurveyedKind } from '../../experiment/plan/plan-probes.ts';
-import { conflicts } from '../../experiment/probes/footprint.ts';
-import type { ProbeEnd } from '../../experiment/probes/probe.ts';
-import type { CheckFinding } from '../../experiment/verdict/finding.ts';
+import { PRIORITY, planProbes } from '../../../experiments/plan/plan-probes.ts';
+import type { Example, PlannedProbe, SurveyedKind } from '../../../experiments/plan/plan-probes.ts';
+import { conflicts } from '../../../experiments/probes/footprint.ts';
+import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
+import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import type { Results } from '../../search/results.ts';
 import { routesOf } from '../../shard.ts';
 

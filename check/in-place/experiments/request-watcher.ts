@@ -1,10 +1,10 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
-import { isSuccess, statusOf } from '../../experiment/flow/step.ts';
-import { Actor } from '../../experiment/lab/actor.ts';
-import type { Crash } from '../../experiment/lab/lab.ts';
-import { routeWithPattern } from '../../experiment/plan/routes.ts';
+import { isSuccess, statusOf } from '../../../experiments/flow/step.ts';
+import { Actor } from '../../../experiments/lab/actor.ts';
+import type { Crash } from '../../../experiments/lab/lab.ts';
+import { routeWithPattern } from '../../../experiments/plan/routes.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
 import type { Workspace } from '../hub/workspace.ts';

@@ -1,9 +1,9 @@
 import { NEVER_CHANGED } from '../../check-report.ts';
 import type { UncheckedRoute } from '../../check-report.ts';
-import { formatStatus, isMeantToChange, isSuccess } from '../../experiment/flow/step.ts';
-import { neverSuccessful } from '../../experiment/plan/plan-probes.ts';
-import type { Example } from '../../experiment/plan/plan-probes.ts';
-import { routeNameOf } from '../../experiment/probes/probe.ts';
+import { formatStatus, isMeantToChange, isSuccess } from '../../../experiments/flow/step.ts';
+import { neverSuccessful } from '../../../experiments/plan/plan-probes.ts';
+import type { Example } from '../../../experiments/plan/plan-probes.ts';
+import { routeNameOf } from '../../../experiments/probes/probe.ts';
 
 /** Keeps account of the requests of the tests that have led to no experiments, and of the reasons. */
 export class RouteCoverage {

@@ -1,7 +1,7 @@
 import { request as sendRequest } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import type { StepRequest } from '../../experiment/flow/step.ts';
-import type { WholeResponse } from '../../experiment/lab/lab.ts';
+import type { StepRequest } from '../../../experiments/flow/step.ts';
+import type { WholeResponse } from '../../../experiments/lab/lab.ts';
 import { COPY_HEADER } from '../messages/messages.ts';
 import type { CopyMark } from '../messages/messages.ts';
 

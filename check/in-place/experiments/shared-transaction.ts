@@ -1,7 +1,7 @@
-import type { Call } from '../../experiment/lab/actor.ts';
-import { statementsOf } from '../../experiment/sql/statement.ts';
-import type { Statement } from '../../experiment/sql/statement.ts';
-import { POSTGRES } from '../../experiment/sql/tokens.ts';
+import type { Call } from '../../../experiments/lab/actor.ts';
+import { statementsOf } from '../../../experiments/sql/statement.ts';
+import type { Statement } from '../../../experiments/sql/statement.ts';
+import { POSTGRES } from '../../../experiments/sql/tokens.ts';
 import { firstValue } from '../databases/postgres/postgres-session.ts';
 import { TransactionStore } from '../databases/postgres/transaction-store.ts';
 import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.ts';

@@ -1,7 +1,7 @@
-import type { Snapshot, Tables } from '../../experiment/flow/step.ts';
-import type { Call } from '../../experiment/lab/actor.ts';
-import { Stores } from '../../experiment/state/stores.ts';
-import type { Store } from '../../experiment/state/store.ts';
+import type { Snapshot, Tables } from '../../../experiments/flow/step.ts';
+import type { Call } from '../../../experiments/lab/actor.ts';
+import { Stores } from '../../../experiments/state/stores.ts';
+import type { Store } from '../../../experiments/state/store.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.ts';
 import type { Observer } from '../hub/workspace.ts';

@@ -5,7 +5,7 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
-import type { Crash } from '../../experiment/lab/lab.ts';
+import type { Crash } from '../../../experiments/lab/lab.ts';
 import { CopyRefusal, Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';

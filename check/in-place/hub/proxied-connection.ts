@@ -1,8 +1,8 @@
 import type { Bytes, ConnectionUser, Transport } from '../../../programs/os/tcp/connection.ts';
 import type { Micros } from '../../../sim/index.ts';
-import type { Actor, Origin } from '../../experiment/lab/actor.ts';
-import { Gate } from '../../experiment/lab/gate.ts';
-import type { Traffic } from '../../experiment/lab/traffic.ts';
+import type { Actor, Origin } from '../../../experiments/lab/actor.ts';
+import { Gate } from '../../../experiments/lab/gate.ts';
+import type { Traffic } from '../../../experiments/lab/traffic.ts';
 import type { DatabaseCopy, Redirection } from '../databases/database-server.ts';
 import { Peer, TaskQueue } from '../databases/peer.ts';
 import type { DatabaseKind, WriteOrigin } from '../messages/messages.ts';

@@ -1,7 +1,7 @@
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import type { Actor, Origin } from '../../experiment/lab/actor.ts';
-import { Traffic } from '../../experiment/lab/traffic.ts';
+import type { Actor, Origin } from '../../../experiments/lab/actor.ts';
+import { Traffic } from '../../../experiments/lab/traffic.ts';
 import type { CopyOwner, DatabaseCopy } from '../databases/database-server.ts';
 import type { WriteOrigin } from '../messages/messages.ts';
 import type { RemoteAgent } from './agents.ts';

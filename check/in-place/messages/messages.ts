@@ -1,5 +1,5 @@
-import type { StepRequest } from '../../experiment/flow/step.ts';
-import type { Crash } from '../../experiment/lab/lab.ts';
+import type { StepRequest } from '../../../experiments/flow/step.ts';
+import type { Crash } from '../../../experiments/lab/lab.ts';
 
 /** The kinds of database server whose data can be copied. */
 export type DatabaseKind = 'postgres' | 'mariadb' | 'mongodb' | 'redis';

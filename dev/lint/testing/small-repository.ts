@@ -19,7 +19,7 @@ const MODULES = [
   'exports',
   'runner',
   'check',
-  'check/experiment',
+  'experiments',
   'live',
   'live/testing',
 ];

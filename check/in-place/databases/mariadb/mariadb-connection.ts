@@ -6,9 +6,9 @@ import {
   LAST_PREPARED,
   MAX_PACKET_BYTES,
   ResponseReader,
-} from '../../../experiment/protocols/mariadb-responses.ts';
-import type { PacketRole } from '../../../experiment/protocols/mariadb-responses.ts';
-import { MariadbProtocol, statementIdOf } from '../../../experiment/protocols/mariadb.ts';
+} from '../../../../experiments/protocols/mariadb-responses.ts';
+import type { PacketRole } from '../../../../experiments/protocols/mariadb-responses.ts';
+import { MariadbProtocol, statementIdOf } from '../../../../experiments/protocols/mariadb.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal } from '../database-server.ts';
 import type { Redirection } from '../database-server.ts';

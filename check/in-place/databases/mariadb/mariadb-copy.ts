@@ -1,6 +1,6 @@
 import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
-import { MariadbStore } from '../../../experiment/state/mariadb-store.ts';
-import type { Row } from '../../../experiment/state/store.ts';
+import { MariadbStore } from '../../../../experiments/state/mariadb-store.ts';
+import type { Row } from '../../../../experiments/state/store.ts';
 import type { DatabaseCopy } from '../database-server.ts';
 import { listObjects } from './mariadb-inventory.ts';
 import { MariadbError } from './mariadb-session.ts';

@@ -1,6 +1,6 @@
 import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import { MARIADB } from '../../../experiment/sql/tokens.ts';
+import { MARIADB } from '../../../../experiments/sql/tokens.ts';
 import { CopyRefusal, CopyTable, Refusal, beyondCopy } from '../database-server.ts';
 import type { Client, CopyOwner, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';

@@ -1,7 +1,7 @@
 import { encodeQuery, parseResponse, rowsOf } from '../../../../programs/databases/mariadb/protocol.ts';
 import type { Packet, ServerResponse } from '../../../../programs/databases/mariadb/protocol.ts';
 import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
-import type { Row } from '../../../experiment/state/store.ts';
+import type { Row } from '../../../../experiments/state/store.ts';
 import { TaskQueue } from '../peer.ts';
 import type { Peer } from '../peer.ts';
 import { parsePacket } from './mariadb-login.ts';

@@ -1,10 +1,10 @@
-import { classify } from '../../../experiment/sql/classify.ts';
-import { statementsOf } from '../../../experiment/sql/statement.ts';
-import type { Statement } from '../../../experiment/sql/statement.ts';
-import { tableReferences } from '../../../experiment/sql/tables.ts';
-import type { TableReference } from '../../../experiment/sql/tables.ts';
-import { replaceTokens, stringLiteral } from '../../../experiment/sql/tokens.ts';
-import type { Syntax, Token } from '../../../experiment/sql/tokens.ts';
+import { classify } from '../../../../experiments/sql/classify.ts';
+import { statementsOf } from '../../../../experiments/sql/statement.ts';
+import type { Statement } from '../../../../experiments/sql/statement.ts';
+import { tableReferences } from '../../../../experiments/sql/tables.ts';
+import type { TableReference } from '../../../../experiments/sql/tables.ts';
+import { replaceTokens, stringLiteral } from '../../../../experiments/sql/tokens.ts';
+import type { Syntax, Token } from '../../../../experiments/sql/tokens.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import {
   SYSTEM_DATABASE,

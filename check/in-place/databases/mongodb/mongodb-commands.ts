@@ -1,7 +1,7 @@
 import { accessOf } from '../../../../programs/databases/mongodb/commands.ts';
 import { bson, parseMessage } from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
-import { outputsOf } from '../../../experiment/protocols/mongodb.ts';
+import { outputsOf } from '../../../../experiments/protocols/mongodb.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal, beyondCopy } from '../database-server.ts';
 

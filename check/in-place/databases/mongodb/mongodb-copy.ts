@@ -1,7 +1,7 @@
 import { documentsOf, listCollections, partsOf } from '../../../../programs/databases/mongodb/collections.ts';
 import { bson } from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
-import { MongodbStore } from '../../../experiment/state/mongodb-store.ts';
+import { MongodbStore } from '../../../../experiments/state/mongodb-store.ts';
 import type { Checksums } from '../data-guard.ts';
 import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';

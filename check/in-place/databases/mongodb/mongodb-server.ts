@@ -5,7 +5,7 @@ import {
 } from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import { MongodbProtocol } from '../../../experiment/protocols/mongodb.ts';
+import { MongodbProtocol } from '../../../../experiments/protocols/mongodb.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
 import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';

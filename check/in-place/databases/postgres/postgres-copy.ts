@@ -1,6 +1,6 @@
 import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import { PostgresStore } from '../../../experiment/state/postgres-store.ts';
+import { PostgresStore } from '../../../../experiments/state/postgres-store.ts';
 import type { Address } from '../../messages/messages.ts';
 import { CopyRefusal, MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';

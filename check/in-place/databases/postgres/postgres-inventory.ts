@@ -1,4 +1,4 @@
-import { IS_READABLE, OF_USERS } from '../../../experiment/state/postgres-catalog.ts';
+import { IS_READABLE, OF_USERS } from '../../../../experiments/state/postgres-catalog.ts';
 import type { Checksums } from '../data-guard.ts';
 import type { SchemaObjects } from '../initial-state.ts';
 import type { PostgresSession } from './postgres-session.ts';

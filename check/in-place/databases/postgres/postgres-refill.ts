@@ -1,7 +1,7 @@
 import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
 import type { PostgresRows } from '../../../../programs/databases/shared/contents/contents.ts';
 import { refillStatements } from '../../../../programs/databases/shared/contents/refill.ts';
-import type { Tables } from '../../../experiment/flow/step.ts';
+import type { Tables } from '../../../../experiments/flow/step.ts';
 import { firstColumn } from './postgres-session.ts';
 import type { Queryable } from './postgres-session.ts';
 

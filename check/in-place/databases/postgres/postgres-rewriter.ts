@@ -1,6 +1,6 @@
 import { MessageReader, encodeMessage } from '../../../../programs/databases/postgres/messages.ts';
 import type { Message } from '../../../../programs/databases/postgres/messages.ts';
-import type { Syntax } from '../../../experiment/sql/tokens.ts';
+import type { Syntax } from '../../../../experiments/sql/tokens.ts';
 import { replaceCopyNames } from '../copy-names.ts';
 import { rewriteBatch } from './postgres-statements.ts';
 import type { NameParameters, PostgresContext } from './postgres-statements.ts';

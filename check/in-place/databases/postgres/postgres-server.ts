@@ -5,7 +5,7 @@ import {
   parseStartupPacket,
 } from '../../../../programs/databases/postgres/messages.ts';
 import type { StartupPacket } from '../../../../programs/databases/postgres/messages.ts';
-import { PostgresProtocol } from '../../../experiment/protocols/postgres.ts';
+import { PostgresProtocol } from '../../../../experiments/protocols/postgres.ts';
 import { formatAddress } from '../../messages/messages.ts';
 import type { Address } from '../../messages/messages.ts';
 import { CopyRefusal, Refusal } from '../database-server.ts';

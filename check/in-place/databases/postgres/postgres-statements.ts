@@ -1,9 +1,9 @@
-import { statementsOf } from '../../../experiment/sql/statement.ts';
-import type { Statement } from '../../../experiment/sql/statement.ts';
-import { isCatalog, tableReferences } from '../../../experiment/sql/tables.ts';
-import type { TableReference } from '../../../experiment/sql/tables.ts';
-import { replaceTokens, stringLiteral } from '../../../experiment/sql/tokens.ts';
-import type { Syntax, Token } from '../../../experiment/sql/tokens.ts';
+import { statementsOf } from '../../../../experiments/sql/statement.ts';
+import type { Statement } from '../../../../experiments/sql/statement.ts';
+import { isCatalog, tableReferences } from '../../../../experiments/sql/tables.ts';
+import type { TableReference } from '../../../../experiments/sql/tables.ts';
+import { replaceTokens, stringLiteral } from '../../../../experiments/sql/tokens.ts';
+import type { Syntax, Token } from '../../../../experiments/sql/tokens.ts';
 import { beyondCopy } from '../database-server.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';

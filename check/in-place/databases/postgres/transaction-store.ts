@@ -1,5 +1,5 @@
-import type { Tables } from '../../../experiment/flow/step.ts';
-import { PostgresStore } from '../../../experiment/state/postgres-store.ts';
+import type { Tables } from '../../../../experiments/flow/step.ts';
+import { PostgresStore } from '../../../../experiments/state/postgres-store.ts';
 import { refill } from './postgres-refill.ts';
 import type { Queryable } from './postgres-session.ts';
 

@@ -1,6 +1,6 @@
 import { ErrorReply, encodeCommand, parseValue } from '../../../../programs/databases/redis/protocol.ts';
 import type { Value } from '../../../../programs/databases/redis/protocol.ts';
-import { RedisStore } from '../../../experiment/state/redis-store.ts';
+import { RedisStore } from '../../../../experiments/state/redis-store.ts';
 import type { Address } from '../../messages/messages.ts';
 import type { DatabaseCopy } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';

@@ -1,6 +1,6 @@
 import { ErrorReply, encodeCommand } from '../../../../programs/databases/redis/protocol.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import { RedisProtocol } from '../../../experiment/protocols/redis.ts';
+import { RedisProtocol } from '../../../../experiments/protocols/redis.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
 import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';
