@@ -5,10 +5,14 @@ import { STARTER_FILES } from '../../cli/commands/init/starter-files.ts';
 import { readRequest } from '../../cli/arguments/read-request.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
-import { ROOT, block, manual, readme, timeless, transcript } from './testing/readme.ts';
+import { ROOT, SOURCE_FOLDERS, block, manual, readme, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-const PAGES = new Map([['README.md', readme], ...manual]);
+const FOLDER_READMES = SOURCE_FOLDERS.map((folder) => `${folder}/README.md`).map(
+  (path) => [path, readFileSync(join(ROOT, path), 'utf8')] as const,
+);
+
+const PAGES = new Map([['README.md', readme], ...manual, ...FOLDER_READMES]);
 
 /**
  * Commands that have their own tests, because they start processes, need a failed run, run until they are

@@ -1,4 +1,4 @@
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { IN_CHECKOUT } from '../../../reports/command-name.ts';
@@ -55,3 +55,8 @@ export function timeless(text: string): string[] {
         .replace(IN_CHECKOUT, 'npx lockstep'),
     );
 }
+
+/** The top folders with the product's source. Each is a project of the compiler. */
+export const SOURCE_FOLDERS = readdirSync(ROOT).filter(
+  (name) => !name.startsWith('.') && name !== 'examples' && existsSync(join(ROOT, name, 'tsconfig.json')),
+);

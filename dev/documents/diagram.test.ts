@@ -1,0 +1,32 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { ROOT, SOURCE_FOLDERS, manual } from './testing/readme.ts';
+
+const DIAGRAM = [...(manual.get('docs/architecture.md') ?? '').matchAll(/^ {2}(\w+) --> (.*)$/gm)].map(
+  ([, from = '', to = '']) => ({ from, to: to.split(' & ') }),
+);
+
+/** Returns the other top folders that the sources of a top folder import, types included. */
+function importedBy(folder: string): string[] {
+  const files = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .map((file) => join(folder, file))
+    .filter((file) => /\.tsx?$/.test(file) && !/\.test\.ts$|\/(testing|out|node_modules)\//.test(file));
+  const targets = files.flatMap((file) =>
+    [...readFileSync(join(ROOT, file), 'utf8').matchAll(/(?:from |import\()'(\.\.[^']+)'/g)].map(
+      ([, path = '']) => join(dirname(file), path).split('/')[0],
+    ),
+  );
+  return SOURCE_FOLDERS.filter((other) => other !== folder && targets.includes(other));
+}
+
+it.each(SOURCE_FOLDERS)('the diagram has exactly the imports of %s', (folder) => {
+  expect(DIAGRAM.find(({ from }) => from === folder)?.to ?? []).toEqual(importedBy(folder));
+});
+
+it('the diagram has no loop, because no folder imports one that is listed before it', () => {
+  const upwards = DIAGRAM.flatMap(({ to }, index) =>
+    DIAGRAM.slice(0, index).filter(({ from }) => to.includes(from)),
+  );
+  expect(upwards).toEqual([]);
+});
