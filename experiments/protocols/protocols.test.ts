@@ -106,3 +106,12 @@ it('gives each pipelined command of MariaDB one reply, after the last of its res
   );
   expect(replies.map(({ isInTransaction }) => isInTransaction)).toEqual([true, false]);
 });
+
+it.each([
+  [Buffer.from([0x82, 0xa5, 0x61]), /^GET \(binary [\da-f]{8}\)$/],
+  [Buffer.from([1, 7]), /^GET \(binary [\da-f]{8}\)$/],
+  [Buffer.from('café\n'), /^GET café\n$/],
+])('prints an argument of Redis only if it is text (%#)', (key, text) => {
+  const command = `*2\r\n$3\r\nGET\r\n$${key.length}\r\n${key.toString('latin1')}\r\n`;
+  expect(new RedisProtocol('cache').split(Buffer.from(command, 'latin1'))[0]?.operation?.text).toMatch(text);
+});

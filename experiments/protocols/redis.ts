@@ -1,9 +1,12 @@
+import { createHash } from 'node:crypto';
 import { formatValue } from '../../programs/databases/redis/command-action.ts';
 import { ErrorReply, ValueReader, parseValue } from '../../programs/databases/redis/protocol.ts';
 import { opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
 
 const ASTERISK = 0x2a;
+/** Matches control characters other than white space, and the replacement for bytes that are not UTF-8. */
+const BINARY = /(?!\s)\p{Cc}|\uFFFD/u;
 const HOUSEKEEPING =
   /^(?:auth|client|command|config|hello|info|ping|quit|script|select|p?(?:un)?subscribe)$/i;
 const READ_COMMANDS =
@@ -56,7 +59,7 @@ export class RedisProtocol implements Protocol {
     // A client sends a script's text only the first time.
     const isScript = /^eval(?:sha)?$/i.test(name);
     const verb = isScript ? 'EVAL' : name.toUpperCase();
-    let text = (isScript ? [verb, '…', ...rest.slice(2)] : [verb, ...rest]).join(' ');
+    let text = (isScript ? [verb, '…', ...rest.slice(2)] : [verb, ...rest]).map(printable).join(' ');
     if (verb === 'MULTI') this.queued = [];
     if (this.queued !== null) {
       this.queued.push(text);
@@ -67,4 +70,10 @@ export class RedisProtocol implements Protocol {
     if (HOUSEKEEPING.test(verb)) return null;
     return { text, shape: verb, reads: [this.node], writes: READ_COMMANDS.test(verb) ? [] : [this.node] };
   }
+}
+
+/** Replaces a binary argument by a digest, because calls are told apart by their texts. */
+function printable(argument: string): string {
+  if (!BINARY.test(argument)) return argument;
+  return `(binary ${createHash('sha256').update(argument).digest('hex').slice(0, 8)})`;
 }

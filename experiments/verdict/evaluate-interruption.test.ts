@@ -232,3 +232,23 @@ it('takes a spent token for minor, if the request has presented it and nothing e
     ['major half-done'],
   ]);
 });
+
+it.each([
+  [200, '{"error":"lost"}', ['; the response is {"id":1}', '; the response is {"error":"lost"}']],
+  [200, '{"id":1}', [undefined, undefined]],
+  [202, '{"error":"lost"}', [undefined, undefined]],
+])('shows the bodies only if they differ under the same status: %i %s', (status, body, shown) => {
+  const [chunk, file] = [inserted('chunks', { size: 1 }), inserted('files', { name: 'a' })];
+  const once = outcome({ A: 200 }, [chunk, file], { bodies: { A: '{"id":1}' } });
+  const lines = evaluateInterruption(
+    evidence(subject('POST /files')),
+    {
+      fault: { kind: 'break-before', at: { shape: '', occurrence: 0 } },
+      times: 1,
+      outcome: outcome({ A: status }, [chunk], { bodies: { A: body } }),
+      retried: null,
+    },
+    { once, twice: once },
+  ).flatMap(({ expected, seen }) => [...expected, ...seen]);
+  expect(lines.map(({ state }) => /; the response.*/.exec(state)?.[0])).toEqual(shown);
+});

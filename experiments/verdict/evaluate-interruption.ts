@@ -12,6 +12,7 @@ import type { Evidence } from './evidence.ts';
 import { crashId, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
 import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
+import { describeBody } from './responses.ts';
 
 /** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
 export interface Interrupted {
@@ -50,10 +51,12 @@ export function evaluateInterruption(
     differences: readonly Difference[],
     state?: string,
   ): CheckFinding => {
-    const line = (name: string, of: Outcome, actor: 'A' | 'B'): ComparedOutcome => ({
+    const line = (name: string, of: Outcome, actor: 'A' | 'B', body = ''): ComparedOutcome => ({
       label: name,
       responses: responsesOf(of, [actor]),
-      state: describeAll(differences, effects(of)),
+      state: [describeAll(differences, effects(of)), part.kind === 'half-done' ? body : '']
+        .filter((text) => text !== '')
+        .join('; '),
     });
     const showsRetry =
       retried !== null &&
@@ -62,9 +65,9 @@ export function evaluateInterruption(
       ...part,
       ...(part.kind === 'crash' && outcome.crash !== null && { cause: outcome.crash.mechanism }),
       title: route,
-      expected: [line('undisturbed', once, 'A')],
+      expected: [line('undisturbed', once, 'A', describeBody(once, outcome))],
       seen: [
-        { ...line(label, outcome, 'A'), ...(state !== undefined && { state }) },
+        { ...line(label, outcome, 'A', describeBody(outcome, once)), ...(state !== undefined && { state }) },
         ...(showsRetry ? [line('then retried', retried, 'B')] : []),
       ],
       calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, {

@@ -1,4 +1,5 @@
 import type { Outcome } from '../lab/trial.ts';
+import { excerpt, firstDifference } from './format-values.ts';
 import { parseTime } from './times.ts';
 
 /** The leaves of a JSON body by their paths, as JSON. Another body has none. */
@@ -32,4 +33,13 @@ export function findSharedField(outcome: Outcome, orders: readonly Outcome[]): s
       ofA.get(path) === ofB.get(path) &&
       serial.every(([a, b]) => a.has(path) && b.has(path) && a.get(path) !== b.get(path)),
   );
+}
+
+/** Describes the body of the response to A, if nothing else tells it from the response in another outcome. */
+export function describeBody(outcome: Outcome, other: Outcome): string {
+  const [body = '', otherBody = ''] = [outcome, other].map(({ bodies }) =>
+    bodies.A?.replace(/\s+/g, ' ').trim(),
+  );
+  if (outcome.statuses.A !== other.statuses.A || body === otherBody) return '';
+  return `the response is ${body === '' ? 'empty' : excerpt(body, firstDifference(body, otherBody))}`;
 }
