@@ -12,6 +12,17 @@ const PREFIX = /^(?:api|auth|v\d+)$/;
 const KEY_VALUE =
   /"(?:[^"]*_)?(?:id|uuid|name|slug|key|code|token|username|email|value|secret|sku|handle|[^"]*Id)":\s?"((?:[^"\\]|\\.){1,200})"/g;
 
+const MIN_TOKEN_LENGTH = 16;
+/** Random text changes between digits, capitals and small letters so often that its words are at most this long on average. */
+const MAX_RANDOM_WORD_LENGTH = 4;
+
+/** Whether a segment of a path is a random token, as opposed to a version or a long name. */
+export function isRandomToken(segment: string): boolean {
+  if (segment.length < MIN_TOKEN_LENGTH || !/\d/.test(segment) || /[^!-~]/.test(segment)) return false;
+  const words = segment.match(/[A-Z]?[a-z]+|[A-Z]+|\d+/g) ?? [];
+  return /^[\da-f-]+$/i.test(segment) || segment.length <= words.length * MAX_RANDOM_WORD_LENGTH;
+}
+
 /** Splits a path into its segments, without the query string. */
 export function segmentsOf(path: string): string[] {
   return path.replace(/\?.*/s, '').split('/');
@@ -37,7 +48,7 @@ export class Routes {
         !PREFIX.test(value) &&
         !PREFIX.test(all[at - 1] ?? '') &&
         tables.some((text) => this.keysIn(text).has(value));
-      return LOOKS_GENERATED.test(value) || isKey ? PARAMETER : segment;
+      return LOOKS_GENERATED.test(value) || isRandomToken(value) || isKey ? PARAMETER : segment;
     });
     return routeWithPattern(request, segments.join('/'));
   }

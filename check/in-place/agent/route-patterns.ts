@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { unescape } from 'node:querystring';
+import { PARAMETER, isRandomToken } from '../../../experiments/plan/routes.ts';
 import { liveContext } from './context.ts';
 import type { RouteMatch } from './context.ts';
 
@@ -55,7 +56,9 @@ export function patternOf(url: string, { path, mountParameters = new Map() }: Ro
   const unused = [...mountParameters];
   const mount = actual.slice(0, actual.length - own.length).map((segment) => {
     const at = unused.findIndex(([, value]) => value === unescape(segment));
-    return at < 0 ? segment : `:${unused.splice(at, 1)[0]?.[0]}`;
+    if (at >= 0) return `:${unused.splice(at, 1)[0]?.[0]}`;
+    // No router declares the parameters in a prefix that a middleware has stripped.
+    return isRandomToken(unescape(segment)) ? PARAMETER : segment;
   });
   return `/${[...mount, ...own].join('/')}`;
 }
