@@ -93,3 +93,25 @@ it('names the correct routes that would look wrong on one connection', async () 
     'POST /whole: own locks',
   ]);
 });
+
+it.each([
+  ['before the response', 'await query(INSERT)'],
+  ['in the background', 'await inBackground(INSERT)'],
+  [
+    'after the response',
+    'void query(`select pg_sleep(case when exists (${FIND}) then 1.5 else 0 end); ${INSERT}`).catch(() => {})',
+  ],
+])('loses only the interleaving in which a statement fails %s', async (_, insert) => {
+  const result = await check(`${SHARE}
+    const FIND = "select from items where name = 'rug'", INSERT = "insert into items values ('rug', 1)";
+    const inBackground = require('node:async_hooks').AsyncResource.bind(query);
+    routes['/rug'] = async () => {
+      if ((await query(FIND)).length > 0) return [409, {}];
+      ${insert};
+      query('update counters set value = value + 1').catch(() => {});
+      return [201, {}];
+    };
+    await withShop((post) => post('/rug'));
+    assert.equal((await query('select value from counters'))[0].value, 43);`);
+  expect(result).toMatchObject({ ids: [], unchecked: [], complete: false, checkedRoutes: ['POST /rug'] });
+});

@@ -11,3 +11,6 @@ export class LabError extends Error {
     this.notes = notes;
   }
 }
+
+/** An experiment whose outcome cannot be judged. The lab has recovered from it, so others may follow. */
+export class InconclusiveExperiment extends LabError {}

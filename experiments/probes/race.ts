@@ -1,6 +1,7 @@
 import { TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
+import { InconclusiveExperiment } from '../lab/lab-error.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { CheckFinding, Schedule } from '../verdict/finding.ts';
 import { evaluateRace } from '../verdict/evaluate-race.ts';
@@ -44,14 +45,21 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   let hasLearned = false;
   let needsTwoInstances = false;
   let left = Infinity;
+  const inconclusive = new Map<Schedule, string>();
   const { part, hasRest } = run.partOf(schedulesOf(run, serial, isSelf));
   for (const schedule of part) {
     if ((left -= 1) < 0) break;
     const attempt = (): Promise<Interleaved | null> =>
-      run.withinRateLimit(
-        () => interleave(run, schedule),
-        (each) => each,
-      );
+      run
+        .withinRateLimit(
+          () => interleave(run, schedule),
+          (each) => each,
+        )
+        .catch((error: unknown) => {
+          if (!(error instanceof InconclusiveExperiment)) throw error;
+          inconclusive.set(schedule, error.message);
+          return null;
+        });
     const evaluate = (outcome: Outcome): CheckFinding | undefined =>
       run.evaluate((evidence) => [evaluateRace(evidence, { outcome, serial, schedule })])[0];
     const outcome = await attempt();
@@ -86,7 +94,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     ]);
     if (finding !== undefined && finding.id === evaluate(outcome)?.id && !run.report(finding)) break;
   }
-  return { skipped: null, needsTwoInstances, hasRest: hasRest && left === Infinity };
+  const [skipped = null] = inconclusive.size === part.length ? inconclusive.values() : [];
+  return { skipped, needsTwoInstances, hasRest: hasRest && left === Infinity };
 }
 
 function unlessRateLimited(error: unknown): null {

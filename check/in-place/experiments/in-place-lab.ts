@@ -3,7 +3,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
 import type { Snapshot, StepRequest } from '../../../experiments/flow/step.ts';
 import type { Actor, Call } from '../../../experiments/lab/actor.ts';
-import { LabError } from '../../../experiments/lab/lab-error.ts';
+import { InconclusiveExperiment, LabError } from '../../../experiments/lab/lab-error.ts';
 import type { Crash, Lab, Sessions, Timeouts, WholeResponse } from '../../../experiments/lab/lab.ts';
 import type { Traffic } from '../../../experiments/lab/traffic.ts';
 import type { Stores, TableChange } from '../../../experiments/state/stores.ts';
@@ -11,6 +11,7 @@ import type { RemoteAgent } from '../hub/agents.ts';
 import type { Workspace } from '../hub/workspace.ts';
 import { isMakingProgress, waitUnlessIdle } from './idle-requests.ts';
 import { sendCopy } from './send-copy.ts';
+import { FAILED_STATEMENT, inSharedTransaction } from './shared-transaction.ts';
 import type { WatchedData } from './watched-data.ts';
 
 /**
@@ -37,6 +38,7 @@ const CONFIRMED_STALL = SECOND;
 const START_WINDOW = 50 * MILLISECOND;
 const MAX_TIMER_WAITS = 2;
 const RECOVERY = 20 * MILLISECOND;
+const ABORTED = inSharedTransaction(FAILED_STATEMENT);
 
 /** Background work has ended after this silence. */
 export const BACKGROUND_SILENCE = 40 * MILLISECOND;
@@ -199,12 +201,18 @@ export class InPlaceLab implements Lab {
   /** Reads the data after background work, such as a job that a copy has queued, has ended. */
   async read(): Promise<Snapshot> {
     if (this.hasSeenBackgroundWork) await this.options.workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
-    const { data } = this.options;
-    const obstacle = data.obstacleOf(this.traffic.calls);
+    const { data, workspace } = this.options;
+    let obstacle = data.obstacleOf(this.traffic.calls);
     const snapshot = await this.retryAfterCut('read', async () => {
+      if ((await data.shared?.isAborted()) === true) {
+        obstacle ??= ABORTED;
+        // The statements that the client has queued must fail too, or they would change the data after the rollback.
+        await workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND);
+      }
       if (obstacle !== null) await data.shared?.rollBack();
       return this.stores.read();
     });
+    if (obstacle === ABORTED) throw new InconclusiveExperiment(obstacle);
     if (obstacle !== null) throw new LabError(obstacle);
     return snapshot;
   }
@@ -310,8 +318,8 @@ export class InPlaceLab implements Lab {
   /** Breaks the connections on which copies have left a transaction open, as the end of the process would. */
   async restart(): Promise<void> {
     const { workspace, service } = this.options;
-    for (const connection of workspace.connections)
-      if (connection.opener.isPooled && connection.isBusy) connection.gate.cut();
+    for (const { opener, isBusy, gate } of workspace.connections)
+      if (opener.isPooled && isBusy && !gate.hasTestTransaction) gate.cut();
     await this.sleep(RECOVERY);
     await service.call('releaseConnections');
     await workspace.waitUntilQuiet(RECOVERY, SEARCH.lateWork);

@@ -2,13 +2,17 @@ import type { Call } from '../../../experiments/lab/actor.ts';
 import { statementsOf } from '../../../experiments/sql/statement.ts';
 import type { Statement } from '../../../experiments/sql/statement.ts';
 import { POSTGRES } from '../../../experiments/sql/tokens.ts';
-import { firstValue } from '../databases/postgres/postgres-session.ts';
+import { PostgresError, firstValue } from '../databases/postgres/postgres-session.ts';
 import { TransactionStore } from '../databases/postgres/transaction-store.ts';
 import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.ts';
 
 /** Completes the reason why something was not checked in a transaction of the tests. */
 export const inSharedTransaction = (reason: string): string =>
   `the tests run it inside their own transaction, where ${reason}; give it a test that commits`;
+
+/** The reason why nothing can be judged in an aborted transaction. */
+export const FAILED_STATEMENT = 'one failed statement makes all others fail';
+const IN_FAILED_TRANSACTION = '25P02';
 
 /** The stores are kept, because each caches the catalog. */
 const stores = new WeakMap<ProxiedConnection, TransactionStore>();
@@ -26,7 +30,7 @@ export class SharedTransaction {
   constructor(connection: ProxiedConnection) {
     this.connection = connection;
     this.transaction = connection.transaction;
-    this.store = stores.get(connection) ?? new TransactionStore(this);
+    this.store = stores.get(connection) ?? new TransactionStore((work) => connection.borrow(work));
     stores.set(connection, this.store);
   }
 
@@ -42,8 +46,19 @@ export class SharedTransaction {
   }
 
   /** Runs statements on the connection, which must lead to PostgreSQL. */
-  query(statements: string): Promise<string | null> {
+  private query(statements: string): Promise<string | null> {
     return this.connection.borrow((server) => firstValue(server, statements));
+  }
+
+  /** Asks the server whether a statement has failed, since that may be one which no request is known to have sent. */
+  async isAborted(): Promise<boolean> {
+    try {
+      await this.query('select 1');
+      return false;
+    } catch (error) {
+      if (error instanceof PostgresError && error.code === IN_FAILED_TRANSACTION) return true;
+      throw error;
+    }
   }
 
   /** Says why requests that have made these calls on these connections cannot be judged here, if they cannot. */
@@ -53,7 +68,7 @@ export class SharedTransaction {
     const own = calls.filter(({ server }) => server === 'postgres');
     if (this.hasEnded || own.some(({ shape }) => statementsOf(shape, POSTGRES).some(needsOwnSession)))
       return 'its own locks and transactions have no effect';
-    if (own.some(({ isError }) => isError)) return 'one failed statement makes all others fail';
+    if (own.some(({ isError }) => isError)) return FAILED_STATEMENT;
     const usesOthers = [...used].some((other) => other !== connection && other.opener.kind === 'postgres');
     return usesOthers ? 'its other connections see other data' : null;
   }

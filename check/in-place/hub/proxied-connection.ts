@@ -1,4 +1,5 @@
 import type { Bytes, ConnectionUser, Transport } from '../../../programs/os/tcp/connection.ts';
+import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Actor, Origin } from '../../../experiments/lab/actor.ts';
 import { Gate } from '../../../experiments/lab/gate.ts';
@@ -15,6 +16,7 @@ export interface ConnectionOwner {
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null;
   /** Returns a promise if the write must wait, such as until the experiments are over. */
   barrierFor(origin: Origin | null, connection: ProxiedConnection): Promise<void> | null;
+  waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean>;
   /** Reports that data have passed in either direction. */
   moved(): void;
   failed(error: unknown): void;
@@ -36,6 +38,9 @@ export interface Transaction {
   /** The request that has begun it, or null for a test or for background work. */
   readonly owner: Actor | null;
 }
+
+/** How long Lockstep waits for a statement of the client before it uses the connection itself. */
+const MAX_BORROW_WAIT = 10 * SECOND;
 
 const ignore = (): void => undefined;
 
@@ -105,11 +110,13 @@ export class ProxiedConnection {
   /**
    * Lets Lockstep exchange its own messages with the server. The client sees nothing of them, and its writes wait.
    *
-   * @throws {Error} if a statement of the client is in progress
+   * @throws {Error} if a statement of the client does not end in time
    */
   borrow<T>(work: (server: Peer) => Promise<T>): Promise<T> {
     return this.loans.run(async () => {
-      if (this.gate.isAwaitingReply) throw new Error("the connection of the tests' transaction is in use");
+      const isFree = (): boolean => !this.gate.isAwaitingReply || this.server.socket.destroyed;
+      if (!(await this.owner.waitUntil(isFree, MAX_BORROW_WAIT)))
+        throw new Error("the connection of the tests' transaction is in use");
       this.borrower = this.ownPeer ??= new Peer(this.server.socket);
       return work(this.borrower).finally(() => (this.borrower = null));
     });

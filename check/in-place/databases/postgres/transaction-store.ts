@@ -1,6 +1,8 @@
 import type { Tables } from '../../../../experiments/flow/step.ts';
 import { PostgresStore } from '../../../../experiments/state/postgres-store.ts';
+import type { Peer } from '../peer.ts';
 import { refill } from './postgres-refill.ts';
+import { firstValue } from './postgres-session.ts';
 import type { Queryable } from './postgres-session.ts';
 
 const SETTINGS = `set local lock_timeout = '500ms'; set local statement_timeout = 0; set local extra_float_digits = 3`;
@@ -8,26 +10,31 @@ const SETTINGS = `set local lock_timeout = '500ms'; set local statement_timeout 
 const BEFORE_READ = 'set local row_security = off; set constraints all immediate';
 const UNDO = 'rollback to savepoint lockstep_step; release savepoint lockstep_step';
 
+/** Runs work on the tests' connection while their own statements wait, since a rollback would undo those too. */
+export type Borrow = <T>(work: (server: Peer) => Promise<T>) => Promise<T>;
+
 /** Runs statements in a savepoint of the tests' transaction, so that neither an error nor a read leaves a trace. */
 class Steps implements Queryable {
   isWriting = false;
-  private readonly connection: Queryable;
+  private readonly borrow: Borrow;
 
-  constructor(connection: Queryable) {
-    this.connection = connection;
+  constructor(borrow: Borrow) {
+    this.borrow = borrow;
   }
 
-  async query(statements: string): Promise<string | null> {
+  query(statements: string): Promise<string | null> {
     const step = this.isWriting
       ? [statements, 'release savepoint lockstep_step']
       : [BEFORE_READ, statements, UNDO];
-    await this.connection.query('savepoint lockstep_step');
-    try {
-      return await this.connection.query([SETTINGS, ...step].join(';'));
-    } catch (error) {
-      await this.connection.query(UNDO);
-      throw error;
-    }
+    return this.borrow(async (server) => {
+      await firstValue(server, 'savepoint lockstep_step');
+      try {
+        return await firstValue(server, [SETTINGS, ...step].join(';'));
+      } catch (error) {
+        await firstValue(server, UNDO);
+        throw error;
+      }
+    });
   }
 }
 
@@ -35,8 +42,8 @@ class Steps implements Queryable {
 export class TransactionStore extends PostgresStore {
   private readonly steps: Steps;
 
-  constructor(connection: Queryable) {
-    const steps = new Steps(connection);
+  constructor(borrow: Borrow) {
+    const steps = new Steps(borrow);
     super({
       kind: 'postgres',
       // The session's prepared statements are those of the tests.
