@@ -4,7 +4,7 @@ import { exactRange } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
-import { costOf } from './candidate.ts';
+import { costOf, keyOf } from './candidate.ts';
 import type { Candidate, FailingRun, RunPass } from './candidate.ts';
 import { namesIn, sparesOf, votersOf, withMembers } from './fewer-nodes.ts';
 import { withoutWorkload } from './less-work.ts';
@@ -48,10 +48,9 @@ function* drawnRuns(
 ): Generator<Candidate> {
   const faults = faultsOf(best.candidate.scenario).length;
   if (faults === 0) return;
-  // The rest of the scenario includes the simulator's digest, with which any change of the code would give other draws.
-  const stream = streams(JSON.stringify([best.candidate.seed, best.candidate.scenario.faults])).stream(
-    'shrink/small-runs',
-  );
+  // With the simulator's digest in the key, any change of the code would give other draws.
+  const { shrunkWith: _digest, ...stated } = best.candidate.scenario;
+  const stream = streams(keyOf({ ...best.candidate, scenario: stated })).stream('shrink/small-runs');
   for (let spent = 0; spent < budget(faults);) {
     const scenario = drawRun(stream.pick([original, best]), Math.min(FEW_FAULTS, faults - 1), stream);
     // A run of a few milliseconds still has to be prepared.
