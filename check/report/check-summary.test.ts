@@ -102,7 +102,7 @@ it('names what is not compared', () => {
 
 it('makes a finding major once a request turns out to read its log', () => {
   const results = newResults();
-  const finding = { id: 'race PUT /a (notes)', harm: 70 } as CheckFinding;
+  const finding = { id: 'race PUT /a (notes)', harm: 70, trigger: null } as CheckFinding;
   results.record(plannedFor('PUT /a'), RAN, [
     { ...finding, harm: 0, ifRead: { tables: ['notes'], finding } },
   ]);

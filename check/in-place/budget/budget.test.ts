@@ -4,7 +4,6 @@ import { Budget } from './budget.ts';
 import type { Limits } from './budget.ts';
 import type { ExpectedRoute, Work } from './shares.ts';
 
-const OPTIONS = { seed: 1, numRuns: 60 };
 const TIERS = ['first', 'essential', ...Array.from({ length: 30 }, () => 'optional' as const)] as const;
 
 const routeLists = fc
@@ -51,7 +50,7 @@ it.each([
       expect(done.filter((work) => work.tier === tier)).toHaveLength(routes.length);
       expect(done.reduce((sum, { cost }) => sum + cost, 0)).toBeLessThanOrEqual(total);
     }),
-    OPTIONS,
+    { seed: 1, numRuns: 60 },
   ),
 );
 
@@ -64,5 +63,5 @@ it('allows the same experiments in any order of the routes, and at any speed', (
           .sort();
       expect(await allowed(routes.toReversed(), 500)).toEqual(await allowed(routes, 1));
     }),
-    OPTIONS,
+    { seed: 1, numRuns: 60 },
   ));
