@@ -8,6 +8,7 @@ import { costOf, keyOf } from './candidate.ts';
 import type { Candidate, FailingRun, RunPass } from './candidate.ts';
 import { namesIn, sparesOf, votersOf, withMembers } from './fewer-nodes.ts';
 import { withoutWorkload } from './less-work.ts';
+import { withSetting } from './settings.ts';
 
 /** A small run has at most this many faults. */
 export const FEW_FAULTS = 2;
@@ -49,7 +50,7 @@ function* drawnRuns(
   const faults = faultsOf(best.candidate.scenario).length;
   if (faults === 0) return;
   // With the simulator's digest in the key, any change of the code would give other draws.
-  const { shrunkWith: _digest, ...stated } = best.candidate.scenario;
+  const stated = withSetting(best.candidate.scenario, ['shrunkWith'], undefined);
   const stream = streams(keyOf({ ...best.candidate, scenario: stated })).stream('shrink/small-runs');
   for (let spent = 0; spent < budget(faults);) {
     const scenario = drawRun(stream.pick([original, best]), Math.min(FEW_FAULTS, faults - 1), stream);
