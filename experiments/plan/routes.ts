@@ -48,7 +48,7 @@ export class Routes {
         !PREFIX.test(value) &&
         !PREFIX.test(all[at - 1] ?? '') &&
         tables.some((text) => this.keysIn(text).has(value));
-      return LOOKS_GENERATED.test(value) || isRandomToken(value) || isKey ? PARAMETER : segment;
+      return LOOKS_GENERATED.test(value) || isKey ? PARAMETER : segment;
     });
     return routeWithPattern(request, segments.join('/'));
   }
