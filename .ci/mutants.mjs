@@ -21,26 +21,31 @@ const SAMPLE = [
   'join-not-reserved',
 ];
 
-const [ids, seeds] = shard === undefined ? [SAMPLE, '1..1'] : [shardOf(allIds(), shard), '1..200'];
-const { status, document, seconds } = sim([
-  'mutants',
-  '--only',
-  ids.join(','),
-  '--seeds',
-  seeds,
-  '--jobs',
-  '1',
-]);
-if (document.error) {
-  process.stdout.write(`${document.error.kind}: ${document.error.message}\n`);
-} else {
-  const missed = document.mutants.filter((/** @type {{ found: boolean }} */ { found }) => !found);
+/** Most bugs fail with their first seeds, so each range is tried only for the bugs that are still missed. */
+const SEED_RANGES = shard === undefined ? ['1..1'] : ['1..2', '3..12', '13..50', '51..200'];
+
+let missed = shard === undefined ? SAMPLE : shardOf(allIds(), shard);
+for (const seeds of SEED_RANGES) if (missed.length > 0) missed = search(missed, seeds);
+for (const id of missed) process.stdout.write(`  missed: ${id}\n`);
+process.exitCode = missed.length === 0 ? 0 : 1;
+
+/**
+ * Returns the ids of the bugs that these seeds do not find.
+ *
+ * @param {readonly string[]} ids
+ * @param {string} seeds
+ */
+function search(ids, seeds) {
+  const { document, seconds } = sim(['mutants', '--only', ids.join(','), '--seeds', seeds, '--jobs', '1']);
+  if (document.error) throw new Error(`${document.error.kind}: ${document.error.message}`);
+  /** @type {readonly { id: string, found: boolean }[]} */
+  const results = document.mutants;
+  const left = ids.filter((id) => !results.some((result) => result.id === id && result.found));
   process.stdout.write(
-    `${ids.length} known bugs, seeds ${seeds}, ${missed.length} missed, ${seconds.toFixed(1)} s\n`,
+    `${ids.length} known bugs, seeds ${seeds}, ${left.length} missed, ${seconds.toFixed(1)} s\n`,
   );
-  for (const { id } of missed) process.stdout.write(`  missed: ${id}\n`);
+  return left;
 }
-process.exitCode = status ?? 5;
 
 function allIds() {
   return readdirSync('scenarios/mutants')
