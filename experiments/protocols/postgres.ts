@@ -12,6 +12,8 @@ const HEADER_BYTES = 5;
 const BUFFERED = new Set(['P', 'B', 'D', 'E', 'C']);
 /** Messages after which the server sends ReadyForQuery. */
 const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
+/** The messages that end the response to an Execute: CommandComplete, EmptyQueryResponse and PortalSuspended. */
+const EXECUTED = new Set(['C', 'I', 's']);
 const STRING_SETTING = 'standard_conforming_strings\0';
 
 /** Parses the protocol of PostgreSQL. */
@@ -26,6 +28,12 @@ export class PostgresProtocol implements Protocol {
   private readonly fromClient = new MessageReader();
   private readonly fromServer = new MessageReader();
   private readonly responses: Message[] = [];
+  /**
+   * What ends each pending reply: ReadyForQuery, or the responses to a number of Executes. Cursors, and old versions of
+   * `pg`, follow an Execute with a Flush, and send the Sync only when they have its result.
+   */
+  private readonly awaited: ('ready' | number)[] = [];
+  private isInTransaction = false;
 
   split(data: Buffer): readonly Unit[] {
     if (this.phase === 'opaque') return [opaque(data)];
@@ -38,6 +46,7 @@ export class PostgresProtocol implements Protocol {
       return [opaque(this.take(this.unsent.length))];
     }
     this.phase = 'session';
+    this.awaited.push('ready');
     const bytes = this.take(this.unsent.length - found.rest.length);
     return [{ bytes, operation: null, hasReply: true }, ...this.units(found.rest)];
   }
@@ -48,13 +57,33 @@ export class PostgresProtocol implements Protocol {
       this.responses.push(message);
       if (message.kind === 'S' && message.body.indexOf(STRING_SETTING) === 0)
         this.syntax = { ...POSTGRES, hasBackslashEscapes: message.body.includes('\0off') };
-      if (message.kind !== 'Z') return [];
-      const responses = this.responses.splice(0);
-      const isError = responses.some(({ kind }) => kind === 'E');
-      return [
-        { result: resultsIn(responses).join('; '), isError, isInTransaction: String(message.body) !== 'I' },
-      ];
+      if (message.kind === 'Z') {
+        this.isInTransaction = String(message.body) !== 'I';
+        // After an error, the server skips everything up to the Sync.
+        const skipped = this.awaited.splice(0, this.awaited.indexOf('ready'));
+        return [...skipped.map(() => this.replyOf([])), this.nextReply()];
+      }
+      const [executes = 'ready'] = this.awaited;
+      if (executes === 'ready') return [];
+      const isComplete =
+        message.kind === 'E' ||
+        (EXECUTED.has(message.kind) &&
+          this.responses.filter(({ kind }) => EXECUTED.has(kind)).length === executes);
+      return isComplete ? this.nextReply() : [];
     });
+  }
+
+  private nextReply(): Reply {
+    this.awaited.shift();
+    return this.replyOf(this.responses.splice(0));
+  }
+
+  private replyOf(responses: readonly Message[]): Reply {
+    return {
+      result: resultsIn(responses).join('; '),
+      isError: responses.some(({ kind }) => kind === 'E'),
+      isInTransaction: this.isInTransaction,
+    };
   }
 
   private units(data: Buffer): readonly Unit[] {
@@ -67,7 +96,9 @@ export class PostgresProtocol implements Protocol {
         withValues(text, values, this.syntax),
       );
       const operation = sqlOperation(texts, this.syntax);
-      return [{ bytes, operation, hasReply: SYNC_MESSAGES.has(message.kind) }];
+      const end = SYNC_MESSAGES.has(message.kind) ? 'ready' : batch.filter(({ kind }) => kind === 'E').length;
+      if (end !== 0) this.awaited.push(end);
+      return [{ bytes, operation, hasReply: end !== 0 }];
     });
   }
 

@@ -115,3 +115,34 @@ it.each([
   const command = `*2\r\n$3\r\nGET\r\n$${key.length}\r\n${key.toString('latin1')}\r\n`;
   expect(new RedisProtocol('cache').split(Buffer.from(command, 'latin1'))[0]?.operation?.text).toMatch(text);
 });
+
+it('gives each Execute of PostgreSQL its result, whether a Sync or a Flush follows it', () => {
+  const batches = fc.array(fc.record({ flushes: fc.nat(3), failing: fc.nat(5) }));
+  fc.assert(
+    fc.property(batches, (all) => {
+      const protocol = new PostgresProtocol();
+      protocol.split(encodeStartupMessage({ user: 'app' }));
+      protocol.replies(message('Z', 'I'));
+      const executes = all.flatMap(({ flushes, failing }) =>
+        Array.from({ length: flushes + 1 }, (_, at) => ({ at, failing, isLast: at === flushes })),
+      );
+      const sent = executes.flatMap(({ isLast }) => [
+        message('E', '\0\0\0\0\0'),
+        message(isLast ? 'S' : 'H', ''),
+      ]);
+      const received = executes.flatMap(({ at, failing, isLast }) => [
+        ...(at > failing ? [] : [at === failing ? message('E', 'Mno\0\0') : message('C', `DELETE ${at}\0`)]),
+        ...(isLast ? [message('Z', 'I')] : []),
+      ]);
+      expect(protocol.split(Buffer.concat(sent)).filter(({ hasReply }) => hasReply)).toHaveLength(
+        executes.length,
+      );
+      expect(protocol.replies(Buffer.concat(received)).map(({ result }) => result)).toEqual(
+        executes.map(({ at, failing }) =>
+          at > failing ? '' : at === failing ? 'the error "no"' : `DELETE ${at}`,
+        ),
+      );
+    }),
+    { seed: 1 },
+  );
+});

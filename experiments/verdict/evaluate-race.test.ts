@@ -263,3 +263,20 @@ it('shows the read that would have returned something else in sequence, and not 
     ['B', 'select spent from vouchers', ''],
   ]);
 });
+
+it('shows the reads of a race without a pause, even if their results are unknown', () => {
+  const texts = [
+    'select paid from orders',
+    'select 1 from users',
+    'update orders set paid = true',
+    'insert into payouts values (5)',
+  ];
+  const calls = texts.flatMap((text) => [call('A', text), call('B', text)]);
+  const once = [paid, rows('payouts', 5)];
+  const finding = evaluate({
+    once,
+    twice: outcome(FIRST, once),
+    seen: outcome(BOTH, [paid, rows('payouts', 5, 5)], { calls }),
+  });
+  expect(finding?.calls.flatMap(({ by, text }) => (by === 'A' ? text : []))).toEqual(texts.toSpliced(1, 1));
+});

@@ -50,7 +50,9 @@ export function raceFinding(
     (call) => call.by === schedule.first && isNamed(call, schedule.pauseAfter),
   );
   const stale = staleReads(race);
-  const decisive = [...stale.keys(), ...(paused === undefined ? [] : [paused])].flatMap(({ reads }) => reads);
+  const known = [...stale.keys(), ...(paused === undefined ? [] : [paused])];
+  // If neither a result nor a pause points to a read, any read of a written table may be the stale one.
+  const decisive = (known.length > 0 ? known : outcome.calls).flatMap(({ reads }) => reads);
   const tables = [...(verdict.tables ?? written), ...decisive.filter((name) => written.includes(name))];
   const isWanted = (call: Call): boolean =>
     call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
