@@ -10,6 +10,7 @@ import { clientFolder, installClients } from '../../programs/databases/shared/te
 import { realProcess } from '../../programs/databases/shared/testing/real-process.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { freePort } from '../../runner/campaign/queue/testing/ports.ts';
+import { lockstep } from '../testing/projects.ts';
 import { recordingServer } from './testing/recording-server.ts';
 import { checkedInPlace, failedOutput } from './testing/shop-servers.ts';
 import { throughHub } from './testing/through-hub.ts';
@@ -49,6 +50,21 @@ it.each(['--noauth', '--auth'])(
     expect(failedOutput(directory, disposable)).toBe('');
     expect(disposable).toMatchObject({ ids: result.ids, warnings: [] });
     expect(run('dump')).toBe(before);
+
+    // Most items now violate the validator, which the limited user may not bypass.
+    run('requireStock');
+    const { code, stderr } = await lockstep(
+      directory,
+      'check',
+      '--in-place',
+      '--disposable',
+      '--',
+      `node test.cjs ${limited} sell`,
+    );
+    expect(run('dump')).toBe(before);
+    expect([code, stderr.includes('shop.items has documents that violate')]).toEqual(
+      mode === '--auth' ? [2, true] : [1, false],
+    );
   },
 );
 

@@ -23,6 +23,13 @@ async function create() {
   ]);
 }
 
+async function requireStock() {
+  await shop.command({
+    collMod: 'items',
+    validator: { $or: [{ stock: { $exists: true } }, { name: 'lamp' }] },
+  });
+}
+
 async function dump() {
   const { databases } = await client.db('admin').command({ listDatabases: 1, nameOnly: true });
   process.stdout.write(
@@ -61,4 +68,4 @@ async function test() {
   await shop.dropDatabase();
 }
 
-void { createUser, create, dump, sell, test }[step]().then(() => process.exit());
+void { createUser, create, requireStock, dump, sell, test }[step]().then(() => process.exit());

@@ -3,12 +3,14 @@ import { bson } from '../../../../programs/databases/mongodb/protocol.ts';
 import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
 import { MongodbStore } from '../../../../experiments/state/mongodb-store.ts';
 import type { Checksums } from '../data-guard.ts';
-import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
+import { MAX_DATABASE_BYTES, Refusal, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';
 import type { SchemaObjects } from '../initial-state.ts';
 import type { MongodbSession } from './mongodb-session.ts';
 
 const BATCH_SIZE = 100;
+
+const isUnauthorized = (error: unknown): boolean => /not authorized/.test(String(error));
 
 /** The id of the session in a command, or in an entry of `$currentOp`. */
 const sessionIdOf = ({ lsid }: Document): string =>
@@ -57,10 +59,10 @@ export class MongodbCopy implements DatabaseCopy {
    * needs no privilege to list and to end its own sessions.
    */
   private async runForStore(command: Document): Promise<Document> {
-    // The role readWrite may not bypass validation.
+    // The role readWrite may not bypass validation. `expectRestorable` has made sure that it need not.
     if ('insert' in command)
       return this.session.run(command).catch((error: unknown) => {
-        if (!/not authorized/.test(String(error))) throw error;
+        if (!isUnauthorized(error)) throw error;
         return this.session.run({ ...command, bypassDocumentValidation: false });
       });
     const killed = command['killAllSessionsByPattern'] as readonly Document[] | undefined;
@@ -121,6 +123,33 @@ export async function copyDatabase(
 export async function expectSmall(session: MongodbSession, $db: string, shownName: string): Promise<void> {
   const bytes = Number((await session.run({ dbStats: 1, $db }))['dataSize']);
   if (bytes > MAX_DATABASE_BYTES) throw tooLarge(shownName, bytes);
+}
+
+/**
+ * A restore inserts documents again, and one that is older than its collection's validator may violate it.
+ *
+ * @throws {Refusal} if a database has such a document, and the user may not bypass validation
+ */
+export async function expectRestorable(session: MongodbSession, $db: string): Promise<void> {
+  for (const { namespace, type, options } of await listCollections(session, $db)) {
+    const { validator, validationLevel, validationAction } = options as Document;
+    const isEnforced = validator !== undefined && validationLevel !== 'off' && validationAction !== 'warn';
+    if (type !== 'collection' || !isEnforced) continue;
+    const [, name] = partsOf(namespace);
+    const invalid = await documentsOf(session, { find: name, filter: { $nor: [validator] }, limit: 1, $db });
+    if (invalid.length === 0) continue;
+    try {
+      // This update matches no document, but needs the privilege.
+      const updates = [{ q: { _id: { $in: [] } }, u: {} }];
+      await session.run({ update: name, updates, bypassDocumentValidation: true, $db });
+    } catch (error) {
+      if (!isUnauthorized(error)) throw error;
+      throw new Refusal(
+        `${namespace} has documents that violate its validator, so they could not be restored`,
+        ["Correct them, or give the tests' user the role dbAdmin, which may bypass validation."],
+      );
+    }
+  }
 }
 
 /** Reads the checksum of each collection of a database, and that of its options and indexes. */

@@ -12,7 +12,14 @@ import { saveInitialState } from '../initial-state.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
 import { OPENING_COMMAND, observeMessage, rewriteMessage, withOriginalNames } from './mongodb-commands.ts';
-import { MongodbCopy, checksumsOf, copyDatabase, expectSmall, objectsOf } from './mongodb-copy.ts';
+import {
+  MongodbCopy,
+  checksumsOf,
+  copyDatabase,
+  expectRestorable,
+  expectSmall,
+  objectsOf,
+} from './mongodb-copy.ts';
 import { MongodbSession, parseFrame } from './mongodb-session.ts';
 
 /** A driver responds to this error by logging in again on the same connection, and by repeating its command. */
@@ -137,6 +144,7 @@ export class MongodbServer implements DatabaseServer {
   /** Uses a disposable database in place of a copy. */
   private async adopt(session: MongodbSession, name: string): Promise<MongodbCopy> {
     await expectSmall(session, name, name);
+    await expectRestorable(session, name);
     const database = new MongodbCopy(session, name);
     await this.context.guard.restoreAtEnd(`MongoDB database ${name}`, () =>
       saveInitialState(database, objectsOf(session, name)),
