@@ -15,8 +15,8 @@ function step(line: string, user: string, table: string | null = 'features', sta
   };
 }
 
-function planned(steps: readonly Step[]): readonly string[] {
-  const examples = examplesOf(steps);
+function planned(steps: readonly Step[], firstIndex = 0): readonly string[] {
+  const examples = examplesOf(steps).map((each) => ({ ...each, index: firstIndex + each.index }));
   const kinds = kindsOf(examples).map((kind) => {
     const tables = (kind.examples[0]?.changed ?? []).map((name) => name.slice('db '.length));
     const survey = { reads: tables, writes: tables, commits: 1, timing: { silence: 1, aftermath: 1 } };
@@ -75,7 +75,7 @@ it('tries each route on its own before any pair, whatever its table is called', 
   expect(probes).toContain('race, POST /a as ann, POST /b as ann');
 });
 
-it('races a request against one that was refused after it', () => {
-  const probes = planned([step('POST /leave/ann', 'ann'), step('POST /leave/bob', 'bob', null, 409)]);
+it.each([0, 500])('races request %i against one that was refused after it', (index) => {
+  const probes = planned([step('POST /leave/ann', 'ann'), step('POST /leave/bob', 'bob', null, 409)], index);
   expect(probes).toContain('race, POST /leave/ann as ann, POST /leave/bob as bob');
 });

@@ -188,7 +188,10 @@ interface Pairing {
 function otherUsers(example: Example, all: readonly Example[]): readonly Example[] {
   const own = userOf(example.request);
   if (own === '') return [];
-  const nearest = [...all.slice(0, example.index).reverse(), ...all.slice(example.index + 1)];
+  const nearest = [
+    ...all.filter(({ index }) => index < example.index).reverse(),
+    ...all.filter(({ index }) => index > example.index),
+  ];
   const byUser = new Map<string, Example>();
   for (const other of nearest) {
     const user = userOf(other.request);
@@ -205,7 +208,9 @@ function otherUsers(example: Example, all: readonly Example[]): readonly Example
 function refusedAfter({ examples }: RequestKind, all: readonly Example[]): readonly Pairing[] {
   const byRoute = new Map<string, Pairing>();
   for (const example of examples) {
-    for (const next of all.slice(example.index + 1, example.index + 1 + MAX_REFUSALS)) {
+    // In place, `all` has only the latest requests of one worker, so an index is not a position in it.
+    const at = all.findIndex(({ index }) => index === example.index);
+    for (const next of at < 0 ? [] : all.slice(at + 1, at + 1 + MAX_REFUSALS)) {
       if (isSuccess(next.status) && next.changed.length > 0) break;
       const isRefusal =
         !isSuccess(next.status) && ![401, 404].includes(next.status) && !READ.test(next.route);
