@@ -1,5 +1,5 @@
 import { relative, resolve } from 'node:path';
-import { plainPaint } from '../../reports/index.ts';
+import { plainPaint, printable } from '../../reports/index.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, ReportedFinding } from '../check-report.ts';
@@ -10,24 +10,28 @@ type Properties = Readonly<Record<string, string>>;
 
 /**
  * Returns the workflow commands that make GitHub Actions show each finding at its line, and warn of a check that has
- * left something out. There are none outside of GitHub Actions.
+ * left something out or has changed the user's data. There are none outside of GitHub Actions.
  */
 export function checkAnnotations(
   report: CheckReport,
   { environment, directory }: Pick<Host, 'environment' | 'directory'>,
 ): readonly string[] {
   if (environment['GITHUB_ACTIONS'] !== 'true') return [];
+  const { warnings = [] } = report;
+  const ofData = warnings.map((text) => command('warning', { title: "The tests' data" }, [printable(text)]));
   if (report.findings.length === 0) {
-    const [title = '', ...lines] = checkSummary(report, plainPaint, false);
-    return isComplete(report) && verdictOf(report) === 'passed' ? [] : [command('warning', { title }, lines)];
+    const [title = '', ...lines] = checkSummary({ ...report, warnings: [] }, plainPaint, false);
+    const hasPassed = isComplete(report) && verdictOf(report) === 'passed';
+    return hasPassed ? ofData : [...ofData, command('warning', { title }, lines)];
   }
   const root = environment['GITHUB_WORKSPACE'] ?? directory;
-  return report.findings.map((finding) => {
+  const ofFindings = report.findings.map((finding) => {
     const [title = '', ...lines] = findingLines(finding, plainPaint);
     const [, path, line = ''] = /^(.*):(\d+)$/s.exec(lineOf(finding) ?? '') ?? [];
     const location = path === undefined ? {} : { file: relative(root, resolve(directory, path)), line };
     return command('error', { ...location, title }, lines);
   });
+  return [...ofData, ...ofFindings];
 }
 
 /** The line of the stale read or of the fault, or else the first one that is known. */

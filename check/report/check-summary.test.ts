@@ -7,6 +7,7 @@ import type { Probe, ProbeEnd } from '../../experiments/probes/probe.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import { subject } from '../../experiments/verdict/testing/outcomes.ts';
 import { Results } from '../search/results.ts';
+import { checkAnnotations } from './check-annotations.ts';
 import { checkDocument } from './check-document.ts';
 import { checkSuite } from './check-suite.ts';
 import { checkSummary } from './check-summary.ts';
@@ -109,4 +110,11 @@ it('makes a finding major once a request turns out to read its log', () => {
   expect([results.major, results.logTables]).toEqual([[], ['notes']]);
   results.addReads(['notes']);
   expect(results.major).toMatchObject([[{ finding, probe: { read: ['notes'] } }]]);
+});
+
+it('annotates a pull request with a warning about the data, even if the check has passed', () => {
+  const report = reportOf({ 'PUT /a': RAN }, { warnings: ['the original has changed'] });
+  expect(checkAnnotations(report, { environment: { GITHUB_ACTIONS: 'true' }, directory: '/' })).toEqual([
+    "::warning title=The tests' data::the original has changed",
+  ]);
 });
