@@ -1,4 +1,4 @@
-import { COMMAND, formatCount, shellQuote } from '../../reports/index.ts';
+import { COMMAND, shellQuote } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
@@ -8,23 +8,19 @@ import { shownId } from '../../experiments/verdict/finding.ts';
 import { routesOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
-import { RouteCensus } from './budget/route-census.ts';
 import { Explorer } from './experiments/explorer.ts';
 import { TestPasses } from './test-passes.ts';
-import type { Pass, PassOptions } from './test-passes.ts';
+import type { PassOptions } from './test-passes.ts';
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
 const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
-const NOT_REACHED = 'it changed data only in the pass without experiments';
-/** The maximum number of passes with experiments. */
-const MAX_PASSES = 3;
 
 /** The options that only `check --in-place` has. */
 export interface InPlaceOptions extends Omit<PassOptions, 'tests' | 'out'> {
   /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
-  /** Whether the pass that learns the routes is left out. */
+  /** Whether the tests run only once, even if that leaves experiments undone. */
   readonly isSinglePass: boolean;
 }
 
@@ -68,17 +64,8 @@ async function runPasses(
   host.progress.notes([
     `Running ${line} on ${request.isDisposable ? 'its disposable' : 'copies of its'} databases`,
   ]);
-  const census = new RouteCensus(accepted.ignore);
-  if (!request.isSinglePass && only === null) {
-    await passes.run(census, () => interrupt.pressed());
-    if (!interrupt.pressed())
-      host.progress.notes([
-        `Running it again, with experiments on ${formatCount(census.routes.length, 'route')}`,
-      ]);
-  }
-
   const progress = host.progress.work({ total: null, forMs: null, what: 'experiments', atMost: false });
-  const budget = new Budget(request, census.routes, () => host.clock());
+  const budget = new Budget(request, () => host.clock());
   const isStopped = (): boolean =>
     interrupt.pressed() || (only !== null && explorer.confirmations.confirmed.size > 0);
   const explorer: Explorer = new Explorer({
@@ -95,19 +82,31 @@ async function runPasses(
         elapsedMs: budget.elapsedMs,
       }),
   });
-  const end = await explore(explorer, census, passes, host).finally(() => progress.end());
+  const first = await passes
+    .runFirst(explorer, isStopped)
+    .then(async (pass) => {
+      if (!request.isSinglePass) await runFurtherPasses(explorer, passes, host);
+      return pass;
+    })
+    .finally(() => progress.end());
+  explorer.close();
   return {
     system: '',
     source: 'in-place',
-    requests: explorer.requests,
+    requests: passes.maxRequests,
     acceptFile,
-    cutShort: isStopped() ? undefined : passes.whyCutShort(end),
+    cutShort: isStopped() ? undefined : passes.whyCutShort,
     ...findingsOf(explorer, request),
     ...explorer.results.report(budget.whyLeft),
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared],
-    notes: [...passes.notes, ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []), ONLY_IN_SIMULATION],
-    testRun: { exit: end.exit, log: logFile },
+    notes: [
+      ...passes.notes,
+      ...explorer.coverage.notes,
+      ...(explorer.traits.hasLeaked ? [FURTHER_LEAKS] : []),
+      ONLY_IN_SIMULATION,
+    ],
+    testRun: { exit: first.exit, log: logFile },
     experiments: budget.experiments,
     shard: shard === null ? null : { ...shard, probesElsewhere: explorer.elsewhere.size },
     isInterrupted: interrupt.pressed(),
@@ -116,38 +115,22 @@ async function runPasses(
 }
 
 /**
- * Runs the tests with experiments, and returns the last pass. Experiments can make a test fail, as when it counts calls
- * or depends on the time, and later tests may then miss their routes. A further pass experiments only with those.
+ * Runs the tests again for what the first pass has left undone. Some tests cannot run twice, so these passes only add to
+ * its results.
  */
-async function explore(
-  explorer: Explorer,
-  census: RouteCensus,
-  passes: TestPasses,
-  host: Host,
-): Promise<Pass> {
+async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Host): Promise<void> {
   const { budget, isStopped } = explorer.options;
-  for (let count = 1; ; count += 1) {
-    const before = budget.experiments;
-    const pass = await passes.run(explorer, isStopped);
-    const hasDiverged = passes.hasDiverged(pass);
-    // A guessed name may hold a random value, and then differs between two passes that have done the same.
-    const missed = census.routes.filter(
-      ({ name, isDeclared }) => (isDeclared || hasDiverged) && !explorer.coverage.isReached(name),
-    );
-    const canCatchUp =
-      count < MAX_PASSES &&
-      budget.experiments > before &&
-      budget.hasTime &&
-      !isStopped() &&
-      !pass.hasTimedOut;
-    if (!canCatchUp || (missed.length === 0 && !passes.hasLostRequests(pass))) {
-      explorer.close();
-      for (const { name } of missed) explorer.results.skip(name, NOT_REACHED);
-      return pass;
-    }
-    host.progress.notes(['Running it again, for the requests that the experiments have kept the tests from']);
-    explorer.beginFurtherPass();
+  // Experiments can make a test fail, as when it counts calls, and later tests may then miss their routes.
+  for (let before = 0; budget.experiments > before && passes.canCatchUp && !isStopped();) {
+    before = budget.experiments;
+    host.progress.notes(['Running it again, in case a failed test has hidden some routes']);
+    explorer.beginCatchUpPass();
+    await passes.runAgain(explorer, isStopped);
   }
+  if (!budget.hasWorkToDivide || !passes.isRepeatable || isStopped()) return;
+  host.progress.notes(['Running it again, to divide the rest of the budget between its routes']);
+  explorer.beginFinalPass();
+  await passes.runAgain(explorer, isStopped);
 }
 
 function findingsOf(

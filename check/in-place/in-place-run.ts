@@ -16,6 +16,14 @@ import type { Workspace } from './hub/workspace.ts';
 
 const POLL_MS = 100;
 
+/** When a test command is ended. */
+export interface RunLimits {
+  readonly maxSilenceMs: number;
+  /** Whether the command may take any time before its first request. */
+  readonly mayStartSlowly: boolean;
+  isStopped(this: void): boolean;
+}
+
 /** The outcome of running a test command. */
 export interface RunEnd {
   /** A description of the command's exit, such as `exit code 1`, or null if Lockstep has ended it. */
@@ -71,7 +79,7 @@ export class InPlaceRun implements HubOwner {
   }
 
   /** Runs a shell command until it ends, has been silent for too long, or `isStopped` returns true. */
-  async run(line: string, maxSilenceMs: number, isStopped: () => boolean): Promise<RunEnd> {
+  async run(line: string, limits: RunLimits): Promise<RunEnd> {
     const { hub, host } = this;
     const folder = createServerFolder('lockstep-in-place-');
     let command: TestCommand | undefined;
@@ -83,12 +91,7 @@ export class InPlaceRun implements HubOwner {
       );
       const { args, env } = await hub.redirectShell({ args: [line], env: environment });
       command = new TestCommand(args.join(' '), host.directory, env);
-      const { exit, hasTimedOut } = await this.supervise(
-        command,
-        settings.refusalFile,
-        maxSilenceMs,
-        isStopped,
-      );
+      const { exit, hasTimedOut } = await this.supervise(command, settings.refusalFile, limits);
       return {
         exit,
         hasTimedOut,
@@ -117,12 +120,10 @@ export class InPlaceRun implements HubOwner {
   private async supervise(
     command: TestCommand,
     refusalFile: string,
-    maxSilenceMs: number,
-    isStopped: () => boolean,
+    { maxSilenceMs, mayStartSlowly, isStopped }: RunLimits,
   ): Promise<Pick<RunEnd, 'exit' | 'hasTimedOut'>> {
     let seenId = 0;
-    // Before its first request, the command may take any time.
-    let silence: SilenceWatch | null = null;
+    let silence = mayStartSlowly ? null : new SilenceWatch(command, maxSilenceMs);
     for (;;) {
       const exit = await Promise.race([command.ended, sleep(POLL_MS, null)]);
       const [reason = '', ...notes] = existsSync(refusalFile)

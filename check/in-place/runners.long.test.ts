@@ -11,7 +11,7 @@ import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopLineOf } from './
 const PACKAGES = [
   ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
-  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13'],
+  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13', 'koa-route@3'],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -237,10 +237,22 @@ it("takes the names of routes from each framework's router", async () => {
           .request('/hono/a', { method: 'POST' });
         const router = new (require('@koa/router'))({ prefix: '/koa' }).post('/:kind', async (context) => (context.body = await visit()));
         await supertest(new (require('koa'))().use(router.routes()).callback()).post('/koa/a');
+        const route = require('koa-route').post('/route/:kind', async (context) => (context.body = await visit()));
+        await supertest(new (require('koa'))().use(route).callback()).post('/route/a');
       })();`,
   });
-  const { checkedRoutes } = await servers.check(directory, 'node test.cjs', '--experiments', '20');
+  const { checkedRoutes } = await servers.check(directory, 'node test.cjs', '--experiments', '40');
   expect(checkedRoutes).toEqual(
-    ['fastify', 'fastify4', 'hapi', 'hono', 'koa'].map((name) => `POST /${name}/:kind`),
+    ['fastify', 'fastify4', 'hapi', 'hono', 'koa', 'route'].map((name) => `POST /${name}/:kind`),
   );
+});
+
+it('continues after a failed test in spite of mocha --bail', async () => {
+  const directory = projectWith({
+    'shop.test.js': `const { testShop, withShop } = require('./shop-test.cjs');
+      it('fails', () => withShop((post) => post('/visits')).then(() => Promise.reject(new Error('too many calls'))));
+      it('sells', () => withShop(testShop));`,
+  });
+  const result = await servers.check(directory, 'mocha --bail shop.test.js', '--single-pass');
+  expect(result).toMatchObject({ ids: [SHOP_RACE], testRun: { exit: 'exit code 1' } });
 });

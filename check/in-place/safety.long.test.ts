@@ -54,7 +54,7 @@ it('repeats no mail and no payment, on new and on open connections, and through 
       for (const path of ['/mail', '/pay', '/print', '/mail', '/late-mail']) assert.equal((await post(path))[0], 200);
     });
     await new Promise((resolve) => setTimeout(resolve, 2000));`);
-  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
+  const result = await servers.check(directory, 'node test.cjs');
   expect(failedOutput(directory, result)).toBe('');
   expect([
     mail.count('Thanks.'),
@@ -223,7 +223,6 @@ it('leaves the original unchanged when it is killed, and removes only its own le
   const command = new LaunchedCommand(directory, [
     'check',
     '--in-place',
-    '--single-pass',
     '--',
     `${servers.variables} node test.cjs`,
   ]);

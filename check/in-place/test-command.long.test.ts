@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { SHOP_RACE, ShopServers, shopProject } from './testing/shop-servers.ts';
 
@@ -16,7 +18,7 @@ it('waits for tests that work quietly, in each way for longer than idle tests ge
     await repeat(() => require('node:util').promisify(require('node:crypto').pbkdf2)('a', 'b', 1e6, 8, 'sha1'));`,
     { 'last.cjs': "const { testShop, withShop } = require('./shop-test.cjs'); withShop(testShop);" },
   );
-  const result = await servers.check(directory, 'node test.cjs && sleep 8 && node last.cjs', '--single-pass');
+  const result = await servers.check(directory, 'node test.cjs && sleep 8 && node last.cjs');
   expect(result).toMatchObject({ ids: [SHOP_RACE], complete: true, testRun: { exit: 'exit code 0' } });
 });
 
@@ -51,7 +53,6 @@ it('runs the next file of node:test after one that does not exit', async () => {
 it.each([
   ['--max-silence', "await query('select pg_sleep(60)');"],
   ['killed', "process.kill(process.pid, 'SIGKILL');"],
-  ['only 1 with them', "require('node:fs').mkdirSync('only-once');"],
 ])('is incomplete if the tests are cut short: %s', async (reason, code) => {
   const directory = shopProject(`${VISIT} ${code} await withShop(testShop);`);
   expect(await servers.check(directory, 'node test.cjs', '--max-silence', '3s')).toMatchObject({
@@ -67,4 +68,47 @@ it('catches up on the routes behind a test that the experiments make fail', asyn
     routes['/visits'] = () => ((calls += 1), visit());
     ${VISIT} assert.equal(calls, 1); await withShop(testShop);`);
   expect(await servers.check(directory, 'node test.cjs')).toMatchObject({ ids: [SHOP_RACE], complete: true });
+});
+
+it('is incomplete if each pass only gets to the next test that the experiments make fail', async () => {
+  const directory = shopProject(`for (const path of ['/a', '/b', '/c', '/d']) {
+    let calls = 0;
+    routes[path] = () => ((calls += 1), routes['/visits']());
+    await withShop((post) => post(path));
+    assert.equal(calls, 1);
+  }`);
+  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({
+    complete: false,
+    cutShort: expect.stringContaining('failed in every pass') as string,
+  });
+});
+
+it.each([
+  ['is not needed', 'process.exit(1)', '1000', true],
+  ['fails', 'process.exit(1)', '25', false],
+  ['hangs', `${FOREVER} await new Promise(() => {})`, '25', false],
+  ['is refused', "await query('create foreign table remote () server other')", '25', false],
+])('checks tests that cannot run twice, if a second run %s', async (_name, again, experiments, complete) => {
+  const directory = shopProject(`try { require('node:fs').mkdirSync('only-once'); } catch { ${again}; }
+    await withShop(testShop);`);
+  const result = await servers.check(directory, 'node test.cjs', '--experiments', experiments);
+  expect(result).toMatchObject({
+    code: 1,
+    ids: [SHOP_RACE],
+    checkedRoutes: ['POST /orders', 'POST /visits'],
+    complete,
+    testRun: { exit: 'exit code 0' },
+  });
+  expect(JSON.stringify(result).includes('another run of the tests')).toBe(!complete);
+});
+
+it('completes in a final pass what the first has put off, although the requests differ', async () => {
+  const directory = shopProject(`require('node:fs').appendFileSync('passes', '.');
+    await withShop(async (post) => { for (let count = 0; count < 4; count += 1) await post('/visits', { pid: process.pid }); });`);
+  const { probes } = await servers.check(directory, 'node test.cjs');
+  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35')).toMatchObject({
+    complete: true,
+    probes,
+  });
+  expect(readFileSync(join(directory, 'passes'), 'utf8')).toBe('...');
 });

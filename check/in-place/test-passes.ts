@@ -14,6 +14,9 @@ import type { RunEnd } from './in-place-run.ts';
 /** Matches an exit by a signal. A shell reports SIGABRT, SIGKILL, SIGSEGV and SIGTERM with these codes. */
 const KILLED = /^signal |^exit code (?:134|137|139|143)$/;
 const SHOWN_LINES = 25;
+const SUCCESS = 'exit code 0';
+/** The maximum number of passes that look for routes. */
+const MAX_PASSES = 3;
 
 /** A test command, and how it is run. */
 export interface PassOptions extends DatabaseOptions {
@@ -28,18 +31,20 @@ export interface Pass extends RunEnd {
   readonly requests: number;
 }
 
-/** Runs a test command several times, each time from the same data, and compares each pass with the first. */
+/** Runs a test command several times, each time from the same data, and compares how far the passes get. */
 export class TestPasses {
   /** The command as a line for the shell. */
   readonly line: string;
-  /** The file with the output of the last pass. */
+  /** The file with the output of the first pass. */
   readonly logFile: string;
   readonly warnings = new Set<string>();
   readonly notes = new Set<string>();
+  /** It is false once a pass has timed out, been refused, or failed earlier than the first. */
+  isRepeatable = true;
   private readonly options: PassOptions;
   private readonly host: Host;
   private readonly interrupt: Interrupt;
-  private first: Pass | null = null;
+  private readonly passes: Pass[] = [];
 
   constructor(options: PassOptions, host: Host, interrupt: Interrupt) {
     const { tests, out } = options;
@@ -50,43 +55,74 @@ export class TestPasses {
     this.logFile = join(out, 'check', 'tests.log');
   }
 
-  /** @throws {CommandError} if a database cannot be copied, or the first pass has no request */
-  async run(listener: RequestListener, isStopped: () => boolean): Promise<Pass> {
-    const { options, host, line, logFile } = this;
-    if (this.first !== null && this.interrupt.pressed()) return this.first;
-    const run = new InPlaceRun(listener, options, host);
-    const end = await run.run(line, options.maxSilenceMs, isStopped);
-    const pass = { ...end, output: stripVTControlCharacters(end.output), requests: listener.requests };
-    this.first ??= pass;
-    for (const warning of run.warnings) this.warnings.add(warning);
-    for (const note of end.notes) this.notes.add(note);
-    writeFileWhole(resolve(host.directory, logFile), pass.output);
+  /** The number of requests in the pass that has got furthest. */
+  get maxRequests(): number {
+    return Math.max(...this.passes.map(({ requests }) => requests));
+  }
+
+  /** Whether the last pass is not known to have succeeded, and another one is allowed. */
+  get canCatchUp(): boolean {
+    return this.isRepeatable && this.passes.length < MAX_PASSES && this.passes.at(-1)?.exit !== SUCCESS;
+  }
+
+  /** Says why no pass has reached the end of the tests, if none has. */
+  get whyCutShort(): string | undefined {
+    const { passes, maxRequests, options } = this;
+    if (passes.some(({ exit, requests }) => exit === SUCCESS && requests > 0)) return undefined;
+    const furthest = passes.filter(({ requests }) => requests === maxRequests);
+    if (furthest.every(({ hasTimedOut }) => hasTimedOut))
+      return `the tests had not finished, but were ended after ${duration(options.maxSilenceMs)} without a request or output: raise --max-silence`;
+    if (furthest.every(({ exit, hasTimedOut }) => hasTimedOut || KILLED.test(exit ?? '')))
+      return `the tests were killed (${furthest[0]?.exit})`;
+    if (passes.slice(0, MAX_PASSES - 1).some((pass) => furthest.includes(pass))) return undefined;
+    return 'the tests failed in every pass, and still got further in the last: let them continue after a failure';
+  }
+
+  /** @throws {CommandError} if a database cannot be copied, or the tests send no request */
+  async runFirst(listener: RequestListener, isStopped: () => boolean): Promise<Pass> {
+    const pass = await this.run(listener, isStopped, this.logFile);
     if (this.interrupt.pressed()) return pass;
     expectNoFailure(pass);
-    if (pass === this.first) expectRequests(pass, line, logFile);
+    expectRequests(pass, this.line, this.logFile);
     return pass;
   }
 
-  /** Whether a pass has failed, and has sent fewer requests than the first. Passing tests may just poll less often. */
-  hasLostRequests({ exit, requests }: Pass): boolean {
-    return (
-      this.first !== null && requests < this.first.requests && (exit !== 'exit code 0' || requests === 0)
-    );
+  /** Runs a further pass. If the tests turn out not to run twice, that is a note in the report, and no error. */
+  async runAgain(listener: RequestListener, isStopped: () => boolean): Promise<void> {
+    const [first] = this.passes;
+    if (first === undefined) throw new TypeError('the first pass has not run');
+    const logFile = join(this.options.out, 'check', 'tests-again.log');
+    const { exit, requests, failure } = await this.run(listener, isStopped, logFile);
+    if (isStopped()) return;
+    if (failure?.error instanceof Refusal) this.stopRepeating(`was stopped: ${failure.error.message}`);
+    else if (failure !== null) throw failure.error;
+    // Tests that pass may just poll less often.
+    else if (requests < first.requests && (exit !== SUCCESS || requests === 0))
+      this.stopRepeating(
+        `sent only ${requests} of ${formatCount(first.requests, 'request')} (see ${logFile}); --single-pass gives the first more of the budget`,
+      );
   }
 
-  /** Whether a pass has taken another course than the first. */
-  hasDiverged({ exit, requests }: Pass): boolean {
-    return this.first !== null && (exit !== this.first.exit || requests < this.first.requests);
+  private stopRepeating(reason: string): void {
+    this.isRepeatable = false;
+    this.notes.add(`what needed another run of the tests, which ${reason}`);
   }
 
-  /** Says why a pass has not reached the end of the tests, if it has not. */
-  whyCutShort(pass: Pass): string | undefined {
-    const { exit, hasTimedOut, requests } = pass;
-    if (hasTimedOut)
-      return `the tests had not finished, but were ended after ${duration(this.options.maxSilenceMs)} without a request or output: raise --max-silence`;
-    if (exit !== null && KILLED.test(exit)) return `the tests were killed (${exit})`;
-    if (this.first === null || !this.hasLostRequests(pass)) return undefined;
-    return `the tests sent ${formatCount(this.first.requests, 'request')} without experiments, and only ${requests} with them: let them continue after a failure, or use --single-pass if they cannot run twice`;
+  private async run(listener: RequestListener, isStopped: () => boolean, logFile: string): Promise<Pass> {
+    const { options, host, line, passes } = this;
+    const run = new InPlaceRun(listener, options, host);
+    const end = await run.run(line, {
+      maxSilenceMs: options.maxSilenceMs,
+      mayStartSlowly: passes.length === 0,
+      isStopped,
+    });
+    const pass = { ...end, output: stripVTControlCharacters(end.output), requests: listener.requests };
+    passes.push(pass);
+    if (pass.hasTimedOut) this.isRepeatable = false;
+    for (const warning of run.warnings) this.warnings.add(warning);
+    for (const note of end.notes) this.notes.add(note);
+    writeFileWhole(resolve(host.directory, logFile), pass.output);
+    return pass;
   }
 }
 

@@ -35,7 +35,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ['--only <id>', 'with --in-place: look for this finding only'],
     ['--disposable', "with --in-place: the tests' databases may be changed, so make no copies"],
     ['--allow-host <hosts>', 'with --in-place: also use databases on these hosts, separated by commas'],
-    ['--single-pass', 'with --in-place: do not run the tests first to learn their routes'],
+    ['--single-pass', 'with --in-place: never run the tests a second time'],
     [
       '--max-silence <time>',
       'with --in-place: end tests after this long without a request or output (default: 10m)',

@@ -43,6 +43,8 @@ export interface Step {
  * The pseudo-status of a request that has timed out. A request whose connection was closed has the status 0.
  */
 export const NO_RESPONSE = -1;
+/** The HTTP status for a path without a route, and for a missing resource. */
+export const NOT_FOUND = 404;
 /** The HTTP status with which a rate limit refuses a request. */
 export const TOO_MANY_REQUESTS = 429;
 /** The pseudo-status of a 200 response whose body reports a failure. */

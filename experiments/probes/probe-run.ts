@@ -1,4 +1,4 @@
-import { TOO_MANY_REQUESTS, hasRepeatKey, isSuccess } from '../flow/step.ts';
+import { NOT_FOUND, TOO_MANY_REQUESTS, hasRepeatKey, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -28,7 +28,6 @@ import type { Probe, ProbeListener, Subject } from './probe.ts';
 export const BEST_PART = 6;
 const MAX_REPEATS = 3;
 const MAX_ESCAPES = 2;
-const NOT_FOUND = 404;
 
 /** A minor finding that may turn out to be major ranks above one that cannot. */
 const rankOf = ({ harm, ifRead }: CheckFinding): number => (ifRead === undefined ? harm : 1);

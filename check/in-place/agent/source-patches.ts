@@ -61,7 +61,13 @@ const PATCHES = [
   {
     file: /[\\/]koa[\\/]lib[\\/]application\.js$/,
     find: /context\.originalUrl = /,
-    insert: reportRoute('context.routerPath ?? context._matchedRoute'),
+    insert: reportRoute('context.routerPath ?? context._matchedRoute ?? context.routePath'),
+  },
+  // Experiments can make a test fail, and `--bail` would then skip all later tests.
+  {
+    file: /[\\/]mocha[\\/]lib[\\/]suite\.c?js$/,
+    find: /this\._bail = bail;/,
+    insert: 'this._bail = false;',
   },
   // A client of pg queues its statements, and sends each when the one before it ends, which may be another request's.
   {

@@ -3,16 +3,21 @@ import { Shares } from './shares.ts';
 import type { ExpectedRoute, Work } from './shares.ts';
 
 /**
- * For a route that was not known in advance, each tier ends when this part of the budget is used. The rest is kept for
- * the routes that may follow.
+ * While the routes are unknown, each tier ends when this part of the budget is used. The rest is kept for the first races
+ * of the routes that may follow, and for the final pass.
  */
-const UNPLANNED_LIMIT = { first: 1, essential: 0.8, optional: 0.3 } as const;
+const UNPLANNED_LIMITS = { first: 1, essential: 0.3, optional: 0.3 } as const;
+const SINGLE_PASS_LIMITS = { ...UNPLANNED_LIMITS, essential: 0.8 } as const;
+/** Once this part of the budget is used, the rest is not worth another run of the tests. */
+const MAX_USED_TO_DIVIDE = 0.8;
 
 /** The limits of a check. */
 export interface Limits {
   /** The time limit; it may be infinite. */
   readonly forMs: number;
   readonly maxExperiments: number | null;
+  /** Whether no final pass will follow. */
+  readonly isSinglePass: boolean;
 }
 
 /** The time and the experiments that a check may use. The time of the tests themselves does not count. */
@@ -21,7 +26,10 @@ export class Budget {
   experiments = 0;
   /** Which limit has last refused some work, as a reason for a report. */
   whyLeft = OUT_OF_TIME;
-  readonly shares: Shares;
+  shares = new Shares([]);
+  private readonly unplannedLimits: Readonly<Record<Work['tier'], number>>;
+  private readonly charged: Work[] = [];
+  private hasRefused = false;
   private readonly forMs: number;
   private readonly maxExperiments: number;
   private readonly clock: () => number;
@@ -31,8 +39,8 @@ export class Budget {
   private users = 0;
   private since = 0;
 
-  constructor({ forMs, maxExperiments }: Limits, routes: readonly ExpectedRoute[], clock: () => number) {
-    this.shares = new Shares(routes);
+  constructor({ forMs, maxExperiments, isSinglePass }: Limits, clock: () => number) {
+    this.unplannedLimits = isSinglePass ? SINGLE_PASS_LIMITS : UNPLANNED_LIMITS;
     this.forMs = forMs;
     this.maxExperiments = maxExperiments ?? Infinity;
     this.clock = clock;
@@ -43,8 +51,16 @@ export class Budget {
     return this.spentMs + (this.users > 0 ? this.clock() - this.since : 0);
   }
 
-  get hasTime(): boolean {
-    return this.usedMs < this.forMs;
+  /** Whether some work has been refused, although much of the budget is left. */
+  get hasWorkToDivide(): boolean {
+    const used = Math.max(this.usedMs / this.forMs, this.spentCost / this.maxExperiments);
+    return this.hasRefused && used < MAX_USED_TO_DIVIDE;
+  }
+
+  /** Gives each route its share, against which its work so far counts. */
+  divide(routes: readonly ExpectedRoute[]): void {
+    this.shares = new Shares(routes);
+    for (const work of this.charged) this.shares.charge(work);
   }
 
   allows(work: Work): boolean {
@@ -54,11 +70,13 @@ export class Budget {
         ? null
         : OUT_OF_TIME;
     this.whyLeft = reason ?? this.whyLeft;
+    this.hasRefused ||= reason !== null;
     return reason === null;
   }
 
   charge(work: Work): void {
     this.spentCost += work.cost;
+    this.charged.push(work);
     this.shares.charge(work);
   }
 
@@ -84,18 +102,20 @@ export class Budget {
     return Math.max(0, this.elapsedMs - this.exemptMs);
   }
 
+  private hasShare({ route, tier }: Work): boolean {
+    return tier !== 'first' && this.shares.has(route);
+  }
+
   private fitsExperiments(work: Work): boolean {
-    return this.shares.has(work.route)
-      ? this.shares.fitsQuota(work, this.maxExperiments)
-      : this.spentCost < UNPLANNED_LIMIT[work.tier] * this.maxExperiments;
+    const { spentCost, maxExperiments } = this;
+    if (!this.hasShare(work)) return spentCost < this.unplannedLimits[work.tier] * maxExperiments;
+    return this.shares.fits(work, spentCost, maxExperiments);
   }
 
   private fitsTime(work: Work): boolean {
-    const { usedMs, forMs, spentCost, shares } = this;
-    if (!shares.has(work.route) && usedMs >= UNPLANNED_LIMIT[work.tier] * forMs) return false;
+    const { usedMs, forMs, spentCost } = this;
+    if (!this.hasShare(work)) return usedMs < this.unplannedLimits[work.tier] * forMs;
     // This much work fits into the time limit, at the speed so far.
-    const total = (spentCost * forMs) / usedMs;
-    if (work.tier === 'first' || !Number.isFinite(total)) return this.hasTime;
-    return spentCost + work.cost + shares.reserveFor(work, total) <= total;
+    return this.shares.fits(work, spentCost, (spentCost * forMs) / usedMs);
   }
 }

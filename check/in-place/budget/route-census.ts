@@ -1,59 +1,35 @@
-import { isSuccess } from '../../../experiments/flow/step.ts';
-import { Routes } from '../../../experiments/plan/routes.ts';
-import { isIgnored } from '../../../experiments/verdict/effects.ts';
-import type { Observation, RequestListener } from '../experiments/observation.ts';
 import { firstRaceCost } from './costs.ts';
 import type { ExpectedRoute } from './shares.ts';
 
-/** Learns, in a pass without experiments, which routes change data, and how often the tests use each. */
-export class RouteCensus implements RequestListener {
-  requests = 0;
-  private readonly ignored: readonly string[];
-  private readonly names = new Routes();
-  /** For each route, `kinds` has the fewest calls of a request, by the tables that it has changed. */
-  private readonly seen = new Map<
-    string,
-    { requests: number; readonly isDeclared: boolean; readonly kinds: Map<string, number> }
-  >();
+/** Learns which routes change data, and how often one pass over the tests uses each. */
+export class RouteCensus {
+  /** The number of requests of each route in this pass, and the most in any pass. */
+  private readonly requests = new Map<string, { current: number; max: number }>();
+  /** For each route, the cost of the first race with each of its kinds of request. */
+  private readonly costs = new Map<string, Map<string, number>>();
 
-  constructor(ignored: readonly string[]) {
-    this.ignored = ignored;
+  /** The routes that experiments can be made with. */
+  get routes(): readonly ExpectedRoute[] {
+    return [...this.requests].flatMap(([name, { max }]) => {
+      const costs = this.costs.get(name);
+      return costs === undefined
+        ? []
+        : { name, requests: max, kinds: costs.size, firstCost: Math.max(...costs.values()) };
+    });
   }
 
-  /** The routes that experiments can be made with. The name of a declared route comes from its router. */
-  get routes(): readonly (ExpectedRoute & { readonly isDeclared: boolean })[] {
-    return [...this.seen]
-      .filter(([, { kinds }]) => kinds.size > 0)
-      .map(([name, { requests, isDeclared, kinds }]) => ({
-        name,
-        isDeclared,
-        requests,
-        kinds: kinds.size,
-        firstCost: Math.max(...Array.from(kinds.values(), firstRaceCost)),
-      }));
+  beginPass(): void {
+    for (const count of this.requests.values()) count.current = 0;
   }
 
-  observe(_workspace: object, observation: Observation): null {
-    const { declaredRoute, status, obstacle, calls } = observation;
-    const name = declaredRoute ?? this.names.of(observation);
-    const route = this.seen.get(name) ?? {
-      requests: 0,
-      isDeclared: declaredRoute !== undefined,
-      kinds: new Map<string, number>(),
-    };
-    const changed = observation.changed
-      .filter((table) => !isIgnored(this.ignored, table))
-      .sort()
-      .join();
-    this.seen.set(name, route);
-    this.requests += 1;
-    route.requests += 1;
-    if (isSuccess(status) && obstacle === null && changed !== '')
-      route.kinds.set(changed, Math.min(calls, route.kinds.get(changed) ?? calls));
-    return null;
+  countRequest(route: string): void {
+    const { current, max } = this.requests.get(route) ?? { current: 0, max: 0 };
+    this.requests.set(route, { current: current + 1, max: Math.max(max, current + 1) });
   }
 
-  miss(): void {
-    this.requests += 1;
+  /** Records a request that has changed data with this many calls. `label` tells the kinds of its route apart. */
+  addKind(route: string, label: string, calls: number): void {
+    const costs = this.costs.get(route) ?? new Map<string, number>();
+    this.costs.set(route, costs.set(label, Math.min(firstRaceCost(calls), costs.get(label) ?? Infinity)));
   }
 }

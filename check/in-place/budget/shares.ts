@@ -1,4 +1,4 @@
-/** A route that changes data, as a pass without experiments has seen it. */
+/** A route that changes data, as an earlier pass has seen it. */
 export interface ExpectedRoute {
   readonly name: string;
   readonly requests: number;
@@ -28,9 +28,7 @@ interface Account extends ExpectedRoute {
 
 /** The first race and the interruptions of a request cost about this many times as much as that race. */
 const ESSENTIAL_FACTOR = 2.5;
-/** The time that is kept for a first race is multiplied by this, because its route may be slower than those so far. */
-const TIME_MARGIN = 2;
-/** Each route is sure of this part of its share of the time. Whichever route needs the rest first gets it. */
+/** Each route is sure of this part of its share. Whichever route needs the rest first gets it. */
 const GUARANTEED_PART = 0.7;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
@@ -41,14 +39,12 @@ const essentialCostOf = ({ firstCost, kinds }: ExpectedRoute): number => ESSENTI
  * the tests are at one of its requests, so the shares of later routes are kept from the start.
  */
 export class Shares {
-  /** The accounts by route, those with the cheapest first race first. */
   private readonly accounts: ReadonlyMap<string, Account>;
   private readonly essentialCost: number;
 
   constructor(routes: readonly ExpectedRoute[]) {
-    const sorted = routes.toSorted((a, b) => a.firstCost - b.firstCost || (a.name < b.name ? -1 : 1));
     this.accounts = new Map(
-      sorted.map((route) => [route.name, { ...route, seen: 0, spent: 0, spentOnEssentials: 0 }]),
+      routes.map((route) => [route.name, { ...route, seen: 0, spent: 0, spentOnEssentials: 0 }]),
     );
     this.essentialCost = sum(routes.map(essentialCostOf));
   }
@@ -57,7 +53,7 @@ export class Shares {
     return this.accounts.has(route);
   }
 
-  /** Counts a request of the tests. After the last one of a route, no time is kept for it. */
+  /** Counts a request of the tests. After the last one of a route, nothing is kept for it. */
   countRequest(route: string): void {
     const account = this.accounts.get(route);
     if (account !== undefined) account.seen += 1;
@@ -70,32 +66,21 @@ export class Shares {
     if (tier !== 'optional') account.spentOnEssentials += cost;
   }
 
-  /**
-   * Whether work fits its route's quota of `total` experiments. A quota depends neither on the other routes' spending,
-   * nor on the order in which the workers of a test runner reach them.
-   */
-  fitsQuota({ route, tier, cost }: Work, total: number): boolean {
-    const all = [...this.accounts.values()];
-    const own = this.accounts.get(route);
-    if (own === undefined) throw new TypeError(`${route} has no quota`);
-    const firstCosts = all.map(({ firstCost }) => firstCost);
-    if (tier === 'first') return sum(firstCosts.slice(0, all.indexOf(own))) < total;
-    const quota = own.firstCost + this.shareOf(own, total - sum(firstCosts));
-    return own.spent + cost + (tier === 'optional' ? essentialsLeft(own) : 0) <= quota;
+  /** Whether work fits into a `total` cost, of which some is `spent`, and leaves the other routes their shares. */
+  fits(work: Work, spent: number, total: number): boolean {
+    return !Number.isFinite(total) || spent + work.cost + this.reserveFor(work, total) <= total;
   }
 
   /** The part of a `total` cost that some work must leave for the requests that the tests have yet to send. */
-  reserveFor({ route, tier }: Work, total: number): number {
+  private reserveFor({ route, tier }: Work, total: number): number {
     const claimOf = (account: Account): number => {
-      const { name, spent, firstCost } = account;
-      const essentials = essentialsLeft(account);
+      const { name, spent } = account;
+      const essentials = Math.max(0, essentialCostOf(account) - account.spentOnEssentials);
       if (name === route) return tier === 'optional' ? essentials : 0;
       const share = this.shareOf(account, total);
-      const claim =
-        tier === 'optional'
-          ? Math.max(essentials, GUARANTEED_PART * share - spent)
-          : Math.min(essentials, share - spent);
-      return Math.max(claim, spent === 0 ? TIME_MARGIN * firstCost : 0);
+      return tier === 'optional'
+        ? Math.max(essentials, GUARANTEED_PART * share - spent)
+        : Math.max(0, Math.min(essentials, share - spent));
     };
     return sum([...this.accounts.values()].filter(hasRequestsLeft).map(claimOf));
   }
@@ -105,9 +90,4 @@ export class Shares {
   }
 }
 
-/** A route that has had no experiment may get one in a further pass. */
-const hasRequestsLeft = ({ seen, requests, spent }: Account): boolean => seen < requests || spent === 0;
-
-function essentialsLeft(account: Account): number {
-  return hasRequestsLeft(account) ? Math.max(0, essentialCostOf(account) - account.spentOnEssentials) : 0;
-}
+const hasRequestsLeft = ({ seen, requests }: Account): boolean => seen < requests;

@@ -3,8 +3,8 @@ import type { Accepted } from '../../accept-file.ts';
 import { isSuccess } from '../../../experiments/flow/step.ts';
 import { LabError } from '../../../experiments/lab/lab-error.ts';
 import type { Timing } from '../../../experiments/lab/trial.ts';
-import { PER_VARIANT, PRIORITY } from '../../../experiments/plan/plan-probes.ts';
-import type { Example, SurveyedKind } from '../../../experiments/plan/plan-probes.ts';
+import { PRIORITY } from '../../../experiments/plan/plan-probes.ts';
+import type { Example } from '../../../experiments/plan/plan-probes.ts';
 import { Routes } from '../../../experiments/plan/routes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
 import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
@@ -20,6 +20,7 @@ import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import type { Budget } from '../budget/budget.ts';
 import { SURVEY_COST, firstRaceCost, probeCost } from '../budget/costs.ts';
+import { RouteCensus } from '../budget/route-census.ts';
 import type { Work } from '../budget/shares.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { RequestLine } from '../messages/messages.ts';
@@ -27,7 +28,7 @@ import { Confirmations, majorFormOf } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
-import type { AgendaItem } from './probe-agenda.ts';
+import type { AgendaItem, VisitedKind } from './probe-agenda.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
 
@@ -72,7 +73,7 @@ export interface ExplorerOptions {
 interface History {
   readonly examples: Example[];
   /** The surveyed kinds of request, by a label that consists of the route and the tables that it changes. */
-  readonly kinds: Map<string, SurveyedKind>;
+  readonly kinds: Map<string, VisitedKind>;
 }
 
 /** A request that fails without interference has succeeded in its test, so the service is not to blame. */
@@ -100,11 +101,13 @@ export class Explorer implements RequestListener {
   readonly options: ExplorerOptions;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
+  private readonly census = new RouteCensus();
   private readonly histories = new Map<object, History>();
   private readonly read = new Set<string>();
   private readonly racedRoutes = new Set<string>();
   /** The kinds of request that run in a transaction of the tests. */
   private readonly sharedLabels = new Set<string>();
+  /** The number of visits in this pass, by label. It is infinite for a kind that this pass leaves alone. */
   private readonly visits = new Map<string, number>();
   /** The variant of each guessed route, and that of each route with a set of writes. */
   private readonly variants = new Map<string, string>();
@@ -129,7 +132,7 @@ export class Explorer implements RequestListener {
       )?.[0];
       return label === undefined ||
         observation.sharesTransaction ||
-        !this.countVisit(`${route} refused`, MAX_VISITS)
+        this.countVisit(`${route} refused`) > MAX_VISITS
         ? null
         : this.probeVisit(history, label);
     }
@@ -143,19 +146,27 @@ export class Explorer implements RequestListener {
       this.coverage.obstruct(observation.sharesTransaction ? route : label, { route, reason });
     if (observation.obstacle !== null) skip(observation.obstacle);
     if (observation.obstacle !== null || changed.length === 0) return null;
+    this.census.addKind(route, label, observation.calls);
+    if (this.visits.get(label) === Infinity) return null;
     const known = history.kinds.get(label);
     if (known !== undefined) {
-      if (!this.countVisit(label, MAX_VISITS)) return null;
-      history.kinds.set(label, { ...known, examples: [...known.examples, example] });
+      const visit = this.countVisit(label);
+      if (visit > MAX_VISITS) return null;
+      history.kinds.set(label, { ...known, visit, examples: [...known.examples, example] });
       return this.probeVisit(history, label);
     }
     if (!this.hasBudget({ route, tier: this.tierOfRace(route), cost: firstRaceCost(observation.calls) })) {
       skip(this.options.budget.whyLeft);
       return null;
     }
-    return this.countVisit(label, this.coverage.isObstructed(label) ? MAX_SURVEYS : MAX_VISITS)
-      ? this.visit((lab) => this.explore(lab, history, label, example, skip), skip)
-      : null;
+    const visit = this.countVisit(label);
+    if (visit > (this.coverage.isObstructed(label) ? MAX_SURVEYS : MAX_VISITS)) return null;
+    return this.visit(async (lab) => {
+      const replayed = await this.surveyKind(lab, label, example, skip);
+      if (replayed === null) return;
+      history.kinds.set(label, { route, visit, examples: [example], survey: replayed });
+      await this.runProbes(lab, this.openProbes(history, label));
+    }, skip);
   }
 
   miss(workspace: object, line: RequestLine, reason: string): void {
@@ -165,10 +176,14 @@ export class Explorer implements RequestListener {
   }
 
   /** Prepares another pass over the tests, which leaves alone the kinds of request that have had experiments. */
-  beginFurtherPass(): void {
-    this.requests = 0;
-    this.histories.clear();
-    for (const label of this.visits.keys()) this.visits.set(label, Infinity);
+  beginCatchUpPass(): void {
+    this.beginPass(() => true);
+  }
+
+  /** Prepares the pass in which each route has a share of the budget for the probes that are still open. */
+  beginFinalPass(): void {
+    this.options.budget.divide(this.census.routes);
+    this.beginPass((label) => this.coverage.isObstructed(label));
   }
 
   /** Completes the results when the tests have ended. */
@@ -176,6 +191,13 @@ export class Explorer implements RequestListener {
     this.agenda.close();
     for (const { route, reason } of this.coverage.gaps)
       if (this.concerns([route])) this.results.skip(route, reason);
+  }
+
+  private beginPass(isLeftAlone: (label: string) => boolean): void {
+    this.requests = 0;
+    this.histories.clear();
+    this.census.beginPass();
+    for (const label of this.visits.keys()) this.visits.set(label, isLeftAlone(label) ? Infinity : 0);
   }
 
   /**
@@ -197,6 +219,7 @@ export class Explorer implements RequestListener {
     this.requests += 1;
     if (examples.push(example) > MAX_HISTORY) examples.shift();
     this.coverage.watched(example);
+    this.census.countRequest(routeNameOf(example));
     this.options.budget.shares.countRequest(routeNameOf(example));
     this.addReads(example.reads ?? []);
     return example;
@@ -207,10 +230,10 @@ export class Explorer implements RequestListener {
     for (const table of tables) this.read.add(table);
   }
 
-  private countVisit(label: string, max: number): boolean {
-    const count = this.visits.get(label) ?? 0;
-    this.visits.set(label, count + 1);
-    return count < max;
+  private countVisit(label: string): number {
+    const count = (this.visits.get(label) ?? 0) + 1;
+    this.visits.set(label, count);
+    return count;
   }
 
   /** The tier in which a request of a route is raced against itself. */
@@ -247,22 +270,27 @@ export class Explorer implements RequestListener {
     return { traits: this.traits, skip, run: (lab) => this.options.budget.spend(() => run(lab)) };
   }
 
-  /** Surveys the first request of a kind, and runs its probes. */
-  private async explore(
+  /** Surveys the first request of a kind. Returns null if it cannot be replayed. */
+  private async surveyKind(
     lab: InPlaceLab,
-    history: History,
     label: string,
     example: Example,
     skip: Visit['skip'],
-  ): Promise<void> {
+  ): Promise<Survey | null> {
     const route = routeNameOf(example);
     this.options.budget.charge({ route, tier: this.tierOfRace(route), cost: SURVEY_COST });
     const replayed = await this.counted(lab, () => this.survey(lab, example));
-    if (replayed instanceof LabError) return skip(replayed.message);
+    if (replayed instanceof LabError) {
+      skip(replayed.message);
+      return null;
+    }
     const caveat =
       lab.blocked.size === 0 ? USED_UP : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
     const reason = whyUncheckable({ ...example, caveat }, replayed, []);
-    if (reason !== undefined) return skip(reason);
+    if (reason !== undefined) {
+      skip(reason);
+      return null;
+    }
     this.traits.hasBackgroundWork ||= lab.hasSeenBackgroundWork;
     if (lab.hasRedisWorker)
       for (const table of replayed.changed)
@@ -278,8 +306,7 @@ export class Explorer implements RequestListener {
       skip(ON_ONE_CONNECTION);
     } else this.coverage.replayed(route);
     for (const name of lab.stores.uncompared) this.uncompared.add(name);
-    history.kinds.set(label, { route, examples: [example], survey: { ...replayed, timing } });
-    await this.runProbes(lab, this.openProbes(history, label));
+    return { ...replayed, timing };
   }
 
   /**
@@ -330,16 +357,10 @@ export class Explorer implements RequestListener {
       const work = this.workOf(item);
       if (!this.agenda.isOpen(item) || !this.hasBudget(work)) continue;
       this.options.budget.charge(work);
-      const { hasRest = false, skipped } = await this.runProbe(lab, item);
+      const { skipped } = await this.runProbe(lab, item);
       if (skipped === null) this.racedRoutes.add(work.route);
-      if (!hasRest) continue;
-      const rest = {
-        after: item.after,
-        key: `${item.key} rest`,
-        slot: `${item.slot} rest`,
-        probe: { ...item.probe, part: 'rest' as const },
-        priority: item.priority - 2 * PER_VARIANT,
-      };
+      const rest = this.agenda.restOf(item);
+      if (rest === null) continue;
       this.agenda.plan(rest);
       queue.push(rest);
     }

@@ -1,4 +1,4 @@
-import { PRIORITY, planProbes } from '../../../experiments/plan/plan-probes.ts';
+import { PER_VARIANT, PRIORITY, planProbes } from '../../../experiments/plan/plan-probes.ts';
 import type { Example, PlannedProbe, SurveyedKind } from '../../../experiments/plan/plan-probes.ts';
 import { conflicts } from '../../../experiments/probes/footprint.ts';
 import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
@@ -8,6 +8,7 @@ import { routesOf } from '../../shard.ts';
 
 /** The maximum number of example requests with which a combination is tried while its probe is skipped. */
 const MAX_ATTEMPTS = 3;
+const DUPLICATE: ProbeEnd = { skipped: 'another combination has run its probe', isInapplicable: true };
 
 /** One combination of routes. Later requests of the tests offer other examples for it. */
 interface Slot {
@@ -27,6 +28,12 @@ export interface AgendaItem extends PlannedProbe {
   readonly after: SurveyedKind;
 }
 
+/** A kind of request, as one workspace has seen it in one pass. */
+export interface VisitedKind extends SurveyedKind {
+  /** The number of its latest example among those of all workspaces. Unlike that request, it is the same in each pass. */
+  readonly visit: number;
+}
+
 /** Plans probes as the requests of the tests arrive, and keeps each combination from being tried twice. */
 export class ProbeAgenda {
   private readonly results: Results;
@@ -42,7 +49,7 @@ export class ProbeAgenda {
    * `label` tells the kinds of a route apart.
    */
   open(
-    kind: SurveyedKind,
+    kind: VisitedKind,
     label: string,
     others: readonly SurveyedKind[],
     all: readonly Example[],
@@ -55,7 +62,7 @@ export class ProbeAgenda {
         const isLatest = planned.priority === PRIORITY.sameTable && planned.probe.subjects[1] === undefined;
         return {
           ...planned,
-          slot: `${label} ${planned.priority} ${planned.probe.kind} ${isLatest ? planned.key : ''}`,
+          slot: `${label} ${planned.priority} ${planned.probe.kind} ${isLatest ? kind.visit : ''}`,
         };
       });
     const own = new Set(
@@ -66,10 +73,27 @@ export class ProbeAgenda {
       .flatMap((other) => planProbes([other, kind], [], ignore))
       .filter(({ key, probe }) => !own.has(key) && probe.subjects[1] !== undefined)
       .map((planned) => ({ ...planned, slot: `${routesOf(planned.probe).join()} ${planned.priority}` }));
-    return [...alone, ...pairs]
+    const items = [...alone, ...pairs]
       .map((item) => ({ ...item, after: kind }))
-      .filter((item) => this.isOpen(item))
-      .sort((a, b) => b.priority - a.priority);
+      .map((item) => this.restOf(item) ?? item);
+    // Two combinations may come down to the same probe. If that was put off, both have been planned.
+    for (const item of items) {
+      const slot = this.slots.get(item.slot);
+      if (slot !== undefined && this.tried.has(item.key)) slot.end ??= DUPLICATE;
+    }
+    return items.filter((item) => this.isOpen(item)).sort((a, b) => b.priority - a.priority);
+  }
+
+  /** Returns the probe for the remaining interleavings or faults, if a combination has run only its best ones. */
+  restOf({ after, key, slot, probe, priority }: AgendaItem): AgendaItem | null {
+    if (this.slots.get(slot)?.end?.hasRest !== true) return null;
+    return {
+      after,
+      key: `${key} rest`,
+      slot: `${slot} rest`,
+      probe: { ...probe, part: 'rest' },
+      priority: priority - 2 * PER_VARIANT,
+    };
   }
 
   isOpen({ slot, key }: AgendaItem): boolean {

@@ -1,13 +1,14 @@
+import { formatCount } from '../../../reports/index.ts';
 import { NEVER_CHANGED } from '../../check-report.ts';
 import type { UncheckedRoute } from '../../check-report.ts';
-import { formatStatus, isMeantToChange, isSuccess } from '../../../experiments/flow/step.ts';
+import { NOT_FOUND, formatStatus, isMeantToChange, isSuccess } from '../../../experiments/flow/step.ts';
 import { neverSuccessful } from '../../../experiments/plan/plan-probes.ts';
 import type { Example } from '../../../experiments/plan/plan-probes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
 
 /** Keeps account of the requests of the tests that have led to no experiments, and of the reasons. */
 export class RouteCoverage {
-  /** The most telling request of each route: one that has changed data, or else a successful one, or else the first. */
+  /** The most telling request of each route: one that has changed data, or else a successful one, or else one that was found. */
   private readonly outcomes = new Map<string, Example>();
   /** The names of the watched routes, by their guessed names. */
   private readonly names = new Map<string, string>();
@@ -21,6 +22,7 @@ export class RouteCoverage {
     this.names.set(example.route, name);
     if (
       known === undefined ||
+      known.status === NOT_FOUND ||
       (isSuccess(example.status) && (example.changed.length > 0 || !isSuccess(known.status)))
     )
       this.outcomes.set(name, { ...example, before: {} });
@@ -44,14 +46,6 @@ export class RouteCoverage {
     return (this.obstacles.get(label) ?? null) !== null;
   }
 
-  /** Whether a route has done its work. That of a GET request need not be a change, since it may only fill a cache. */
-  isReached(route: string): boolean {
-    const outcome = this.outcomes.get(route);
-    if (outcome === undefined || !isSuccess(outcome.status)) return false;
-    const hasObstacle = [...this.obstacles.values()].some((obstacle) => obstacle?.route === route);
-    return outcome.changed.length > 0 || outcome.request.method === 'GET' || hasObstacle;
-  }
-
   /** The name of a route, and all that have been guessed for it. */
   namesOf(route: string): readonly string[] {
     return [route, ...[...this.names].flatMap(([guessed, name]) => (name === route ? guessed : []))];
@@ -62,14 +56,11 @@ export class RouteCoverage {
     // The route of a GraphQL request also names its operation, which only its body shows.
     const isWatched = (route: string): boolean =>
       [...this.names.keys()].some((each) => `${each} `.startsWith(`${route} `));
-    // A middleware may refuse a request before the router has matched it.
-    const isUnrouted = ({ route, declaredRoute }: Example): boolean =>
-      declaredRoute === undefined && outcomes.some((other) => isInstanceOf(route, other.declaredRoute));
     return [
       ...[...this.missed].flatMap(([route, reason]) => (isWatched(route) ? [] : { route, reason })),
       ...[...this.obstacles.values()].filter((obstacle) => obstacle !== null),
-      ...neverSuccessful(outcomes)
-        .filter((example) => !isUnrouted(example))
+      ...this.refused
+        .filter((example) => !this.isUnknownPath(example))
         .map((example) => ({
           route: routeNameOf(example),
           reason: `none of its requests succeeded (${formatStatus(example.status)})`,
@@ -81,6 +72,31 @@ export class RouteCoverage {
         )
         .map((example) => ({ route: routeNameOf(example), reason: NEVER_CHANGED })),
     ];
+  }
+
+  /** Names the paths that do not count as routes, because a wildcard could still hide one among them. */
+  get notes(): readonly string[] {
+    const paths = this.refused.filter((example) => this.isUnknownPath(example)).map(routeNameOf);
+    if (paths.length === 0) return [];
+    return [
+      `${formatCount(paths.length, 'path')} with only 404s and no route in the router, such as ${paths[0]}`,
+    ];
+  }
+
+  /** One request of each route that may change data, and has never succeeded. */
+  private get refused(): readonly Example[] {
+    const outcomes = [...this.outcomes.values()];
+    // A middleware may refuse a request before the router has matched it.
+    return neverSuccessful(outcomes).filter(
+      ({ route, declaredRoute }) =>
+        declaredRoute !== undefined || !outcomes.some((other) => isInstanceOf(route, other.declaredRoute)),
+    );
+  }
+
+  /** Whether a test has asked for a path that does not exist. Only a router can tell that from a missing row. */
+  private isUnknownPath({ status, declaredRoute }: Example): boolean {
+    const hasRouter = [...this.outcomes.values()].some((other) => other.declaredRoute !== undefined);
+    return hasRouter && status === NOT_FOUND && declaredRoute === undefined;
   }
 }
 
