@@ -167,7 +167,9 @@ async function searched(
     await search.run(steps, recording?.variables);
     const proven = await proveFindings(search, { system: loaded.path, out, keeps }, host);
     return {
-      ...{ system: loaded.path, source, requests: steps.length },
+      system: loaded.path,
+      source,
+      requests: steps.length,
       cutShort: recording?.cutShort,
       ...proven,
       ...results.report(dispatcher.whyLeft),

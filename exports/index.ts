@@ -142,7 +142,7 @@ export type { OneOwnerOptions } from '../programs/properties/ready-made/one-owne
 export type { Ask } from '../programs/properties/ready-made/request-template.ts';
 
 // Checks without invariants.
-export { experiment } from '../experiments/experiment.ts';
+export { experiment } from '../experiments/kept-experiment.ts';
 export type { Flow, FlowRequestOptions, FlowResponse } from '../experiments/flow/flow.ts';
 
 // Scripted tests.

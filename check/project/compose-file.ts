@@ -152,7 +152,10 @@ function serviceOf(
         ]),
   );
   return {
-    ...{ file, name, image, role },
+    file,
+    name,
+    image,
+    role,
     // A Dockerfile often has a folder of its own.
     isProject: built !== undefined && (folder === resolve(directory) || /^\.?docker$/.test(basename(folder))),
     // A name without a value passes on the variable of the shell.

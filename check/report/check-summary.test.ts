@@ -31,16 +31,22 @@ function reportOf(ends: Record<string, ProbeEnd | null>, rest: Partial<CheckRepo
     results.record(planned, end, []);
   }
   return {
-    ...{
-      system: 'system.ts',
-      source: 'flow',
-      requests: 2,
-      acceptFile: 'check.yaml',
-      experiments: 9,
-      realMs: 5,
-    },
-    ...{ findings: [], unproven: [], unprovenRoutes: [], backgroundTables: [], uncompared: [], notes: [] },
-    ...{ shard: null, isInterrupted: false, ...results.report(OUT_OF_TIME), ...rest },
+    system: 'system.ts',
+    source: 'flow',
+    requests: 2,
+    acceptFile: 'check.yaml',
+    experiments: 9,
+    realMs: 5,
+    findings: [],
+    unproven: [],
+    unprovenRoutes: [],
+    backgroundTables: [],
+    uncompared: [],
+    notes: [],
+    shard: null,
+    isInterrupted: false,
+    ...results.report(OUT_OF_TIME),
+    ...rest,
   };
 }
 

@@ -1,13 +1,13 @@
 import { withLogins } from '../../experiments/flow/logins.ts';
+import { NOT_FOUND } from '../../experiments/flow/step.ts';
 import type { Step } from '../../experiments/flow/step.ts';
-import { examplesOf, kindsOf } from '../../experiments/plan/plan-probes.ts';
+import { kindsOf, withRoutes } from '../../experiments/plan/plan-probes.ts';
 import { PARAMETER } from '../../experiments/plan/routes.ts';
 import { userOf } from '../../experiments/plan/variants.ts';
 import type { Variables } from '../project/env-file.ts';
 import type { Survey } from '../../experiments/probes/survey.ts';
 
 const USUAL_PREFIXES = ['/api', '/api/v1', '/v1'];
-const NOT_FOUND = 404;
 
 /** Replays a step. Returns null if that has failed. */
 export type Replay = (step: Step) => Promise<Survey | null>;
@@ -24,7 +24,7 @@ export async function withPrefix(
   });
   if (stated !== null) return steps.map((step) => prefixed(step, stated));
   // A request without a parameter cannot fail to find a row.
-  const step = kindsOf(examplesOf(steps)).find(({ route }) => !route.includes(PARAMETER))?.examples[0];
+  const step = kindsOf(withRoutes(steps)).find(({ route }) => !route.includes(PARAMETER))?.steps[0];
   if (step === undefined) return steps;
   for (const prefix of ['', ...USUAL_PREFIXES])
     if ((await replay(prefixed(step, prefix)))?.status !== NOT_FOUND)
@@ -35,14 +35,14 @@ export async function withPrefix(
 /** Attaches logins to the steps if the service needs them. Recorded cookies are useless if their sessions were in the memory of another process. Logins are repeated only if that helps. */
 export async function withSessions(steps: readonly Step[], replay: Replay): Promise<readonly Step[]> {
   const renewed = withLogins(steps);
-  const example = kindsOf(examplesOf(renewed))
-    .flatMap(({ examples }) => examples)
+  const step = kindsOf(withRoutes(renewed))
+    .flatMap((kind) => kind.steps)
     .find(({ request, changed }) => request.login !== undefined && changed.length > 0);
-  if (example === undefined) return steps;
+  if (step === undefined) return steps;
   for (const candidate of [steps, renewed]) {
-    const survey = await replay(candidate[example.index] ?? example);
+    const survey = await replay(candidate[step.index] ?? step);
     // A redirect to the login page may have the same status as a success.
-    if (survey?.status === example.status && survey.changesData) return candidate;
+    if (survey?.status === step.status && survey.changesData) return candidate;
     // The surveys then name the login as the cause.
     if (survey !== null && survey.failedLogin !== null) return candidate;
   }
@@ -59,8 +59,8 @@ export async function chooseVariables(
   replay: (step: Step, variables: Variables) => Promise<Survey | null>,
 ): Promise<Variables> {
   const { NODE_ENV, ...others } = ofTests;
-  const examples = kindsOf(examplesOf(steps)).flatMap((kind) => kind.examples.slice(0, 1));
-  const step = examples.find(({ request }) => userOf(request) !== '') ?? examples[0];
+  const firstSteps = kindsOf(withRoutes(steps)).flatMap((kind) => kind.steps.slice(0, 1));
+  const step = firstSteps.find(({ request }) => userOf(request) !== '') ?? firstSteps[0];
   if (step === undefined || Object.keys(ofTests).length === 0) return {};
   const candidates = [
     others,

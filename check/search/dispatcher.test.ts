@@ -20,7 +20,9 @@ async function answered(size: number, delays: readonly number[]): Promise<readon
       workers: { size, run } as Partial<CheckWorkers> as CheckWorkers,
       host: { clock: () => 0 } as Host,
       progress: { update() {} } as Partial<Progress> as Progress,
-      ...{ forMs: Infinity, maxExperiments: 100, isStopped: () => false },
+      forMs: Infinity,
+      maxExperiments: 100,
+      isStopped: () => false,
     },
     () => 0,
   );

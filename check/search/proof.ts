@@ -53,7 +53,12 @@ export async function prove(
   const changes = { nodes: null, durationMicros: null, config: null, properties: null };
   const opened = openSystem({ loaded, scenario: null }, changes, host);
   const { report } = await execute(() => opened.prepare(LAB_SEED, true), {
-    ...{ host, directory, out: directory, scenario: opened.name, seed: LAB_SEED, rerun: ['--system', file] },
+    host,
+    directory,
+    out: directory,
+    scenario: opened.name,
+    seed: LAB_SEED,
+    rerun: ['--system', file],
     inputs: new ProtectedFiles([file], host.directory),
     trace: true,
     watched: false,

@@ -3,12 +3,17 @@ import type { Step } from '../../experiments/flow/step.ts';
 import {
   PER_VARIANT,
   PRIORITY,
-  examplesOf,
+  withRoutes,
   kindsOf,
   neverSuccessful,
   planProbes,
 } from '../../experiments/plan/plan-probes.ts';
-import type { Example, PlannedProbe, RequestKind, SurveyedKind } from '../../experiments/plan/plan-probes.ts';
+import type {
+  RoutedStep,
+  PlannedProbe,
+  RequestKind,
+  SurveyedKind,
+} from '../../experiments/plan/plan-probes.ts';
 import type { Survey } from '../../experiments/probes/survey.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
@@ -22,7 +27,7 @@ import type { DispatcherSettings } from './dispatcher.ts';
 import { Results } from './results.ts';
 import type { TaskResponse, Tasks } from './tasks.ts';
 
-/** This many examples of a kind are tried until one replays. */
+/** This many steps of a kind are tried until one replays. */
 const MAX_REPLAYS = 3;
 /** This many kinds are replayed before they are raced against themselves, so that a short budget still gives findings. */
 const GROUP_SIZE = 24;
@@ -85,13 +90,13 @@ export class Search {
         this.dispatcher.variables = variables;
         return replay(step);
       });
-    const steps = this.isRecorded ? await withPrefix(recorded, accepted.prefix, replay) : recorded;
-    const examples = examplesOf(await withSessions(steps, replay));
-    const kinds = kindsOf(examples);
-    this.results.addReads(examples.flatMap(({ reads = [] }) => reads));
-    for (const { route, status } of neverSuccessful(examples))
+    const prefixed = this.isRecorded ? await withPrefix(recorded, accepted.prefix, replay) : recorded;
+    const steps = withRoutes(await withSessions(prefixed, replay));
+    const kinds = kindsOf(steps);
+    this.results.addReads(steps.flatMap(({ reads = [] }) => reads));
+    for (const { route, status } of neverSuccessful(steps))
       this.results.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
-    const [first] = kinds[0]?.examples ?? [];
+    const [first] = kinds[0]?.steps ?? [];
     if (first === undefined) return;
     await this.findBackground(first);
     this.dispatcher.restartBudget();
@@ -108,9 +113,9 @@ export class Search {
       }
       await this.runQueue(PRIORITY.againstItself);
     }
-    this.enqueue(planProbes(surveyed, examples, ignore));
+    this.enqueue(planProbes(surveyed, steps, ignore));
     await this.runQueue();
-    if (this.results.logTables.length > 0) await this.observeReads(examples);
+    if (this.results.logTables.length > 0) await this.observeReads(steps);
   }
 
   private async findBackground({ before }: Step): Promise<void> {
@@ -125,8 +130,8 @@ export class Search {
   }
 
   /** A recording does not show what its requests read, so one of each route is replayed. */
-  private async observeReads(examples: readonly Example[]): Promise<void> {
-    const unobserved = examples.filter(({ reads, status }) => reads === undefined && isSuccess(status));
+  private async observeReads(steps: readonly RoutedStep[]): Promise<void> {
+    const unobserved = steps.filter(({ reads, status }) => reads === undefined && isSuccess(status));
     const surveys = await this.replayAll([...new Map(unobserved.map((each) => [each.route, each])).values()]);
     this.results.addReads(surveys.flatMap(({ reads }) => reads));
   }
@@ -150,20 +155,20 @@ export class Search {
     const reasons = new Map<RequestKind, string>();
     for (let at = 0; at < MAX_REPLAYS; at += 1) {
       const open = kinds.flatMap((kind) =>
-        surveyed.has(kind) ? [] : kind.examples.slice(at, at + 1).map((example) => ({ kind, example })),
+        surveyed.has(kind) ? [] : kind.steps.slice(at, at + 1).map((step) => ({ kind, step })),
       );
       await this.dispatcher.runEach('survey', open, {
-        given: ({ example: { request, before, status } }) => ({ step: { request, before, status }, ignore }),
-        take: ({ kind, example }, { done, failure }) => {
+        given: ({ step: { request, before, status } }) => ({ step: { request, before, status }, ignore }),
+        take: ({ kind, step }, { done, failure }) => {
           const reason =
-            done === null ? failure?.message : whyUncheckable(example, done.result, this.background.tables);
+            done === null ? failure?.message : whyUncheckable(step, done.result, this.background.tables);
           if (reason !== undefined && !reasons.has(kind)) reasons.set(kind, reason);
           if (done === null) return;
           const survey = done.result;
           this.results.addReads(survey.reads);
           const isChange = survey.changed.some((table) => !this.background.tables.includes(table));
           if (reason === undefined)
-            surveyed.set(kind, isChange ? { ...kind, examples: kind.examples.slice(at), survey } : null);
+            surveyed.set(kind, isChange ? { ...kind, steps: kind.steps.slice(at), survey } : null);
         },
       });
     }
@@ -244,27 +249,27 @@ function expectDone<K extends keyof Tasks>({
 
 /** Why the replay of a request is no basis for experiments. A request that only reads needs none, and has no such reason. */
 export function whyUncheckable(
-  example: Example,
+  step: RoutedStep,
   survey: Survey,
   background: readonly string[],
 ): string | undefined {
   const { status, body, crash, failedLogin, changed, writes } = survey;
-  const caveat = example.caveat === undefined ? '' : `; ${example.caveat}`;
+  const caveat = step.caveat === undefined ? '' : `; ${step.caveat}`;
   if (crash !== null) return `its replay fails with ${crash}${caveat}`;
-  if (status === example.status) {
+  if (status === step.status) {
     if (changed.some((table) => !background.includes(table))) return undefined;
     if (changed.length > 0 && writes.length > 0)
       return `it changes only ${changed.join(', ')}, which also changes without requests`;
-    if (example.changed.length === 0 && writes.length === 0)
-      return isMeantToChange(example.request) ? NEVER_CHANGED : undefined;
+    if (step.changed.length === 0 && writes.length === 0)
+      return isMeantToChange(step.request) ? NEVER_CHANGED : undefined;
     return `its replay changes nothing, or only what is not compared${caveat}`;
   }
   const now = `${formatStatus(status)} ${body.replace(/\s+/g, ' ')}`.trim();
-  const { login } = example.request;
+  const { login } = step.request;
   const cause =
     login === undefined || failedLogin === null
-      ? (example.caveat ??
-        (example.reads === undefined && REFUSED_LOGIN.includes(status) ? STUBBED_LOGIN : undefined))
+      ? (step.caveat ??
+        (step.reads === undefined && REFUSED_LOGIN.includes(status) ? STUBBED_LOGIN : undefined))
       : `its login, ${login.method} ${login.path}, was replayed with ${formatStatus(failedLogin)}`;
-  return `recorded with ${example.status}, replayed with ${now}${cause === undefined ? '' : `; ${cause}`}`;
+  return `recorded with ${step.status}, replayed with ${now}${cause === undefined ? '' : `; ${cause}`}`;
 }

@@ -6,7 +6,7 @@ import { setCookieHeaders } from '../lab/simulated/http-client.ts';
 import type { WholeResponse } from '../lab/lab.ts';
 import { LabError } from '../lab/lab-error.ts';
 import type { SimulatedLab } from '../lab/simulated/simulated-lab.ts';
-import { Trial } from '../lab/trial.ts';
+import { Experiment } from '../lab/experiment.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
 import { cookiesSetBy } from './logins.ts';
@@ -59,15 +59,15 @@ export class FlowRecorder {
 
   private async step(request: StepRequest): Promise<WholeResponse> {
     const before = await this.lab.read();
-    const trial = new Trial(this.lab, before, { silence: 0, aftermath: MAX_DELAYED_WORK });
+    const experiment = new Experiment(this.lab, before, { silence: 0, aftermath: MAX_DELAYED_WORK });
     let response: WholeResponse = { status: 0, headers: [], body: '' };
-    trial.send('A', request, 1, (whole) => (response = whole));
-    const { calls } = await trial.outcome();
+    experiment.send('A', request, 1, (whole) => (response = whole));
+    const { calls } = await experiment.outcome();
     this.steps.push({
       request,
       before,
       status: statusOf(response.status, response.body),
-      changed: changedBetween(before, trial.state),
+      changed: changedBetween(before, experiment.state),
       reads: [...new Set(calls.flatMap(({ reads }) => reads))],
       cookies: cookiesSetBy(setCookieHeaders(response)),
     });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Step } from '../flow/step.ts';
 import type { Survey } from '../probes/survey.ts';
-import { examplesOf, kindsOf, planProbes } from './plan-probes.ts';
+import { withRoutes, kindsOf, planProbes } from './plan-probes.ts';
 
 const before = { db: { features: '[{"name":"lamp"},{"name":"chair"}]' } };
 
@@ -15,14 +15,14 @@ function step(line: string, user: string, table: string | null = 'features', sta
   };
 }
 
-function planned(steps: readonly Step[], firstIndex = 0): readonly string[] {
-  const examples = examplesOf(steps).map((each) => ({ ...each, index: firstIndex + each.index }));
-  const kinds = kindsOf(examples).map((kind) => {
-    const tables = (kind.examples[0]?.changed ?? []).map((name) => name.slice('db '.length));
+function planned(recorded: readonly Step[], firstIndex = 0): readonly string[] {
+  const steps = withRoutes(recorded).map((each) => ({ ...each, index: firstIndex + each.index }));
+  const kinds = kindsOf(steps).map((kind) => {
+    const tables = (kind.steps[0]?.changed ?? []).map((name) => name.slice('db '.length));
     const survey = { reads: tables, writes: tables, commits: 1, timing: { silence: 1, aftermath: 1 } };
     return { ...kind, survey: survey as Partial<Survey> as Survey };
   });
-  return planProbes(kinds, examples, []).map(({ probe: { kind, subjects } }) =>
+  return planProbes(kinds, steps, []).map(({ probe: { kind, subjects } }) =>
     [
       kind,
       ...subjects.map(
@@ -39,7 +39,7 @@ it('names routes by what looks like an id, or is the key of a row', () => {
     'POST /features/search',
     'POST /graphql {"query":"mutation{addItem(id:1){id}}"}',
   ];
-  expect(examplesOf(lines.map((line) => step(line, 'ann'))).map(({ route }) => route)).toEqual([
+  expect(withRoutes(lines.map((line) => step(line, 'ann'))).map(({ route }) => route)).toEqual([
     'PUT /api/v1/features/:id/tags/:id',
     'POST /features/search',
     'POST /graphql addItem',

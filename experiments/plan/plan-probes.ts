@@ -8,18 +8,18 @@ import { PARAMETER, Routes, segmentsOf } from './routes.ts';
 import { asUserOf, retarget, userOf } from './variants.ts';
 
 /** A step with its route, and its position among all steps. */
-export interface Example extends Step, Subject {
+export interface RoutedStep extends Step, Subject {
   readonly index: number;
 }
 
 /** The successful requests of one route that have changed the same tables. */
 export interface RequestKind {
   readonly route: string;
-  readonly examples: readonly Example[];
+  readonly steps: readonly RoutedStep[];
 }
 
 /**
- * A kind of request whose first example was replayed with its recorded status, with the survey of that
+ * A kind of request whose first step was replayed with its recorded status, with the survey of that
  * replay.
  */
 export interface SurveyedKind extends RequestKind {
@@ -48,14 +48,14 @@ export const PRIORITY = {
   readsTable: 40,
   sharesOnlyLog: 0,
 } as const;
-/** The priority that each further pair of examples loses, for the same two kinds of request. */
+/** The priority that each further pair of steps loses, for the same two kinds of request. */
 export const PER_VARIANT = 18;
 const READ = /^(?:GET|HEAD|OPTIONS) /;
-const MAX_EXAMPLES = 30;
+const MAX_STEPS = 30;
 const MAX_REFUSALS = 4;
 
 /** Adds the route and the index to each step. */
-export function examplesOf(steps: readonly Step[]): readonly Example[] {
+export function withRoutes(steps: readonly Step[]): readonly RoutedStep[] {
   const routes = new Routes();
   return steps.map((step, index) => ({ ...step, index, route: routes.of(step) }));
 }
@@ -64,20 +64,20 @@ export function examplesOf(steps: readonly Step[]): readonly Example[] {
  * Groups the successful requests that may change data into kinds. A recording does not show effects on mocks,
  * so every route with a method other than GET, HEAD or OPTIONS gets a kind.
  */
-export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
-  const successful = examples.filter(({ status }) => isSuccess(status));
+export function kindsOf(steps: readonly RoutedStep[]): readonly RequestKind[] {
+  const successful = steps.filter(({ status }) => isSuccess(status));
   const changing = new Set(successful.filter(({ changed }) => changed.length > 0).map(({ route }) => route));
-  const kinds = new Map<string, Example[]>();
-  for (const example of successful) {
-    const { route, changed } = example;
+  const kinds = new Map<string, RoutedStep[]>();
+  for (const step of successful) {
+    const { route, changed } = step;
     if (changed.length === 0 && (changing.has(route) || READ.test(route))) continue;
     // Each Redis key is stored as a table of its own, so keys are left out of the grouping.
     const key = [route, ...new Set(changed.map((table) => table.replace(/ \d+:.*/s, '')))].join('\n');
-    kinds.set(key, [...(kinds.get(key) ?? []), example]);
+    kinds.set(key, [...(kinds.get(key) ?? []), step]);
   }
   return [...kinds.values()].map((all) => ({
     route: all[0]?.route ?? '',
-    examples: all.slice(0, MAX_EXAMPLES),
+    steps: all.slice(0, MAX_STEPS),
   }));
 }
 
@@ -85,17 +85,17 @@ export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
  * Returns the requests that may change data, and whose route never succeeded. A request with an invalid id
  * counts for the route with the valid one.
  */
-export function neverSuccessful(examples: readonly Example[]): readonly Example[] {
-  const served = [
-    ...new Set(examples.filter(({ status }) => isSuccess(status)).map(({ route }) => route)),
-  ].map(segmentsOf);
+export function neverSuccessful(steps: readonly RoutedStep[]): readonly RoutedStep[] {
+  const served = [...new Set(steps.filter(({ status }) => isSuccess(status)).map(({ route }) => route))].map(
+    segmentsOf,
+  );
   const isServed = (segments: readonly string[]): boolean =>
     served.some(
       (each) =>
         each.length === segments.length &&
         each.every((segment, at) => segment === PARAMETER || segment === segments[at]),
     );
-  return examples.filter(({ route }) => !READ.test(route) && !isServed(segmentsOf(route)));
+  return steps.filter(({ route }) => !READ.test(route) && !isServed(segmentsOf(route)));
 }
 
 /**
@@ -104,7 +104,7 @@ export function neverSuccessful(examples: readonly Example[]): readonly Example[
  */
 export function planProbes(
   kinds: readonly SurveyedKind[],
-  all: readonly Example[],
+  all: readonly RoutedStep[],
   ignore: readonly string[],
 ): readonly PlannedProbe[] {
   const planned = new Map<string, PlannedProbe>();
@@ -134,15 +134,15 @@ export function planProbes(
     planned.set(key, { key, probe, priority });
   };
   for (const [at, kind] of kinds.entries()) {
-    const { survey, examples } = kind;
-    const [first] = examples;
+    const { survey, steps } = kind;
+    const [first] = steps;
     if (first === undefined) continue;
     const alone: Pairing = { state: first, subjects: [first] };
     const penalty = kinds.slice(0, at).some(({ route }) => route === kind.route) ? PER_VARIANT : 0;
     const isPromising = survey.commits > 1 || isIdempotent(first.request);
     add('race', PRIORITY.againstItself - penalty, [survey], alone);
-    // The last example may be at a limit, such as the last item in stock.
-    const last = examples.at(-1) ?? first;
+    // The last step may be at a limit, such as the last item in stock.
+    const last = steps.at(-1) ?? first;
     add('race', PRIORITY.sameTable - penalty, [survey], { state: last, subjects: [last] });
     add('break', (isPromising ? PRIORITY.severalCommits : PRIORITY.oneCommit) - penalty, [survey], alone);
     if (survey.commits > 1)
@@ -175,24 +175,24 @@ export function planProbes(
   return [...planned.values()].sort((a, b) => b.priority - a.priority);
 }
 
-/** Requests, and the example in whose state they are sent. */
+/** Requests, and the step in whose state they are sent. */
 interface Pairing {
-  readonly state: Example;
+  readonly state: RoutedStep;
   readonly subjects: readonly [Subject, Subject?];
 }
 
 /**
  * Returns the nearest steps of up to two other users. Earlier steps are preferred, because their users exist
- * in the example's data.
+ * in the step's data.
  */
-function otherUsers(example: Example, all: readonly Example[]): readonly Example[] {
-  const own = userOf(example.request);
+function otherUsers(step: RoutedStep, all: readonly RoutedStep[]): readonly RoutedStep[] {
+  const own = userOf(step.request);
   if (own === '') return [];
   const nearest = [
-    ...all.filter(({ index }) => index < example.index).reverse(),
-    ...all.filter(({ index }) => index > example.index),
+    ...all.filter(({ index }) => index < step.index).reverse(),
+    ...all.filter(({ index }) => index > step.index),
   ];
-  const byUser = new Map<string, Example>();
+  const byUser = new Map<string, RoutedStep>();
   for (const other of nearest) {
     const user = userOf(other.request);
     if (byUser.size < 2 && user !== '' && user !== own && isSuccess(other.status) && !byUser.has(user))
@@ -202,20 +202,20 @@ function otherUsers(example: Example, all: readonly Example[]): readonly Example
 }
 
 /**
- * Pairs an example with a request that was refused before anything else changed. If the example is the reason, as
+ * Pairs a step with a request that was refused before anything else changed. If the step is the reason, as
  * when it took the last seat, the two must not both succeed.
  */
-function refusedAfter({ examples }: RequestKind, all: readonly Example[]): readonly Pairing[] {
+function refusedAfter({ steps }: RequestKind, all: readonly RoutedStep[]): readonly Pairing[] {
   const byRoute = new Map<string, Pairing>();
-  for (const example of examples) {
+  for (const step of steps) {
     // In place, `all` has only the latest requests of one worker, so an index is not a position in it.
-    const at = all.findIndex(({ index }) => index === example.index);
+    const at = all.findIndex(({ index }) => index === step.index);
     for (const next of at < 0 ? [] : all.slice(at + 1, at + 1 + MAX_REFUSALS)) {
       if (isSuccess(next.status) && next.changed.length > 0) break;
       const isRefusal =
         !isSuccess(next.status) && ![401, 404].includes(next.status) && !READ.test(next.route);
       const key = `${next.route} ${next.status}`;
-      if (isRefusal && !byRoute.has(key)) byRoute.set(key, { state: example, subjects: [example, next] });
+      if (isRefusal && !byRoute.has(key)) byRoute.set(key, { state: step, subjects: [step, next] });
     }
   }
   return [...byRoute.values()].slice(0, MAX_REFUSALS);
@@ -223,10 +223,10 @@ function refusedAfter({ examples }: RequestKind, all: readonly Example[]): reado
 
 /** Returns the ways in which a request of each kind may use the same resource, the likeliest first. */
 function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
-  const pairs = one.examples.flatMap((a) =>
-    other.examples.filter((b) => (one === other ? b.index > a.index : true)).map((b) => [a, b] as const),
+  const pairs = one.steps.flatMap((a) =>
+    other.steps.filter((b) => (one === other ? b.index > a.index : true)).map((b) => [a, b] as const),
   );
-  const distance = ([a, b]: readonly [Example, Example]): number =>
+  const distance = ([a, b]: readonly [RoutedStep, RoutedStep]): number =>
     Math.abs(a.index - b.index) / (1 + sharedValues(a, b)) ** 2 +
     (a.route === b.route && a.request.body === b.request.body ? 1000 : 0);
   const closest = pairs
@@ -234,7 +234,7 @@ function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
     .sort((x, y) => x.distance - y.distance);
   return closest.slice(0, one === other ? 2 : 1).flatMap(({ pair }): Pairing[] => {
     const [earlier, later] = pair[0].index < pair[1].index ? pair : [pair[1], pair[0]];
-    const retargetPairing = (target: Example, subject: Example): Pairing[] => {
+    const retargetPairing = (target: RoutedStep, subject: RoutedStep): Pairing[] => {
       const variant = retarget(subject, target);
       return variant === null ? [] : [{ state: target, subjects: [target, variant] }];
     };
@@ -246,8 +246,8 @@ function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
   });
 }
 
-function sharedValues(a: Example, b: Example): number {
-  const valuesOf = ({ request, route }: Example): string[] => [
+function sharedValues(a: RoutedStep, b: RoutedStep): number {
+  const valuesOf = ({ request, route }: RoutedStep): string[] => [
     ...segmentsOf(request.path).filter((segment) => !segmentsOf(route).includes(segment)),
     userOf(request),
   ];

@@ -1,5 +1,5 @@
 import type { Call } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { plainTableName } from '../protocols/sql.ts';
 import type { TableChange } from '../state/stores.ts';
 

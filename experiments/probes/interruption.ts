@@ -3,7 +3,7 @@ import type { Micros } from '../../sim/index.ts';
 import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { evaluateInterruption, evaluateRepetition } from '../verdict/evaluate-interruption.ts';
 import type { Interrupted } from '../verdict/evaluate-interruption.ts';
 import type { Evidence } from '../verdict/evidence.ts';
@@ -130,25 +130,25 @@ async function interrupt(
   const title = `${run.subject('A').route} with ${fault.kind === 'kill-after' ? 'a kill' : 'a broken connection'}`;
   // Restart first, so that connections which earlier faults have leaked do not count.
   if (times > 1 && aftermath !== undefined) await run.lab.restart();
-  const trial = await run.trial(title);
+  const experiment = await run.begin(title);
   for (let round = 1; ; round += 1) {
-    const actor = run.send(trial, 'A');
+    const actor = run.send(experiment, 'A');
     actor.fault = fault;
     if (round === times) break;
-    await trial.finish();
+    await experiment.finish();
     if (actor.status === NO_RESPONSE || isSuccess(actor.status ?? 0) || run.lab.isDown) break;
   }
-  const outcome = await trial.outcome(aftermath);
+  const outcome = await experiment.outcome(aftermath);
   if (isSuccess(outcome.statuses.A)) return { fault, times, outcome, retried: null };
   // A restart has ended the sessions in the service's memory.
   await run.lab.sessions.open(run.requests);
   run.lab.note('retries the request');
-  run.send(trial, 'B');
-  return { fault, times, outcome, retried: await trial.outcome() };
+  run.send(experiment, 'B');
+  return { fault, times, outcome, retried: await experiment.outcome() };
 }
 
 async function tablesWrittenAtStart(run: ProbeRun): Promise<readonly string[]> {
-  const trial = await run.trial('a restart without a request');
+  const experiment = await run.begin('a restart without a request');
   await run.lab.restart();
-  return (await trial.outcome()).changes.map(({ table }) => table);
+  return (await experiment.outcome()).changes.map(({ table }) => table);
 }

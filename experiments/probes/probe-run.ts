@@ -2,8 +2,8 @@ import { NOT_FOUND, TOO_MANY_REQUESTS, hasRepeatKey, isSuccess } from '../flow/s
 import type { StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
-import { Trial } from '../lab/trial.ts';
-import type { Outcome } from '../lab/trial.ts';
+import { Experiment } from '../lab/experiment.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { invalidVariants, withoutRoute } from '../plan/variants.ts';
 import { withDeclaredRoutes } from '../verdict/aliases.ts';
 import { differencesOf } from '../verdict/differences.ts';
@@ -88,16 +88,16 @@ export class ProbeRun {
     };
   }
 
-  trial(title: string): Promise<Trial> {
-    return Trial.from(this.lab, this.probe.state, this.probe.timing, title, this.requests);
+  begin(title: string): Promise<Experiment> {
+    return Experiment.from(this.lab, this.probe.state, this.probe.timing, title, this.requests);
   }
 
   get requests(): readonly StepRequest[] {
     return [this.subject('A').request, this.subject('B').request];
   }
 
-  send(trial: Trial, name: ActorName): ReturnType<Trial['send']> {
-    return trial.send(name, this.subject(name).request, name === 'B' ? this.probe.instances : 1);
+  send(experiment: Experiment, name: ActorName): ReturnType<Experiment['send']> {
+    return experiment.send(name, this.subject(name).request, name === 'B' ? this.probe.instances : 1);
   }
 
   /**
@@ -113,12 +113,9 @@ export class ProbeRun {
    * Runs an experiment, and runs it again if a rate limit has interfered. Returns null if it keeps interfering: the
    * experiments have caused that themselves, so it says nothing about the service.
    */
-  async withinRateLimit<T>(
-    experiment: () => Promise<T>,
-    outcomeOf: (result: T) => Outcome,
-  ): Promise<T | null> {
+  async withinRateLimit<T>(attempt: () => Promise<T>, outcomeOf: (result: T) => Outcome): Promise<T | null> {
     for (let escapes = 0; ; escapes += 1) {
-      const result = await experiment();
+      const result = await attempt();
       const outcome = outcomeOf(result);
       const statuses = Object.values(outcome.statuses);
       const limited = statuses.filter((status) => status === TOO_MANY_REQUESTS).length;
@@ -151,7 +148,7 @@ export class ProbeRun {
    */
   async repeat<T>(
     earlier: Outcome,
-    experiment: () => Promise<T>,
+    attempt: () => Promise<T>,
     outcomeOf: (result: T) => Outcome | undefined,
     isLast = false,
   ): Promise<T> {
@@ -159,11 +156,11 @@ export class ProbeRun {
     const isSeparated = lab.separatesRuns === 'always' || this.mayWriteTimestamps;
     if (isSeparated) await lab.leaveSecond(earlier.endedAt);
     lab.findSources(isLast && this.listener.wantsSources);
-    const result = await experiment().finally(() => lab.findSources(false));
+    const result = await attempt().finally(() => lab.findSources(false));
     const later = outcomeOf(result);
     if (isSeparated || lab.separatesRuns === 'never' || later === undefined) return result;
     this.mayWriteTimestamps = this.suspectedTimestamps(earlier, later).length > 0;
-    return this.mayWriteTimestamps ? this.repeat(earlier, experiment, outcomeOf, isLast) : result;
+    return this.mayWriteTimestamps ? this.repeat(earlier, attempt, outcomeOf, isLast) : result;
   }
 
   /**
@@ -304,9 +301,9 @@ export class ProbeRun {
   }
 
   private async sendVariant(title: string, request: StepRequest): Promise<Outcome> {
-    const trial = await this.trial(title);
-    trial.send('A', request);
-    return trial.outcome();
+    const experiment = await this.begin(title);
+    experiment.send('A', request);
+    return experiment.outcome();
   }
 
   private suspectedTimestamps(earlier: Outcome, later: Outcome): readonly string[] {
@@ -323,12 +320,12 @@ export class ProbeRun {
 
   private async inSequence(requests: readonly (readonly [ActorName, Subject])[]): Promise<Outcome> {
     const run = async (): Promise<Outcome> => {
-      const trial = await this.trial(requests.map(([, { route }]) => route).join(', then '));
+      const experiment = await this.begin(requests.map(([, { route }]) => route).join(', then '));
       for (const [name, { request }] of requests) {
-        trial.send(name, request, name === 'B' ? this.probe.instances : 1);
-        await trial.finish();
+        experiment.send(name, request, name === 'B' ? this.probe.instances : 1);
+        await experiment.finish();
       }
-      return trial.outcome();
+      return experiment.outcome();
     };
     for (let escapes = 0; ; escapes += 1) {
       const outcome = await run();

@@ -1,6 +1,6 @@
 import { formatStatus } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
-import type { Timing } from '../lab/trial.ts';
+import type { Timing } from '../lab/experiment.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 
 /** A request under test. */

@@ -2,7 +2,7 @@ import { TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import { InconclusiveExperiment } from '../lab/lab-error.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import type { CheckFinding, Schedule } from '../verdict/finding.ts';
 import { evaluateRace } from '../verdict/evaluate-race.ts';
 import type { SerialOutcomes } from '../verdict/race-finding.ts';
@@ -145,21 +145,21 @@ function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
 }
 
 async function interleave(run: ProbeRun, { first, pauseAfter }: Schedule): Promise<Interleaved> {
-  const trial = await run.trial(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
-  const paused = run.send(trial, first);
+  const experiment = await run.begin(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
+  const paused = run.send(experiment, first);
   if (pauseAfter === null) {
-    run.send(trial, otherThan(first));
-    return { ...(await trial.outcome()), wasSerialized: false };
+    run.send(experiment, otherThan(first));
+    return { ...(await experiment.outcome()), wasSerialized: false };
   }
   paused.pauseAfter = pauseAfter;
-  await trial.advance(paused);
-  const other = run.send(trial, otherThan(first));
-  const end = await trial.advance(other);
+  await experiment.advance(paused);
+  const other = run.send(experiment, otherThan(first));
+  const end = await experiment.advance(other);
   const wasSerialized = end === 'blocked in the service' || (end === 'finished' && other.calls.length === 0);
   other.isPaused = true;
   run.lab.traffic.resume(paused);
-  await trial.advance(paused);
-  return { ...(await trial.outcome()), wasSerialized };
+  await experiment.advance(paused);
+  return { ...(await experiment.outcome()), wasSerialized };
 }
 
 /** Returns the outcome with the roles of A and B swapped. */

@@ -2,8 +2,8 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { TOO_MANY_REQUESTS } from '../flow/step.ts';
 import type { Snapshot, Step } from '../flow/step.ts';
 import type { Lab } from '../lab/lab.ts';
-import { Trial } from '../lab/trial.ts';
-import type { Timing } from '../lab/trial.ts';
+import { Experiment } from '../lab/experiment.ts';
+import type { Timing } from '../lab/experiment.ts';
 import { isIgnored } from '../verdict/effects.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
@@ -58,7 +58,7 @@ async function replay(
   { request, before }: Pick<Step, 'request' | 'before'>,
   ignore: readonly string[],
 ): Promise<Survey> {
-  const trial = await Trial.from(
+  const experiment = await Experiment.from(
     lab,
     before,
     { silence: 0, aftermath: MARGIN },
@@ -66,17 +66,17 @@ async function replay(
     [request],
   );
   const failedLogin = lab.sessions.failedLoginOf(request);
-  const actor = trial.send('A', request);
-  await trial.finish();
+  const actor = experiment.send('A', request);
+  await experiment.finish();
   const silence = actor.longestSilence + MARGIN;
   const early = lab.isDown ? before : await lab.read();
-  const outcome = await trial.outcome(MAX_DELAYED_WORK);
+  const outcome = await experiment.outcome(MAX_DELAYED_WORK);
   // The request may have ended its session.
   lab.sessions.clear();
   const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
   const changes = outcome.changes.filter(counts);
   // A job that a queue runs is not attributed to the request, and shows only in the data.
-  const isDelayed = lab.changes(early, trial.state).some((change) => counts(change));
+  const isDelayed = lab.changes(early, experiment.state).some((change) => counts(change));
   const { reads, writes, appends = [] } = footprintOf(outcome.calls, changes);
   return {
     status: actor.status ?? 0,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NO_RESPONSE } from '../flow/step.ts';
 import type { FaultKind } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
 import { evaluateInterruption, evaluateRepetition } from './evaluate-interruption.ts';

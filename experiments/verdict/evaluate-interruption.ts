@@ -1,7 +1,7 @@
 import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import { middlewareAlias } from './aliases.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';

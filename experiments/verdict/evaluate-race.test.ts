@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { NO_RESPONSE } from '../flow/step.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
 import { evaluateRace } from './evaluate-race.ts';
@@ -222,8 +222,10 @@ it('names both rows of a write skew', () => {
   const finding = evaluateRace(evidence(subject('POST /r as ann'), subject('POST /r as bob')), {
     outcome: outcome(BOTH, [ann, bob]),
     serial: {
-      ...{ A: outcome({ A: 200 }, [ann]), B: outcome({ B: 200 }, [bob]) },
-      ...{ AB: outcome(FIRST, [ann]), BA: outcome({ A: 409, B: 200 }, [bob]) },
+      A: outcome({ A: 200 }, [ann]),
+      B: outcome({ B: 200 }, [bob]),
+      AB: outcome(FIRST, [ann]),
+      BA: outcome({ A: 409, B: 200 }, [bob]),
     },
     schedule: { first: 'A', pauseAfter: null },
   });

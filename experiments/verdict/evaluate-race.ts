@@ -1,6 +1,6 @@
 import { NO_RESPONSE, isSuccess } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { userOf } from '../plan/variants.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import { middlewareAlias } from './aliases.ts';

@@ -1,5 +1,5 @@
 import type { ActorName } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import type { Subject } from '../probes/probe.ts';
 import type { Effects } from './effects.ts';
 import type { Roles } from './table-roles.ts';

@@ -1,7 +1,7 @@
 import { formatStatus } from '../flow/step.ts';
 import type { ActorName, CallFault, CallName } from '../lab/actor.ts';
 import type { Crash } from '../lab/lab.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 
 /** The kinds of finding. */
 export type FindingKind =

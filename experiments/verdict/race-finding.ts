@@ -1,6 +1,6 @@
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
 import type { Evidence } from './evidence.ts';
 import { responsesOf } from './finding.ts';

@@ -1,4 +1,4 @@
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { excerpt, firstDifference } from './format-values.ts';
 import { parseTime } from './times.ts';
 

@@ -1,6 +1,6 @@
 import { isSuccess } from '../flow/step.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
-import type { Outcome } from '../lab/trial.ts';
+import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import { differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';

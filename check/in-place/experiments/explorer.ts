@@ -2,9 +2,9 @@ import { MILLISECOND } from '../../../sim/index.ts';
 import type { Accepted } from '../../accept-file.ts';
 import { isSuccess } from '../../../experiments/flow/step.ts';
 import { LabError } from '../../../experiments/lab/lab-error.ts';
-import type { Timing } from '../../../experiments/lab/trial.ts';
+import type { Timing } from '../../../experiments/lab/experiment.ts';
 import { PRIORITY } from '../../../experiments/plan/plan-probes.ts';
-import type { Example } from '../../../experiments/plan/plan-probes.ts';
+import type { RoutedStep } from '../../../experiments/plan/plan-probes.ts';
 import { Routes } from '../../../experiments/plan/routes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
 import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
@@ -40,7 +40,7 @@ const MAX_VISITS = 4;
 /** The maximum number of requests of a kind that are replayed in search of one that reproduces its response. */
 const MAX_SURVEYS = 3;
 /**
- * The number of earlier requests that are kept for each workspace. They provide examples of other users and of refused
+ * The number of earlier requests that are kept for each workspace. They provide other users and refused
  * requests.
  */
 const MAX_HISTORY = 200;
@@ -71,7 +71,7 @@ export interface ExplorerOptions {
 
 /** The requests that the tests have sent to one set of copies. Their states can be restored only there. */
 interface History {
-  readonly examples: Example[];
+  readonly steps: RoutedStep[];
   /** The surveyed kinds of request, by a label that consists of the route and the tables that it changes. */
   readonly kinds: Map<string, VisitedKind>;
 }
@@ -120,11 +120,11 @@ export class Explorer implements RequestListener {
   }
 
   observe(workspace: object, observation: Observation): Visit | null {
-    const history: History = this.histories.get(workspace) ?? { examples: [], kinds: new Map() };
+    const history: History = this.histories.get(workspace) ?? { steps: [], kinds: new Map() };
     this.histories.set(workspace, history);
-    const example = this.remember(history, observation);
-    const { status, changed } = example;
-    const route = routeNameOf(example);
+    const step = this.remember(history, observation);
+    const { status, changed } = step;
+    const route = routeNameOf(step);
     if (!isSuccess(status)) {
       // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
       const label = [...history.kinds].find(
@@ -139,7 +139,7 @@ export class Explorer implements RequestListener {
     const label = [
       route,
       observation.sharesTransaction,
-      this.variantOf(example, observation),
+      this.variantOf(step, observation),
       ...changed.toSorted(),
     ].join('\n');
     const skip = (reason: string): void =>
@@ -152,7 +152,7 @@ export class Explorer implements RequestListener {
     if (known !== undefined) {
       const visit = this.countVisit(label);
       if (visit > MAX_VISITS) return null;
-      history.kinds.set(label, { ...known, visit, examples: [...known.examples, example] });
+      history.kinds.set(label, { ...known, visit, steps: [...known.steps, step] });
       return this.probeVisit(history, label);
     }
     if (!this.hasBudget({ route, tier: this.tierOfRace(route), cost: firstRaceCost(observation.calls) })) {
@@ -162,15 +162,15 @@ export class Explorer implements RequestListener {
     const visit = this.countVisit(label);
     if (visit > (this.coverage.isObstructed(label) ? MAX_SURVEYS : MAX_VISITS)) return null;
     return this.visit(async (lab) => {
-      const replayed = await this.surveyKind(lab, label, example, skip);
+      const replayed = await this.surveyKind(lab, label, step, skip);
       if (replayed === null) return;
-      history.kinds.set(label, { route, visit, examples: [example], survey: replayed });
+      history.kinds.set(label, { route, visit, steps: [step], survey: replayed });
       await this.runProbes(lab, this.openProbes(history, label));
     }, skip);
   }
 
   miss(workspace: object, line: RequestLine, reason: string): void {
-    const before = this.histories.get(workspace)?.examples.at(-1)?.before ?? {};
+    const before = this.histories.get(workspace)?.steps.at(-1)?.before ?? {};
     this.requests += 1;
     this.coverage.miss(this.routes.of({ request: { ...line, headers: {}, body: '' }, before }), reason);
   }
@@ -204,25 +204,25 @@ export class Explorer implements RequestListener {
    * Tells apart the operations behind one route, such as `/orders/:id/:action`. Another value in the path makes a new
    * variant only if it comes with other writes, or if the wanted finding is named after it.
    */
-  private variantOf(example: Example, { writeShapes, changed }: Observation): string {
-    const { route } = example;
+  private variantOf(step: RoutedStep, { writeShapes, changed }: Observation): string {
+    const { route } = step;
     if (changed.length === 0 || this.isWantedRoute(route)) return route;
-    const writes = JSON.stringify([routeNameOf(example), ...new Set(writeShapes.toSorted())]);
+    const writes = JSON.stringify([routeNameOf(step), ...new Set(writeShapes.toSorted())]);
     const variant = this.variants.get(route) ?? this.variants.get(writes) ?? route;
     this.variants.set(route, variant).set(writes, variant);
     return variant;
   }
 
-  private remember({ examples }: History, observation: Observation): Example {
+  private remember({ steps }: History, observation: Observation): RoutedStep {
     const changed = observation.changed.filter((table) => !isIgnored(this.options.accepted.ignore, table));
-    const example = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
+    const step = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
-    if (examples.push(example) > MAX_HISTORY) examples.shift();
-    this.coverage.watched(example);
-    this.census.countRequest(routeNameOf(example));
-    this.options.budget.shares.countRequest(routeNameOf(example));
-    this.addReads(example.reads ?? []);
-    return example;
+    if (steps.push(step) > MAX_HISTORY) steps.shift();
+    this.coverage.watched(step);
+    this.census.countRequest(routeNameOf(step));
+    this.options.budget.shares.countRequest(routeNameOf(step));
+    this.addReads(step.reads ?? []);
+    return step;
   }
 
   private addReads(tables: readonly string[]): void {
@@ -274,19 +274,19 @@ export class Explorer implements RequestListener {
   private async surveyKind(
     lab: InPlaceLab,
     label: string,
-    example: Example,
+    step: RoutedStep,
     skip: Visit['skip'],
   ): Promise<Survey | null> {
-    const route = routeNameOf(example);
+    const route = routeNameOf(step);
     this.options.budget.charge({ route, tier: this.tierOfRace(route), cost: SURVEY_COST });
-    const replayed = await this.counted(lab, () => this.survey(lab, example));
+    const replayed = await this.counted(lab, () => this.survey(lab, step));
     if (replayed instanceof LabError) {
       skip(replayed.message);
       return null;
     }
     const caveat =
       lab.blocked.size === 0 ? USED_UP : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
-    const reason = whyUncheckable({ ...example, caveat }, replayed, []);
+    const reason = whyUncheckable({ ...step, caveat }, replayed, []);
     if (reason !== undefined) {
       skip(reason);
       return null;
@@ -313,13 +313,13 @@ export class Explorer implements RequestListener {
    * Replays a request. If it reproduces its status only from the tests' own client address, all further copies use that
    * address, since a service may bind sessions to it.
    */
-  private async survey(lab: InPlaceLab, example: Example): Promise<Survey> {
+  private async survey(lab: InPlaceLab, step: RoutedStep): Promise<Survey> {
     const { ignore } = this.options.accepted;
-    const first = await survey(lab, example, ignore);
-    if (first.status === example.status || this.traits.needsClient || lab.blocked.size > 0) return first;
+    const first = await survey(lab, step, ignore);
+    if (first.status === step.status || this.traits.needsClient || lab.blocked.size > 0) return first;
     this.traits.needsClient = true;
-    const second = await survey(lab, example, ignore);
-    this.traits.needsClient = second.status === example.status;
+    const second = await survey(lab, step, ignore);
+    this.traits.needsClient = second.status === step.status;
     return second;
   }
 
@@ -335,14 +335,14 @@ export class Explorer implements RequestListener {
     );
   }
 
-  private openProbes({ kinds, examples }: History, label: string): readonly AgendaItem[] {
+  private openProbes({ kinds, steps }: History, label: string): readonly AgendaItem[] {
     const { accepted, shard, only } = this.options;
     const kind = kinds.get(label);
     if (kind === undefined) return [];
     const others = [...kinds.values()].filter((other) => other !== kind);
     const isOnlyRaced = only?.startsWith('race ') === true || this.sharedLabels.has(label);
     const wanted = this.agenda
-      .open(kind, label, others, examples, accepted.ignore)
+      .open(kind, label, others, steps, accepted.ignore)
       .filter(({ probe }) => this.concerns(routesOf(probe)) && (!isOnlyRaced || probe.kind === 'race'));
     const own = wanted.filter(({ probe }) => shard === null || isInShard(probe, shard));
     for (const item of wanted)

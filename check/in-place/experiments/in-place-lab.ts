@@ -367,7 +367,7 @@ export class InPlaceLab implements Lab {
       actor.status !== null ||
       actor.isHeld ||
       [...workspace.connections].some(({ lastActor }) => lastActor === actor);
-    // The trial releases its paused requests as soon as it waits for their responses.
+    // The experiment releases its paused requests as soon as it waits for their responses.
     await this.prepared;
     for (const actor of actors) actor.isPaused = true;
     const end = this.now + this.timeouts.hang / 2;

@@ -1,16 +1,16 @@
 import { PER_VARIANT, PRIORITY, planProbes } from '../../../experiments/plan/plan-probes.ts';
-import type { Example, PlannedProbe, SurveyedKind } from '../../../experiments/plan/plan-probes.ts';
+import type { RoutedStep, PlannedProbe, SurveyedKind } from '../../../experiments/plan/plan-probes.ts';
 import { conflicts } from '../../../experiments/probes/footprint.ts';
 import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
 import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import type { Results } from '../../search/results.ts';
 import { routesOf } from '../../shard.ts';
 
-/** The maximum number of example requests with which a combination is tried while its probe is skipped. */
+/** The maximum number of steps with which a combination is tried while its probe is skipped. */
 const MAX_ATTEMPTS = 3;
 const DUPLICATE: ProbeEnd = { skipped: 'another combination has run its probe', isInapplicable: true };
 
-/** One combination of routes. Later requests of the tests offer other examples for it. */
+/** One combination of routes. Later requests of the tests offer other steps for it. */
 interface Slot {
   /** The probe that represents the combination in the results. */
   readonly planned: PlannedProbe;
@@ -21,7 +21,7 @@ interface Slot {
   end: ProbeEnd | null;
 }
 
-/** A probe, with the combination that it is an example of. */
+/** A probe, with the combination that it stands for. */
 export interface AgendaItem extends PlannedProbe {
   readonly slot: string;
   /** The kind of request after which the probe runs, and whose route pays for it. */
@@ -30,7 +30,7 @@ export interface AgendaItem extends PlannedProbe {
 
 /** A kind of request, as one workspace has seen it in one pass. */
 export interface VisitedKind extends SurveyedKind {
-  /** The number of its latest example among those of all workspaces. Unlike that request, it is the same in each pass. */
+  /** The number of its latest step among those of all workspaces. Unlike that request, it is the same in each pass. */
   readonly visit: number;
 }
 
@@ -52,13 +52,13 @@ export class ProbeAgenda {
     kind: VisitedKind,
     label: string,
     others: readonly SurveyedKind[],
-    all: readonly Example[],
+    all: readonly RoutedStep[],
     ignore: readonly string[],
   ): readonly AgendaItem[] {
     const alone = planProbes([kind], all, ignore)
       .filter(({ probe }) => probe.kind !== 'kill')
       .map((planned) => {
-        // Each example may be at a limit, such as the last item in stock, so each is raced against itself.
+        // Each step may be at a limit, such as the last item in stock, so each is raced against itself.
         const isLatest = planned.priority === PRIORITY.sameTable && planned.probe.subjects[1] === undefined;
         return {
           ...planned,

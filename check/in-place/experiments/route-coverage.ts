@@ -3,29 +3,29 @@ import { NEVER_CHANGED } from '../../check-report.ts';
 import type { UncheckedRoute } from '../../check-report.ts';
 import { NOT_FOUND, formatStatus, isMeantToChange, isSuccess } from '../../../experiments/flow/step.ts';
 import { neverSuccessful } from '../../../experiments/plan/plan-probes.ts';
-import type { Example } from '../../../experiments/plan/plan-probes.ts';
+import type { RoutedStep } from '../../../experiments/plan/plan-probes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
 
 /** Keeps account of the requests of the tests that have led to no experiments, and of the reasons. */
 export class RouteCoverage {
   /** The most telling request of each route: one that has changed data, or else a successful one, or else one that was found. */
-  private readonly outcomes = new Map<string, Example>();
+  private readonly outcomes = new Map<string, RoutedStep>();
   /** The names of the watched routes, by their guessed names. */
   private readonly names = new Map<string, string>();
   private readonly missed = new Map<string, string>();
   /** For each kind of request, why none could be replayed so far, or null if one was replayed. */
   private readonly obstacles = new Map<string, UncheckedRoute | null>();
 
-  watched(example: Example): void {
-    const name = routeNameOf(example);
+  watched(step: RoutedStep): void {
+    const name = routeNameOf(step);
     const known = this.outcomes.get(name);
-    this.names.set(example.route, name);
+    this.names.set(step.route, name);
     if (
       known === undefined ||
       known.status === NOT_FOUND ||
-      (isSuccess(example.status) && (example.changed.length > 0 || !isSuccess(known.status)))
+      (isSuccess(step.status) && (step.changed.length > 0 || !isSuccess(known.status)))
     )
-      this.outcomes.set(name, { ...example, before: {} });
+      this.outcomes.set(name, { ...step, before: {} });
   }
 
   /** Records a request that could not be watched. That is no gap if another request of its route is watched. */
@@ -60,23 +60,23 @@ export class RouteCoverage {
       ...[...this.missed].flatMap(([route, reason]) => (isWatched(route) ? [] : { route, reason })),
       ...[...this.obstacles.values()].filter((obstacle) => obstacle !== null),
       ...this.refused
-        .filter((example) => !this.isUnknownPath(example))
-        .map((example) => ({
-          route: routeNameOf(example),
-          reason: `none of its requests succeeded (${formatStatus(example.status)})`,
+        .filter((step) => !this.isUnknownPath(step))
+        .map((step) => ({
+          route: routeNameOf(step),
+          reason: `none of its requests succeeded (${formatStatus(step.status)})`,
         })),
       ...outcomes
         .filter(
           ({ request, status, changed }) =>
             isSuccess(status) && changed.length === 0 && isMeantToChange(request),
         )
-        .map((example) => ({ route: routeNameOf(example), reason: NEVER_CHANGED })),
+        .map((step) => ({ route: routeNameOf(step), reason: NEVER_CHANGED })),
     ];
   }
 
   /** Names the paths that do not count as routes, because a wildcard could still hide one among them. */
   get notes(): readonly string[] {
-    const paths = this.refused.filter((example) => this.isUnknownPath(example)).map(routeNameOf);
+    const paths = this.refused.filter((step) => this.isUnknownPath(step)).map(routeNameOf);
     if (paths.length === 0) return [];
     return [
       `${formatCount(paths.length, 'path')} with only 404s and no route in the router, such as ${paths[0]}`,
@@ -84,7 +84,7 @@ export class RouteCoverage {
   }
 
   /** One request of each route that may change data, and has never succeeded. */
-  private get refused(): readonly Example[] {
+  private get refused(): readonly RoutedStep[] {
     const outcomes = [...this.outcomes.values()];
     // A middleware may refuse a request before the router has matched it.
     return neverSuccessful(outcomes).filter(
@@ -94,7 +94,7 @@ export class RouteCoverage {
   }
 
   /** Whether a test has asked for a path that does not exist. Only a router can tell that from a missing row. */
-  private isUnknownPath({ status, declaredRoute }: Example): boolean {
+  private isUnknownPath({ status, declaredRoute }: RoutedStep): boolean {
     const hasRouter = [...this.outcomes.values()].some((other) => other.declaredRoute !== undefined);
     return hasRouter && status === NOT_FOUND && declaredRoute === undefined;
   }

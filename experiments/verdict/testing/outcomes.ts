@@ -1,5 +1,5 @@
 import type { ActorName, Call } from '../../lab/actor.ts';
-import type { Outcome } from '../../lab/trial.ts';
+import type { Outcome } from '../../lab/experiment.ts';
 import type { Subject } from '../../probes/probe.ts';
 import { sqlOperation } from '../../protocols/sql.ts';
 import type { DataKind, Row } from '../../state/store.ts';
@@ -33,9 +33,21 @@ export const counted = (value: number): TableChange =>
 
 export function call(by: ActorName, text: string, rest: Partial<Call> = {}): Call {
   return {
-    ...{ text, shape: text, reads: [], writes: [], ...sqlOperation(text) },
-    ...{ by, occurrence: 0, server: 'postgres', stack: [], event: 0, result: '' },
-    ...{ isError: false, isInTransaction: false, wasBlocked: false, fault: null },
+    text,
+    shape: text,
+    reads: [],
+    writes: [],
+    ...sqlOperation(text),
+    by,
+    occurrence: 0,
+    server: 'postgres',
+    stack: [],
+    event: 0,
+    result: '',
+    isError: false,
+    isInTransaction: false,
+    wasBlocked: false,
+    fault: null,
     ...rest,
   };
 }
@@ -46,8 +58,15 @@ export function outcome(
   rest: Partial<Outcome> = {},
 ): Outcome {
   return {
-    ...{ statuses, changes, bodies: {}, calls: [], startedAt: NOW, endedAt: NOW + 100 },
-    ...{ crash: null, hasOpenTransaction: false, wasRestarted: false },
+    statuses,
+    changes,
+    bodies: {},
+    calls: [],
+    startedAt: NOW,
+    endedAt: NOW + 100,
+    crash: null,
+    hasOpenTransaction: false,
+    wasRestarted: false,
     ...rest,
   };
 }

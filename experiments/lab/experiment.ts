@@ -32,7 +32,7 @@ export interface Outcome {
 }
 
 /** One experiment: requests that are sent from a known state. */
-export class Trial {
+export class Experiment {
   /** The snapshot that the last call of {@link outcome} took. */
   state: Snapshot;
   private readonly lab: Lab;
@@ -62,12 +62,12 @@ export class Trial {
     timing: Timing,
     title: string,
     requests: readonly StepRequest[],
-  ): Promise<Trial> {
+  ): Promise<Experiment> {
     if (lab.isDown) await lab.waitUntilReady();
     let base = await lab.restore(state);
     if (await lab.sessions.open(requests)) base = await lab.restore(state);
     lab.note(`restores the data, and tries ${title}`);
-    return new Trial(lab, base, timing);
+    return new Experiment(lab, base, timing);
   }
 
   /** Sends a request. `instance` is 1, or 2 for the second instance of the service. */
