@@ -82,6 +82,16 @@ const SYSTEM_IN_TESTS = {
   message: `Import the system from ${DEFAULT_SYSTEM}.`,
 };
 
+const PROGRAMS_IN_CHECK = {
+  group: ['../**/programs/**', '!../**/programs/api/*'],
+  message: 'check uses programs only through the files in programs/api/.',
+};
+
+const PROGRAMS_IN_AGENT = {
+  group: ['../**/programs/**'],
+  message: "Every process of the user's tests loads this code, so it must not load programs/.",
+};
+
 /** The layers of `programs/`, each with the folders above it, which it must not import. */
 const LAYERS_ABOVE = {
   os: ['node', 'databases', 'services', 'properties'],
@@ -233,6 +243,16 @@ export default defineConfig({
       ),
       excludeFiles: TESTS,
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
+    },
+    {
+      files: ['check/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_CHECK] }] },
+    },
+    {
+      files: ['check/in-place/{agent,launch,messages}/*.ts'],
+      excludeFiles: TESTS,
+      rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_AGENT] }] },
     },
     ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
     {

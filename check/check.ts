@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { resolve } from 'node:path';
-import { isFetch } from '../programs/runtime/requests/requests.ts';
+import { isFetch } from '../programs/api/simulation.ts';
 import { COMMAND, plainPaint } from '../reports/index.ts';
 import type { LoadedSystem } from '../runner/backend/loaded-system.ts';
 import { expectWritable } from '../runner/files/output-file.ts';

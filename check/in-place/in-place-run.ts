@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createServerFolder } from '../../programs/databases/shared/server-folder.ts';
+import { createServerFolder } from '../../programs/api/sandbox.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeAgentFiles } from './command/agent-files.ts';
 import { SilenceWatch } from './command/silence-watch.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { parseEnvFile } from '../../programs/runtime/env-file.ts';
+import { parseEnvFile } from '../../programs/api/project.ts';
 import { readProjectFile } from './text-file.ts';
 
 /** Environment variables by name. */

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { ancestorsOf } from '../../programs/runtime/modules/project-layout.ts';
+import { ancestorsOf } from '../../programs/api/project.ts';
 import type { Variables } from './env-file.ts';
 import { fieldsOf, listOf, readYamlFile } from './yaml-file.ts';
 

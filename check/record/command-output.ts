@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { stripVTControlCharacters } from 'node:util';
-import { MIGRATION_OUTPUT } from '../../programs/databases/shared/migration/run-migration.ts';
+import { MIGRATION_OUTPUT } from '../../programs/api/sandbox.ts';
 import type { Host } from '../../runner/host/host.ts';
 
 const STACK_FRAME = /^\s+at /;

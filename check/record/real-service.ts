@@ -1,13 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Migration } from '../../programs/databases/shared/migration/migration.ts';
-import { bundleScript } from '../../programs/databases/shared/migration/script.ts';
-import { packageRootOf } from '../../programs/runtime/modules/project-layout.ts';
-import { pathOf } from '../../programs/runtime/program-options.ts';
-import type { ProgramCall } from '../../programs/runtime/program.ts';
-import { isCommand } from '../../programs/runtime/start/program-code.ts';
+import { isCommand, packageRootOf, pathOf } from '../../programs/api/project.ts';
+import type { ProgramCall } from '../../programs/api/project.ts';
+import { bundleScript } from '../../programs/api/sandbox.ts';
+import type { HasTestServer, Migration } from '../../programs/api/sandbox.ts';
 import { shellQuote } from '../../reports/index.ts';
-import type { HasTestServer } from '../../programs/databases/shared/contents/test-server.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';

@@ -2,14 +2,10 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { inheritedEnv, runInSandbox } from '../../programs/databases/shared/migration/run-migration.ts';
-import type {
-  SandboxLaunch,
-  SandboxResult,
-  Sandbox,
-} from '../../programs/databases/shared/migration/sandbox.ts';
-import { ProgramError } from '../../programs/runtime/program-error.ts';
-import type { ProgramCall } from '../../programs/runtime/program.ts';
+import { ProgramError } from '../../programs/api/project.ts';
+import type { ProgramCall } from '../../programs/api/project.ts';
+import { inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
+import type { Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
 import { formatCount, shellQuote } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import type { DatabaseContents } from '../../programs/databases/shared/contents/contents.ts';
+import type { DatabaseContents } from '../../programs/api/sandbox.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../../runner/files/input-file.ts';
 import { linesOf } from '../../runner/files/input-lines.ts';

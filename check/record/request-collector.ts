@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, watch } from 'node:fs';
 import type { FSWatcher } from 'node:fs';
 import { join } from 'node:path';
-import type { Snapshot, TestServer } from '../../programs/databases/shared/contents/test-server.ts';
+import type { Snapshot, TestServer } from '../../programs/api/sandbox.ts';
 import { LOADED_ENV_FILES } from './preload.ts';
 import type { Report } from './preload.ts';
 import type { RecordedHeaders, RecordedRequest, RecordedState } from './test-recording.ts';

@@ -1,4 +1,4 @@
-import type { DatabaseContents } from '../../programs/databases/shared/contents/contents.ts';
+import type { DatabaseContents } from '../../programs/api/sandbox.ts';
 
 /** The contents of the system's databases, by node name. A database that no client has used yet is absent. */
 export type RecordedState = Readonly<Record<string, DatabaseContents>>;

@@ -1,13 +1,9 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import type { HasTestServer, TestServer } from '../../programs/databases/shared/contents/test-server.ts';
-import { openGateway } from '../../programs/databases/shared/migration/gateway.ts';
-import type { Gateway } from '../../programs/databases/shared/migration/gateway.ts';
-import { Sandbox } from '../../programs/databases/shared/migration/sandbox.ts';
-import { createServerFolder } from '../../programs/databases/shared/server-folder.ts';
-import { ancestorsOf } from '../../programs/runtime/modules/project-layout.ts';
-import { discardMail } from '../../programs/services/smtp/mail-sink.ts';
+import { ancestorsOf } from '../../programs/api/project.ts';
+import { Sandbox, createServerFolder, discardMail, openGateway } from '../../programs/api/sandbox.ts';
+import type { Gateway, HasTestServer, TestServer } from '../../programs/api/sandbox.ts';
 import type { Variables } from '../project/env-file.ts';
 import { portsOfServers } from '../project/server-ports.ts';
 import type { ServerRole } from '../project/server-variables.ts';

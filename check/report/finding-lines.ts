@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { shortenContent } from '../../programs/runtime/labels/short-text.ts';
+import { shortenContent } from '../../programs/api/simulation.ts';
 import { columns, formatCount, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
 import type { ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';

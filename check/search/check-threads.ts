@@ -1,4 +1,4 @@
-import { loadCode } from '../../programs/runtime/load-programs.ts';
+import { loadCode } from '../../programs/api/simulation.ts';
 import type { Host, StartThreads } from '../../runner/host/host.ts';
 import { loadSystem } from '../../runner/system/load-system.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';

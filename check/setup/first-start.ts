@@ -1,9 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
-import { isProgram } from '../../programs/runtime/loadable-process.ts';
-import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { runToEnd } from '../../programs/runtime/settle.ts';
-import type { EndNote } from '../../programs/runtime/termination.ts';
-import { LogCollector } from '../../programs/script/logs.ts';
+import { LogCollector, isProgram, runToEnd, withNeutralLocale } from '../../programs/api/simulation.ts';
+import type { EndNote } from '../../programs/api/simulation.ts';
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, NodeIndex } from '../../sim/index.ts';
 import { messageOf } from '../../runner/host/command-error.ts';

@@ -1,7 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { ProgramError } from '../../programs/runtime/program-error.ts';
-import { resolveStart } from '../../programs/runtime/start/start-command.ts';
+import { ProgramError, resolveStart } from '../../programs/api/project.ts';
 import { readProjectFile } from '../project/text-file.ts';
 import type { Guess } from './guess.ts';
 

@@ -91,6 +91,14 @@ describe.concurrent('imports between modules', () => {
     );
   });
 
+  test.each([
+    ['check/record/planted.ts', '../../programs/api/sandbox.ts', []],
+    ['check/planted.ts', '../programs/runtime/program.ts', ['no-restricted-imports']],
+    ['check/in-place/agent/planted.ts', '../../../programs/api/redis.ts', ['no-restricted-imports']],
+  ])('an import in %s of %s breaks %j', async (file, source, rules) => {
+    expect(await brokenRules(file, `import { x } from '${source}';\nx();`)).toEqual(rules);
+  });
+
   test('an import must name its module with a string literal', async () => {
     expect(await brokenRules('cli/planted.ts', 'const f = (name: string) => import(name);\nf;')).toContain(
       'lockstep/allowed-imports',

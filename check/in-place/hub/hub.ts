@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
-import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
+import { discardMail } from '../../../programs/api/sandbox.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
 import type { Crash } from '../../../experiments/lab/lab.ts';
 import { CopyRefusal, Refusal } from '../databases/database-server.ts';

@@ -1,4 +1,4 @@
-import type { Bytes, ConnectionUser, Transport } from '../../../programs/os/tcp/connection.ts';
+import type { Bytes, ConnectionUser, Transport } from '../../../programs/api/transport.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Actor, Origin } from '../../../experiments/lab/actor.ts';

@@ -1,6 +1,5 @@
 import { join, parse, relative } from 'node:path';
-import { ProgramError } from '../../../programs/runtime/program-error.ts';
-import { resolveStart } from '../../../programs/runtime/start/start-command.ts';
+import { ProgramError, resolveStart } from '../../../programs/api/project.ts';
 import { isBuilt } from '../guess-scripts.ts';
 import { guessOverrides } from '../guess-variables.ts';
 import type { Guess } from '../guess.ts';

@@ -1,6 +1,6 @@
 import { isAbsolute, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../../../programs/runtime/start/node-arguments.ts';
+import { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../../../programs/api/project.ts';
 import { shellQuote } from '../../../reports/index.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { isToolVariable } from '../../project/tool-variables.ts';

@@ -1,8 +1,8 @@
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HasTestServer } from '../../../programs/databases/shared/contents/test-server.ts';
-import { inheritedEnv, runInSandbox } from '../../../programs/databases/shared/migration/run-migration.ts';
+import { inheritedEnv, runInSandbox } from '../../../programs/api/sandbox.ts';
+import type { HasTestServer } from '../../../programs/api/sandbox.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { UNATTENDED, inTestSandbox } from '../../record/test-sandbox.ts';
 import { lastLines } from '../../record/command-output.ts';

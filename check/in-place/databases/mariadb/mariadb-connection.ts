@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import { encodePacket, parsePackets } from '../../../../programs/databases/mariadb/protocol.ts';
-import type { Packet } from '../../../../programs/databases/mariadb/protocol.ts';
+import { encodePacket, parsePackets } from '../../../../programs/api/mariadb.ts';
+import type { Packet } from '../../../../programs/api/mariadb.ts';
 import {
   COMMANDS,
   LAST_PREPARED,

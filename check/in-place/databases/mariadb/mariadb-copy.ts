@@ -1,4 +1,4 @@
-import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
+import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
 import { MariadbStore } from '../../../../experiments/state/mariadb-store.ts';
 import type { Row } from '../../../../experiments/state/store.ts';
 import type { DatabaseCopy } from '../database-server.ts';

@@ -1,4 +1,4 @@
-import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
+import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { MARIADB } from '../../../../experiments/sql/tokens.ts';
 import { CopyRefusal, CopyTable, Refusal, beyondCopy } from '../database-server.ts';

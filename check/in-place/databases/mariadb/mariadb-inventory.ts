@@ -1,4 +1,4 @@
-import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
+import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
 import type { Checksums } from '../data-guard.ts';
 import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
 import type { SchemaObjects } from '../initial-state.ts';

@@ -1,5 +1,5 @@
-import { CAPABILITY, encodePacket } from '../../../../programs/databases/mariadb/protocol.ts';
-import type { Packet } from '../../../../programs/databases/mariadb/protocol.ts';
+import { CAPABILITY, encodePacket } from '../../../../programs/api/mariadb.ts';
+import type { Packet } from '../../../../programs/api/mariadb.ts';
 import { Refusal } from '../database-server.ts';
 import type { Parser, Peer } from '../peer.ts';
 

@@ -1,6 +1,5 @@
-import { encodeQuery, parseResponse, rowsOf } from '../../../../programs/databases/mariadb/protocol.ts';
-import type { Packet, ServerResponse } from '../../../../programs/databases/mariadb/protocol.ts';
-import { quoteIdentifier } from '../../../../programs/databases/mariadb/template.ts';
+import { encodeQuery, parseResponse, quoteIdentifier, rowsOf } from '../../../../programs/api/mariadb.ts';
+import type { Packet, ServerResponse } from '../../../../programs/api/mariadb.ts';
 import type { Row } from '../../../../experiments/state/store.ts';
 import { TaskQueue } from '../peer.ts';
 import type { Peer } from '../peer.ts';

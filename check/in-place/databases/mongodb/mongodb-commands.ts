@@ -1,6 +1,5 @@
-import { accessOf } from '../../../../programs/databases/mongodb/commands.ts';
-import { bson, parseMessage } from '../../../../programs/databases/mongodb/protocol.ts';
-import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
+import { accessOf, bson, parseMessage } from '../../../../programs/api/mongodb.ts';
+import type { Document } from '../../../../programs/api/mongodb.ts';
 import { outputsOf } from '../../../../experiments/protocols/mongodb.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal, beyondCopy } from '../database-server.ts';

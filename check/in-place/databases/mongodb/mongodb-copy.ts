@@ -1,6 +1,5 @@
-import { documentsOf, listCollections, partsOf } from '../../../../programs/databases/mongodb/collections.ts';
-import { bson } from '../../../../programs/databases/mongodb/protocol.ts';
-import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
+import { bson, documentsOf, listCollections, partsOf } from '../../../../programs/api/mongodb.ts';
+import type { Document } from '../../../../programs/api/mongodb.ts';
 import { MongodbStore } from '../../../../experiments/state/mongodb-store.ts';
 import type { Checksums } from '../data-guard.ts';
 import { MAX_DATABASE_BYTES, Refusal, tooLarge } from '../database-server.ts';

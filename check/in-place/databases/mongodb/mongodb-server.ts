@@ -1,9 +1,5 @@
-import {
-  MessageReader,
-  encodeCommand,
-  parseMessage,
-} from '../../../../programs/databases/mongodb/protocol.ts';
-import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
+import { MessageReader, encodeCommand, parseMessage } from '../../../../programs/api/mongodb.ts';
+import type { Document } from '../../../../programs/api/mongodb.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { MongodbProtocol } from '../../../../experiments/protocols/mongodb.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';

@@ -1,6 +1,5 @@
-import { encodeCommand, parseMessage } from '../../../../programs/databases/mongodb/protocol.ts';
-import type { Document } from '../../../../programs/databases/mongodb/protocol.ts';
-import type { MongodbAdmin } from '../../../../programs/runtime/admin.ts';
+import { encodeCommand, parseMessage } from '../../../../programs/api/mongodb.ts';
+import type { Document, MongodbAdmin } from '../../../../programs/api/mongodb.ts';
 import { TaskQueue } from '../peer.ts';
 import type { Parser, Peer } from '../peer.ts';
 

@@ -1,4 +1,4 @@
-import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
+import { quoteIdentifier, quoteLiteral } from '../../../../programs/api/postgres.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { PostgresStore } from '../../../../experiments/state/postgres-store.ts';
 import type { Address } from '../../messages/messages.ts';

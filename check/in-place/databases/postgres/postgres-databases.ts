@@ -1,4 +1,4 @@
-import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
+import { quoteIdentifier, quoteLiteral } from '../../../../programs/api/postgres.ts';
 import type { Address } from '../../messages/messages.ts';
 import { CopyTable, Refusal } from '../database-server.ts';
 import type { Client, ServerContext } from '../database-server.ts';

@@ -1,6 +1,5 @@
-import { quoteIdentifier, quoteLiteral } from '../../../../programs/databases/postgres/server.ts';
-import type { PostgresRows } from '../../../../programs/databases/shared/contents/contents.ts';
-import { refillStatements } from '../../../../programs/databases/shared/contents/refill.ts';
+import { quoteIdentifier, quoteLiteral, refillStatements } from '../../../../programs/api/postgres.ts';
+import type { PostgresRows } from '../../../../programs/api/postgres.ts';
 import type { Tables } from '../../../../experiments/flow/step.ts';
 import { firstColumn } from './postgres-session.ts';
 import type { Queryable } from './postgres-session.ts';

@@ -1,5 +1,5 @@
-import { MessageReader, encodeMessage } from '../../../../programs/databases/postgres/messages.ts';
-import type { Message } from '../../../../programs/databases/postgres/messages.ts';
+import { MessageReader, encodeMessage } from '../../../../programs/api/postgres.ts';
+import type { Message } from '../../../../programs/api/postgres.ts';
 import type { Syntax } from '../../../../experiments/sql/tokens.ts';
 import { replaceCopyNames } from '../copy-names.ts';
 import { rewriteBatch } from './postgres-statements.ts';

@@ -3,8 +3,8 @@ import {
   encodeMessage,
   encodeStartupMessage,
   parseStartupPacket,
-} from '../../../../programs/databases/postgres/messages.ts';
-import type { StartupPacket } from '../../../../programs/databases/postgres/messages.ts';
+} from '../../../../programs/api/postgres.ts';
+import type { StartupPacket } from '../../../../programs/api/postgres.ts';
 import { PostgresProtocol } from '../../../../experiments/protocols/postgres.ts';
 import { formatAddress } from '../../messages/messages.ts';
 import type { Address } from '../../messages/messages.ts';

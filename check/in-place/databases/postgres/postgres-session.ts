@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
-import { encodeMessage, encodeStartupMessage } from '../../../../programs/databases/postgres/messages.ts';
-import type { Message } from '../../../../programs/databases/postgres/messages.ts';
-import { errorField } from '../../../../programs/databases/postgres/statements.ts';
+import { encodeMessage, encodeStartupMessage, errorField } from '../../../../programs/api/postgres.ts';
+import type { Message } from '../../../../programs/api/postgres.ts';
 import type { Address } from '../../messages/messages.ts';
 import { Refusal } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';

@@ -1,4 +1,4 @@
-import { encodeCommand, parseValue } from '../../../../programs/databases/redis/protocol.ts';
+import { encodeCommand, parseValue } from '../../../../programs/api/redis.ts';
 import { Refusal, beyondCopy } from '../database-server.ts';
 import { MARKER_KEY } from './redis-copy.ts';
 

@@ -1,5 +1,5 @@
-import { ErrorReply, encodeCommand, parseValue } from '../../../../programs/databases/redis/protocol.ts';
-import type { Value } from '../../../../programs/databases/redis/protocol.ts';
+import { ErrorReply, encodeCommand, parseValue } from '../../../../programs/api/redis.ts';
+import type { Value } from '../../../../programs/api/redis.ts';
 import { RedisStore } from '../../../../experiments/state/redis-store.ts';
 import type { Address } from '../../messages/messages.ts';
 import type { DatabaseCopy } from '../database-server.ts';

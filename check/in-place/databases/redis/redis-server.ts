@@ -1,4 +1,4 @@
-import { ErrorReply, encodeCommand } from '../../../../programs/databases/redis/protocol.ts';
+import { ErrorReply, encodeCommand } from '../../../../programs/api/redis.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { RedisProtocol } from '../../../../experiments/protocols/redis.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';

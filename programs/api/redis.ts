@@ -1,0 +1,4 @@
+/* The wire protocol of Redis, for code that talks to a server outside the simulation. */
+
+export { ErrorReply, encodeCommand, parseValue } from '../databases/redis/protocol.ts';
+export type { Value } from '../databases/redis/protocol.ts';
