@@ -31,7 +31,7 @@ import type { Invocation } from './simulated-process.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { checkHeap } from './watchdog/watchdog.ts';
-import { handlerMicros, withLatencies } from './windows/latencies.ts';
+import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
@@ -157,7 +157,8 @@ export function createProgramProcess(
     serviceFaults: {
       withConnectionFaults,
       withStartupFaults,
-      withWindows: (input, choices) => withLatencies(withKillInGap(input, choices), choices),
+      withWindows: (input, choices) =>
+        withAckDelay(withLatencies(withKillInGap(input, choices), choices), choices),
       withBlackhole,
       blackholeFamilies,
     },

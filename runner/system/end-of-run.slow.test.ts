@@ -69,7 +69,13 @@ it('a scenario file has the timing of programs only if it states it', () => {
   const when = { on: 'send', n: 2, phase: 'statement', statement: 'update "items" set a = ?: #' } as const;
   const timed: SystemInput = {
     seed: 1,
-    profile: { ...plain.profile, statementLatency: [0, 5000], handlerLatency: [7, 7], maxOpenCalls: 2 },
+    profile: {
+      ...plain.profile,
+      statementLatency: [0, 5000],
+      handlerLatency: [7, 7],
+      ackDelay: 40_000,
+      maxOpenCalls: 2,
+    },
     span: { ...plain.span, maxRecovery: 90 * SECOND },
     plan: {
       requests: [],

@@ -91,6 +91,11 @@ const FIELDS = [
     'Time for which some handlers keep a program busy. Default 0.',
   ),
   optional(
+    'ackDelay',
+    single(durations, [0, MAX_RUN]),
+    'Time for which TCP may delay an acknowledgement. Default 0.',
+  ),
+  optional(
     'maxOpenCalls',
     count(1, 1_000_000),
     'Open calls at which ready-made workloads spare a busy program. Default: no limit.',
@@ -298,10 +303,16 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
 }
 
 /** Returns the fields that a profile and a scenario have in common. */
-function timingOf({ statementLatency, handlerLatency, maxOpenCalls }: ProgramTiming): ProgramTiming {
+function timingOf({
+  statementLatency,
+  handlerLatency,
+  ackDelay,
+  maxOpenCalls,
+}: ProgramTiming): ProgramTiming {
   return {
     ...ifDefined('statementLatency', statementLatency),
     ...ifDefined('handlerLatency', handlerLatency),
+    ...ifDefined('ackDelay', ackDelay),
     ...ifDefined('maxOpenCalls', maxOpenCalls),
   };
 }

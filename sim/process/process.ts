@@ -144,6 +144,8 @@ export interface ProgramTiming {
   readonly statementLatency?: MicrosRange;
   /** The time for which some handlers keep their program busy, in microseconds. Default: none. */
   readonly handlerLatency?: MicrosRange;
+  /** The time for which TCP may delay an acknowledgement, in microseconds. Default: none. */
+  readonly ackDelay?: Micros;
   /** The number of open calls at which ready-made workloads skip further calls to a busy program. Default: no limit. */
   readonly maxOpenCalls?: number;
 }

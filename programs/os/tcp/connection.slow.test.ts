@@ -5,6 +5,7 @@ import type { Micros, Stream } from '../../../sim/index.ts';
 import { TimerQueue } from '../../runtime/timer-queue.ts';
 import { Connection } from './connection.ts';
 import type { FailureCode, ConnectionHost, ConnectionUser } from './connection.ts';
+import { LINUX_ACK_DELAY } from './delayed-ack.ts';
 import type { Segment, Side } from './segment.ts';
 
 /** The two ends of a connection, joined by a network that loses, duplicates and reorders segments. */
@@ -16,9 +17,9 @@ class Wire {
   loss = 0;
   private readonly random: Stream;
 
-  constructor(seed: number) {
+  constructor(seed: number, ackDelay?: Micros) {
     this.random = streams(seed).stream('wire');
-    this.ends = { client: this.end('client'), server: this.end('server') };
+    this.ends = { client: this.end('client', ackDelay), server: this.end('server', ackDelay) };
   }
 
   run(until: Micros): void {
@@ -31,9 +32,10 @@ class Wire {
     this.now = until;
   }
 
-  private end(side: Side): Connection {
+  private end(side: Side, ackDelay?: Micros): Connection {
     const link: ConnectionHost = {
       now: 0,
+      ackDelay,
       after: (delay, callback) => this.timers.add(this.now + delay, callback),
       send: (_to, segment) => this.carry(side, segment),
       random: (most) => this.random.int(0, most),
@@ -87,7 +89,7 @@ describe('a connection', () => {
     });
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 30 }), writes, writes, (seed, loss, up, down) => {
-        const wire = new Wire(seed);
+        const wire = new Wire(seed, seed % 2 === 0 ? LINUX_ACK_DELAY : undefined);
         wire.loss = loss;
         const [client, server] = [new Listener(), new Listener()];
         wire.ends.client.use(client);

@@ -2,6 +2,7 @@ import { inspect } from 'node:util';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
+import { DelayedAck } from './delayed-ack.ts';
 import { PendingRequests } from './pending-requests.ts';
 import { Receiver } from './receiver.ts';
 import type { Reader } from './receiver.ts';
@@ -25,6 +26,8 @@ export interface ConnectionEnd {
 /** The machine's services that a connection uses. */
 export interface ConnectionHost {
   readonly now: Micros;
+  /** The time for which acknowledgements to other machines may be delayed. Undefined if they never are. */
+  readonly ackDelay?: Micros | undefined;
   after(delay: Micros, callback: () => void): Timer;
   send(to: NodeIndex, segment: Segment): void;
   /** A whole number from 0 to `max`, drawn from the seed. */
@@ -102,6 +105,7 @@ export class Connection implements Transport, SenderConnection {
   private readonly sending = new Sender(this);
   private readonly receiving = new Receiver();
   private readonly pendingRequests = new PendingRequests();
+  private readonly delayedAck: DelayedAck | null;
   private user: ConnectionUser | null = null;
   /** The connection's state. `done` means that both FINs have been sent and acknowledged. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
@@ -130,6 +134,8 @@ export class Connection implements Transport, SenderConnection {
     this.port = end.port;
     this.sender = end.sender;
     this.synSentAt = link.now;
+    const { ackDelay } = link;
+    this.delayedAck = ackDelay === undefined || this.isLocal ? null : new DelayedAck(this, ackDelay);
   }
 
   /** Keeps this object out of logs: programs print sockets, which refer to it. */
@@ -380,6 +386,7 @@ export class Connection implements Transport, SenderConnection {
     const { window } = this.receiving;
     const request = this.side === 'server' ? this.pendingRequests.matchResponse(data) : undefined;
     const received = this.takeAckNumber();
+    this.delayedAck?.onDataSent();
     this.link.send(
       this.peer,
       request === undefined
@@ -414,7 +421,7 @@ export class Connection implements Transport, SenderConnection {
     return this.phase === 'done' || this.phase === 'broken';
   }
 
-  private sendAck(): void {
+  sendAck(): void {
     const { id: connection, otherSide: to } = this;
     const { window } = this.receiving;
     this.link.send(this.peer, { kind: 'ack', connection, to, received: this.takeAckNumber(), room: window });
@@ -433,6 +440,10 @@ export class Connection implements Transport, SenderConnection {
     const { receiving } = this;
     const before = receiving.nextSequence;
     const wasClosed = this.isClosed;
+    // The reader may respond at once, so this is decided before it gets the data.
+    const isAckDelayed =
+      segment.kind === 'data' &&
+      this.delayedAck?.onData(segment.data.length, receiving.isInOrder(segment.at)) === true;
     if (segment.kind === 'fin') receiving.acceptFin(segment.at);
     else {
       if (this.side === 'server' && segment.at >= before) this.pendingRequests.received(segment.data);
@@ -445,7 +456,7 @@ export class Connection implements Transport, SenderConnection {
       this.reset();
       return;
     }
-    this.scheduleAck();
+    if (!isAckDelayed) this.scheduleAck();
   }
 
   private get otherSide(): Side {
@@ -455,6 +466,7 @@ export class Connection implements Transport, SenderConnection {
   /** The acknowledgement number for an outgoing segment, which counts the FIN. Clears the owed ACK. */
   private takeAckNumber(): number {
     this.owesAcknowledgement = false;
+    this.delayedAck?.clear();
     const { nextSequence, hasEnded } = this.receiving;
     return hasEnded ? nextSequence + 1 : nextSequence;
   }
@@ -487,6 +499,7 @@ export class Connection implements Transport, SenderConnection {
 
   private stop(): void {
     this.prober?.stop();
+    this.delayedAck?.clear();
     this.sending.stop();
     cancel(this.handshakeTimer);
   }

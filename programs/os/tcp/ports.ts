@@ -68,6 +68,10 @@ export class Ports implements ConnectionHost {
     return this.kernel.now;
   }
 
+  get ackDelay(): Micros | undefined {
+    return this.kernel.out.profile?.ackDelay;
+  }
+
   after(delay: Micros, callback: () => void): Timer {
     return this.kernel.after(delay, callback);
   }

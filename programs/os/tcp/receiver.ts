@@ -39,6 +39,12 @@ export class Receiver {
     return this.unreadBytes > 0;
   }
 
+  /** Whether data at this sequence number is the next, and nothing has overtaken it. */
+  isInOrder(sequence: number): boolean {
+    const isOvertaken = this.finSequence !== null || (this.outOfOrder !== null && this.outOfOrder.size > 0);
+    return sequence === this.nextSequence && !isOvertaken;
+  }
+
   accept(sequence: number, data: string): void {
     if (this.unreadBytes >= MAX_UNREAD) return;
     if (sequence > this.nextSequence) {

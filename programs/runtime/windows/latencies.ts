@@ -1,5 +1,6 @@
 import { MILLISECOND, streams } from '../../../sim/index.ts';
 import type { Micros, MicrosRange, ServiceChoices, SystemInput } from '../../../sim/index.ts';
+import { LINUX_ACK_DELAY } from '../../os/tcp/delayed-ack.ts';
 import type { Kernel } from '../kernel.ts';
 
 /** One in this many runs has these latencies. Numeric seeds take turns, so that a short range has such a run. */
@@ -32,6 +33,12 @@ export function withLatencies(
       ...(general.includes('pause') && { handlerLatency: HANDLER_LATENCY }),
     },
   };
+}
+
+/** Gives a service the delayed acknowledgements of Linux, which decide whether a client notices a power loss. */
+export function withAckDelay(input: SystemInput, { calibration, general }: ServiceChoices): SystemInput {
+  if (calibration === null || !general.includes('crash')) return input;
+  return { ...input, profile: { ...input.profile, ackDelay: LINUX_ACK_DELAY } };
 }
 
 /** Draws the time that an SQL server takes for a statement, besides its usual response time. */

@@ -60,6 +60,7 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   if (profile.statementLatency !== undefined)
     checkRange('profile.statementLatency', profile.statementLatency);
   if (profile.handlerLatency !== undefined) checkRange('profile.handlerLatency', profile.handlerLatency);
+  if (profile.ackDelay !== undefined) checkInteger('profile.ackDelay', profile.ackDelay, 0);
   if (profile.maxOpenCalls !== undefined) checkInteger('profile.maxOpenCalls', profile.maxOpenCalls, 1);
   checkInteger('span.chaos', span.chaos, 0);
   checkInteger('span.recovery', span.recovery, 0);
