@@ -71,11 +71,12 @@ function serverExpiriesOf(view: View, { kernel, name, expiries }: RunningProgram
 export function unfinishedWork(view: View): string | null {
   const [busy] = nodesWithBacklog(view);
   if (busy !== undefined) return `a backlog of requests in ${busy}`;
+  // The default of Linux, two hours, counts only in a run that may wait that long.
+  const maxIdle = Math.max(SYSTEM_KEEP_ALIVE.idle, (view.latestEnd ?? view.now) - view.recoveryFrom);
   for (const program of runningPrograms(view)) {
     if (program.kernel.ports.isBackingOff) return `a TCP retransmission of ${program.name}`;
     const halfOpen = [...halfOpenConnections(view, program), ...halfOpenConnections(view, program, 'server')];
-    // The default of Linux, two hours, is no way to recover.
-    if (halfOpen.some(({ keepAliveIdle }) => keepAliveIdle < SYSTEM_KEEP_ALIVE.idle))
+    if (halfOpen.some(({ keepAliveIdle }) => keepAliveIdle < maxIdle))
       return `a TCP keep-alive probe of ${program.name}`;
   }
   return null;
@@ -92,8 +93,11 @@ export class AwaitedExpiries {
   private awaited: readonly Expiry[] = [];
   private readonly longest = new Map<string, Micros>();
 
-  /** Takes all current expiries, and returns the awaited ones among them, the latest first. */
-  update(current: readonly Expiry[], now: Micros): readonly Expiry[] {
+  /**
+   * Takes all current expiries, and returns the awaited ones among them, the latest first. Those beyond `limit` are no
+   * measure for later ones: a timer of a day must not hide a backoff.
+   */
+  update(current: readonly Expiry[], now: Micros, limit: Micros): readonly Expiry[] {
     const sourceOf = ({ kind, node }: Expiry): string => `${kind} ${node}`;
     const known = new Map(this.awaited.map(({ subject, due }) => [subject, due]));
     this.awaited = current.filter((expiry) => {
@@ -105,7 +109,7 @@ export class AwaitedExpiries {
         expiry.due > now && (isUnchanged || longest === undefined || expiry.due - now > MIN_BACKOFF * longest)
       );
     });
-    for (const expiry of this.awaited)
+    for (const expiry of this.awaited.filter(({ due }) => due < limit))
       this.longest.set(sourceOf(expiry), Math.max(expiry.due - now, this.longest.get(sourceOf(expiry)) ?? 0));
     return this.awaited.toSorted((a, b) => b.due - a.due);
   }

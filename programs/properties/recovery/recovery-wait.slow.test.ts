@@ -103,10 +103,13 @@ describe.each(Object.entries(SYSTEMS))('the wait for %s', (_name, systemWith) =>
 });
 
 describe('the wait for a recovery', () => {
-  it('follows a backoff', async () => {
+  it.each(['', 'setTimeout(() => {}, 86_400_000);'])('follows a backoff beside %j', async (other) => {
     const backoff =
       '(function retry(ms) { if (ms > 1.5e6) isRepaired = true; else setTimeout(retry, ms, 2 * ms); })(1000);';
-    expect(await runOf(asking(backoff))).toMatchObject({ outcome: 'held', warnings: ['slow-recovery'] });
+    expect(await runOf(asking(backoff + other))).toMatchObject({
+      outcome: 'held',
+      warnings: ['slow-recovery'],
+    });
   });
 
   it('outlasts a deadline that only the data holds', async () => {

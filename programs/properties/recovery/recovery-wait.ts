@@ -154,7 +154,7 @@ export class RecoveryWait {
     const { view, limit } = this;
     const { now } = view;
     const stall = this.stallOf(outstanding);
-    const expiries = stall.expiries.update(expiriesIn(view), now);
+    const expiries = stall.expiries.update(expiriesIn(view), now, limit);
     const work = unfinishedWork(view);
     const isPending = work !== null || expiries.some(({ due }) => due < limit);
     if (isPending) stall.pendingAt = now;
