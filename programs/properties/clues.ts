@@ -1,12 +1,14 @@
-import { count } from '../../sim/format/text/number-format.ts';
+import { count, minuteAndSecond } from '../../sim/format/text/number-format.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { shortenStatements } from '../databases/shared/short-statement.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
+import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
+import { lostSubscriptions } from './lost-connections.ts';
 import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
 import { placesOfWaiting } from './waits.ts';
@@ -32,11 +34,12 @@ interface RepeatedError {
   readonly text: string;
   readonly times: number;
   readonly lastAt: Micros;
+  readonly lastEvent: number;
 }
 
 /**
- * Adds diagnostic clues to a violation: the resources that programs wait for, a database that they no longer
- * use, a repeating error, and the last log lines of a program that exited or never listened.
+ * Adds diagnostic clues to a violation: lost subscriptions, the resources that programs wait for, a database that they
+ * no longer use, a repeating or last error, and the last log lines of a program that exited or never listened.
  */
 export const programClues: Watch<ProcessTypes> = (view) => {
   const tail = new LogTail();
@@ -54,25 +57,29 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       const key = `${node} ${note.text.slice(0, COMPARED_PREFIX_LENGTH).replace(/[\da-f-]*\d[\da-f-]*/g, '')}`;
       const times = (logged.get(key)?.times ?? 0) + 1;
       logged.delete(key);
-      logged.set(key, { node, text: note.text, times, lastAt: view.now });
+      logged.set(key, { node, text: note.text, times, lastAt: view.now, lastEvent: view.events });
       if (logged.size > MAX_ERRORS) logged.delete(logged.keys().next().value ?? '');
     },
     clues({ id, kind }, culprit) {
       const stuck = id === ANSWERS_IN_THE_END || id === DONE_AT_LEAST_ONCE ? culprit : null;
+      // A program that has restarted and is stuck now is not stuck because of that exit.
+      const stuckProgram = runningPrograms(view).find(({ kernel }) => kernel.self === stuck);
       const exit =
-        lastExit !== null && (lastExit.node === culprit || view.now - lastExit.at < RECENT_WINDOW)
+        lastExit !== null &&
+        ((lastExit.node === culprit && stuckProgram === undefined) || view.now - lastExit.at < RECENT_WINDOW)
           ? lastExit.node
           : null;
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
+      const errors = lastLines.length > 0 ? [] : [...logged.values()];
+      const repeated = repeatedLogs(view, errors);
       const clues: Clue[] = [
+        { label: 'lost', lines: kind === 'eventually' ? lostSubscriptions(view) : [] },
         { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
+        { label: 'repeats', lines: [...rejections(view), ...repeated] },
         {
-          label: 'repeats',
-          lines: [
-            ...rejections(view),
-            ...(lastLines.length > 0 ? [] : repeatedLogs(view, [...logged.values()])),
-          ],
+          label: 'last error',
+          lines: stuckProgram === undefined || repeated.length > 0 ? [] : lastError(stuckProgram, errors),
         },
         {
           label: 'last log',
@@ -103,6 +110,17 @@ function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly RepeatedEr
   return mostFrequent(logged, view.now).map(
     ({ node, text, times }) => `${count(times)} × ${view.name(node)} logs: ${linesOf(text)[0] ?? ''}`,
   );
+}
+
+/** Describes the last error that a program has logged since its start. Libraries often log one as they give up. */
+function lastError({ name, kernel }: RunningProgram, logged: readonly RepeatedError[]): readonly string[] {
+  const last = logged.findLast(
+    ({ node, lastEvent }) => node === kernel.self && lastEvent >= kernel.startedIn,
+  );
+  if (last === undefined) return [];
+  return linesOf(last.text)
+    .slice(0, 1)
+    .map((line) => `${name} at ${minuteAndSecond(last.lastAt)}: ${line}`);
 }
 
 /** Returns each database's most frequent recent error. Client libraries often swallow these errors. */

@@ -4,6 +4,7 @@ import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import type { ClientSession } from '../databases/shared/client-sessions.ts';
 import { shortenStatements } from '../databases/shared/short-statement.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
+import { formatOrigin } from '../runtime/origins.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Connection } from '../os/tcp/connection.ts';
@@ -54,4 +55,15 @@ export function halfOpenConnections(
     const ends = programOf(view.state(peer))?.kernel.ports;
     return side === own && ends?.receiverOf({ kind: 'keep-alive', connection: id, to }) === undefined;
   });
+}
+
+/** Returns the source line at which a program has opened the socket with this port, for use after its name. */
+export function socketOrigin(view: WorldView<ProcessTypes>, node: NodeIndex, port: number): string {
+  const program = programOf(view.state(node));
+  return program === undefined
+    ? ''
+    : formatOrigin(
+        program,
+        [...program.sockets].find(({ localPort }) => localPort === port),
+      );
 }

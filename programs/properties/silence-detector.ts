@@ -12,12 +12,12 @@ import { runningPrograms } from './running-nodes.ts';
 
 /**
  * A program counts as silent if it has sent nothing to a database for this long, although it has received a
- * request in that time.
+ * request since.
  */
 const SILENCE = 30 * SECOND;
 
 interface Traffic {
-  /** The time at which data last arrived for one of the program's servers. */
+  /** The time at which the program last received a call, or data for one of its servers. */
   requestedAt: Micros;
   /**
    * The time at which the program's data or connection request last reached each server. Recorded from the
@@ -58,11 +58,14 @@ export class SilenceDetector {
     if (!isSegment(payload)) return;
     const isRequest = payload.kind === 'data' && payload.to === 'server';
     if (!isRequest && payload.kind !== 'syn') return;
+    this.traffic.get(from)?.contactedAt.set(to, this.view.now);
+    if (isRequest) this.onRequest(to);
+  }
+
+  onRequest(node: NodeIndex): void {
     const { now } = this.view;
-    this.traffic.get(from)?.contactedAt.set(to, now);
-    if (!isRequest) return;
-    const traffic = this.traffic.get(to);
-    if (traffic === undefined) this.traffic.set(to, { requestedAt: now, contactedAt: new Map() });
+    const traffic = this.traffic.get(node);
+    if (traffic === undefined) this.traffic.set(node, { requestedAt: now, contactedAt: new Map() });
     else traffic.requestedAt = now;
   }
 
@@ -74,11 +77,14 @@ export class SilenceDetector {
     const { view } = this;
     return runningPrograms(view).flatMap((program) => {
       const traffic = this.traffic.get(program.kernel.self);
-      if (traffic === undefined || view.now - traffic.requestedAt >= SILENCE) return [];
+      if (traffic === undefined) return [];
       if (poolsOf(program).some(({ waiting }) => waiting > 0)) return [];
       return [...traffic.contactedAt]
         .filter(
-          ([peer, at]) => view.now - at >= SILENCE && sessionsOf(programOf(view.state(peer))) !== undefined,
+          ([peer, at]) =>
+            at < traffic.requestedAt &&
+            view.now - at >= SILENCE &&
+            sessionsOf(programOf(view.state(peer))) !== undefined,
         )
         .flatMap(([peer, at]) => this.format(program, peer, view.now - at));
     });

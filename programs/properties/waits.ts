@@ -1,12 +1,12 @@
-import { durationOfMicros, formatCount } from '../../sim/format/text/number-format.ts';
+import { count, durationOfMicros, formatCount } from '../../sim/format/text/number-format.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { NodeIndex, ProcessTypes, WorldView } from '../../sim/index.ts';
 import { shortenStatements } from '../databases/shared/short-statement.ts';
 import { poolsOf } from '../node/net/database-pools.ts';
-import { formatOrigin } from '../runtime/origins.ts';
 import { programOf } from '../runtime/program-states.ts';
+import { halfOpenSockets } from './lost-connections.ts';
 import { expiriesIn, formatExpiry } from './recovery/expiries.ts';
-import { formatIdle, halfOpenConnections, openSessions, runningPrograms } from './running-nodes.ts';
+import { formatIdle, openSessions, runningPrograms, socketOrigin } from './running-nodes.ts';
 import type { OpenSession } from './running-nodes.ts';
 
 type View = WorldView<ProcessTypes>;
@@ -57,16 +57,12 @@ function waitsOf(view: View, node: NodeIndex, callers: readonly NodeIndex[]): re
       ...waitsOf(view, socket.peer, [...callers, node]),
     ];
   if (loader === null) return [];
-  const timers = expiriesIn(view)
-    .filter((each) => each.node === node)
-    .sort((a, b) => a.due - b.due);
-  const distinct = [...new Map(timers.map((each) => [each.describe(), each])).values()];
   const guesses = [
     ...sessions
       .filter(({ age }) => age < LONG_STATEMENT)
       .slice(0, 1)
       .map((each) => `perhaps data: ${format(each)}`),
-    ...distinct.map((each) => `perhaps ${formatExpiry(each, view.now)}`),
+    ...timersOf(view, node).map((each) => `perhaps ${each}`),
   ];
   if (guesses.length > 0) return guesses;
   const connections = kernel.ports.established.filter(({ side }) => side === 'client');
@@ -75,15 +71,21 @@ function waitsOf(view: View, node: NodeIndex, callers: readonly NodeIndex[]): re
   ];
 }
 
-/** Returns the source line at which a program has opened the socket with this port, for use after its name. */
-function socketOrigin(view: View, node: NodeIndex, port: number): string {
-  const program = programOf(view.state(node));
-  return program === undefined
-    ? ''
-    : formatOrigin(
-        program,
-        [...program.sockets].find(({ localPort }) => localPort === port),
-      );
+/** Describes a node's timers, the earliest first. Many from one source line are a sign of retries that pile up. */
+function timersOf(view: View, node: NodeIndex): readonly string[] {
+  const timers = expiriesIn(view)
+    .filter((each) => each.node === node)
+    .sort((a, b) => a.due - b.due);
+  const distinct = new Map<string, { readonly text: string; others: number }>();
+  for (const timer of timers) {
+    const description = timer.describe();
+    const first = distinct.get(description);
+    if (first === undefined) distinct.set(description, { text: formatExpiry(timer, view.now), others: 0 });
+    else first.others += 1;
+  }
+  return Array.from(distinct.values(), ({ text, others }) =>
+    others === 0 ? text : `${text}, and ${count(others)} more like it`,
+  );
 }
 
 /** Describes the longest lock wait, and the session that has held locks longest without waiting itself. */
@@ -115,23 +117,6 @@ function formatHolder(view: View, holder: OpenSession, isCertain: boolean): read
     held,
     `${client} ${why}, which the server has not noticed: give it a timeout for idle transactions, or TCP keep-alive`,
   ];
-}
-
-/** Describes the half-open connections of all programs. */
-function halfOpenSockets(view: View): readonly string[] {
-  return runningPrograms(view).flatMap((program) => {
-    const { name } = program;
-    const dead = halfOpenConnections(view, program);
-    const socket = dead.find(({ awaitsResponse }) => awaitsResponse) ?? dead[0];
-    if (socket === undefined) return [];
-    const use = socket.awaitsResponse ? 'awaits a response' : 'waits for data';
-    const { length } = dead.filter(
-      ({ peer, awaitsResponse }) => peer === socket.peer && awaitsResponse === socket.awaitsResponse,
-    );
-    return [
-      `a half-open socket: ${name}${socketOrigin(view, program.kernel.self, socket.sender)} ${use} on ${formatCount(length, 'connection')} that ${view.name(socket.peer)}:${socket.port} no longer has; only a timeout or TCP keep-alive would end it`,
-    ];
-  });
 }
 
 function emptyPools(view: View): readonly string[] {

@@ -142,6 +142,7 @@ describe('the report of a run in which requests hang', () => {
         expect.stringMatching(
           /^a half-open socket: app \(limited-server\.mjs:11:16\) awaits a response on 3 connections that db/,
         ),
+        expect.stringContaining('TCP keep-alive is off'),
       ],
     });
   });

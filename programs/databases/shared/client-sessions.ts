@@ -3,6 +3,7 @@ import type { Socket } from '../../node/net/socket.ts';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { matchesPattern } from './statement-pattern.ts';
+import { trackSubscription } from './subscriptions.ts';
 
 const BEGIN = /^\s*(?:begin|start\s+transaction|multi)\b/i;
 const COMMIT = /^\s*(?:commit|end|exec)\b/i;
@@ -84,10 +85,17 @@ export class ClientSessions {
   open(socket: Socket, terminate = (): void => void socket.destroy()): ClientSession {
     const { kernel } = this.program;
     const session: ClientSession = {
-      ...{ socket, terminate, client: nodeOf(kernel, socket.remoteAddress ?? '') ?? kernel.self },
-      ...{ clientPort: socket.remotePort ?? 0, statement: '', since: kernel.now },
-      ...{ error: null, respondedIn: kernel.event },
-      ...{ activity: 'idle', isInTransaction: false, hasSessionState: false },
+      socket,
+      terminate,
+      client: nodeOf(kernel, socket.remoteAddress ?? '') ?? kernel.self,
+      clientPort: socket.remotePort ?? 0,
+      statement: '',
+      since: kernel.now,
+      error: null,
+      respondedIn: kernel.event,
+      activity: 'idle',
+      isInTransaction: false,
+      hasSessionState: false,
     };
     this.all.add(session);
     socket.whenClosed.push(() => this.all.delete(session));
@@ -113,6 +121,7 @@ export class ClientSessions {
     session.since = this.program.kernel.now;
     session.activity = 'working';
     session.hasSessionState ||= SESSION_STATE.test(statement);
+    trackSubscription(this.program.kernel, session);
     const phase = BEGIN.test(statement) ? 'begin' : COMMIT.test(statement) ? 'commit' : null;
     if (this.onWrite !== null && (phase === 'commit' || writes())) this.onWrite(session, phase === 'commit');
     return (phase === null || this.survivesPhase(session, phase)) && this.survivesPhase(session, 'statement');

@@ -1,6 +1,7 @@
-import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import { durationOfMicros, formatCount } from '../../../sim/format/text/number-format.ts';
 import { MINUTE, SECOND } from '../../../sim/index.ts';
 import type {
+  Clue,
   Micros,
   Monitor,
   NodeIndex,
@@ -198,13 +199,34 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     const age = Math.floor((this.view.now - operation.requestedAt) / SECOND) * SECOND;
     return {
       subject: operation,
-      violation: () =>
-        violationOf(
+      violation: () => ({
+        ...violationOf(
           'A request never gets a response.',
           `a response within ${durationOfMicros(age)}`,
           operation,
         ),
+        clues: this.laterSuccess(operation),
+      }),
     };
+  }
+
+  /** Tells a request that a working system has dropped from an outage. */
+  private laterSuccess(stuck: Operation): readonly Clue[] {
+    const later = this.served.get(kindOf(stuck.request));
+    const open = [...this.open];
+    if (
+      later === undefined ||
+      !this.open.has(stuck) ||
+      open.some(({ requestEvent }) => requestEvent > later.requestEvent)
+    )
+      return [];
+    const subject = formatCount(open.length, 'request is', 'requests are');
+    return [
+      {
+        label: 'others',
+        lines: [`${subject} stuck, although a later ${formatOperationRequest(later)} has succeeded`],
+      },
+    ];
   }
 
   /** Returns the final requests of each node and kind, if that kind has ever succeeded. */

@@ -113,6 +113,7 @@ function getExportedFunction(call: string): AnyFunction {
   const exports = program().exports as Readonly<Record<string, unknown>>;
   const action = exports[call];
   if (isFunction(action)) return action;
+  if (!program().hasLoaded) throw new Error('the program has not finished loading');
   const names = exportedFunctionNames(exports);
   throw new TypeError(`the program exports no function '${call}'; it exports: ${names.join(', ') || 'none'}`);
 }
