@@ -215,8 +215,13 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     if (hasRun || exit === null) return;
     const { now, events } = this.view;
     const failing = (starts.failing ??= {
-      ...{ since: now, followsFault: this.hasFault, restarts: program.invocation.restart !== false },
-      ...{ dependsOnOthers: false, count: 0, last: exit, event: events },
+      since: now,
+      followsFault: this.hasFault,
+      restarts: program.invocation.restart !== false,
+      dependsOnOthers: false,
+      count: 0,
+      last: exit,
+      event: events,
     });
     failing.count += 1;
     failing.last = exit;

@@ -97,11 +97,15 @@ describe("a plan's request to a program", () => {
     await runToEnd(createWorld({ ...spec, families: [...spec.families, listening] }));
     expect(answers).toEqual([
       {
-        ...{ status: 200, method: 'POST', url: 'http://server:8080/a' },
+        status: 200,
+        method: 'POST',
+        url: 'http://server:8080/a',
         body: { method: 'POST', url: '/a', body: '{"x":1}', served: 1 },
       },
       {
-        ...{ status: 200, method: 'GET', url: '/own' },
+        status: 200,
+        method: 'GET',
+        url: '/own',
         body: { method: 'GET', url: '/own', body: '', served: 2 },
       },
       { error: 'connect ECONNREFUSED 10.0.0.1:99', method: 'GET', url: 'http://server:99/a' },

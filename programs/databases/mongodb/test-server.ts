@@ -48,7 +48,10 @@ export class MongodbTestServer implements TestServer {
         : `--bind_ip "127.0.0.1,$PWD/socket" --replSet ${replicaSet}`;
     this.advertisedPort = port;
     this.supervisor = new ServerSupervisor({
-      ...{ name: 'mongodb', programs: findMongod(), user: null, libraries: [] },
+      name: 'mongodb',
+      programs: findMongod(),
+      user: null,
+      libraries: [],
       prepare: 'mkdir -p "$name"',
       command: `"$programs" --dbpath "$name" --port ${port} ${address} --unixSocketPrefix "$PWD" --wiredTigerCacheSizeGB 0.25 --quiet`,
     });

@@ -67,7 +67,10 @@ function withSourceInMessage(own: Callee): Callee {
     }
     const text = `The expression evaluated to a falsy value:\n\n  ${call}\n`;
     const error = new real.AssertionError({
-      ...{ actual, expected: true, operator: '==', message: text },
+      actual,
+      expected: true,
+      operator: '==',
+      message: text,
       stackStartFn: wrapper,
     });
     throw Object.assign(error, { generatedMessage: true });

@@ -38,7 +38,10 @@ export function collectOutput(
     if (failure !== null) Object.assign(failure, { cmd: command });
     else if (code !== 0)
       failure = Object.assign(new Error(`Command failed: ${command}\n${String(errors())}`), {
-        ...{ code, killed: child.killed, signal, cmd: command },
+        code,
+        killed: child.killed,
+        signal,
+        cmd: command,
       });
     done?.(failure, out(), errors());
   });

@@ -46,15 +46,14 @@ export class PerformanceResourceTiming extends PerformanceEntry {
       Object.fromEntries(names.map((name) => [name, time]));
     return {
       ...super.toJSON(),
-      ...{ initiatorType: 'fetch', nextHopProtocol: '' },
+      initiatorType: 'fetch',
+      nextHopProtocol: '',
       ...at(NEVER, 0),
       ...at(STARTS, startTime),
       ...at(ENDS, startTime + duration),
-      ...{
-        transferSize: this.#bytes + HEADER_BYTES,
-        encodedBodySize: this.#bytes,
-        decodedBodySize: this.#bytes,
-      },
+      transferSize: this.#bytes + HEADER_BYTES,
+      encodedBodySize: this.#bytes,
+      decodedBodySize: this.#bytes,
     };
   }
 }

@@ -93,13 +93,16 @@ const RDATA_DECODERS: Readonly<Record<string, RdataDecoder>> = {
   NS: (reader) => reader.name(),
   PTR: (reader) => reader.name(),
   SOA: (reader) => ({
-    ...{ nsname: reader.name(), hostmaster: reader.name() },
+    nsname: reader.name(),
+    hostmaster: reader.name(),
     ...Object.fromEntries(
       ['serial', 'refresh', 'retry', 'expire', 'minttl'].map((key) => [key, reader.number(4)]),
     ),
   }),
   SRV: (reader) => ({
-    ...{ priority: reader.number(2), weight: reader.number(2), port: reader.number(2) },
+    priority: reader.number(2),
+    weight: reader.number(2),
+    port: reader.number(2),
     name: reader.name(),
   }),
   TXT(reader, end) {

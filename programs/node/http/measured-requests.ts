@@ -24,7 +24,9 @@ const responseDetail = (
   { statusCode, statusMessage }: IncomingMessage | ServerResponse,
   headers: object,
 ): object => ({
-  ...{ statusCode, statusMessage, headers },
+  statusCode,
+  statusMessage,
+  headers,
 });
 
 /**

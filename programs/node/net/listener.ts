@@ -255,8 +255,12 @@ export class Listener {
       const { own, peer } = endpointsOf(program().kernel, connection, host);
       connection.close();
       server.emit('drop', {
-        ...{ localAddress: own.address, localPort: own.port, localFamily: own.family },
-        ...{ remoteAddress: peer.address, remotePort: peer.port, remoteFamily: peer.family },
+        localAddress: own.address,
+        localPort: own.port,
+        localFamily: own.family,
+        remoteAddress: peer.address,
+        remotePort: peer.port,
+        remoteFamily: peer.family,
       });
       return;
     }
@@ -264,7 +268,12 @@ export class Listener {
       connection,
       server,
       {
-        ...{ allowHalfOpen, pauseOnConnect, highWaterMark, host, noDelay, keepAlive },
+        allowHalfOpen,
+        pauseOnConnect,
+        highWaterMark,
+        host,
+        noDelay,
+        keepAlive,
         keepAliveInitialDelay: server.keepAliveInitialDelay * 1000,
       },
       inOwn,

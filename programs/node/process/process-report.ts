@@ -57,14 +57,26 @@ function reportOf(
     nodejsVersion: process.version,
     // Packages with native addons read this to detect the C library.
     glibcVersionRuntime: '2.36',
-    ...{ wordSize: 64, arch: 'x64', platform: 'linux', componentVersions: process.versions },
-    ...{ release: process.release, osName: 'Linux', host: program().name },
+    wordSize: 64,
+    arch: 'x64',
+    platform: 'linux',
+    componentVersions: process.versions,
+    release: process.release,
+    osName: 'Linux',
+    host: program().name,
   };
   return {
     header,
     javascriptStack: stackOf(error),
-    ...{ javascriptHeap: {}, nativeStack: [], resourceUsage: {}, uvthreadResourceUsage: {} },
-    ...{ libuv: [], workers: [], environmentVariables: { ...env }, userLimits: {}, sharedObjects: [] },
+    javascriptHeap: {},
+    nativeStack: [],
+    resourceUsage: {},
+    uvthreadResourceUsage: {},
+    libuv: [],
+    workers: [],
+    environmentVariables: { ...env },
+    userLimits: {},
+    sharedObjects: [],
   };
 }
 

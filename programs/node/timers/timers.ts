@@ -159,8 +159,15 @@ export class Timeout {
     const { _idleTimeout, _idleStart, _onTimeout, _timerArgs, _repeat, _destroyed } = this;
     const near = this.#timer === null ? null : new TimersList();
     const fields = {
-      ...{ _idleTimeout, _idlePrev: near, _idleNext: near, _idleStart },
-      ...{ _onTimeout, _timerArgs, _repeat, _destroyed, [REFED]: this[REFED] },
+      _idleTimeout,
+      _idlePrev: near,
+      _idleNext: near,
+      _idleStart,
+      _onTimeout,
+      _timerArgs,
+      _repeat,
+      _destroyed,
+      [REFED]: this[REFED],
     };
     return inspectAs('Timeout', fields, options, inspectValue);
   }

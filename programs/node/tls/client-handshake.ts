@@ -104,7 +104,13 @@ export class ClientHandshake implements Negotiator {
     const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
     const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
     return {
-      ...{ version, cipher, keyExchange, isContinued, text, certificates, isProvided },
+      version,
+      cipher,
+      keyExchange,
+      isContinued,
+      text,
+      certificates,
+      isProvided,
       servername: this.options.servername ?? false,
       protocol: protocol ?? false,
       status: status === null ? null : Buffer.from(status, 'base64'),

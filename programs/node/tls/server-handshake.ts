@@ -204,7 +204,12 @@ export class ServerHandshake implements Negotiator {
       options.ticketKeys !== null &&
       canResume(hello.ticket, options.ticketKeys, version);
     const negotiated = {
-      ...{ version, protocol, servername, ...chosen, wantsShared, isAnonymous },
+      version,
+      protocol,
+      servername,
+      ...chosen,
+      wantsShared,
+      isAnonymous,
       isContinued: isTicketKnown || isProven,
       text: newNonce(),
     };

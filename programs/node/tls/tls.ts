@@ -78,7 +78,12 @@ export function connect(...given: unknown[]): TLSSocket {
   const isStrict = 'rejectUnauthorized' in userOptions ? userOptions.rejectUnauthorized !== false : byDefault;
   const { allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback } = options;
   const socket = new TLSSocket(below, {
-    ...{ allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback, session },
+    allowHalfOpen,
+    ALPNProtocols,
+    requestOCSP,
+    enableTrace,
+    pskCallback,
+    session,
     secureContext: options.secureContext || newContext(options as SecureContextOptions),
     rejectUnauthorized: isStrict,
     highWaterMark: options.highWaterMark,

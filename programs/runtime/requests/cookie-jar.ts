@@ -24,7 +24,10 @@ export class CookieJar {
     if (domain !== '' && !domainMatches(url.hostname, domain)) return;
     const pathAttribute = attributes.get('path') ?? '';
     const cookie = {
-      ...{ name, value, domain: domain || url.hostname, hasSubdomains: domain !== '' },
+      name,
+      value,
+      domain: domain || url.hostname,
+      hasSubdomains: domain !== '',
       path: pathAttribute.startsWith('/') ? pathAttribute : url.pathname.replace(/\/[^/]*$/, '') || '/',
       isSecure: attributes.has('secure'),
       expires: expiryOf(attributes, now),

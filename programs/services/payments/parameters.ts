@@ -10,9 +10,29 @@ export interface PaymentRequest extends ServiceRequest<PaymentState> {
 /** The minimum charge for each settlement currency, in the currency's smallest unit. */
 const MIN_AMOUNTS = new Map(
   Object.entries({
-    ...{ aed: 200, aud: 50, brl: 50, cad: 50, chf: 50, czk: 1500, dkk: 250, eur: 50, gbp: 30, hkd: 400 },
-    ...{ huf: 17_500, inr: 50, jpy: 50, mxn: 1000, myr: 200, nok: 300, nzd: 50, pln: 200, ron: 200 },
-    ...{ sek: 300, sgd: 50, thb: 1000, usd: 50 },
+    aed: 200,
+    aud: 50,
+    brl: 50,
+    cad: 50,
+    chf: 50,
+    czk: 1500,
+    dkk: 250,
+    eur: 50,
+    gbp: 30,
+    hkd: 400,
+    huf: 17_500,
+    inr: 50,
+    jpy: 50,
+    mxn: 1000,
+    myr: 200,
+    nok: 300,
+    nzd: 50,
+    pln: 200,
+    ron: 200,
+    sek: 300,
+    sgd: 50,
+    thb: 1000,
+    usd: 50,
   }),
 );
 /** The maximum amount of a charge. It is enforced only for the currencies in `MIN_AMOUNTS`. */

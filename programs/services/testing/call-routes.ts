@@ -30,7 +30,14 @@ export function routeCaller<State>(routes: Routes<State>, state: State): RouteCa
       const bytes = Buffer.from(body);
       const response = serializeResponse(
         found.route({
-          ...{ method, path, search, headers, bytes, state, params: found.params, now: mock.now },
+          method,
+          path,
+          search,
+          headers,
+          bytes,
+          state,
+          params: found.params,
+          now: mock.now,
           query: Object.fromEntries(new URLSearchParams(search)),
           body: parseBody(bytes, headers['content-type']),
           id: (prefix = '') => `${prefix}${ids.set(prefix, (ids.get(prefix) ?? 0) + 1).get(prefix)}`,
