@@ -95,6 +95,7 @@ export class Connection implements Transport, SenderConnection {
   /** When the SYN or SYN-ACK was sent, for the first RTT sample; null after a retransmission. */
   private synSentAt: Micros | null;
   private owesAcknowledgement = false;
+  private lastAckNumber = 0;
   private hasDrained = false;
   private keepAliveSettings: KeepAliveSettings | null = null;
   private prober: KeepAlive | null = null;
@@ -361,11 +362,12 @@ export class Connection implements Transport, SenderConnection {
     return this.link.random(max);
   }
 
-  sendData(at: number, data: string): void {
+  sendData(at: number, data: string, isPartOfFrame = false): void {
     const { id: connection, otherSide: to } = this;
     const { window } = this.receiving;
     const request = this.side === 'server' ? this.pendingRequests.matchResponse(data) : undefined;
-    const received = this.takeAckNumber();
+    // No power loss can split a real frame, so only its last part acknowledges the request.
+    const received = isPartOfFrame && this.delayedAck !== null ? this.lastAckNumber : this.takeAckNumber();
     this.delayedAck?.onDataSent();
     this.link.send(
       this.peer,
@@ -448,7 +450,8 @@ export class Connection implements Transport, SenderConnection {
     this.owesAcknowledgement = false;
     this.delayedAck?.clear();
     const { nextSequence, hasEnded } = this.receiving;
-    return hasEnded ? nextSequence + 1 : nextSequence;
+    this.lastAckNumber = hasEnded ? nextSequence + 1 : nextSequence;
+    return this.lastAckNumber;
   }
 
   /** Schedules an ACK for the end of the step; data sent in the same step carries it instead. */

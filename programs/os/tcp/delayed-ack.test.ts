@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { MILLISECOND, SECOND, always, defineSystem, httpClient } from '../../../exports/index.ts';
 import { observedRun, programWith } from '../../testing/observed-run.ts';
+import { TimerQueue } from '../../runtime/timer-queue.ts';
+import { Connection } from './connection.ts';
+import { LINUX_ACK_DELAY } from './delayed-ack.ts';
+import type { Segment } from './segment.ts';
 
 /** Responds to each line after the number of milliseconds that the line states. */
 const SERVER = `import { createServer } from 'node:net';
@@ -46,4 +50,32 @@ it.each([
   ['if responses have become quick again', RESET, [1, 100, 1], 10, 20],
 ])("a server's power loss %s gives %j", async (_name, outcome, earlier, bytes, crashAfterMs) => {
   expect(await outcomeOf(earlier, bytes, crashAfterMs)).toEqual(outcome);
+});
+
+it('only the last part of a small response acknowledges the request', () => {
+  const sent: Segment[] = [];
+  const server = new Connection(
+    {
+      now: 0,
+      ackDelay: LINUX_ACK_DELAY,
+      after: (delay, callback) => new TimerQueue().add(delay, callback),
+      send: (_to, segment) => void sent.push(segment),
+      random: () => 0, // splits every write into single bytes
+      isOwn: () => false,
+      settleLater() {},
+      forget() {},
+    },
+    { id: 'c', side: 'server', peer: 0, port: 7, sender: 40_000 },
+  );
+  server.handleSegment({
+    kind: 'data',
+    connection: 'c',
+    to: 'server',
+    received: 0,
+    room: 99,
+    at: 0,
+    data: 'ping',
+  });
+  server.write('yes');
+  expect(sent).toMatchObject([{ received: 0 }, { received: 0 }, { received: 4 }]);
 });

@@ -1,12 +1,10 @@
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
+import { FRAME_BYTES } from './segment.ts';
 
 /** The time for which Linux delays an acknowledgement on a fast network. */
 export const LINUX_ACK_DELAY = 40 * MILLISECOND;
-
-/** The payload of an Ethernet frame. More data than this is acknowledged at once. */
-const MAX_DELAYED_BYTES = 1448;
 
 /** The part of a connection that delayed acknowledgements use. */
 interface AcknowledgingConnection {
@@ -41,7 +39,7 @@ export class DelayedAck {
   onData(bytes: number, isInOrder: boolean): boolean {
     this.receivedAt = this.connection.now;
     this.unacknowledgedBytes += bytes;
-    if (!this.isInteractive || !isInOrder || this.unacknowledgedBytes > MAX_DELAYED_BYTES) return false;
+    if (!this.isInteractive || !isInOrder || this.unacknowledgedBytes > FRAME_BYTES) return false;
     this.timer ??= this.connection.after(this.delay, () => {
       this.isInteractive = false;
       this.connection.sendAck();

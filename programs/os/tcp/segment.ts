@@ -65,3 +65,6 @@ interface AckFields {
 export function isSegment(payload: unknown): payload is Segment {
   return typeof payload === 'object' && payload !== null && 'connection' in payload && 'kind' in payload;
 }
+
+/** The TCP payload of one Ethernet frame. */
+export const FRAME_BYTES = 1448;

@@ -2,6 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { WINDOW_BYTES } from './receiver.ts';
+import { FRAME_BYTES } from './segment.ts';
 
 /** The part of a connection that the sender uses. */
 export interface SenderConnection {
@@ -11,7 +12,7 @@ export interface SenderConnection {
   after(delay: Micros, callback: () => void): Timer;
   /** A whole number from 0 to `max`, drawn from the seed. */
   random(max: number): number;
-  sendData(at: number, data: string): void;
+  sendData(at: number, data: string, isPartOfFrame?: boolean): void;
   sendFin(at: number): void;
   /** Called when there is room to write again. */
   drained(): void;
@@ -25,6 +26,8 @@ interface OutgoingSegment {
   data: string;
   sentAt: Micros | null;
   resent: boolean;
+  /** Whether a real network would carry this segment and the next in one frame. */
+  readonly isPartOfFrame: boolean;
 }
 
 /** Returns the sequence number that follows the last byte of a segment. */
@@ -95,7 +98,14 @@ export class Sender {
       // Programs that treat a chunk as a whole message are wrong, and rarely notice on a fast network.
       const isSplit = !this.path.isLocal && maxLength > 1 && this.path.random(SPLIT_ONE_IN - 1) === 0;
       const length = isSplit ? 1 + this.path.random(maxLength - 2) : maxLength;
-      this.parts.push({ at: this.written, data: text.slice(0, length), sentAt: null, resent: false });
+      const isPartOfFrame = isSplit && maxLength <= FRAME_BYTES;
+      this.parts.push({
+        at: this.written,
+        data: text.slice(0, length),
+        sentAt: null,
+        resent: false,
+        isPartOfFrame,
+      });
       this.written += length;
       text = text.slice(length);
     }
@@ -120,7 +130,7 @@ export class Sender {
       if (part.at + part.data.length > limit && part.at > this.acknowledged) break;
       this.sent = part.at + part.data.length;
       part.sentAt = this.path.now;
-      this.path.sendData(part.at, part.data);
+      this.path.sendData(part.at, part.data, part.isPartOfFrame);
     }
     if (this.isEnding && !this.isFinSent && this.sent === this.written) {
       this.isFinSent = true;
