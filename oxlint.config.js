@@ -100,7 +100,7 @@ const LAYERS_ABOVE = {
 
 /** The subfolders of `sim/`, from the lowest to the highest. Each imports only from those before it. */
 const SIM_LAYERS = [
-  ...['clock', 'random', 'slices', 'values', 'plan', 'process'],
+  ...['errors', 'clock', 'random', 'slices', 'values', 'plan', 'process'],
   ...['faults/descriptor', 'faults/kinds', 'faults'],
   ...['linearizability/spec', 'linearizability/models', 'linearizability/search', 'linearizability'],
   ...['property', 'world/spec', 'world/state', 'world/network', 'world/nodes', 'world/limits'],
@@ -211,6 +211,8 @@ export default defineConfig({
     // The packages of `found` are installed only by a long job, so their types are unknown here.
     { files: ['**/*.ts', '**/*.tsx'], excludeFiles: ['dev/found/*/*.ts'], rules: TYPE_AWARE_RULES },
     { files: TESTS.map((tests) => `dev/found/${tests}`), rules: TYPE_AWARE_RULES },
+    // The chunks of a bundle copy what they import from each other.
+    { files: ['**/*.ts'], excludeFiles: [...TESTS, 'examples/**', 'dev/**'], rules: { 'import/no-mutable-exports': 'error' } },
     { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
     ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
       files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],

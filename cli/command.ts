@@ -8,6 +8,7 @@ import type { CommandHost } from './command-host.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
 import type { ExitCode } from './exit-code.ts';
 import { readRequest } from './arguments/read-request.ts';
+import { loadSubcommands } from './arguments/subcommands.ts';
 import { Printer } from './output/printer.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
 
@@ -21,7 +22,8 @@ export async function command(
   let show = new Printer({ json: argv.includes('--json'), quiet: false }, host);
   try {
     const colours = !show.json && host.stdout.isTerminal && (host.environment['NO_COLOR'] ?? '') === '';
-    const reading = readRequest(argv, { version: host.version, colours });
+    const subcommands = await loadSubcommands(argv);
+    const reading = readRequest(argv, { version: host.version, colours, subcommands });
     if (reading.kind !== 'request') {
       if (reading.json) show.document({ schema: 1, [reading.kind]: reading.text.trimEnd() });
       else host.stdout.write(reading.text);

@@ -11,10 +11,10 @@ import { showSourcesInStacks } from './source-stacks.mjs';
 /**
  * Runs a bundle with the code that V8 compiled for it in earlier processes.
  *
- * The bundle NAME.mjs only calls this module. Its code is the script NAME.mjs.js, because Node 20 cannot
- * cache the compiled code of modules. The cache is NAME.mjs.TAG.cache, one for each version and configuration
- * of V8. It only saves time: a cache that is missing, corrupt or outdated is ignored, and so is a failure to
- * write one.
+ * The bundle NAME.mjs only calls this module. Its code is the script NAME.mjs.js and the scripts in
+ * NAME.mjs.chunks/, because Node 20 cannot cache the compiled code of modules. The cache of a script is
+ * SCRIPT.TAG.cache, one for each version and configuration of V8. It only saves time: a cache that is missing,
+ * corrupt or outdated is ignored, and so is a failure to write one.
  */
 
 /**
@@ -38,25 +38,33 @@ const HEAD_BYTES = DIGEST_BYTES + 2;
  */
 export async function loadBundle(meta) {
   const start = performance.now();
-  const bundle = fileURLToPath(meta.url);
-  const filename = `${bundle}.js`;
-  const source = readFileSync(filename);
-  const found = cacheOf(bundle, source);
-  const script = new Script(source.toString(), { filename, cachedData: found?.code });
-  let keptMs = found === null || script.cachedDataRejected === true ? 0 : found.ranMs;
-  // A process that has run twice as long has compiled more, so the cache of a real run replaces that of
-  // `--help`.
+  const requirePackage = createRequire(meta.url);
+  const showSourcesOf = showSourcesInStacks();
+  /** @type {Map<string, unknown>} */
+  const exportsByScript = new Map();
+  /** @type {((ranMs: number) => void)[]} */
+  const cacheUpdates = [];
+
+  /** Runs a script unless it has run, and returns its exports. Only chunks are required by relative paths. */
+  const load = (/** @type {string} */ filename) => {
+    if (!exportsByScript.has(filename)) {
+      const { script, updateCache } = compile(filename);
+      cacheUpdates.push(updateCache);
+      showSourcesOf(filename);
+      /** @type {(name: string) => unknown} */
+      const require = (name) => (name.startsWith('.') ? load(join(dirname(filename), name)) : requirePackage(name));
+      exportsByScript.set(filename, script.runInThisContext()(meta, require, defaultOf) ?? {});
+    }
+    return exportsByScript.get(filename);
+  };
   const keep = () => {
     const ranMs = Math.min(Math.ceil(performance.now() - start), COMPLETE_MS);
-    if (keptMs === COMPLETE_MS || ranMs < Math.min(2 * keptMs, COMPLETE_MS)) return;
-    keptMs = ranMs;
-    writeCache(bundle, source, script, ranMs);
+    for (const update of cacheUpdates) update(ranMs);
   };
   process.on('exit', keep);
   setTimeout(keep, COMPLETE_MS).unref();
-  showSourcesInStacks(filename, `${bundle}.map`);
-  /** @type {unknown} */
-  const exported = await script.runInThisContext()(meta, createRequire(meta.url), defaultOf);
+  const entry = /** @type {{ default?: unknown } | undefined} */ (await load(`${fileURLToPath(meta.url)}.js`));
+  const exported = entry?.default;
   if (typeof exported !== 'function') return exported;
   // A worker thread has no exit event and runs no timers, so the cache is saved after its tasks.
   return async (/** @type {unknown} */ task) => {
@@ -65,6 +73,26 @@ export async function loadBundle(meta) {
     keep();
     return result;
   };
+}
+
+/**
+ * Compiles a script, with its cache if that is valid.
+ *
+ * @param {string} filename
+ */
+function compile(filename) {
+  const source = readFileSync(filename);
+  const found = cacheOf(filename, source);
+  const script = new Script(source.toString(), { filename, cachedData: found?.code });
+  let keptMs = found === null || script.cachedDataRejected === true ? 0 : found.ranMs;
+  // A process that has run twice as long has compiled more, so the cache of a real run replaces that of
+  // `--help`.
+  const updateCache = (/** @type {number} */ ranMs) => {
+    if (keptMs === COMPLETE_MS || ranMs < Math.min(2 * keptMs, COMPLETE_MS)) return;
+    keptMs = ranMs;
+    writeCache(filename, source, script, ranMs);
+  };
+  return { script, updateCache };
 }
 
 /**
@@ -77,12 +105,12 @@ function defaultOf(module) {
 }
 
 /**
- * Returns the path of a bundle's cache.
+ * Returns the path of a script's cache.
  *
- * @param {string} bundle
+ * @param {string} filename
  */
-function cacheFile(bundle) {
-  const name = `${bundle}.${cachedDataVersionTag()}.cache`;
+function cacheFile(filename) {
+  const name = `${filename}.${cachedDataVersionTag()}.cache`;
   // Never write into an installed package.
   const at = name.indexOf(`${sep}node_modules${sep}`);
   return at < 0 ? name : join(name.slice(0, at), 'node_modules/.cache/lockstep', basename(name));
@@ -104,14 +132,14 @@ function digestOf(source, cache) {
 }
 
 /**
- * Reads a bundle's cache, or returns null if it is missing or invalid.
+ * Reads a script's cache, or returns null if it is missing or invalid.
  *
- * @param {string} bundle
+ * @param {string} filename
  * @param {Buffer} source
  */
-function cacheOf(bundle, source) {
+function cacheOf(filename, source) {
   try {
-    const cache = readFileSync(cacheFile(bundle));
+    const cache = readFileSync(cacheFile(filename));
     if (!digestOf(source, cache).equals(cache.subarray(0, DIGEST_BYTES))) return null;
     return { ranMs: cache.readUInt16LE(DIGEST_BYTES), code: cache.subarray(HEAD_BYTES) };
   } catch {
@@ -120,15 +148,15 @@ function cacheOf(bundle, source) {
 }
 
 /**
- * Writes a bundle's cache atomically, ignoring any error.
+ * Writes a script's cache atomically, ignoring any error.
  *
- * @param {string} bundle
+ * @param {string} filename
  * @param {Buffer} source
  * @param {Script} script
  * @param {number} ranMs
  */
-function writeCache(bundle, source, script, ranMs) {
-  const file = cacheFile(bundle);
+function writeCache(filename, source, script, ranMs) {
+  const file = cacheFile(filename);
   /** @type {string | null} */
   let unfinished = null;
   try {

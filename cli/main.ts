@@ -1,12 +1,11 @@
 import { isMainThread, workerData } from 'node:worker_threads';
-import { CHECK_JOB } from '../check/search/check-threads.ts';
 import { useNeutralLocale } from '../programs/node/globals/neutral-locale.ts';
 import { CAMPAIGN_JOB } from '../runner/campaign/workers/campaign-threads.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { SEARCH_JOB } from '../runner/explore/search-threads.ts';
 import { SHRINK_JOB } from '../runner/shrink/shrink-threads.ts';
 import { serveTasks } from '../runner/threads/thread-pool.ts';
-import type { ThreadData } from '../runner/threads/thread-pool.ts';
+import type { ThreadData, ThreadJob } from '../runner/threads/thread-pool.ts';
 import { command } from './command.ts';
 import { endWithoutLeftovers } from './leftovers.ts';
 import { processHost } from './process-host.ts';
@@ -20,10 +19,13 @@ if (isMainThread) {
   endWithoutLeftovers();
 }
 
+/** Loads the jobs among which a worker thread finds the one with this name. */
+async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, unknown>[]> {
+  if (name === 'check') return [(await import('../check/search/check-threads.ts')).CHECK_JOB];
+  return [CAMPAIGN_JOB, SHRINK_JOB, SEARCH_JOB];
+}
+
+const thread = isMainThread ? null : (workerData as ThreadData);
+
 /** The function that runs each task in a worker thread; null in the main thread. */
-export default isMainThread
-  ? null
-  : serveTasks(workerData as ThreadData, [CAMPAIGN_JOB, SHRINK_JOB, SEARCH_JOB, CHECK_JOB], {
-      host,
-      backend,
-    });
+export default thread && serveTasks(thread, await loadJobs(thread.job), { host, backend });

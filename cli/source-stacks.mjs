@@ -5,25 +5,27 @@ import { dirname, resolve } from 'node:path';
  * Makes stack traces name the source files instead of the bundle. Node's own source map support reads the map
  * at every start, and is slow to decode it for the first stack, which every user's system requests.
  *
- * @param {string} script the bundle's name in stack traces
- * @param {string} mapFile
+ * @returns {(script: string) => void} registers a script by its path. Its source map is SCRIPT.map.
  */
-export function showSourcesInStacks(script, mapFile) {
+export function showSourcesInStacks() {
   const usual = Reflect.get(Error, 'prepareStackTrace');
-  const places = new RegExp(`${script.replace(/[^\w/]/g, '\\$&')}:(\\d+):(\\d+)`, 'g');
-  /** @type {SourceMap | undefined} */
-  let map;
+  /** @type {{ script: string, map?: SourceMap }[]} */
+  const registered = [];
   Error.prepareStackTrace = (error, frames) => {
-    const stack = String(usual(error, frames));
-    try {
-      return stack.replace(
-        places,
-        (place, line, column) => placeOf((map ??= mapIn(mapFile)), line - 1, column - 1) ?? place,
-      );
-    } catch {
-      return stack; // The map is unreadable, so keep the original stack.
+    let stack = String(usual(error, frames));
+    for (const each of registered) {
+      if (!stack.includes(each.script)) continue;
+      try {
+        const map = (each.map ??= mapIn(`${each.script}.map`));
+        const places = new RegExp(`${each.script.replace(/[^\w/]/g, '\\$&')}:(\\d+):(\\d+)`, 'g');
+        stack = stack.replace(places, (place, line, column) => placeOf(map, line - 1, column - 1) ?? place);
+      } catch {
+        // The map is unreadable, so keep the script's own locations.
+      }
     }
+    return stack;
   };
+  return (script) => void registered.push({ script });
 }
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

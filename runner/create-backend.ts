@@ -9,12 +9,10 @@ import { PACKAGE_ROOT } from './host/package-root.ts';
 import { runSliced } from './host/slices.ts';
 import { isRecordedConfiguration, openRecordedTrace } from './replay/recorded-trace.ts';
 import { expectUneditedHeader } from './run/replayed-run.ts';
-import { isScriptConfiguration, openScriptTrace } from './replay/script-trace.ts';
 import { traceInSlices } from './replay/trace-file.ts';
 import { isTestConfiguration, testOnlyError } from './replay/trace-of-test.ts';
 import { defaultScenario } from './system/default-scenario.ts';
 import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
-import { loadSystem } from './system/load-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
 import { configurationIn, notesOf, loadScenario } from './files/scenario-loader.ts';
@@ -63,6 +61,7 @@ export function createBackend(host: Host): SimulationBackend {
       const { configuration } = trace.header;
       if (isTestConfiguration(configuration)) throw testOnlyError(configuration, path);
       if (isRecordedConfiguration(configuration)) return openRecordedTrace(trace, configuration, path);
+      const { isScriptConfiguration, openScriptTrace } = await import('./replay/script-trace.ts');
       if (isScriptConfiguration(configuration)) return openScriptTrace(trace, configuration, path);
       return isSystemConfiguration(configuration)
         ? openTraceOfModule(trace, configuration, path, mutant, host)
@@ -82,6 +81,7 @@ async function openTraceOfModule(
 ): Promise<OpenTrace> {
   expectUneditedHeader(trace, file);
   const from = upgradeFrom === undefined ? undefined : { ref: upgradeFrom, host };
+  const { loadSystem } = await import('./system/load-system.ts');
   const loaded = await loadSystem(module, host.directory, mutant, from).catch((error: unknown) => {
     const note = `${file} is the trace of a run of ${module}, relative to the directory where it was recorded.`;
     throw error instanceof CommandError ? error.withNote(note) : error;

@@ -1,7 +1,8 @@
 import type { Command } from 'commander';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
-import { SUBCOMMANDS } from './subcommands.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { SUBCOMMAND_NAMES } from './subcommands.ts';
 import { withoutPasswords } from '../../runner/backend/queue-address.ts';
 
 /** Makes a command reject an option that is given twice, because it is unclear which value was meant. */
@@ -37,23 +38,22 @@ export function unknownCommandError(given: string): CommandError {
     const hint = `a file needs its option: did you mean ${option} ${name}?`;
     return new CommandError('usage', `unknown command '${name}': ${hint}`);
   }
-  const commands = SUBCOMMANDS.map(({ name }) => name);
-  const nearest = closestMatch(name, commands);
+  const nearest = closestMatch(name, SUBCOMMAND_NAMES);
   const hint =
     nearest === null
-      ? `commands are ${commands.join(', ')}; without one, options such as --seed 42 describe a run`
+      ? `commands are ${SUBCOMMAND_NAMES.join(', ')}; without one, options such as --seed 42 describe a run`
       : `did you mean ${nearest}?`;
   return new CommandError('usage', `unknown command '${name}': ${hint}`);
 }
 
 /** Rewrites one of Commander's error messages in Lockstep's style, without any password. */
-export function rewriteParserError(message: string, argv: readonly string[]): string {
+export function rewriteParserError(message: string, argv: readonly string[], subcommands: readonly Subcommand[]): string {
   return withoutPasswords(message)
     .replace(/^error: /, '')
     .replace(/\n\(Did you mean (.*)\?\)$/s, '; did you mean $1?')
     .replace(/^option '(.*?)' argument missing$/, 'the value is missing: $1')
     .replace(/^missing required argument '.*'$/, (missing) => {
-      const command = SUBCOMMANDS.find(({ name }) => argv.includes(name));
+      const command = subcommands.find(({ name }) => argv.includes(name));
       return command?.takes === undefined ? missing : `${command.name} takes ${command.takes}`;
     })
     .replace(/^too many arguments for '(.*?)'\. (.*)\.$/, 'too many arguments for $1: $2');

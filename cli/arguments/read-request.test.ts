@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { ParsedArguments } from './read-request.ts';
-import { readRequest } from './read-request.ts';
+import { readArguments } from '../testing/read-arguments.ts';
 
 const conditions = { version: '1.2.3', colours: false };
 const run = {
@@ -22,7 +22,7 @@ const run = {
 };
 
 function read(...argv: string[]): ParsedArguments {
-  return readRequest(argv, conditions);
+  return readArguments(argv, conditions);
 }
 
 function request(...argv: string[]): unknown {

@@ -4,7 +4,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { CAMPAIGN } from '../commands/campaign/campaign-command.ts';
 import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
-import { SUBCOMMANDS_BY_HEADING } from './subcommands.ts';
+import type { ListedSubcommand } from './subcommands.ts';
 import { EXAMPLES, MAIN_USES } from './examples.ts';
 import {
   rejectOtherOptions,
@@ -31,11 +31,13 @@ interface ParsedRequest {
   readonly action: Action;
 }
 
-/** The settings of the argument parser that do not come from the arguments. */
-interface ParserOptions {
+/** The settings of the argument parser. */
+export interface ParserOptions {
   readonly version: string;
   /** Whether help may be coloured. */
   readonly colours: boolean;
+  /** The result of `loadSubcommands` for the arguments. */
+  readonly subcommands: readonly ListedSubcommand[];
 }
 
 /**
@@ -63,7 +65,7 @@ export function readRequest(argv: readonly string[], conditions: ParserOptions):
     program.parse(argv, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    if (error.exitCode !== 0) throw new CommandError('usage', rewriteParserError(error.message, argv));
+    if (error.exitCode !== 0) throw new CommandError('usage', rewriteParserError(error.message, argv, conditions.subcommands));
     return {
       kind: error.code === 'commander.version' ? 'version' : 'help',
       text,
@@ -74,7 +76,7 @@ export function readRequest(argv: readonly string[], conditions: ParserOptions):
   return { kind: 'request', ...found.parsed };
 }
 
-function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) => void): Command {
+function commandLine({ version, subcommands }: ParserOptions, take: (parsed: ParsedRequest) => void): Command {
   const program = new Command(COMMAND)
     .description(
       'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +
@@ -103,9 +105,9 @@ function commandLine({ version }: ParserOptions, take: (parsed: ParsedRequest) =
     take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
   });
 
-  for (const [heading, subcommands] of Object.entries(SUBCOMMANDS_BY_HEADING)) {
-    program.commandsGroup(heading);
-    for (const subcommand of subcommands) addSubcommand(subcommand, program, take);
+  for (const subcommand of subcommands) {
+    program.commandsGroup(subcommand.heading);
+    addSubcommand(subcommand, program, take);
   }
   return program;
 }

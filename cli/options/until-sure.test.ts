@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { readRequest } from '../arguments/read-request.ts';
+import { readArguments } from '../testing/read-arguments.ts';
 
-const read = (...argv: string[]): unknown => readRequest(argv, { version: '0', colours: false });
+const read = (...argv: string[]): unknown => readArguments(argv, { version: '0', colours: false });
 
 it('--until-sure runs as many new seeds as are needed to confirm a fix', () => {
   expect(read('--until-sure', '5/200')).toMatchObject({

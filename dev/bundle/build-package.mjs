@@ -21,11 +21,11 @@ if (compiler !== undefined) {
   });
   if (status !== 0) process.exit(status ?? 5);
   const setting = { mutant: null, command: 'npx lockstep', imported: /** @type {const} */ ('all') };
-  mkdirSync(DIST, { recursive: true });
   for (const { path, contents } of await bundled('cli/main.ts', {
     ...setting,
     file: join(DIST, 'command.mjs'),
   })) {
+    mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, contents);
   }
   // Gates run in the test's process from the unbundled files, so they need the viewer and the digest as

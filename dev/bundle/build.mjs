@@ -11,7 +11,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT, allSources, bundled, digestOf } from './bundle.mjs';
 import { descriptionOf, mutatedSources } from './mutate.mjs';
@@ -34,6 +34,7 @@ const ENTRIES = new Map([
 const SETTINGS = [
   'package.json',
   'package-lock.json',
+  'dev/bundle/as-script.mjs',
   'dev/bundle/build.mjs',
   'dev/bundle/bundle.mjs',
   'dev/bundle/mutate.mjs',
@@ -136,13 +137,14 @@ function readStamp(file) {
 }
 
 /**
- * Writes a file atomically, even if several processes write it concurrently.
+ * Writes a file below build/ atomically, even if several processes write it concurrently.
  *
  * @param {string} file
  * @param {string | Uint8Array} content
  */
-function writeAtomically(file, content) {
-  const unfinished = `${file}.${process.pid}.tmp`;
+export function writeAtomically(file, content) {
+  mkdirSync(dirname(file), { recursive: true });
+  const unfinished = join(BUILD, `${basename(file)}.${process.pid}.tmp`);
   writeFileSync(unfinished, content);
   renameSync(unfinished, file);
 }
@@ -161,9 +163,9 @@ function prune(prefix, current) {
   const superfluous = bundles.sort((a, b) => b.mtimeMs - a.mtimeMs).slice(BUNDLES_KEPT);
   const unfinished = old.filter(({ name }) => name.endsWith('.tmp'));
   for (const { name } of [...superfluous, ...unfinished]) {
-    // Also remove the bundle's script, source map and code caches.
+    // Also remove the bundle's scripts, source maps and code caches.
     for (const each of files.filter((file) => file.startsWith(name)))
-      rmSync(join(BUILD, each), { force: true });
+      rmSync(join(BUILD, each), { recursive: true, force: true });
   }
 }
 

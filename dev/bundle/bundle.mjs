@@ -1,7 +1,8 @@
 import { readFileSync, readdirSync, existsSync } from 'node:fs';
 import { createHash } from 'node:crypto';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { asScript } from './as-script.mjs';
 import { descriptionOf, mutating } from './mutate.mjs';
 
 /** The absolute path of the repository's root folder. */
@@ -60,12 +61,13 @@ export function codeDigest(mutantFiles = []) {
 }
 
 /**
- * Bundles an entry point in memory.
+ * Bundles an entry point in memory. Code that is reached only through `import()` goes into chunks, which are
+ * loaded on demand.
  *
  * @param {string} main the entry's source file, as a path from the root
  * @param {Setting} setting
- * @returns {Promise<{ path: string, contents: string }[]>} the source map, the script and the module that
- *   loads it. Write them in this order, so that the module never exists without the others.
+ * @returns {Promise<{ path: string, contents: string }[]>} the scripts, their source maps, and the module that
+ *   loads them. Write them in this order, so that the module never exists without the others.
  */
 export async function bundled(main, { file, mutant, imported, command }) {
   const esbuild = await import('esbuild');
@@ -74,8 +76,10 @@ export async function bundled(main, { file, mutant, imported, command }) {
   const result = await esbuild
     .build({
       absWorkingDir: ROOT,
-      entryPoints: [main],
-      outfile: file,
+      entryPoints: [{ in: main, out: basename(file) }],
+      outdir: dirname(file),
+      splitting: true,
+      chunkNames: `${basename(file)}.chunks/[hash]`,
       write: false,
       bundle: true,
       platform: 'node',
@@ -89,7 +93,7 @@ export async function bundled(main, { file, mutant, imported, command }) {
       legalComments: 'none',
       ...(imported === 'all' ? { packages: 'external' } : { external: IMPORTED }),
       logLevel: 'silent',
-      banner: { js: "(async function (lockstep_import_meta, require, lockstep_default) { 'use strict';" },
+      banner: { js: "'use strict';" },
       plugins: [withViewer(), ...(mutant === null ? [] : [mutating(mutant.sources)])],
       define: {
         'import.meta': 'lockstep_import_meta',
@@ -106,15 +110,13 @@ export async function bundled(main, { file, mutant, imported, command }) {
       error.stack = error.message; // the stack trace within esbuild is of no use
       throw error;
     });
-  const textOf = (/** @type {string} */ path) =>
-    result.outputFiles.find((each) => each.path === path)?.text ?? '';
-  const imports = Object.values(result.metafile.outputs).flatMap((output) => output.imports);
-  const statements = imports.filter(({ kind }) => kind === 'import-statement').length;
-  return [
-    { path: `${file}.map`, contents: textOf(`${file}.map`) },
-    { path: `${file}.js`, contents: asScript(textOf(file), statements) },
-    { path: file, contents: MODULE },
-  ];
+  const outputs = new Map(Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]));
+  const files = result.outputFiles.map(({ path, text }) => {
+    const output = outputs.get(path);
+    if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);
+    return { path, contents: path.endsWith('.map') ? text : asScript(text, output, path === `${file}.js`) };
+  });
+  return [...files, { path: file, contents: MODULE }];
 }
 
 /**
@@ -123,33 +125,6 @@ export async function bundled(main, { file, mutant, imported, command }) {
 const MODULE = `import { loadBundle } from '../cli/load-bundle.mjs';
 export default await loadBundle(import.meta);
 `;
-
-/** Patterns for the import statements and the final export statement in esbuild's output. */
-const IMPORT = /^import (?:(\w+),? )?(?:\* as (\w+) |(\{[\w\s,$]*\}) )?(?:from )?("[^"]+");$/gm;
-const EXPORT = /^export \{\s*(?:(\w+) as default\s*)?\};\n$(?![^])/m;
-
-/**
- * Converts the bundled ES module into the body of the function that the banner opens, preserving line
- * numbers. Unlike a CommonJS bundle, the result supports top-level await, and keeps the Node functions that
- * it imported even if user code replaces them.
- *
- * @param {string} module
- * @param {number} statements the expected number of import statements
- */
-function asScript(module, statements) {
-  let replaced = 0;
-  const script = module.replace(IMPORT, (_, first, whole, names, path) => {
-    replaced += 1;
-    return [
-      first === undefined ? '' : `var ${first} = lockstep_default(require(${path}));`,
-      whole === undefined ? '' : `var ${whole} = require(${path});`,
-      `var ${String(names ?? '{}').replaceAll(' as ', ': ')} = require(${path});`,
-    ].join('');
-  });
-  if (replaced !== statements)
-    throw new Error(`the bundle has ${statements} imports, and ${replaced} were found`);
-  return `${script.replace(EXPORT, 'return $1;\n')}})\n`;
-}
 
 /** Bundles the viewer, the browser script that is embedded in HTML reports, and returns its code. */
 export async function viewerCode() {

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { outcomes, schemaErrors } from '../../reports/testing/junit-reader.ts';
 import { EXIT } from '../../cli/exit-code.ts';
-import { readRequest } from '../../cli/arguments/read-request.ts';
+import { readArguments } from '../../cli/testing/read-arguments.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const GATE = join(ROOT, 'docs/examples/gate.sh');
@@ -224,7 +224,7 @@ describe('the example gate script, docs/examples/gate.sh (C5),', () => {
       const [options = '', reason = ''] = line.split('#');
       expect(reason.trim()).not.toBe('');
       const argv = options.trim().split(/\s+/);
-      expect(readRequest(argv, { version: '0', colours: false }), line).toMatchObject({
+      expect(readArguments(argv, { version: '0', colours: false }), line).toMatchObject({
         request: { command: 'run' },
       });
     }

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { STARTER_FILES } from '../../cli/commands/init/starter-files.ts';
-import { readRequest } from '../../cli/arguments/read-request.ts';
+import { readArguments } from '../../cli/testing/read-arguments.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
 import { ROOT, SOURCE_FOLDERS, block, manual, readme, timeless, transcript } from './testing/readme.ts';
@@ -140,7 +140,7 @@ describe('the README and the manual', () => {
 
   it.each([...commands])('show a command that runs: %s', async (command, page) => {
     const argv = command.replace(/\S+ (?:FILE|NAME)\b/, (words) => PLACEHOLDERS[words] ?? words).split(/\s+/);
-    expect(() => readRequest(argv, { version: '0', colours: false })).not.toThrow();
+    expect(() => readArguments(argv, { version: '0', colours: false })).not.toThrow();
     if (argv.some((word) => PARSED_ONLY.has(word)) || argv.includes('--queue')) return;
     const sandbox = new Sandbox();
     // The launcher applies the bug. This test only checks that a bug of that name exists.

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { z } from 'zod';
 import { compilerErrors } from '../lint/testing/compile.ts';
-import { readRequest } from '../../cli/arguments/read-request.ts';
+import { readArguments } from '../../cli/testing/read-arguments.ts';
 
 const example = (name: string): string =>
   readFileSync(new URL(`../../docs/examples/${name}`, import.meta.url), 'utf8');
@@ -36,7 +36,7 @@ function requestIn(script: string, environment: Readonly<Record<string, string>>
   expect(stderr).toBe('');
   const [program, ...options] = z.array(z.string()).parse(JSON.parse(stdout));
   expect(program).toBe('lockstep');
-  const reading = readRequest(options, { version: '1', colours: false });
+  const reading = readArguments(options, { version: '1', colours: false });
   return reading.kind === 'request' ? reading.request : reading;
 }
 

@@ -7,6 +7,7 @@ import { definingModule } from '../../runner/system/defining-module.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { digestOfModule } from '../../runner/system/module-digest.ts';
 import { isSystemConfiguration } from '../../runner/system/plain-form.ts';
+import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import type { StackOf } from '../../runner/host/stack-locations.ts';
 import { openSystem, openSystemTrace } from '../../runner/system/system-backend.ts';
@@ -101,7 +102,7 @@ export function replayOfDefined(
 /** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
 function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {
   const name = basename(file).replace(/(\.(test|spec))?\.[cm]?[jt]sx?$/, '');
-  return { path: `./${file}`, name, digest, system, reload: null, stackOf: stackInFiles };
+  return { path: `./${file}`, name, digest, system, programSupport: PROGRAM_SUPPORT, reload: null, stackOf: stackInFiles };
 }
 
 /** Returns the rerun command for runs that only the test can execute. */

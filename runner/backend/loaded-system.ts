@@ -1,7 +1,20 @@
 import type { Flow } from '../../exports/index.ts';
-import type { DefinedSystem } from '../../sim/index.ts';
+import type { DefinedSystem, ProcessTypes, RunObserver, RunSpec } from '../../sim/index.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { StackOf } from '../host/stack-locations.ts';
+
+/**
+ * The runner's knowledge of programs. It comes with a loaded system, so that a run of a built-in system loads
+ * neither the emulation of Node nor the database protocols.
+ */
+export interface ProgramSupport {
+  /** Creates the observers of one run. `isHandWritten` says whether a user has written all its faults. */
+  observers(isHandWritten: boolean): readonly RunObserver<ProcessTypes>[];
+  /** Returns the ids of the properties of programs that a campaign need not exercise. */
+  optionalProperties(listsFaults: boolean): readonly string[];
+  /** Executes a run twice more, and describes where the two executions first differ. */
+  causesOfDifference(spec: () => RunSpec<ProcessTypes>): Promise<readonly string[]>;
+}
 
 /** A user's system, loaded from its module. */
 export interface LoadedSystem {
@@ -12,6 +25,8 @@ export interface LoadedSystem {
   /** A digest of the module and of everything that it imports, except Lockstep. */
   readonly digest: string;
   readonly system: DefinedSystem;
+  /** Null only for a built-in system, which has no programs. */
+  readonly programSupport: ProgramSupport | null;
   /** The module's `flow` export, which the `check` command uses. */
   readonly flow?: Flow;
   /**

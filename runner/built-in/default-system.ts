@@ -18,6 +18,7 @@ const loaded: LoadedSystem = {
   // The built-in system is covered by the digest of Lockstep itself.
   digest: '',
   system: controllerCluster,
+  programSupport: null,
   reload: null,
   stackOf: () => [],
   isShipped: true,

@@ -19,6 +19,7 @@ import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
 import { describeUpgradedNodes } from '../upgrade/upgraded-nodes.ts';
 import { bugsOf } from './own-files.ts';
+import { PROGRAM_SUPPORT } from './program-support.ts';
 import { ModuleSourceMap } from './module-source-map.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
 import { InputRecorder } from './input-recorder.ts';
@@ -79,6 +80,7 @@ export async function loadSystem(
     name: parse(file).name,
     digest: createHash('sha256').update(code).update(programs).digest('hex').slice(0, 16),
     system,
+    programSupport: PROGRAM_SUPPORT,
     ...(release && { upgrade: { commit: release.commit.id, note: describeUpgradedNodes(system, release) } }),
     ...(flow !== undefined && { flow }),
     reload: () => load().system,

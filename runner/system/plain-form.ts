@@ -1,7 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
-import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
-import { SURVIVES_BLACKHOLE } from '../../programs/properties/silent-connections.ts';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import {
@@ -81,14 +78,15 @@ export function plainForm(
     propertiesOf: (scenario) => properties(objectivesIn(scenario, system)),
     propertiesIn: ({ objectives }) => properties(objectives),
     required(scenario) {
-      const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ASSERTIONS_HOLD, PROGRAMS_RESTART]);
-      // A scenario without requests cannot exercise their delivery.
       const { requests = [], generate = [] } = scenario;
+      const listsFaults = scenario !== plainest && !generate.includes('faults');
+      const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ...(loaded.programSupport?.optionalProperties(listsFaults) ?? [])]);
+      // A scenario without requests cannot exercise their delivery.
       if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
         notRequired.add(REQUESTS_DELIVERED);
-      // A scenario that lists its faults may deliberately stop a deployment halfway, or silence no connection.
-      if (scenario !== plainest && !generate.includes('faults'))
-        notRequired.add(DEPLOYMENT_COMPLETES).add(SURVIVES_BLACKHOLE);
+      // A scenario that lists its faults may deliberately stop a deployment halfway.
+      if (listsFaults)
+        notRequired.add(DEPLOYMENT_COMPLETES);
       // Every property of a user's system is there for a reason, so a campaign that never exercises one is
       // vacuous.
       return this.propertiesOf(scenario)

@@ -19,7 +19,6 @@ import type {
   ScenarioChanges,
   SimulationBackend,
 } from '../backend/simulation-backend.ts';
-import { loadSystem } from './load-system.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
@@ -77,8 +76,10 @@ async function openedSystem(
   host: Host,
   upgradeFrom: string | undefined,
 ): Promise<OpenedSystem | null> {
-  const load = (path: string, ref: string | undefined): Promise<LoadedSystem> =>
-    loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
+  const load = async (path: string, ref: string | undefined): Promise<LoadedSystem> => {
+ const { loadSystem } = await import('./load-system.ts');
+ return loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
+};
   if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
   if (!isScenarioPath(nameOrPath)) return null;
   const text = readInputText('scenario', nameOrPath, resolve(host.directory, nameOrPath));

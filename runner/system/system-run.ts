@@ -1,6 +1,5 @@
-import { earlyRestarts } from '../../programs/properties/early-restarts.ts';
-import { programObserver } from '../../programs/properties/program-observer.ts';
 import { substituteOf } from '../../reports/index.ts';
+import { missing } from '../../sim/errors/missing.ts';
 import {
   ANY_CLIENT,
   BUILT_IN,
@@ -13,7 +12,6 @@ import {
 import type {
   AnyForm,
   ChosenInput,
-  DefinedSystem,
   Finding,
   ProcessTypes,
   PropertyInfo,
@@ -25,7 +23,7 @@ import type {
   SystemInput,
   SystemRun,
 } from '../../sim/index.ts';
-import type { LoadedSystem } from '../backend/loaded-system.ts';
+import type { LoadedSystem, ProgramSupport } from '../backend/loaded-system.ts';
 import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
 import { sourceMapper } from '../code/source-lines.ts';
 import type { Host } from '../host/host.ts';
@@ -33,7 +31,6 @@ import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
 import { withErrorLocations } from './error-locations.ts';
 import { extendingForm } from './extending-form.ts';
-import { causesOfDifference } from './first-difference.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
@@ -77,7 +74,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     ...(system.words === undefined ? {} : { words: system.words }),
     ...system.describe?.(input),
     spec: () => specOf(loaded, recipe, quick),
-    observe: (whole) => observerOf(system, input, whole, recipe.isHandWritten),
+    observe: (whole) => observerOf(loaded, input, whole, recipe.isHandWritten),
   };
   const experiments = experimentsOf(loaded, recipe);
   const code = {
@@ -97,7 +94,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
       system: {
         kind: 'programs',
         hasDatabase: system.programs.some(({ isDatabase }) => isDatabase === true),
-        causesOfDifference: () => causesOfDifference(() => specOf(loaded, recipe)),
+        causesOfDifference: () => programSupportOf(loaded).causesOfDifference(() => specOf(loaded, recipe)),
       },
     };
   // Branches skip the slow purity check, which the original run has already passed.
@@ -156,15 +153,15 @@ function experimentsOf(loaded: LoadedSystem, recipe: RunRecipe): Experiments {
  * findings.
  */
 export function observerOf(
-  system: DefinedSystem,
+  loaded: LoadedSystem,
   input: SystemInput,
   whole: boolean,
   isHandWritten = false,
 ): RunObserver<ProcessTypes> {
+  const { system } = loaded;
   const observers = [
     clientObserver(input.plan, system.clientTerms, whole),
-    ...(system.programs === undefined ? [] : [programObserver()]),
-    ...(system.programs !== undefined && isHandWritten ? [earlyRestarts()] : []),
+    ...(system.programs === undefined ? [] : programSupportOf(loaded).observers(isHandWritten)),
     ...(system.observe === undefined ? [] : [system.observe(input, whole)]),
   ];
   return {
@@ -211,4 +208,8 @@ export function specOf(
     [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );
   return { ...own, properties: selected.filter((id) => known.has(id)) };
+}
+
+function programSupportOf({ programSupport }: LoadedSystem): ProgramSupport {
+  return programSupport ?? missing('support for programs');
 }

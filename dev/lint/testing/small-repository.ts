@@ -34,6 +34,7 @@ const TOOLING = [
     'cli/load-bundle.mjs',
     'cli/lockstep.mjs',
     'cli/source-stacks.mjs',
+    'dev/bundle/as-script.mjs',
     'dev/bundle/mutate.mjs',
     'dev/released/open-unions.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),

@@ -1,5 +1,4 @@
-import { readRequest } from '../../../cli/arguments/read-request.ts';
-import { SUBCOMMANDS } from '../../../cli/arguments/subcommands.ts';
+import { SUBCOMMANDS, readArguments } from '../../../cli/testing/read-arguments.ts';
 import { GENERATED } from './generated.ts';
 
 /** `docs/cli.md`: the help of the command and of each subcommand, as Markdown. */
@@ -20,7 +19,7 @@ export function cliReference(): string {
 }
 
 function helpOf(command: readonly string[]): string {
-  const reading = readRequest([...command, '--help'], { version: '', colours: false });
+  const reading = readArguments([...command, '--help'], { version: '', colours: false });
   if (reading.kind !== 'help') throw new Error(`${command.join(' ')} has no help`);
   return `\`\`\`text\n${asInstalled(reading.text).trimEnd()}\n\`\`\``;
 }

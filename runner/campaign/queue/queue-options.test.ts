@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { FakeBackend } from '../../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
-import { readRequest } from '../../../cli/arguments/read-request.ts';
+import { readArguments } from '../../../cli/testing/read-arguments.ts';
 
 const SECRET = 'pa55word';
 const QUEUE = `redis://user:${SECRET}@host.example:6379/2`;
 
 const requestOf = (...argv: string[]): unknown => {
-  const reading = readRequest(argv, { version: '0', colours: false });
+  const reading = readArguments(argv, { version: '0', colours: false });
   return reading.kind === 'request' ? reading.request : null;
 };
 

@@ -1,0 +1,15 @@
+import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
+import { earlyRestarts } from '../../programs/properties/early-restarts.ts';
+import { programObserver } from '../../programs/properties/program-observer.ts';
+import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
+import { SURVIVES_BLACKHOLE } from '../../programs/properties/silent-connections.ts';
+import type { ProgramSupport } from '../backend/loaded-system.ts';
+import { causesOfDifference } from './first-difference.ts';
+
+/** The support for programs that every user's system gets. */
+export const PROGRAM_SUPPORT: ProgramSupport = {
+  observers: (isHandWritten) => [programObserver(), ...(isHandWritten ? [earlyRestarts()] : [])],
+  // A scenario that lists its faults may deliberately silence no connection.
+  optionalProperties: (listsFaults) => [ASSERTIONS_HOLD, PROGRAMS_RESTART, ...(listsFaults ? [SURVIVES_BLACKHOLE] : [])],
+  causesOfDifference,
+};
