@@ -1,4 +1,5 @@
 import { readFileSync, readdirSync } from 'node:fs';
+import { missing } from '../../sim/errors/missing.ts';
 import type { CatalogueEntry, Reading, ScenarioCatalogue } from '../../sim/index.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 
@@ -31,7 +32,7 @@ export function scenarioFolder<S extends Listed>(
     pathOf,
     list: () =>
       names.map((id) => {
-        const reading = form.read(pathOf(id), textOf(id) ?? '');
+        const reading = form.read(pathOf(id), textOf(id) ?? missing('scenario'));
         if (!('value' in reading))
           throw new Error(`the scenario ${id} that comes with Lockstep cannot be read`);
         const { summary, requirements = [] } = reading.value;

@@ -1,4 +1,5 @@
 import type { SearchEnding, SearchReport } from '../../reports/index.ts';
+import { missing } from '../../sim/errors/missing.ts';
 import { OrderSearch, SearchWorker } from '../../sim/index.ts';
 import type { SearchParameters, SearchSetup, SearchTask, SearchTaskResponse } from '../../sim/index.ts';
 import type { SearchableSystem } from '../backend/simulation-backend.ts';
@@ -78,7 +79,7 @@ export async function runSearch(
         // is deterministic.
         if (pool !== undefined)
           for (let next = Math.max(at, pending.length); next < round.length; next += 1)
-            pending[next] = ignoreUnhandled(pool.run(round[next] ?? task, 'the search'));
+            pending[next] = ignoreUnhandled(pool.run(round[next] ?? missing('task'), 'the search'));
         const shouldContinue = search.take(task, await (pending[at] ?? here(task)));
         meter.update({ ...search.progress, elapsedMs: host.clock() - start });
         ending = stopped();

@@ -1,4 +1,5 @@
 import type { NeededLoss } from '../../reports/index.ts';
+import { missing } from '../../sim/errors/missing.ts';
 import { RepeatedDraws, createWorld, fewestNeeded, kindOfFailure } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, Violation, Watch } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -55,5 +56,5 @@ export async function neededLosses<T extends ProcessTypes>(
     for (const [at, key] of keys.entries()) draws.set(key, round.value.includes(at));
     round = search.next(await isViolated());
   }
-  return round.value.flatMap((at) => lost[at] ?? []);
+  return round.value.map((at) => lost[at] ?? missing('lost message'));
 }

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
 import type { EarlierRelease } from '../../programs/runtime/loadable-process.ts';
+import { missing } from '../../sim/errors/missing.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { LOCK_FILES, manifestIn } from '../host/package-manager.ts';
@@ -89,10 +90,13 @@ export class Release implements EarlierRelease {
       return DEPENDENCIES.some((kind) => Object.keys(manifest[kind] ?? {}).length > 0);
     });
     if (needy < 0) return packages[0] ?? null;
-    throw upgradeError(`${this.ref} has no lock file for the dependencies in ${manifests[needy] ?? ''}`, [
-      `Without one of ${[...LOCK_FILES.keys()].join(', ')}, its dependency versions are unknown.`,
-      'Name a later commit that has one, or install the release yourself and give program() both files.',
-    ]);
+    throw upgradeError(
+      `${this.ref} has no lock file for the dependencies in ${manifests[needy] ?? missing('manifest')}`,
+      [
+        `Without one of ${[...LOCK_FILES.keys()].join(', ')}, its dependency versions are unknown.`,
+        'Name a later commit that has one, or install the release yourself and give program() both files.',
+      ],
+    );
   }
 
   private copy(project: string | null): Promise<string> {

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { missing } from '../../sim/errors/missing.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 
@@ -79,7 +80,7 @@ export async function extract(commit: Commit, folder: string, env: Environment):
   // Links come last, so that nothing is written through one.
   const paths = [...commit.files.keys()].sort((a, b) => Number(isLink(a)) - Number(isLink(b)));
   for (const [at, content] of (await contentsOf(commit, paths, env)).entries()) {
-    const path = paths[at] ?? '';
+    const path = paths[at] ?? missing('path');
     const file = join(folder, path);
     mkdirSync(dirname(file), { recursive: true });
     if (isLink(path)) symlinkSync(content, file);

@@ -1,3 +1,4 @@
+import { missing } from '../../sim/errors/missing.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { Reporter, View } from './cluster.ts';
 import type { Connectivity } from './connectivity.ts';
@@ -53,7 +54,7 @@ export class NodeAlarms {
   /** Clears each expired alarm, and calls `check` with its node. */
   ring(check: (node: number) => void): void {
     for (let node = 0; node < this.times.length; node += 1) {
-      const at = this.times[node] ?? -1;
+      const at = this.times[node] ?? missing('alarm');
       if (at < 0 || at > this.view.now) continue;
       this.times[node] = -1;
       check(node);

@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import { MILLISECOND, MINUTE, SECOND } from './micros.ts';
 import type { Micros } from './micros.ts';
 
@@ -53,7 +54,7 @@ export function parseDuration(text: string): Micros | null {
     if (match === null) return null;
     const [piece, whole = '', fraction = '', name = ''] = match;
     if (whole === '' && fraction === '') return null;
-    scaled += BigInt(whole + fraction.padEnd(MAX_TEXT_LENGTH, '0')) * (UNITS[name] ?? 0n);
+    scaled += BigInt(whole + fraction.padEnd(MAX_TEXT_LENGTH, '0')) * (UNITS[name] ?? missing('unit'));
     rest = rest.slice(piece.length);
   }
   if (scaled % SCALED_MICRO !== 0n) return null;

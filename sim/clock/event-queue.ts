@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import type { Micros } from './micros.ts';
 import { OverflowHeap } from './overflow-heap.ts';
 
@@ -158,9 +159,9 @@ export class EventQueue<E extends Queued<E>> {
     if (this.heads[index] === null || tail === null) {
       this.heads[index] = entry;
       const word = index >>> 5;
-      this.bits[word] = (this.bits[word] ?? 0) | (1 << (index & 31));
+      this.bits[word] = (this.bits[word] ?? missing('word')) | (1 << (index & 31));
       const level = index >>> SLOT_BITS;
-      this.summary[level] = (this.summary[level] ?? 0) | (1 << (word & 31));
+      this.summary[level] = (this.summary[level] ?? missing('word')) | (1 << (word & 31));
     } else {
       tail.next = entry;
     }
@@ -169,11 +170,11 @@ export class EventQueue<E extends Queued<E>> {
 
   private markEmpty(index: number): void {
     const word = index >>> 5;
-    const left = (this.bits[word] ?? 0) & ~(1 << (index & 31));
+    const left = (this.bits[word] ?? missing('word')) & ~(1 << (index & 31));
     this.bits[word] = left;
     if (left === 0) {
       const level = index >>> SLOT_BITS;
-      this.summary[level] = (this.summary[level] ?? 0) & ~(1 << (word & 31));
+      this.summary[level] = (this.summary[level] ?? missing('word')) & ~(1 << (word & 31));
     }
   }
 
@@ -181,13 +182,13 @@ export class EventQueue<E extends Queued<E>> {
   private nextOccupiedSlot(level: number, from: number): number {
     if (from >= SLOTS) return -1;
     const word = from >>> 5;
-    const here = (this.bits[level * WORDS + word] ?? 0) & (-1 << (from & 31));
+    const here = (this.bits[level * WORDS + word] ?? missing('word')) & (-1 << (from & 31));
     if (here !== 0) return (word << 5) | lowestBit(here);
     // Two shifts, because a shift by 32 would be a shift by 0.
-    const words = (this.summary[level] ?? 0) & ((-1 << word) << 1);
+    const words = (this.summary[level] ?? missing('word')) & ((-1 << word) << 1);
     if (words === 0) return -1;
     const found = lowestBit(words);
-    return (found << 5) | lowestBit(this.bits[level * WORDS + found] ?? 0);
+    return (found << 5) | lowestBit(this.bits[level * WORDS + found] ?? missing('word'));
   }
 }
 

@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import type { Micros } from './micros.ts';
 
 /**
@@ -6,7 +7,7 @@ import type { Micros } from './micros.ts';
  */
 export class OverflowHeap<E extends { readonly time: Micros }> {
   private readonly entries: E[] = [];
-  /** The insertion sequence number of each element of `entries`. */
+  /** The insertion sequence number of each element of `entries`. Both arrays have the same length. */
   private readonly order: number[] = [];
   private arrivals = 0;
 
@@ -57,19 +58,20 @@ export class OverflowHeap<E extends { readonly time: Micros }> {
   }
 
   private isBefore(a: number, b: number): boolean {
-    const timeA = this.entries[a]?.time ?? 0;
-    const timeB = this.entries[b]?.time ?? 0;
-    return timeA !== timeB ? timeA < timeB : (this.order[a] ?? 0) < (this.order[b] ?? 0);
+    const timeA = this.entries[a]?.time ?? missing('entry');
+    const timeB = this.entries[b]?.time ?? missing('entry');
+    return timeA !== timeB
+      ? timeA < timeB
+      : (this.order[a] ?? missing('entry')) < (this.order[b] ?? missing('entry'));
   }
 
   private swap(a: number, b: number): void {
-    const entryA = this.entries[a];
-    const entryB = this.entries[b];
-    if (entryA === undefined || entryB === undefined) return;
+    const entryA = this.entries[a] ?? missing('entry');
+    const entryB = this.entries[b] ?? missing('entry');
     this.entries[a] = entryB;
     this.entries[b] = entryA;
-    const orderA = this.order[a] ?? 0;
-    this.order[a] = this.order[b] ?? 0;
+    const orderA = this.order[a] ?? missing('entry');
+    this.order[a] = this.order[b] ?? missing('entry');
     this.order[b] = orderA;
   }
 }

@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import { missing } from '../errors/missing.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import { fewestNeeded } from '../witness/fewest-needed.ts';
 import type { Disturbance } from './baseline.ts';
@@ -284,13 +285,13 @@ export class CauseSearch {
     if (first === undefined) return null;
     if (yield* isPreventableAt(first)) return first;
     let high = moments.length - 1;
-    if (low === high || !(yield* isPreventableAt(moments[high] ?? 0))) return null;
+    if (low === high || !(yield* isPreventableAt(moments[high] ?? missing('moment')))) return null;
     while (high - low > 1) {
       const middle = (low + high) >> 1;
-      if (yield* isPreventableAt(moments[middle] ?? 0)) high = middle;
+      if (yield* isPreventableAt(moments[middle] ?? missing('moment'))) high = middle;
       else low = middle;
     }
-    return moments[high] ?? null;
+    return moments[high] ?? missing('moment');
   }
 
   /**

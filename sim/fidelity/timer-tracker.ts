@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import { missing } from '../errors/missing.ts';
 import type { Mismatch } from './mismatch.ts';
 
 /**
@@ -11,6 +12,7 @@ const SLACK = 2;
  * Timers are identified by index.
  */
 export class TimerTracker {
+  /** Whether each timer is set. A timer that is set has an entry in `earliest` and in `latest`. */
   private readonly set: boolean[] = [];
   private readonly earliest: Micros[] = [];
   private readonly latest: Micros[] = [];
@@ -20,8 +22,8 @@ export class TimerTracker {
    * clock. `waited` is true if the node was just unblocked, so that due timers may still be queued.
    */
   onSet(timer: number, local: Micros, min: Micros, max: Micros, waited: boolean): Mismatch | null {
-    const late = (this.set[timer] ?? false) && !waited && local > (this.latest[timer] ?? 0) + SLACK;
-    const due = this.latest[timer] ?? 0;
+    const due = this.set[timer] === true ? (this.latest[timer] ?? missing('deadline')) : Infinity;
+    const late = !waited && local > due + SLACK;
     this.set[timer] = true;
     this.earliest[timer] = local + min;
     this.latest[timer] = local + max;
@@ -43,8 +45,8 @@ export class TimerTracker {
       };
     }
     this.set[timer] = false;
-    const earliest = this.earliest[timer] ?? 0;
-    const latest = this.latest[timer] ?? 0;
+    const earliest = this.earliest[timer] ?? missing('deadline');
+    const latest = this.latest[timer] ?? missing('deadline');
     const late = local > latest + SLACK && !waited;
     if (local >= earliest && !late) return null;
     const message = late ? 'A timer fired too late.' : 'A timer fired too early.';

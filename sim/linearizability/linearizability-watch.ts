@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import { atOnce } from '../slices/sliced.ts';
 import type { LinearizabilityVerdict } from './check-linearizability.ts';
 import type { Operation, ProcessName } from './spec/history.ts';
@@ -135,7 +136,8 @@ export class LinearizabilityWatch<State, Input, Output> {
     if (isLinearizable === null) this.undecided.add(key);
     else this.undecided.delete(key);
     if (isLinearizable === false) {
-      const position = operations[timeline.returns.at(-1) ?? 0]?.answeredAt ?? 0;
+      const position =
+        operations[timeline.returns.at(-1) ?? missing('result')]?.answeredAt ?? missing('result');
       this.bad = atOnce(findBadWindow(this.model, object, { position, isFirst }, { left: WINDOW_STEPS }));
     }
     return this.verdict;

@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import type { Sliced } from '../slices/sliced.ts';
 import type { Operation } from './spec/history.ts';
 import { withInitialState } from './initial-state.ts';
@@ -65,7 +66,7 @@ export function* findFirstViolatingResult<State, Input, Output>(
   let at = near;
   while (bad - low > 1) {
     at = Math.min(Math.max(at, low + 1), bad - 1);
-    const part = sliceHistory(history, 0, resultPositions[at - 1] ?? 0);
+    const part = sliceHistory(history, 0, resultPositions[at - 1] ?? missing('result'));
     // A prefix that reaches the search limit must leave steps for the others.
     const share = { left: Math.ceil(budget.left / 4) };
     const before = share.left;
@@ -81,7 +82,7 @@ export function* findFirstViolatingResult<State, Input, Output>(
     const next = isLinearizable === false ? at - stride + 1 : at + stride - 1;
     at = next > low && next < bad ? next : (low + bad) >>> 1;
   }
-  return { position: resultPositions[bad - 1] ?? 0, isFirst: good === bad - 1 };
+  return { position: resultPositions[bad - 1] ?? missing('result'), isFirst: good === bad - 1 };
 }
 
 /** Finds the smallest non-linearizable window that ends with the given result, within the budget. */
@@ -184,7 +185,7 @@ function without<Input, Output>(
   const kept: Operation<Input, Output>[] = [];
   const numbers = operations.map((operation) => (gone.has(operation) ? -1 : kept.push(operation) - 1));
   const events = order.flatMap((event) => {
-    const number = numbers[event >>> 1] ?? -1;
+    const number = numbers[event >>> 1] ?? missing('operation');
     return number < 0 ? [] : [2 * number + (event & 1)];
   });
   return { key, operations: kept, order: events };

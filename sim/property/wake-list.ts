@@ -1,10 +1,12 @@
 import type { Micros } from '../clock/micros.ts';
+import { missing } from '../errors/missing.ts';
 
 /**
  * The times at which monitors have requested to be woken: a binary min-heap by time, with ties in insertion
  * order.
  */
 export class WakeList {
+  /** Entry `i` of the heap is element `i` of these three arrays, which have the same length. */
   private readonly times: Micros[] = [];
   private readonly orders: number[] = [];
   private readonly monitors: number[] = [];
@@ -22,12 +24,12 @@ export class WakeList {
     this.monitors.push(monitor);
     while (child > 0) {
       const parent = (child - 1) >>> 1;
-      if ((this.times[parent] ?? 0) <= at) break;
+      if ((this.times[parent] ?? missing('entry')) <= at) break;
       this.move(parent, child);
       child = parent;
     }
     this.put(child, at, order, monitor);
-    this.next = this.times[0] ?? Infinity;
+    this.next = this.times[0] ?? missing('entry');
   }
 
   /**
@@ -49,8 +51,8 @@ export class WakeList {
         let child = 2 * parent + 1;
         if (child >= size) break;
         if (child + 1 < size && this.isBefore(child + 1, child)) child += 1;
-        const time = this.times[child] ?? 0;
-        if (time > at || (time === at && (this.orders[child] ?? 0) > order)) break;
+        const time = this.times[child] ?? missing('entry');
+        if (time > at || (time === at && (this.orders[child] ?? missing('entry')) > order)) break;
         this.move(child, parent);
         parent = child;
       }
@@ -61,13 +63,20 @@ export class WakeList {
   }
 
   private isBefore(a: number, b: number): boolean {
-    const timeA = this.times[a] ?? 0;
-    const timeB = this.times[b] ?? 0;
-    return timeA !== timeB ? timeA < timeB : (this.orders[a] ?? 0) < (this.orders[b] ?? 0);
+    const timeA = this.times[a] ?? missing('entry');
+    const timeB = this.times[b] ?? missing('entry');
+    return timeA !== timeB
+      ? timeA < timeB
+      : (this.orders[a] ?? missing('entry')) < (this.orders[b] ?? missing('entry'));
   }
 
   private move(from: number, to: number): void {
-    this.put(to, this.times[from] ?? 0, this.orders[from] ?? 0, this.monitors[from] ?? 0);
+    this.put(
+      to,
+      this.times[from] ?? missing('entry'),
+      this.orders[from] ?? missing('entry'),
+      this.monitors[from] ?? missing('entry'),
+    );
   }
 
   private put(at: number, time: Micros, order: number, monitor: number): void {

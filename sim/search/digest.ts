@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import { keysAsWritten } from '../values/as-written.ts';
 import { disableMutators } from '../values/deep-freeze.ts';
 import { ReadTrap } from './assumptions.ts';
@@ -116,8 +117,8 @@ export class DigestCache {
   private number(value: number): void {
     if ((value | 0) === value) return this.set(INTEGER, value);
     this.float[0] = value;
-    const first = this.words[0] ?? 0;
-    const second = this.words[1] ?? 0;
+    const first = this.words[0] ?? missing('word');
+    const second = this.words[1] ?? missing('word');
     this.low = mixLow(mixLow(FLOAT, first), second);
     this.high = mixHigh(mixHigh(FLOAT, first), second);
   }

@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import { missing } from '../errors/missing.ts';
 import type { Disk, NodeIndex, ProcessTypes } from '../process/process.ts';
 import { CLEAR_TIMER, HALT, RESPOND, SAVE, SEND, SET_TIMER } from '../world/state/effects.ts';
 import type { EffectList } from '../world/state/effects.ts';
@@ -45,11 +46,11 @@ export function endingsOf(
   let saves = 0;
   for (let at = 0; at < effects.length; at += 1) {
     const op = effects.op[at];
-    const target = effects.target[at] ?? 0;
+    const target = effects.target[at] ?? missing('operand');
     const body = effects.body[at];
     if (op === SEND) outputs.push({ to: target, payload: body });
     else if (op === RESPOND) outputs.push({ request: target, payload: body });
-    else if (op === SET_TIMER) timers[target] = keepsDelays ? (effects.max[at] ?? 0) : 0;
+    else if (op === SET_TIMER) timers[target] = keepsDelays ? (effects.max[at] ?? missing('operand')) : 0;
     else if (op === CLEAR_TIMER) timers[target] = NOT_SET;
     else if (op === HALT)
       return [{ condition: afterCrash(after, disk), outputs, crashAtSave: 0 }, ...crashes];

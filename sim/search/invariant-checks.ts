@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import { FIRST_READING } from '../plan/event-order.ts';
 import type { InvariantView } from '../invariants/always.ts';
 import type { RequestWithResponse } from '../invariants/responses.ts';
@@ -195,7 +196,9 @@ class StatesView implements InvariantView<unknown> {
       const requestEntry = history[askedAt];
       if (!('response' in result) || requestEntry === undefined || !('request' in requestEntry)) return [];
       const { request, node } = requestEntry;
-      return [{ node: nodes[node] ?? '', request, response: result.response, askedAt, answeredAt }];
+      return [
+        { node: nodes[node] ?? missing('node'), request, response: result.response, askedAt, answeredAt },
+      ];
     });
   }
 

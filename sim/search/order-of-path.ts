@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import type { EventOrder, OrderedStep } from '../plan/event-order.ts';
 import { kindOfPayload } from '../values/payloads.ts';
 import type { StepOutcome, Stimulus } from './parts.ts';
@@ -30,8 +31,8 @@ export function orderOfPath(
   };
   const stepOf = (stimulus: Stimulus): OrderedStep => {
     const { kind, from, payload } = stimulus;
-    const { name: node = '', process } = nodes[stimulus.node] ?? {};
-    if (kind === 'timer') return { kind, node, timer: process?.timers[from] ?? '' };
+    const { name: node, process } = nodes[stimulus.node] ?? missing('node');
+    if (kind === 'timer') return { kind, node, timer: process.timers[from] ?? missing('timer') };
     if (kind === 'request') return { kind, node, body: payload };
     if (kind !== 'deliver') return { kind, node };
     const own = copies.filter(({ message }) => message === stimulus);
@@ -43,7 +44,7 @@ export function orderOfPath(
     return {
       kind,
       node,
-      from: nodes[from]?.name ?? '',
+      from: nodes[from]?.name ?? missing('node'),
       message: kindOfPayload(payload),
       sent,
       ...(n > 1 && { n }),
@@ -62,7 +63,10 @@ export function orderOfPath(
   });
   // A node that no step starts would start by itself before all others, so start it at the end.
   const waiting = space.lateStarters.filter((node) => state.locals[node]?.starts === 0);
-  return [...steps, ...waiting.map((node) => ({ kind: 'start', node: nodes[node]?.name ?? '' }) as const)];
+  return [
+    ...steps,
+    ...waiting.map((node) => ({ kind: 'start', node: nodes[node]?.name ?? missing('node') }) as const),
+  ];
 }
 
 function areCountedTogether(one: Stimulus, other: Stimulus): boolean {

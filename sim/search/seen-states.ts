@@ -1,3 +1,5 @@
+import { missing } from '../errors/missing.ts';
+
 /**
  * The storage of {@link SeenStates}, which threads can share. Pages that are never written use no physical
  * memory.
@@ -73,16 +75,16 @@ export class SeenStates {
     log[at + 2] = parent;
     log[at + 3] = move;
     this.size += 1;
-    const slots = table[0] ?? 0;
+    const slots = table[0] ?? missing('table size');
     if (this.size > slots * MAX_LOAD && 4 * slots < table.length) this.rebuild(2 * slots);
   }
 
   parentOf(state: number): number {
-    return this.log[state * WORDS_PER_STATE + 2] ?? 0;
+    return this.log[state * WORDS_PER_STATE + 2] ?? missing('state');
   }
 
   moveTo(state: number): number {
-    return this.log[state * WORDS_PER_STATE + 3] ?? 0;
+    return this.log[state * WORDS_PER_STATE + 3] ?? missing('state');
   }
 
   isAt(state: number, low: number, high: number): boolean {
@@ -95,7 +97,7 @@ export class SeenStates {
    */
   private indexOf(low: number, high: number): number {
     const { table } = this;
-    const mask = (table[0] ?? 0) - 1;
+    const mask = (table[0] ?? missing('table size')) - 1;
     for (let slot = low & mask; ; slot = (slot + 1) & mask) {
       const index = 2 + 2 * slot;
       const found = table[index + 1];
@@ -108,8 +110,8 @@ export class SeenStates {
     table.fill(0, 2, 2 + 2 * slots);
     table[0] = slots;
     for (let at = 0; at < this.size * WORDS_PER_STATE; at += WORDS_PER_STATE) {
-      const low = log[at] ?? 0;
-      const high = log[at + 1] ?? 0;
+      const low = log[at] ?? missing('state');
+      const high = log[at + 1] ?? missing('state');
       const index = this.indexOf(low, high);
       table[index] = low;
       table[index + 1] = high | 1;

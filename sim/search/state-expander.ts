@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import type { Stimulus } from './parts.ts';
 import { SearchError } from './search-error.ts';
 import { SeenStates, wordsWithin } from './seen-states.ts';
@@ -74,7 +75,10 @@ export class StateExpander {
         const { low, high } = space;
         if (!move.outcome.hasThrown && (recent.has(low, high) || seen.has(low, high))) continue;
         if (space.isViolated(state, move)) {
-          const path = [...this.path.slice(1, depth + 1).map((each) => each.move?.code ?? 0), move.code];
+          const path = [
+            ...this.path.slice(1, depth + 1).map((each) => each.move?.code ?? missing('move')),
+            move.code,
+          ];
           return { found: Int32Array.from(found), moves: count, path };
         }
         if (!recent.isFull) recent.add(low, high, 0, 0);

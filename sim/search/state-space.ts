@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import type { NodeIndex } from '../process/process.ts';
 import { NeedWatch } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
@@ -215,11 +216,12 @@ export class StateSpace {
     // The smallest sum over all permutations is the canonical fingerprint.
     let min = 0;
     for (let at = 2; at < sums.length; at += 2) {
-      const above = (sums[at + 1] ?? 0) - (sums[min + 1] ?? 0);
-      if (above < 0 || (above === 0 && (sums[at] ?? 0) < (sums[min] ?? 0))) min = at;
+      const above = (sums[at + 1] ?? missing('word')) - (sums[min + 1] ?? missing('word'));
+      if (above < 0 || (above === 0 && (sums[at] ?? missing('word')) < (sums[min] ?? missing('word'))))
+        min = at;
     }
-    this.low = sums[min] ?? 0;
-    this.high = sums[min + 1] ?? 0;
+    this.low = sums[min] ?? missing('word');
+    this.high = sums[min + 1] ?? missing('word');
   }
 
   after(state: SystemState, move: Move): SystemState {
@@ -230,11 +232,11 @@ export class StateSpace {
     if (this.consumes(move)) network = network.toSpliced(network.indexOf(stimulus), 1);
     for (const message of outcome.sent) {
       let at = 0;
-      while (at < network.length && comesFirst(network[at] ?? message, message)) at += 1;
+      while (at < network.length && comesFirst(network[at] ?? missing('message'), message)) at += 1;
       if (!this.keepsMessages || network[at] !== message) network = network.toSpliced(at, 0, message);
     }
-    if (bound !== UNBOUNDED) used = used.with(bound, (used[bound] ?? 0) + 1);
-    if (crashes(move)) used = used.with(CRASHES, (used[CRASHES] ?? 0) + 1);
+    if (bound !== UNBOUNDED) used = used.with(bound, (used[bound] ?? missing('bound')) + 1);
+    if (crashes(move)) used = used.with(CRASHES, (used[CRASHES] ?? missing('bound')) + 1);
     const locals = state.locals.with(stimulus.node, outcome.local);
     return { locals, network, used, moment: outcome.moment, memory, sums };
   }
@@ -303,7 +305,7 @@ export class StateSpace {
   }
 
   private hasBudget({ used }: SystemState, bound: number): boolean {
-    return (used[bound] ?? 0) < (this.limits[bound] ?? 0);
+    return (used[bound] ?? missing('bound')) < (this.limits[bound] ?? missing('bound'));
   }
 
   /**
@@ -314,9 +316,13 @@ export class StateSpace {
     const { sums } = this;
     const { stimulus, outcome, bound } = move;
     const { local, moment, sent } = outcome;
-    const before = state.locals[local.node]?.digests ?? local.digests;
+    const before = state.locals[local.node]?.digests ?? missing('node');
     for (let at = 0; at < sums.length; at += 1)
-      sums[at] = ((state.sums[at] ?? 0) + (local.digests[at] ?? 0) - (before[at] ?? 0)) | 0;
+      sums[at] =
+        ((state.sums[at] ?? missing('word')) +
+          (local.digests[at] ?? missing('word')) -
+          (before[at] ?? missing('word'))) |
+        0;
     if (moment !== state.moment) {
       addToAll(sums, moment, 1);
       addToAll(sums, state.moment, -1);
@@ -446,13 +452,13 @@ function crashes({ stimulus, outcome }: Move): boolean {
 
 function add(sums: number[], digests: readonly number[], sign: 1 | -1): void {
   for (let at = 0; at < sums.length; at += 1)
-    sums[at] = ((sums[at] ?? 0) + Math.imul(sign, digests[at] ?? 0)) | 0;
+    sums[at] = ((sums[at] ?? missing('word')) + Math.imul(sign, digests[at] ?? missing('word'))) | 0;
 }
 
 /** Adds a digest that is invariant under permutation to the sums of all permutations. */
 function addToAll(sums: number[], { low, high }: Digest, sign: 1 | -1): void {
   for (let at = 0; at < sums.length; at += 1)
-    sums[at] = ((sums[at] ?? 0) + Math.imul(sign, at & 1 ? high : low)) | 0;
+    sums[at] = ((sums[at] ?? missing('word')) + Math.imul(sign, at & 1 ? high : low)) | 0;
 }
 
 function comesFirst(one: Digest, other: Digest): boolean {

@@ -1,3 +1,4 @@
+import { missing } from '../errors/missing.ts';
 import { WrongAssumptionError } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Digest } from './digest.ts';
@@ -10,7 +11,7 @@ export interface Mirrored<P> extends Digest {
    * has recorded them.
    */
   images: readonly P[];
-  /** The digests of the images, as alternating low and high words. */
+  /** The digests of the images, as alternating low and high words: two for each permutation. */
   digests: readonly number[];
 }
 
@@ -32,7 +33,7 @@ export class Symmetry {
    * starting with the identity.
    */
   readonly permutations: readonly (readonly number[])[];
-  /** `products[g][h]` is the index of the permutation that applies first `g` and then `h`. */
+  /** `products[g][h]` is the index of the permutation that applies first `g` and then `h`. It exists, because they form a group. */
   private readonly products: readonly (readonly number[])[];
   private readonly assumptions: Assumptions;
 
@@ -49,13 +50,15 @@ export class Symmetry {
     const positions = new Map(permutations.map((each, position) => [each.join(), position]));
     this.permutations = permutations;
     this.products = permutations.map((first) =>
-      permutations.map((second) => positions.get(first.map((to) => second[to]).join()) ?? 0),
+      permutations.map(
+        (second) => positions.get(first.map((to) => second[to]).join()) ?? missing('permutation'),
+      ),
     );
   }
 
   /** Returns the image of a node under a permutation. */
   imageOf(permutation: number, node: number): number {
-    return this.permutations[permutation]?.[node] ?? node;
+    return this.permutations[permutation]?.[node] ?? missing('image');
   }
 
   /** Registers a new component. Without symmetry, the component is its own only image. */
@@ -72,10 +75,12 @@ export class Symmetry {
    * @throws {WrongAssumptionError} if it already has different images
    */
   relate<P extends Mirrored<P>>(images: readonly P[]): void {
-    const isKnown = (images[0]?.images.length ?? 0) > 0;
+    const isKnown = (images[0]?.images.length ?? missing('image')) > 0;
     for (const [first, part] of images.entries()) {
       if (isKnown && first > 0) return;
-      const own = (this.products[first] ?? []).map((product) => images[product] ?? part);
+      const own = (this.products[first] ?? missing('image')).map(
+        (product) => images[product] ?? missing('image'),
+      );
       if (part.images.length > 0) this.expectSame(own, (image, at) => image === part.images[at]);
       else {
         part.images = own;

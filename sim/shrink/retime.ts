@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import { missing } from '../errors/missing.ts';
 import type { Fault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';
 import type { SystemInput } from '../input/system-input.ts';
@@ -24,7 +25,7 @@ function durationOf(fault: Fault): Micros | undefined {
 /** Returns the intervals between consecutive times of a plan. Each is at least 1 µs. */
 export function intervalsOf(input: SystemInput): Micros[] {
   const moments = momentsOf(input);
-  return moments.slice(1).map((moment, index) => moment - (moments[index] ?? 0));
+  return moments.slice(1).map((moment, index) => moment - (moments[index] ?? missing('moment')));
 }
 
 /**

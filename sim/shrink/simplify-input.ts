@@ -1,5 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
+import { missing } from '../errors/missing.ts';
 import { selectSteps } from '../plan/event-order.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import { calmerProfiles } from './calmer-profile.ts';
@@ -56,8 +57,8 @@ const shorterGaps: InputPass = eachTried(function* ({ candidate }) {
   const times = [...plan.faults, ...plan.requests].map(({ at }) => at);
   const moments = [0, ...times.toSorted((a, b) => a - b), span.chaos];
   for (let i = moments.length - 1; i > 0; i -= 1) {
-    const from = moments[i - 1] ?? 0;
-    const gap = (moments[i] ?? 0) - from;
+    const from = moments[i - 1] ?? missing('moment');
+    const gap = (moments[i] ?? missing('moment')) - from;
     for (const part of [gap, Math.floor(gap / 2), Math.floor(gap / 4)]) {
       // Waits below a tenth of a second are left alone.
       if (part >= 100 * MILLISECOND) yield removeTime(candidate, from, part);

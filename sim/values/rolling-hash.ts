@@ -1,3 +1,5 @@
+import { missing } from '../errors/missing.ts';
+
 const A = 0x85ebca6b;
 const B = 0xc2b2ae35;
 const FNV_PRIME = 0x01000193;
@@ -13,8 +15,8 @@ export class RollingHash {
   /** Mixes in one integer. Only its lowest 32 bits are used. */
   mix(word: number): void {
     const lanes = this.lanes;
-    let a = (lanes[0] ?? 0) ^ word;
-    let b = (lanes[1] ?? 0) ^ word;
+    let a = (lanes[0] ?? missing('lane')) ^ word;
+    let b = (lanes[1] ?? missing('lane')) ^ word;
     a = Math.imul(a, A);
     b = Math.imul(b, B);
     lanes[0] = a ^ (a >>> 15) ^ b;
@@ -24,8 +26,8 @@ export class RollingHash {
   /** Mixes in three integers in order. This is the fast path for the three values of every event. */
   mixThree(first: number, second: number, third: number): void {
     const lanes = this.lanes;
-    let a = lanes[0] ?? 0;
-    let b = lanes[1] ?? 0;
+    let a = lanes[0] ?? missing('lane');
+    let b = lanes[1] ?? missing('lane');
     for (let i = 0; i < 3; i += 1) {
       const word = i === 0 ? first : i === 1 ? second : third;
       const c = Math.imul(a ^ word, A);
@@ -39,7 +41,7 @@ export class RollingHash {
 
   /** Returns the hash as 16 hexadecimal digits. */
   digest(): string {
-    return hex(this.lanes[0] ?? 0) + hex(this.lanes[1] ?? 0);
+    return hex(this.lanes[0] ?? missing('lane')) + hex(this.lanes[1] ?? missing('lane'));
   }
 }
 

@@ -1,4 +1,5 @@
 import type { LogIndex } from '../../../core/raft/index.ts';
+import { missing } from '../../../sim/errors/missing.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import { entryWithin, leaderReturnsWithin, isLivenessChecked } from '../bounds.ts';
 import type { Micros } from '../../../sim/index.ts';
@@ -126,7 +127,8 @@ export class ResponseDeadlines {
     }
     // Skip the requests that have been completed meanwhile, which are nearly all, so that they cause no
     // wake-up.
-    while (first < this.queue.length && !this.pending.has(this.queue[first]?.id ?? -1)) first += 1;
+    while (first < this.queue.length && !this.pending.has(this.queue[first]?.id ?? missing('request')))
+      first += 1;
     this.queue.splice(0, first);
     for (const request of late) this.checkOverdue(request);
     this.scheduleWake();

@@ -1,3 +1,4 @@
+import { missing } from '../../../sim/errors/missing.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asImage } from '../../raft-cluster/types.ts';
 import type { Member, View } from '../cluster.ts';
@@ -106,7 +107,7 @@ export class ContactTimes {
     const times = this.blankAt[node];
     if (times === undefined) return 0;
     let disk = times.length;
-    while (disk > 0 && (times[disk - 1] ?? 0) > at) disk -= 1;
+    while (disk > 0 && (times[disk - 1] ?? missing('time')) > at) disk -= 1;
     return disk;
   }
 }

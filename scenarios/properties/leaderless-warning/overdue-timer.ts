@@ -1,3 +1,4 @@
+import { missing } from '../../../sim/errors/missing.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
@@ -77,7 +78,9 @@ export class OverdueTimer {
 
   /** Returns how long after the start of a leaderless period the given warning level is due. */
   private dueAgeOf(level: number): Micros {
-    return (this.thresholds[level] ?? 0) + (level === this.delayedLevel ? this.saveDelay : 0);
+    return (
+      (this.thresholds[level] ?? missing('threshold')) + (level === this.delayedLevel ? this.saveDelay : 0)
+    );
   }
 
   /** Updates whether the node is running after a change of the conditions. */

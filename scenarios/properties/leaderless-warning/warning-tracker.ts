@@ -3,6 +3,7 @@ import type {
   LeaderlessEpisode,
   LeaderlessSettings,
 } from '../../../core/controller/index.ts';
+import { missing } from '../../../sim/errors/missing.ts';
 import { moment } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
@@ -181,7 +182,7 @@ export class WarningTracker {
   private checkWarning(level: 'warning' | 'critical', timeSinceLeader: Micros, at: Micros): void {
     const { episodes } = this;
     const rank = LEVELS.indexOf(level);
-    const threshold = this.thresholds[rank - 1] ?? 0;
+    const threshold = this.thresholds[rank - 1] ?? missing('threshold');
     this.report.exercise('never-warns-under-a-leader');
     if (!episodes.isLeaderless) {
       const known = this.isInCluster ? 'it knows a leader' : 'it belongs to no cluster';
@@ -277,8 +278,8 @@ export class WarningTracker {
 
   private reportMissingWarning(): void {
     const { episodes } = this;
-    const level = LEVELS[episodes.reportedLevels + 1] ?? '';
-    const threshold = this.thresholds[episodes.reportedLevels] ?? 0;
+    const level = LEVELS[episodes.reportedLevels + 1] ?? missing('level');
+    const threshold = this.thresholds[episodes.reportedLevels] ?? missing('threshold');
     const id = episodes.hasFlapped
       ? 'flapping-does-not-silence'
       : episodes.ended.length > 0

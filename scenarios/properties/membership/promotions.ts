@@ -1,3 +1,4 @@
+import { missing } from '../../../sim/errors/missing.ts';
 import { ClockTrust } from '../clock-trust.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { memberOf } from '../log-reading.ts';
@@ -96,7 +97,7 @@ export class Promotions {
   /** Returns the highest index that was committed before a true time, or 0 if that has been forgotten. */
   private committedBefore(time: number): number {
     let at = this.times.length - 1;
-    while (at >= 0 && (this.times[at] ?? 0) >= time) at -= 1;
+    while (at >= 0 && (this.times[at] ?? missing('time')) >= time) at -= 1;
     return this.indices[at] ?? 0;
   }
 }

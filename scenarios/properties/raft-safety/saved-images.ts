@@ -1,3 +1,4 @@
+import { missing } from '../../../sim/errors/missing.ts';
 import type { Image } from '../cluster.ts';
 import { entryOf, lastIndexOf, termOf } from '../log-reading.ts';
 import { LogChange } from './logs/log-change.ts';
@@ -86,7 +87,7 @@ export class SavedImages {
     const { images, nodes } = checkers.safety;
     let lowest = checkers.committed.last;
     for (let i = 0; i < nodes.length; i += 1) {
-      const image = images[nodes[i] ?? -1];
+      const image = images[nodes[i] ?? missing('node')];
       // A removed member needs no history, and one with an empty log gets everything from the others.
       if (image === undefined || image.removed || lastIndexOf(image.log) === 0) continue;
       if (image.log.baseIndex < lowest) lowest = image.log.baseIndex;

@@ -1,3 +1,4 @@
+import { missing } from '../../../sim/errors/missing.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
@@ -137,7 +138,7 @@ export class LinkStates {
   }
 
   private oneWay(from: number, to: number): Condition {
-    return this.pairs[from * this.count + to]?.oneWay ?? 'broken';
+    return this.pairs[from * this.count + to]?.oneWay ?? missing('link');
   }
 
   private linkNow(from: number, to: number): Condition {

@@ -1,4 +1,5 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
+import { missing } from '../../../sim/errors/missing.ts';
 import { counterOf } from '../../../sim/index.ts';
 import type { Counter, Input, Micros } from '../../../sim/index.ts';
 import { NodeNames } from '../../labels/field-format.ts';
@@ -55,11 +56,11 @@ class CurrentStep implements ControllerStep {
   }
 
   min(timer: number): Micros {
-    return this.bounds[2 * (31 - Math.clz32(timer))] ?? 0;
+    return this.bounds[2 * (31 - Math.clz32(timer))] ?? missing('timer');
   }
 
   max(timer: number): Micros {
-    return this.bounds[2 * (31 - Math.clz32(timer)) + 1] ?? 0;
+    return this.bounds[2 * (31 - Math.clz32(timer)) + 1] ?? missing('timer');
   }
 
   name(node: number): string {
@@ -81,7 +82,7 @@ class CurrentStep implements ControllerStep {
     }
     const routine = routineOf(was, is, input);
     if (routine < 0) return false;
-    const repeats = this.repeats[routine] ?? 0;
+    const repeats = this.repeats[routine] ?? missing('routine');
     if (repeats >= REPEATS_CHECKED * (is.leader === this.node ? is.configuration.members.length : 1))
       return true;
     this.repeats[routine] = repeats + 1;

@@ -1,3 +1,5 @@
+import { missing } from '../../errors/missing.ts';
+
 /**
  * Returns the word that is closest to `written`, for a "did you mean" hint, or null if none is close. The
  * edit distance may be a third of the longer word's length, but at least 1. The comparison ignores case, and
@@ -43,5 +45,5 @@ export function editDistance(a: string, b: string): number {
 }
 
 function at(row: readonly number[], j: number): number {
-  return row[j] ?? Infinity;
+  return row[j] ?? missing('distance');
 }

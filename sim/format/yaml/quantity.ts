@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import { DURATION_PATTERN, formatDuration, parseDuration } from '../../index.ts';
 import type { Micros } from '../../index.ts';
 import { writtenText } from './yaml-location.ts';
@@ -40,7 +41,7 @@ export const percentages: Quantity = {
   parse(text) {
     const match = /^(\d{1,3}(?:\.\d{1,6})?)%$/.exec(text);
     // Parse `2.5e-2` instead of dividing 2.5 by 100, which may not give the nearest double.
-    const value = match === null ? null : Number(`${match[1] ?? ''}e-2`);
+    const value = match === null ? null : Number(`${match[1] ?? missing('digits')}e-2`);
     return value === null || value > 1 ? null : value;
   },
   // 0.07 * 100 is not exactly 7. Twelve significant digits remove that error, and exceed what a file can
@@ -97,7 +98,7 @@ export const bandwidths: Quantity = {
   parse(text) {
     const match = /^(\d{1,12})(B|kB|MB|GB)\/s$/.exec(text);
     if (match === null) return null;
-    const unit = BYTES.find(([name]) => name === `${match[2] ?? ''}/s`)?.[1] ?? 0;
+    const unit = BYTES.find(([name]) => name === `${match[2] ?? missing('unit')}/s`)?.[1] ?? missing('unit');
     const value = Number(match[1]) * unit;
     return value < 1 || value > 100_000_000_000 ? null : value;
   },

@@ -1,4 +1,5 @@
 import { isScalar } from 'yaml';
+import { missing } from '../../errors/missing.ts';
 import { closestMatch } from './closest-match.ts';
 import { writtenText } from './yaml-location.ts';
 import type { Range } from './quantity.ts';
@@ -40,7 +41,7 @@ export const booleanSchema: Schema<boolean> = {
 
 /** Returns the schema of a string from a fixed list. */
 export function oneOf<const W extends string>(choices: readonly W[]): Schema<W> {
-  const expected = choices.length === 1 ? (choices[0] ?? '') : `one of ${choices.join(', ')}`;
+  const expected = choices.length === 1 ? (choices[0] ?? missing('choice')) : `one of ${choices.join(', ')}`;
   return {
     expected,
     read(node, location) {

@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import type { BitSets } from './bit-set.ts';
 
 const INITIAL_BUCKETS = 64;
@@ -38,13 +39,19 @@ export class DeadConfigurations {
   has(position: number, state: number, sets: BitSets, at: number): boolean {
     const { rows, setLength, rowLength } = this;
     const hash = hashOf(position, state, sets, at, setLength) & (this.buckets.length - 1);
-    for (let row = this.buckets[hash] ?? -1; row >= 0; row = this.nextInChain[row] ?? -1) {
+    for (
+      let row = this.buckets[hash] ?? missing('link');
+      row >= 0;
+      row = this.nextInChain[row] ?? missing('link')
+    ) {
       const start = row * rowLength;
       if (rows[start] !== position || rows[start + 1] !== state) continue;
       let isDominated = true;
       for (let offset = 0; offset < setLength && isDominated; offset += 1) {
         isDominated = rows[start + 2 + offset] === sets[at + offset];
-        const more = (sets[at + setLength + offset] ?? 0) & ~(rows[start + 2 + setLength + offset] ?? 0);
+        const more =
+          (sets[at + setLength + offset] ?? missing('word')) &
+          ~(rows[start + 2 + setLength + offset] ?? missing('word'));
         if (more !== 0) isDominated = false;
       }
       if (isDominated) return true;
@@ -59,14 +66,14 @@ export class DeadConfigurations {
     this.rows[start] = position;
     this.rows[start + 1] = state;
     for (let offset = 0; offset < 2 * this.setLength; offset += 1)
-      this.rows[start + 2 + offset] = sets[at + offset] ?? 0;
+      this.rows[start + 2 + offset] = sets[at + offset] ?? missing('word');
     this.link(this.count, hashOf(position, state, sets, at, this.setLength));
     this.count += 1;
   }
 
   private link(row: number, hash: number): void {
     const bucket = hash & (this.buckets.length - 1);
-    this.nextInChain[row] = this.buckets[bucket] ?? -1;
+    this.nextInChain[row] = this.buckets[bucket] ?? missing('link');
     this.buckets[bucket] = row;
   }
 
@@ -78,7 +85,16 @@ export class DeadConfigurations {
     this.nextInChain = new Int32Array(count * 2);
     for (let row = 0; row < count; row += 1) {
       const start = row * rowLength;
-      this.link(row, hashOf(rows[start] ?? 0, rows[start + 1] ?? 0, rows, start + 2, this.setLength));
+      this.link(
+        row,
+        hashOf(
+          rows[start] ?? missing('word'),
+          rows[start + 1] ?? missing('word'),
+          rows,
+          start + 2,
+          this.setLength,
+        ),
+      );
     }
   }
 }
@@ -91,7 +107,7 @@ function hashOf(position: number, state: number, sets: BitSets, at: number, setL
   let hash = Math.imul(position ^ 0x9e3779b9, 0x85ebca6b);
   hash = Math.imul((hash ^ (hash >>> 15)) + state, 0xc2b2ae35);
   for (let offset = 0; offset < setLength; offset += 1) {
-    hash = Math.imul((hash ^ (hash >>> 13)) + (sets[at + offset] ?? 0), 0x27d4eb2f);
+    hash = Math.imul((hash ^ (hash >>> 13)) + (sets[at + offset] ?? missing('word')), 0x27d4eb2f);
   }
   return (hash ^ (hash >>> 16)) >>> 0;
 }

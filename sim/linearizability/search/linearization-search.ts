@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import type { SequentialModel } from '../spec/sequential-model.ts';
 import { clearBit, hasBit, setBit } from './bit-set.ts';
 import type { StepBudget } from './step-budget.ts';
@@ -80,7 +81,7 @@ export class LinearizationSearch<State, Input, Output> {
           continue;
         }
       }
-      if (this.tryNext(frame, returns[frame.frontier] ?? 0, budget)) continue;
+      if (this.tryNext(frame, returns[frame.frontier] ?? missing('result'), budget)) continue;
       this.dead.add(positionOf(frame), frame.stateId, path.bits, path.sets(frame));
       this.backtrack();
     }
@@ -264,7 +265,7 @@ export class LinearizationSearch<State, Input, Output> {
     const { path, slots } = this;
     let any = false;
     for (let offset = 0; offset < path.setLength; offset += 1) {
-      for (let left = path.bits[required + offset] ?? 0; left !== 0; left &= left - 1) {
+      for (let left = path.bits[required + offset] ?? missing('word'); left !== 0; left &= left - 1) {
         if (this.applyIfNoOp(required, state, slots.spanOf(offset, left), budget)) any = true;
       }
     }

@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import type { Sliced } from '../../slices/sliced.ts';
 import type { Operation } from '../spec/history.ts';
 import type { SequentialModel } from '../spec/sequential-model.ts';
@@ -27,10 +28,10 @@ export function* timelineOf<State, Input, Output>(
   const indices: number[] = [];
   for (const [position, event] of order.entries()) {
     if (position % SLICE_EVENTS === SLICE_EVENTS - 1) yield;
-    const operation = operations[event >>> 1];
-    if (operation === undefined) continue;
+    const operation = operations[event >>> 1] ?? missing('operation');
     if ((event & 1) === 0) indices[event >>> 1] = timeline.invoke(operation.input);
-    else if (operation.output !== undefined) timeline.complete(indices[event >>> 1] ?? -1, operation.output);
+    else if (operation.output !== undefined)
+      timeline.complete(indices[event >>> 1] ?? missing('invocation'), operation.output);
   }
   return timeline;
 }
@@ -48,8 +49,7 @@ export function sliceHistory<Input, Output>(
   const indices: number[] = [];
   const events: number[] = [];
   for (const event of order) {
-    const operation = operations[event >>> 1];
-    if (operation === undefined) continue;
+    const operation = operations[event >>> 1] ?? missing('operation');
     const returnedAt = operation.answeredAt ?? Infinity;
     if (returnedAt < from) continue;
     if ((event & 1) === 0) {
@@ -57,7 +57,7 @@ export function sliceHistory<Input, Output>(
       indices[event >>> 1] = kept.length;
       events.push(2 * kept.length);
       kept.push(returnedAt > to ? withoutResult(operation) : operation);
-    } else if (returnedAt <= to) events.push(2 * (indices[event >>> 1] ?? -1) + 1);
+    } else if (returnedAt <= to) events.push(2 * (indices[event >>> 1] ?? missing('invocation')) + 1);
   }
   return { key, operations: kept, order: events };
 }

@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import type { BitSets } from './bit-set.ts';
 import { Frame, STAGE } from './frame.ts';
 
@@ -102,7 +103,8 @@ export class Path<State> {
     for (let offset = 0; offset < setLength; offset += 1)
       if (bits[these + offset] !== bits[those + offset]) return false;
     for (let offset = setLength; offset < 2 * setLength; offset += 1)
-      if (((bits[these + offset] ?? 0) & ~(bits[those + offset] ?? 0)) !== 0) return false;
+      if (((bits[these + offset] ?? missing('word')) & ~(bits[those + offset] ?? missing('word'))) !== 0)
+        return false;
     return true;
   }
 
@@ -112,7 +114,7 @@ export class Path<State> {
     const wide = new Int32Array((bits.length / narrow) * setLength);
     for (let set = 0; set < this.length * SETS; set += 1)
       for (let offset = 0; offset < narrow; offset += 1)
-        wide[set * setLength + offset] = bits[set * narrow + offset] ?? 0;
+        wide[set * setLength + offset] = bits[set * narrow + offset] ?? missing('word');
     this.bits = wide;
     this.setLength = setLength;
   }
@@ -126,6 +128,6 @@ export class Path<State> {
   private copy(from: number, to: number): void {
     const { bits } = this;
     for (let offset = 2 * this.setLength - 1; offset >= 0; offset -= 1)
-      bits[to + offset] = bits[from + offset] ?? 0;
+      bits[to + offset] = bits[from + offset] ?? missing('word');
   }
 }

@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import type { BitSets } from './bit-set.ts';
 import { clearBit, lowestBit, setBit } from './bit-set.ts';
 import type { OperationSpan, Timeline } from './timeline.ts';
@@ -41,7 +42,7 @@ export class SlotTable<Input, Output> {
   operationsIn(bits: BitSets, start: number, setLength: number): number[] {
     const found: number[] = [];
     for (let offset = 0; offset < setLength; offset += 1)
-      for (let left = bits[start + offset] ?? 0; left !== 0; left &= left - 1)
+      for (let left = bits[start + offset] ?? missing('word'); left !== 0; left &= left - 1)
         found.push(this.at(offset, left));
     return found;
   }
@@ -59,7 +60,7 @@ export class SlotTable<Input, Output> {
   /** Whether the set contains a total operation (one that is valid in every state) other than `index`. */
   hasOtherTotal(bits: BitSets, start: number, setLength: number, index: number): boolean {
     for (let offset = 0; offset < setLength; offset += 1)
-      for (let left = bits[start + offset] ?? 0; left !== 0; left &= left - 1)
+      for (let left = bits[start + offset] ?? missing('word'); left !== 0; left &= left - 1)
         if (this.at(offset, left) !== index && this.spanOf(offset, left).isTotal) return true;
     return false;
   }
@@ -71,7 +72,7 @@ export class SlotTable<Input, Output> {
    */
   makeTotalOptional(bits: BitSets, start: number, setLength: number): void {
     for (let offset = 0; offset < setLength; offset += 1) {
-      for (let left = bits[start + offset] ?? 0; left !== 0; left &= left - 1) {
+      for (let left = bits[start + offset] ?? missing('word'); left !== 0; left &= left - 1) {
         const { slot, isTotal } = this.spanOf(offset, left);
         if (!isTotal) continue;
         clearBit(bits, start, slot);
@@ -81,6 +82,6 @@ export class SlotTable<Input, Output> {
   }
 
   private at(offset: number, bits: number): number {
-    return this.indices[offset * 32 + lowestBit(bits)] ?? -1;
+    return this.indices[offset * 32 + lowestBit(bits)] ?? missing('operation');
   }
 }

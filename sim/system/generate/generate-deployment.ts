@@ -1,5 +1,6 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
+import { missing } from '../../errors/missing.ts';
 import type { TimedFault, Version } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';
@@ -34,7 +35,7 @@ export function withDeployment(
   const changes = changesFrom(stream, order, kinds.includes('downgrade') || !kinds.includes('upgrade'));
   const times = timesFrom(stream, changes.length, input.span.chaos);
   const drawn = changes.flatMap(([{ node, isMigration }, version], position): TimedFault[] => {
-    const at = times[position] ?? 0;
+    const at = times[position] ?? missing('time of a change');
     const crashes = isMigration ? crashesFrom(stream, node, kinds) : [];
     return [...crashes, { kind: 'restart', node, version } as const].map((fault) => ({ at, fault }));
   });

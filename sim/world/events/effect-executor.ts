@@ -1,3 +1,4 @@
+import { missing } from '../../errors/missing.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { ArmableFault } from '../../plan/fault-plan.ts';
 import type { Input, NodeIndex, ProcessTypes, TracedAction } from '../../process/process.ts';
@@ -143,15 +144,15 @@ export class EffectExecutor<T extends ProcessTypes> {
     const { run } = machine;
     let savesLeft = saves;
     for (let i = start; i < list.length; i += 1) {
-      const target = list.target[i] ?? 0;
+      const target = list.target[i] ?? missing('operand');
       const body = list.body[i];
-      switch (list.op[i] ?? 0) {
+      switch (list.op[i] ?? missing('effect')) {
         case SEND:
           this.send(machine, target, body);
           break;
         case SET_TIMER: {
-          const min = list.min[i] ?? 0;
-          const max = list.max[i] ?? 0;
+          const min = list.min[i] ?? missing('operand');
+          const max = list.max[i] ?? missing('operand');
           const due = armTimer(world, machine, target, min, max);
           world.hooks.timerSet(machine.index, target, min, max);
           if (recorder !== null) recorder.effect({ timer: machine.process.timers[target], due });

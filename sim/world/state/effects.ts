@@ -50,6 +50,7 @@ type Body<T extends ProcessTypes> =
 
 /**
  * The effects of one step, in order. They are stored in parallel arrays that are reused, to avoid allocation.
+ * Every index below `length` has an `op` and a `target`, and that of a timer effect also a `min` and a `max`.
  */
 export class EffectList<T extends ProcessTypes> {
   length = 0;

@@ -1,4 +1,5 @@
 // Properties: state-machine-safety.
+import { missing } from '../../../../sim/errors/missing.ts';
 import type { ClusterEntry, ClusterSnapshot, MemberState, WholeConfiguration } from '../../cluster.ts';
 import { describeEntry, entryOf, sameEntry } from '../../log-reading.ts';
 import { IndexWindow } from '../logs/index-window.ts';
@@ -118,7 +119,10 @@ export class CommittedLog {
   forgetBelow(index: number): void {
     this.window.forgetBelow(index);
     // Keep the last configuration before the window, because it is still in force at the window's start.
-    while (this.configurations.length > 1 && (this.configurations[1]?.index ?? 0) < this.window.first) {
+    while (
+      this.configurations.length > 1 &&
+      (this.configurations[1]?.index ?? missing('configuration')) < this.window.first
+    ) {
       this.configurations.shift();
     }
   }

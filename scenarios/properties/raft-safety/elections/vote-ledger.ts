@@ -1,4 +1,5 @@
 // Properties: vote-sound, elected-by-majority, term-vote-monotonic, counts-only-members.
+import { missing } from '../../../../sim/errors/missing.ts';
 import type { Image, MemberState } from '../../cluster.ts';
 import { majorityOf, memberOf } from '../../log-reading.ts';
 import type { SafetyContext } from '../safety-context.ts';
@@ -62,7 +63,7 @@ export class VoteLedger {
   checkVotes(node: number, state: MemberState, granted: readonly number[]): void {
     const term = state.durable.term;
     for (let i = 0; i < granted.length; i += 1) {
-      const voter = granted[i] ?? -1;
+      const voter = granted[i] ?? missing('voter');
       const member = memberOf(state.configuration, voter);
       this.safety.exercised['counts-only-members'].add();
       if (member === undefined || member.suffrage !== 'voter') {
@@ -86,7 +87,7 @@ export class VoteLedger {
   /** Checks that the pre-votes that a pre-candidate counts come from voters. */
   checkPreVotes(node: number, state: MemberState, granted: readonly number[]): void {
     for (let i = 0; i < granted.length; i += 1) {
-      const voter = granted[i] ?? -1;
+      const voter = granted[i] ?? missing('voter');
       const member = memberOf(state.configuration, voter);
       this.safety.exercised['counts-only-members'].add();
       if (member === undefined || member.suffrage !== 'voter') this.reportNonVoter(node, voter);

@@ -1,5 +1,6 @@
 import type { KeyValueCommand, Value } from '../../../../core/key-value/index.ts';
 import { NO_SESSION } from '../../../../core/raft/index.ts';
+import { missing } from '../../../../sim/errors/missing.ts';
 import type { ClusterEntry, ClusterSnapshot, CommandResult, StateMachine } from '../../cluster.ts';
 import { IndexWindow } from '../logs/index-window.ts';
 import { digestOfBound, digestOfRecords, ReferenceRecords, mix } from './reference-records.ts';
@@ -179,7 +180,11 @@ export class ReferenceStateMachine {
   private dropLeastRecentlyUsed(): void {
     let oldest = 0;
     for (let i = 1; i < this.sessions.length; i += 1) {
-      if ((this.sessions[i]?.usedAt ?? 0) < (this.sessions[oldest]?.usedAt ?? 0)) oldest = i;
+      if (
+        (this.sessions[i]?.usedAt ?? missing('session')) <
+        (this.sessions[oldest]?.usedAt ?? missing('session'))
+      )
+        oldest = i;
     }
     this.sessions.splice(oldest, 1);
   }
