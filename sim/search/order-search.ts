@@ -1,10 +1,12 @@
+import { missing } from '../errors/missing.ts';
 import type { EventOrder } from '../plan/event-order.ts';
 import type { Assumptions, Need } from './assumptions.ts';
 import { CoverageSet } from './coverage.ts';
 import type { Coverage } from './coverage.ts';
 import type { BoundName, SearchSubject } from './search-subject.ts';
 import type { SearchSetup, SearchTask, SearchTaskResponse, TaskResult } from './search-worker.ts';
-import { WORDS_PER_STATE, SeenStates } from './seen-states.ts';
+import type { SeenMemory } from './seen-states.ts';
+import { StateQueue } from './state-queue.ts';
 
 /** The strategy and depth limit of a model-checking search. */
 export interface SearchParameters {
@@ -54,55 +56,71 @@ const TASKS_PER_ROUND = 64;
  */
 const STATES_FOR_SHORTER = 2_000_000;
 
+/** A path to a violation. */
+interface Counterexample {
+  /** The events of the path, after shortening. */
+  readonly order: EventOrder;
+  readonly by: 'breadth' | 'walk';
+  /** The number of steps before shortening. The breadth-first search only tries paths with fewer. */
+  readonly steps: number;
+}
+
 /**
- * Coordinates a model-checking search: divides it into rounds of tasks, and merges their results. Results are
- * merged in task order, and a round does not depend on the number of threads, so neither does the outcome.
+ * Decides what a model-checking search does next, and merges the results. It executes nothing itself. Its caller
+ * gets tasks from `round`, lets `SearchWorker`s execute them, and passes the results to `take` in task order,
+ * until a round is empty. A round does not depend on the number of threads, so neither does the outcome.
+ *
+ * Random walks find deep violations early. The breadth-first search finds the shortest one, or shows that there
+ * is none. So after a walk has found a violation, only the breadth-first search continues.
  */
 export class OrderSearch {
   private readonly subject: SearchSubject;
   private readonly options: SearchParameters;
-  private readonly seen: SeenStates;
+  private readonly memory: SeenMemory;
+
+  // These fields depend on the assumptions, so `restart` resets them.
+  private assumptions: Assumptions;
+  private queue: StateQueue;
+  private transitions = 0;
   private readonly covered: CoverageSet;
   private readonly boundsReached = new Set<BoundName>();
-  private assumptions: Assumptions;
-  /**
-   * The current depth. Its states end before index `levelEnd`, and those before index `expanded` have been
-   * expanded.
-   */
-  private depth = 0;
-  private levelEnd = 0;
-  private expanded = 0;
-  private transitions = 0;
+
+  /** The number of finished walks, which is also the number of the next one. */
   private walks = 0;
+  /** The total number of steps of those walks. */
   private walkMoves = 0;
-  private isFull = false;
   private alike: TaskResult['alike'] = [];
+  /** For each invariant, whether any task has exercised it. Empty before the first result. */
   private exercised: readonly boolean[] = [];
-  private found: { readonly order: EventOrder; readonly by: 'breadth' | 'walk' } | null = null;
-  /**
-   * The number of steps of the path to the violation as it was found, before shortening, or Infinity if none
-   * was found. The breadth-first search only tries paths that are shorter.
-   */
-  private foundAfter = Infinity;
+  private found: Counterexample | null = null;
 
   constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, options: SearchParameters) {
     this.subject = subject;
     this.options = options;
-    this.seen = new SeenStates(memory);
+    this.memory = memory;
+    this.queue = new StateQueue(memory);
     this.covered = new CoverageSet(subject);
-    this.assumptions = { needs: [], unlike: reduces && options.strategy !== 'walks' ? [] : null };
-    this.seen.clear();
+    const usesSymmetry = reduces && options.strategy !== 'walks';
+    this.assumptions = { needs: [], unlike: usesSymmetry ? [] : null };
   }
 
   get progress(): SearchProgress {
-    const { subject, seen, found, depth, transitions, walks, isFull } = this;
-    const isComplete = found === null && this.isExhausted;
-    const isShortest = found !== null && (found.by === 'breadth' || depth >= this.foundAfter - 1);
+    const { subject, queue, found } = this;
     return {
-      ...{ states: seen.size, transitions, depth, isComplete, isFull, walks, needs: this.assumptions.needs },
-      alike: this.alike.map((nodes) => nodes.map((node) => subject.nodes[node]?.name ?? '')),
+      states: queue.size,
+      transitions: this.transitions,
+      depth: queue.depth,
+      isComplete: found === null && queue.isExhausted,
+      isFull: queue.hasOverflowed,
+      walks: this.walks,
+      needs: this.assumptions.needs,
+      alike: this.alike.map((nodes) => nodes.map((node) => subject.nodes[node]?.name ?? missing('node'))),
       neverExercised: subject.invariants.filter((_, at) => this.exercised[at] !== true).map(({ id }) => id),
-      found: found === null ? null : { ...found, isShortest },
+      found: found && {
+        order: found.order,
+        by: found.by,
+        isShortest: found.by === 'breadth' || queue.depth >= found.steps - 1,
+      },
     };
   }
 
@@ -113,105 +131,96 @@ export class OrderSearch {
 
   /** Returns the next tasks, which can run in parallel. The list is empty when the search is over. */
   round(): readonly SearchTask[] {
-    const { assumptions, options, found, walks } = this;
-    if (found?.by === 'breadth' || this.isExhausted) return [];
-    if (this.seen.size === 0) return [{ kind: 'first', assumptions }];
-    const walkTasks = (count: number): SearchTask[] =>
-      Array.from({ length: count }, (_, at) => {
-        const from = walks + at * WALKS_PER_TASK;
-        return { kind: 'walks', assumptions, from, to: from + WALKS_PER_TASK };
-      });
-    const deepest = Math.min(options.depth, this.foundAfter - 1);
-    const canExpand = options.strategy !== 'walks' && !this.isFull && this.isInReach(deepest);
-    if (!canExpand) return found === null ? walkTasks(TASKS_PER_ROUND) : [];
-    if (this.depth >= deepest) return [];
-    const due = found === null && options.strategy === 'both' ? this.dueWalkTasks() : 0;
-    if (due > 0) return walkTasks(Math.min(TASKS_PER_ROUND, due));
-    const end = Math.min(this.levelEnd, this.expanded + TASKS_PER_ROUND * STATES_PER_TASK);
-    const tasks: SearchTask[] = [];
-    for (let from = this.expanded; from < end; from += STATES_PER_TASK)
-      tasks.push({
-        kind: 'expand',
-        assumptions,
-        depth: this.depth,
-        from,
-        to: Math.min(end, from + STATES_PER_TASK),
-      });
-    return tasks;
+    const { assumptions, options, queue, found } = this;
+    if (found?.by === 'breadth' || queue.isExhausted) return [];
+    if (queue.size === 0) return [{ kind: 'first', assumptions }];
+    const canExpand = options.strategy !== 'walks' && !queue.hasOverflowed;
+    if (found !== null) return canExpand && this.mayFindShorterThan(found) ? this.expandTasks() : [];
+    if (!canExpand) return this.walkTasks(TASKS_PER_ROUND);
+    if (queue.depth >= options.depth) return [];
+    const due = options.strategy === 'both' ? this.dueWalkTasks() : 0;
+    return due > 0 ? this.walkTasks(Math.min(TASKS_PER_ROUND, due)) : this.expandTasks();
   }
 
   /** Merges the result of the round's next task. Returns whether the rest of the round is still needed. */
   take(task: SearchTask, result: SearchTaskResponse): boolean {
     if ('corrected' in result) {
-      this.assumptions = result.corrected;
-      this.seen.clear();
-      this.covered.clear();
-      this.boundsReached.clear();
-      [this.depth, this.levelEnd, this.expanded, this.transitions, this.isFull] = [0, 0, 0, 0, false];
+      this.restart(result.corrected);
       return false;
     }
-    this.exercised = result.exercised.map((is, at) => is || this.exercised[at] === true);
-    this.covered.addAll(result.coverage);
-    for (const bound of result.boundsReached) this.boundsReached.add(bound);
+    this.takeCoverage(result);
     if (task.kind === 'walks') {
       this.walks = task.to;
       this.walkMoves += result.moves;
-    } else this.add(task, result);
-    if (result.order === null) return task.kind === 'walks' || !this.isFull;
-    this.found = {
-      order: this.options.shortened(result.order),
-      by: task.kind === 'walks' ? 'walk' : 'breadth',
-    };
-    this.foundAfter = result.order.length;
+    } else this.takeStates(task, result);
+    const { order } = result;
+    // Walks store no states, so they continue when the memory is full.
+    if (order === null) return task.kind === 'walks' || !this.queue.hasOverflowed;
+    const by = task.kind === 'walks' ? 'walk' : 'breadth';
+    this.found = { order: this.options.shortened(order), by, steps: order.length };
     return false;
   }
 
-  private get isExhausted(): boolean {
-    return this.seen.size > 0 && this.expanded === this.seen.size;
+  /** Starts the breadth-first search again, because fingerprints under other assumptions are not comparable. */
+  private restart(assumptions: Assumptions): void {
+    this.assumptions = assumptions;
+    this.queue = new StateQueue(this.memory);
+    this.transitions = 0;
+    this.covered.clear();
+    this.boundsReached.clear();
   }
 
-  /**
-   * Whether a search for a shorter path is affordable. Each level up to `depth` is estimated to have at least
-   * as many states as are queued now.
-   */
-  private isInReach(depth: number): boolean {
-    const waiting = this.seen.size - this.expanded;
-    return this.found === null || waiting * (depth - this.depth) <= STATES_FOR_SHORTER;
+  private takeCoverage({ exercised, coverage, boundsReached }: TaskResult): void {
+    this.exercised = exercised.map((isExercised, at) => isExercised || this.exercised[at] === true);
+    this.covered.addAll(coverage);
+    for (const bound of boundsReached) this.boundsReached.add(bound);
   }
 
-  private add(
-    task: Exclude<SearchTask, { readonly kind: 'walks' }>,
-    { found, moves, alike, order }: TaskResult,
-  ): void {
-    const { seen } = this;
-    this.alike = alike;
-    this.transitions += moves;
-    for (let at = 0; at < found.length; at += WORDS_PER_STATE) {
-      const low = found[at] ?? 0;
-      const high = found[at + 1] ?? 0;
-      if (!seen.isFull) seen.add(low, high, found[at + 2] ?? 0, found[at + 3] ?? 0);
-      else if (!seen.has(low, high)) {
-        this.isFull = true;
-        return;
-      }
+  private takeStates(task: Exclude<SearchTask, { readonly kind: 'walks' }>, result: TaskResult): void {
+    const { queue } = this;
+    this.alike = result.alike;
+    this.transitions += result.moves;
+    if (task.kind === 'first') queue.addInitial(result.found);
+    else {
+      queue.add(result.found);
+      // After a violation or an overflow, some successors of the task's states are not in the queue.
+      if (result.order === null && !queue.hasOverflowed) queue.markExpanded(task.to);
     }
-    if (task.kind === 'first') this.levelEnd = seen.size;
-    if (task.kind === 'first' || order !== null) return;
-    this.expanded = task.to;
-    if (this.expanded < this.levelEnd || this.isExhausted) return;
-    this.depth += 1;
-    this.levelEnd = seen.size;
+  }
+
+  private expandTasks(): readonly SearchTask[] {
+    const { assumptions, queue } = this;
+    const ranges = queue.nextRanges(TASKS_PER_ROUND, STATES_PER_TASK);
+    return ranges.map((range) => ({ kind: 'expand', assumptions, ...range }));
+  }
+
+  private walkTasks(count: number): readonly SearchTask[] {
+    return Array.from({ length: count }, (_, task) => {
+      const from = this.walks + task * WALKS_PER_TASK;
+      return { kind: 'walks', assumptions: this.assumptions, from, to: from + WALKS_PER_TASK };
+    });
   }
 
   /**
-   * Returns the number of walk tasks that are due. Walks get one step for every two queued states, because a
+   * Whether a shorter path may exist, and the search for it is affordable. Each remaining depth is estimated to
+   * have as many states as are waiting now.
+   */
+  private mayFindShorterThan({ steps }: Counterexample): boolean {
+    const depthsLeft = Math.min(this.options.depth, steps - 1) - this.queue.depth;
+    return depthsLeft > 0 && this.queue.waiting * depthsLeft <= STATES_FOR_SHORTER;
+  }
+
+  /**
+   * Returns the number of walk tasks that are due. Walks get one step for every two waiting states, because a
    * longer queue makes it less likely that the breadth-first search finishes.
    */
   private dueWalkTasks(): number {
     const { walks, walkMoves } = this;
     if (walks === 0) return 1;
-    const moves = (this.seen.size - this.expanded) / 2 - walkMoves;
-    return Math.floor((moves * walks) / Math.max(walks, walkMoves) / WALKS_PER_TASK);
+    const dueMoves = this.queue.waiting / 2 - walkMoves;
+    // Divide by the mean length of the walks so far, which counts as at least one step.
+    const dueWalks = (dueMoves * walks) / Math.max(walks, walkMoves);
+    return Math.floor(dueWalks / WALKS_PER_TASK);
   }
 }
 

@@ -23,6 +23,9 @@ export interface NodeCondition {
   readonly requestCount: number;
 }
 
+/** A shared empty array, which saves an allocation for each empty list. */
+export const NONE: readonly never[] = [];
+
 /** The delay of a timer that is not set. */
 export const NOT_SET = -1;
 
