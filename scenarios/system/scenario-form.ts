@@ -1,10 +1,14 @@
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import { objectiveProperties, shrunkTitle } from '../../sim/index.ts';
-import type { NodeConfiguration, PropertyInfo, ScenarioForm } from '../../sim/index.ts';
-import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
-import { DEFAULT_VOTE_GUARD, withDefaults } from '../configuration/defaults.ts';
-import { settingsOf } from '../configuration/node-settings.ts';
-import { parseConfiguration } from '../configuration/parse-configuration.ts';
+import type {
+  ChosenInput,
+  InputReduction,
+  PropertyInfo,
+  ScenarioChoices,
+  ScenarioForm,
+  TraceHeader,
+  Violation,
+} from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { checkPlanSize } from '../file/plan-size.ts';
 import type { Scenario } from '../file/scenario.ts';
@@ -15,118 +19,127 @@ import { freezeScenario, withPlanOf } from '../shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
+import { configurationFiles } from './configuration-files.ts';
 import { VOCABULARY, propertiesOf, validatePropertyIds } from './known-properties.ts';
 
-const configuration: NodeConfiguration<Scenario> = {
-  settingsOf(file, text, environment) {
-    const parsed = parseConfiguration(file, text, environment);
-    if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const { start, ignored, differences, faults } = parsed;
-    if (faults.length > 0) return { mistakes: mistakesOf(faults) };
-    return { value: { ...settingsOf(parsed.configuration), start }, ignored: [...ignored, ...differences] };
-  },
-  applied(scenario, file, text, environment) {
-    const parsed = parseConfiguration(file, text, environment);
-    if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults), ...parsed.differences];
-    return { value: withConfiguration(scenario, parsed.configuration), ignored };
-  },
-};
-
-/** The scenario format of the cluster, which converts its scenarios to run inputs and back. */
+/** The form of the built-in cluster, without any properties of a user. */
 export const scenarioForm = clusterForm({ name: 'cluster', summary: 'The defaults.', system: 'either' }, []);
 
 /**
- * Returns the scenario format of a cluster that runs `plainest` if no scenario is named, and also has the
- * properties in `own`.
+ * Returns the cluster's form: the conversions through which the runner, which knows no system, handles its runs.
+ * A `Scenario` may leave choices to the seed, and a `GeneratedRun` has made all of them.
+ *
+ *     YAML text           read              Scenario
+ *     Scenario and seed   inputOf           GeneratedRun
+ *     GeneratedRun        configurationOf   trace header (`inputIn` is the inverse)
+ *     failed run          reduce            the shrinker's candidates, and their YAML text
+ *
+ * @param plainest the scenario that runs if none is named
+ * @param userProperties the properties that a user has added with `controllerCluster`
  */
 export function clusterForm(
   plainest: Scenario,
-  own: readonly PropertyInfo[],
+  userProperties: readonly PropertyInfo[],
 ): ScenarioForm<Scenario, GeneratedRun, Candidate> {
-  const ownIds = own.map(({ id }) => id);
-  const vocabulary = { ...VOCABULARY, properties: [...VOCABULARY.properties, ...ownIds] };
+  const userIds = userProperties.map(({ id }) => id);
+  // The names that a scenario file may use.
+  const vocabulary = { ...VOCABULARY, properties: [...VOCABULARY.properties, ...userIds] };
   return {
-    configuration,
+    configuration: configurationFiles,
     plainest,
     read(file, text) {
       const parsed = parseScenario(file, text, vocabulary);
       return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
     },
-    complaintAbout(scenario, { properties, durationMicros }) {
-      const unknown = validatePropertyIds(
-        properties ?? [],
-        scenario.system ?? 'raft',
-        scenario.objectives,
-        own,
-      );
-      if (unknown !== null) return `--properties: ${unknown}`;
-      const excess = durationMicros === null ? null : checkPlanSize(scenario, durationMicros);
-      if (excess === null) return null;
-      return `--duration: ${excess.path.join('.')} of ${scenario.name} asks for ${excess.found}, expected ${excess.expected}`;
-    },
-    propertiesOf: ({ system = 'raft', objectives }) => [...propertiesOf(system, objectives), ...own],
+    complaintAbout: (scenario, options) => validateOptions(scenario, options, userProperties),
+    propertiesOf: ({ system = 'raft', objectives }) => [
+      ...propertiesOf(system, objectives),
+      ...userProperties,
+    ],
     propertiesIn: ({ controller, objectives }) => [
       ...propertiesOf(controller === undefined ? 'raft' : 'controllers', objectives),
-      ...own,
+      ...userProperties,
     ],
-    // The properties that the user has named are required in addition to the scenario's.
+    // A campaign is vacuous unless it exercises every property that the scenario or the user has asked for.
     required({ exercise = [], objectives = {} }, chosen) {
       const objectiveIds = objectiveProperties(objectives).map(({ id }) => id);
-      return [...new Set([...exercise, ...objectiveIds, ...ownIds, ...(chosen ?? [])])];
+      return [...new Set([...exercise, ...objectiveIds, ...userIds, ...(chosen ?? [])])];
     },
     inputOf: (scenario, seed, { nodes, durationMicros }) =>
       generateRun(scenario, seed, {
         ...(nodes === null ? {} : { nodes }),
         ...(durationMicros === null ? {} : { duration: durationMicros }),
       }),
-    reduce(scenario, generated, violation, _directory, simulator) {
-      const title = {
-        ...shrunkTitle(scenario.name, generated.seed, violation),
-        ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
-      };
-      return {
-        name: title.name,
-        // Shrinking starts from the frozen scenario, which states everything that was generated.
-        start: {
-          scenario: { ...freezeScenario(scenario, generated, violation.property), ...title },
-          seed: generated.seed,
-        },
-        inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
-        withPlanOf,
-        isSame: (other) => sameFailure(other, violation),
-        search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
-        fileOf: (candidate) => fileOf(candidate, vocabulary),
-      };
-    },
-    configurationOf({ input: { scenario: _scenario, seed: _seed, plan: _plan, ...drawn }, selected }) {
-      return configurationOf(drawn, selected);
-    },
-    inputIn(header) {
-      const found = runInputOf(header);
-      if (typeof found === 'string') return found;
-      const invalid = validateRequests(header.plan.requests);
-      if (invalid !== null) return `the header's plan cannot be executed: ${invalid}`;
-      const { generated, selected } = found;
-      const checked = selected ?? generated.properties ?? [];
-      // A scenario with `system: either` may name properties that do not apply to the generated system.
-      const unknown = validatePropertyIds(checked, 'either', generated.objectives, own);
-      if (unknown !== null) return unknown;
-      return { input: generated, selected: checked.length === 0 ? null : checked };
-    },
+    reduce: (scenario, run, violation, _directory, simulator) =>
+      reductionOf({ scenario, run, violation, simulator }, vocabulary),
+    // The header has its own fields for the scenario's name, the seed and the plan.
+    configurationOf: ({ input: { scenario: _scenario, seed: _seed, plan: _plan, ...settings }, selected }) =>
+      configurationOf(settings, selected),
+    inputIn: (header) => readTraceHeader(header, userProperties),
   };
 }
 
-/**
- * Returns the scenario with every controller configured by a file. The defaults are filled in, so that a
- * swarm draws none of these settings. The scenario keeps its own discovery and per-node settings. The
- * controller's address is omitted: it has no effect, and may contain the value of an environment variable,
- * which must not leak into traces or scenario files.
- */
-function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
-  const discovery = scenario.cluster?.config?.discovery ?? {};
-  const { raft, controller, eviction } = withDefaults(configuration);
-  const voteGuard = raft.voteGuard ?? DEFAULT_VOTE_GUARD.controllers;
-  const config = { raft: { ...raft, voteGuard }, controller, eviction, discovery };
-  return { ...scenario, cluster: { ...scenario.cluster, config } };
+/** Returns the error message for a command-line option that does not fit the scenario, or null. */
+function validateOptions(
+  scenario: Scenario,
+  { properties, durationMicros }: ScenarioChoices,
+  userProperties: readonly PropertyInfo[],
+): string | null {
+  const { system = 'raft', objectives } = scenario;
+  const propertyError = validatePropertyIds(properties ?? [], system, objectives, userProperties);
+  if (propertyError !== null) return `--properties: ${propertyError}`;
+  // A longer run has more generated faults and requests, and their number is limited.
+  const excess = durationMicros === null ? null : checkPlanSize(scenario, durationMicros);
+  if (excess === null) return null;
+  return `--duration: ${excess.path.join('.')} of ${scenario.name} asks for ${excess.found}, expected ${excess.expected}`;
+}
+
+/** A run that has violated a property, and the scenario from which it was generated. */
+interface FailedRun {
+  readonly scenario: Scenario;
+  readonly run: GeneratedRun;
+  readonly violation: Violation;
+  /** The simulator's digest. The shrunk file records it, so that a later version can tell that the file is stale. */
+  readonly simulator: string | undefined;
+}
+
+/** Returns the means to shrink a failed run. Each candidate is a scenario with a seed, so it can be written as a file. */
+function reductionOf(
+  { scenario, run, violation, simulator }: FailedRun,
+  vocabulary: typeof VOCABULARY,
+): InputReduction<GeneratedRun, Candidate> {
+  const { property } = violation;
+  const title = shrunkTitle(scenario.name, run.seed, violation);
+  // The frozen scenario states everything that was generated, so that the shrinker can remove any part.
+  const frozen = {
+    ...freezeScenario(scenario, run, property),
+    ...title,
+    ...(simulator !== undefined && { shrunkWith: { simulator, property } }),
+  };
+  return {
+    name: title.name,
+    start: { scenario: frozen, seed: run.seed },
+    inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
+    withPlanOf,
+    isSame: (other) => sameFailure(other, violation),
+    search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
+    fileOf: (candidate) => fileOf(candidate, vocabulary),
+  };
+}
+
+/** Returns the run that a trace's header describes, or an error message. The header comes from a user's file. */
+function readTraceHeader(
+  header: TraceHeader,
+  userProperties: readonly PropertyInfo[],
+): ChosenInput<GeneratedRun> | string {
+  const found = runInputOf(header);
+  if (typeof found === 'string') return found;
+  const planError = validateRequests(header.plan.requests);
+  if (planError !== null) return `the header's plan cannot be executed: ${planError}`;
+  const { generated, selected } = found;
+  const checked = selected ?? generated.properties ?? [];
+  // A scenario with `system: either` may name properties that do not apply to the generated system.
+  const propertyError = validatePropertyIds(checked, 'either', generated.objectives, userProperties);
+  if (propertyError !== null) return propertyError;
+  return { input: generated, selected: checked.length === 0 ? null : checked };
 }

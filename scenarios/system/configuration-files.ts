@@ -1,0 +1,41 @@
+import { mistakesOf } from '../../sim/format/yaml/problem.ts';
+import type { NodeConfiguration } from '../../sim/index.ts';
+import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
+import { DEFAULT_VOTE_GUARD, withDefaults } from '../configuration/defaults.ts';
+import { settingsOf } from '../configuration/node-settings.ts';
+import { parseConfiguration } from '../configuration/parse-configuration.ts';
+import type { Scenario } from '../file/scenario.ts';
+
+/**
+ * Reads a controller's configuration file: `settingsOf` for `check-config`, and `applied` for `--config`. The
+ * parser's `faults` fail the former, but are only notes for the latter, which can simulate the file anyway.
+ */
+export const configurationFiles: NodeConfiguration<Scenario> = {
+  settingsOf(file, text, environment) {
+    const parsed = parseConfiguration(file, text, environment);
+    if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
+    const { start, ignored, differences, faults } = parsed;
+    if (faults.length > 0) return { mistakes: mistakesOf(faults) };
+    return { value: { ...settingsOf(parsed.configuration), start }, ignored: [...ignored, ...differences] };
+  },
+  applied(scenario, file, text, environment) {
+    const parsed = parseConfiguration(file, text, environment);
+    if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
+    const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults), ...parsed.differences];
+    return { value: withConfiguration(scenario, parsed.configuration), ignored };
+  },
+};
+
+/**
+ * Returns the scenario with every controller configured by a file. The defaults are filled in, so that a
+ * swarm draws none of these settings. The scenario keeps its own discovery and per-node settings. The
+ * controller's address is omitted: it has no effect, and may contain the value of an environment variable,
+ * which must not leak into traces or scenario files.
+ */
+function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
+  const discovery = scenario.cluster?.config?.discovery ?? {};
+  const { raft, controller, eviction } = withDefaults(configuration);
+  const voteGuard = raft.voteGuard ?? DEFAULT_VOTE_GUARD.controllers;
+  const config = { raft: { ...raft, voteGuard }, controller, eviction, discovery };
+  return { ...scenario, cluster: { ...scenario.cluster, config } };
+}
