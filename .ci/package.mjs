@@ -87,8 +87,13 @@ try {
   for (const file of ['leader-online.ts', 'leader-online.test.ts'])
     writeIn(file, pageBlock(file, 'docs/cluster-properties.md'));
   const compilerOptions = {
-    ...{ strict: true, skipLibCheck: false, noEmit: true, types: [] },
-    ...{ target: 'es2023', module: 'nodenext', allowImportingTsExtensions: true },
+    strict: true,
+    skipLibCheck: false,
+    noEmit: true,
+    types: [],
+    target: 'es2023',
+    module: 'nodenext',
+    allowImportingTsExtensions: true,
   };
   writeIn(
     'tsconfig.json',

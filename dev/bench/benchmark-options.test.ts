@@ -3,21 +3,20 @@ import { describe, expect, it } from 'vitest';
 import { parseOptions } from './benchmark-options.ts';
 
 const DEFAULTS = {
-  ...{
-    json: false,
-    history: false,
-    programs: false,
-    ratios: false,
-    pages: false,
-    peers: false,
-    bugs: false,
-    scenario: 'swarm',
-    mutant: null,
-    failovers: false,
-    live: false,
-    largeState: false,
-  },
-  ...{ quick: false, rounds: 20 },
+  json: false,
+  history: false,
+  programs: false,
+  ratios: false,
+  pages: false,
+  peers: false,
+  bugs: false,
+  scenario: 'swarm',
+  mutant: null,
+  failovers: false,
+  live: false,
+  largeState: false,
+  quick: false,
+  rounds: 20,
 };
 
 describe('the options of the benchmark', () => {

@@ -20,7 +20,10 @@ function complaints(files: readonly string[]): string[] {
     {
       extends: './dev/tsconfig/base.json',
       compilerOptions: {
-        ...{ composite: false, declaration: false, emitDeclarationOnly: false, noEmit: true },
+        composite: false,
+        declaration: false,
+        emitDeclarationOnly: false,
+        noEmit: true,
         types: ['node'],
       },
       files: [],

@@ -92,8 +92,16 @@ async function runSearch(
   const subject = await subjects.campaignOfDefined(system, seed, location);
   const message = new TestMessage();
   const request = {
-    ...{ scenario: subject.scenario, bounds, depth, strategy, seed, properties, reduces: true },
-    ...{ mutant: null, jobs: 1, out: directoryOf(location) },
+    scenario: subject.scenario,
+    bounds,
+    depth,
+    strategy,
+    seed,
+    properties,
+    reduces: true,
+    mutant: null,
+    jobs: 1,
+    out: directoryOf(location),
     forMs: durationValue('for', time) / 1000,
     memoryBytes: memory === undefined ? defaultMemory() : memoryValue('memory', memory),
   };

@@ -73,8 +73,13 @@ function replicaOf(durable: Durable<Replicated>, self: NodeIndex, options: RaftO
   const process = raft({ ...options, applyDelay: 0 }, replicatedMachine);
   const ignore = (): void => {};
   const out = {
-    ...{ send: ignore, save: ignore, setTimer: ignore, clearTimer: ignore },
-    ...{ respond: ignore, note: ignore, halt: ignore },
+    send: ignore,
+    save: ignore,
+    setTimer: ignore,
+    clearTimer: ignore,
+    respond: ignore,
+    note: ignore,
+    halt: ignore,
   };
   const started = process.start(self, { kind: 'durable', durable }, durable.incarnation, 0, out);
   const election = { kind: 'timer', timer: process.timers.indexOf('election') } as const;

@@ -43,8 +43,13 @@ async function listening(
   const uri = `spiffe://${trustDomain}/controller/${id}`;
   const issued = issueCertificate({ name: id, subjects: [uri], from: dates.from, to }, authority);
   const identity: LoadedIdentity = {
-    ...{ role: 'controller', uri, trustDomain, id },
-    ...{ client: issued, server: issued, ca: ours.cert },
+    role: 'controller',
+    uri,
+    trustDomain,
+    id,
+    client: issued,
+    server: issued,
+    ca: ours.cert,
   };
   const [port = 0] = await availablePorts([0]);
   const address = `tls:localhost:${port}`;

@@ -56,7 +56,9 @@ export class BalancedCluster {
     const controllers = CONTROLLERS.map((id, at) => {
       const [webPort = 0, peerPort = 0] = ports.slice(2 * at);
       return {
-        ...{ id, webPort, peerPort },
+        id,
+        webPort,
+        peerPort,
         ...(network === undefined ? {} : { peerAddress: network.addressOf(id) }),
       };
     });

@@ -31,8 +31,14 @@ export async function requestLocalController(
 ): Promise<LocalResponse> {
   const { client, ca, uri } = await loadIdentity(files);
   const options = {
-    ...{ host: ANY.has(host) ? 'localhost' : host, port, method, path, ca, ...client },
-    ...{ agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) },
+    host: ANY.has(host) ? 'localhost' : host,
+    port,
+    method,
+    path,
+    ca,
+    ...client,
+    agent: false,
+    signal: AbortSignal.timeout(TIMEOUT_MS),
     checkServerIdentity: (_host: string, { raw }: PeerCertificate) =>
       identityIn(new X509Certificate(raw))?.uri === uri
         ? undefined

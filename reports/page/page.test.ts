@@ -78,8 +78,14 @@ function page(): string {
   made(recorder);
   const recorded = recorder.finish();
   const violation = {
-    ...{ property: 'bob-hears-little', sentence: '', message: '', expected: '', seen: '' },
-    ...{ nodes: ['bob'], event: recorded.head.eventCount, waitingFor: null },
+    property: 'bob-hears-little',
+    sentence: '',
+    message: '',
+    expected: '',
+    seen: '',
+    nodes: ['bob'],
+    event: recorded.head.eventCount,
+    waitingFor: null,
   };
   return pageFile('const viewer = "</script>";', { ...RUN, violation }, recorded);
 }

@@ -71,7 +71,16 @@ export function searchDocument(report: SearchReport): object {
         : ending === 'complete'
           ? ending
           : 'incomplete',
-    ...{ scenario, seed, ending, bounds, states, transitions, depth, walks, memoryFull: isFull, alike },
+    scenario,
+    seed,
+    ending,
+    bounds,
+    states,
+    transitions,
+    depth,
+    walks,
+    memoryFull: isFull,
+    alike,
     boundsReached,
     reached,
     neverReached: report.neverReached,

@@ -130,11 +130,18 @@ async function executeCampaign(
     rerun,
   };
   const source = await sourceFor({
-    ...{ request, scenario, setup, tally, inputs, progress, host, interrupt, elapsed, isSatisfied },
-    ...{
-      seeds: { from: from + tally.runs, to: to ?? MAX_SEED },
-      ...(hashes === undefined ? {} : { hashes }),
-    },
+    request,
+    scenario,
+    setup,
+    tally,
+    inputs,
+    progress,
+    host,
+    interrupt,
+    elapsed,
+    isSatisfied,
+    seeds: { from: from + tally.runs, to: to ?? MAX_SEED },
+    ...(hashes === undefined ? {} : { hashes }),
     saveIfDue: () => record.saveIfDue(tally, elapsed(), extraFields()),
     close: () => {
       record.close(tally, elapsed(), extraFields());
@@ -170,7 +177,12 @@ async function executeCampaign(
       const known = identityOf({ ...request, shard }, scenario, host);
       const content = {
         ...known,
-        ...{ rerun, elapsedMs: elapsed(), state, hashes, slowest, inputs: inputs.all },
+        rerun,
+        elapsedMs: elapsed(),
+        state,
+        hashes,
+        slowest,
+        inputs: inputs.all,
       };
       shardFile = writeShard(content, request.out, host);
     }

@@ -65,7 +65,11 @@ export async function explore(
     ? null
     : await failedSeed(backend.open(scenario, { ...changes, properties: checked }), request, host);
   return {
-    ...{ scenario: opened.name, seed, bounds, memoryBytes: request.memoryBytes, ...outcome },
+    scenario: opened.name,
+    seed,
+    bounds,
+    memoryBytes: request.memoryBytes,
+    ...outcome,
     isNarrowed: subject.defaults.within !== undefined,
     checked,
     failedSeed: failed,
@@ -106,7 +110,13 @@ async function writeFailure(
   const file = join(directory, basename(inputs.unprotectedPath(join(absolute, 'scenario.yaml'))));
   const rerun = ['--scenario', file, ...(mutant === null ? [] : ['--mutant', mutant])];
   const { report, context } = await execute(() => prepared, {
-    ...{ host, inputs, out, directory, seed, rerun, scenario: prepared.scenario },
+    host,
+    inputs,
+    out,
+    directory,
+    seed,
+    rerun,
+    scenario: prepared.scenario,
     trace: true,
     watched: false,
     yieldNow: () => host.yieldNow(),

@@ -61,14 +61,13 @@ it.each([
     const run: Pick<SystemRun<ProcessTypes>, 'spec'> = { spec: () => system.build(input) };
     // Three starts, one heartbeat, and then ann takes the lock.
     const violation = {
-      ...{
-        property: 'one-client-has-the-lock',
-        node: 'ann',
-        others: ['bob'],
-        atMicros: 6 * SECOND,
-        event: 12,
-      },
-      ...{ message: 'ann and bob have it', seen: 'ann and bob have it' },
+      property: 'one-client-has-the-lock',
+      node: 'ann',
+      others: ['bob'],
+      atMicros: 6 * SECOND,
+      event: 12,
+      message: 'ann and bob have it',
+      seen: 'ann and bob have it',
       expected: property === invariant ? 'one client has the lock' : '',
     };
     expect(await witnessesOf(run, violation, () => Promise.resolve())).toEqual([5]);

@@ -35,8 +35,13 @@ export function extendingForm(
     configurationOf(chosen) {
       const { input, selected } = chosen;
       return {
-        ...{ system: MODULE, module: loaded.path, moduleDigest: loaded.digest },
-        ...{ profile: input.profile, span: input.span, selected, builtIn: form.configurationOf(chosen) },
+        system: MODULE,
+        module: loaded.path,
+        moduleDigest: loaded.digest,
+        profile: input.profile,
+        span: input.span,
+        selected,
+        builtIn: form.configurationOf(chosen),
       };
     },
     inputIn(header) {

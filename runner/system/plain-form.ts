@@ -80,13 +80,15 @@ export function plainForm(
     required(scenario) {
       const { requests = [], generate = [] } = scenario;
       const listsFaults = scenario !== plainest && !generate.includes('faults');
-      const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ...(loaded.programSupport?.optionalProperties(listsFaults) ?? [])]);
+      const notRequired = new Set([
+        ...BUILT_IN.map(({ id }) => id),
+        ...(loaded.programSupport?.optionalProperties(listsFaults) ?? []),
+      ]);
       // A scenario without requests cannot exercise their delivery.
       if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
         notRequired.add(REQUESTS_DELIVERED);
       // A scenario that lists its faults may deliberately stop a deployment halfway.
-      if (listsFaults)
-        notRequired.add(DEPLOYMENT_COMPLETES);
+      if (listsFaults) notRequired.add(DEPLOYMENT_COMPLETES);
       // Every property of a user's system is there for a reason, so a campaign that never exercises one is
       // vacuous.
       return this.propertiesOf(scenario)
@@ -131,7 +133,12 @@ export function plainForm(
     },
     configurationOf({ input: { profile, span, settings, objectives, order, calibration }, selected }) {
       return {
-        ...{ system: MODULE, module: path, moduleDigest: loaded.digest, profile, span, selected },
+        system: MODULE,
+        module: path,
+        moduleDigest: loaded.digest,
+        profile,
+        span,
+        selected,
         ...upgraded,
         ...(order !== undefined && { order }),
         ...(calibration !== undefined && { calibration }),

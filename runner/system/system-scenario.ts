@@ -337,7 +337,10 @@ export function scenarioOf(
   const { network, disk, clocks } = profile;
   const { name, summary, system, upgradeFrom, properties, shrunkWith } = title;
   const common = {
-    ...{ name, summary, system, seed },
+    name,
+    summary,
+    system,
+    seed,
     ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
     ...(properties === undefined ? {} : { properties }),
     ...(shrunkWith === undefined ? {} : { shrunkWith }),

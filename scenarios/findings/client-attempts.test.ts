@@ -22,7 +22,10 @@ describe("the clients' unserved operations in a run's findings", () => {
   it('are reported with the most frequent reason, and with the number of writes that may have taken effect', () => {
     const attempts = attemptsWith(read, timeout, full, full);
     expect(attempts.unserved(true)).toEqual({
-      ...{ asked: 4, unserved: 3, reason: 'CLIENT_QUEUE_FULL', times: 2 },
+      asked: 4,
+      unserved: 3,
+      reason: 'CLIENT_QUEUE_FULL',
+      times: 2,
       unknownWrites: 1,
     });
     expect(attempts.attempts).toMatchObject({ kind: 'operations', tried: 4, succeeded: 1 });

@@ -67,7 +67,12 @@ export function prepare(generated: GeneratedRun, properties?: readonly string[])
   const families = familiesOf(generated);
   const selected = applicable(properties ?? generated.properties, families);
   return {
-    ...{ seed, system: clusterOf(generated), profile, plan, span, families },
+    seed,
+    system: clusterOf(generated),
+    profile,
+    plan,
+    span,
+    families,
     ...(selected === undefined ? {} : { properties: selected }),
   };
 }

@@ -18,7 +18,10 @@ describe('the service level', () => {
   it('counts the served operations, with their p50 and p99 latencies', () => {
     const quick = Array.from({ length: 200 }, (_, i) => wait(ANN, i, 200 - i));
     expect(levelOf([...quick, wait(ANN, 5, 9, { isServed: false })])).toEqual({
-      ...{ asked: 201, served: 200, p50: 100, p99: 198 },
+      asked: 201,
+      served: 200,
+      p50: 100,
+      p99: 198,
       slowest: { client: 'ann', from: 0, took: 200 },
     });
   });

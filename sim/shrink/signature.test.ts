@@ -55,7 +55,5 @@ it('shrinking requires the same cause apart from numbers, while campaigns group 
   expect(signatureOf(failed('ctrl1 has committed 7 of 9'))).toBe(behind);
   expect(signatureOf(failed('a put of client1 ended in vain'))).not.toBe(behind);
   expect(signatureOf(failed())).not.toBe(behind);
-  expect(signatureOf({ ...failed(), ...{ cause: 'ctrl1 has committed 7 of 9' } })).toBe(
-    signatureOf(failed()),
-  );
+  expect(signatureOf({ ...failed(), cause: 'ctrl1 has committed 7 of 9' })).toBe(signatureOf(failed()));
 });

@@ -119,7 +119,10 @@ export function defineSystem(
     const withRequests = withWorkloads(deployed, properties, { nodes: system.nodes, habits: known });
     const { servers, databases } = system;
     const ofService = {
-      ...{ servers, databases, calibration, general: faults },
+      servers,
+      databases,
+      calibration,
+      general: faults,
       connecting: known.connecting ?? [],
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),

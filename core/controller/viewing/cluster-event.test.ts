@@ -8,8 +8,11 @@ const EPOCH = 1_736_883_730_000_000;
 const SECOND = 1_000_000;
 const nameOf = (id: number): string => `ctrl${String(id + 1)}`;
 const peer = (id: number): ClusterPeer => ({
-  ...{ id, addr: `tls:${nameOf(id)}.example:1280`, version: 'v1.6.2' },
-  ...{ apiAddresses: null, isPreferredLeader: false },
+  id,
+  addr: `tls:${nameOf(id)}.example:1280`,
+  version: 'v1.6.2',
+  apiAddresses: null,
+  isPreferredLeader: false,
 });
 const peerJson = (id: number): string => JSON.stringify({ ...peer(id), id: nameOf(id) });
 const blank: ClusterView = {

@@ -6,8 +6,15 @@ const peer = (id: number): ClusterPeer => {
   return { id, addr: '', version: 'v2.0.0', apiAddresses: null, isPreferredLeader: false };
 };
 const alone: ClusterView = {
-  ...{ id: 0, term: 1, isLeader: true, leader: 0, index: 1, isReadOnly: false },
-  ...{ members: [peer(0), peer(1)], connected: [], nonMembers: [] },
+  id: 0,
+  term: 1,
+  isLeader: true,
+  leader: 0,
+  index: 1,
+  isReadOnly: false,
+  members: [peer(0), peer(1)],
+  connected: [],
+  nonMembers: [],
 };
 const visited: ClusterView = { ...alone, connected: [peer(1), peer(8)] };
 

@@ -58,7 +58,11 @@ describe('a campaign with a headline that limits a measure', () => {
       { id: 'converges', requirements: [], kind: 'eventually', status, exercised: 1 },
     ] as const;
     tally.add({
-      ...{ seed: 1, faults: 0, skipped: 0, files: {}, latency: [50_000, 200_000] },
+      seed: 1,
+      faults: 0,
+      skipped: 0,
+      files: {},
+      latency: [50_000, 200_000],
       result: { ...passedResult, properties, violation },
       observations: new Map([
         ['checkedMs', values],

@@ -25,7 +25,12 @@ export async function runsByWorkers(
   const campaign = queuedCampaign(request, seeds, scenario, setup, host);
   const shared = new SharedSeeds(server, campaign, seeds, course.seeds.from);
   const shrinking = new SharedShrinking(server, campaign, {
-    ...{ scenario, request, host, backend, interrupt, log },
+    scenario,
+    request,
+    host,
+    backend,
+    interrupt,
+    log,
   });
   const untilInterrupt = untilPressed(interrupt);
   const total = seeds.to - seeds.from + 1;

@@ -46,7 +46,8 @@ export function searchInThread(
   const memory = { log: new Int32Array(lengths.log), table: new Int32Array(lengths.table) };
   const setup = { bounds: boundsOf(subject, given), seed: 1, reduces, memory, cacheBytes };
   const search = new OrderSearch(subject, setup, {
-    ...{ strategy, depth },
+    strategy,
+    depth,
     shortened: (order) => shortened({ ...input, order }, (each) => run(system.build(each)).violation),
   });
   const workers = [new SearchWorker(subject, setup), new SearchWorker(subject, setup)] as const;

@@ -75,8 +75,10 @@ export function simulatedFleet({ workers, seeds, lost, seed }: Fleet): Promise<F
       await pause(random.int(0, POLL_MS) + THREAD_START_MS);
       const pool = threadOf(runMs, (ms) => pause(Math.min(ms, end - clock())));
       await joinCampaign(CAMPAIGN, {
-        ...{ server: serverFor(isLost), log },
-        ...{ interrupt: NO_INTERRUPT, untilInterrupt: untilPressed(NO_INTERRUPT) },
+        server: serverFor(isLost),
+        log,
+        interrupt: NO_INTERRUPT,
+        untilInterrupt: untilPressed(NO_INTERRUPT),
         host: { clock },
         pool: { ...pool, size: 1 } as CampaignThreads,
         isWanted: () => Promise.resolve(!isOver),
@@ -140,11 +142,18 @@ async function coordinate(
     },
   };
   const course = {
-    ...{ tally, elapsed, interrupt: NO_INTERRUPT, inputs: new InputCollector('fleet', undefined) },
-    ...{ progress: { update: log }, saveIfDue: everyTwoSeconds(elapsed) },
+    tally,
+    elapsed,
+    interrupt: NO_INTERRUPT,
+    inputs: new InputCollector('fleet', undefined),
+    progress: { update: log },
+    saveIfDue: everyTwoSeconds(elapsed),
   };
   await collectResults(course, {
-    ...{ server, log, total, untilInterrupt: untilPressed(NO_INTERRUPT) },
+    server,
+    log,
+    total,
+    untilInterrupt: untilPressed(NO_INTERRUPT),
     shared: new SharedSeeds(server, CAMPAIGN, { from: 1, to: total }, 1),
     shrinking: { offer: () => pause(ADDING_MS).then(() => []) },
   });
