@@ -212,7 +212,11 @@ export default defineConfig({
     { files: ['**/*.ts', '**/*.tsx'], excludeFiles: ['dev/found/*/*.ts'], rules: TYPE_AWARE_RULES },
     { files: TESTS.map((tests) => `dev/found/${tests}`), rules: TYPE_AWARE_RULES },
     // The chunks of a bundle copy what they import from each other.
-    { files: ['**/*.ts'], excludeFiles: [...TESTS, 'examples/**', 'dev/**'], rules: { 'import/no-mutable-exports': 'error' } },
+    {
+      files: ['**/*.ts'],
+      excludeFiles: [...TESTS, 'examples/**', 'dev/**'],
+      rules: { 'import/no-mutable-exports': 'error' },
+    },
     { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
     ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
       files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],

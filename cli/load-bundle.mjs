@@ -52,7 +52,8 @@ export async function loadBundle(meta) {
       cacheUpdates.push(updateCache);
       showSourcesOf(filename);
       /** @type {(name: string) => unknown} */
-      const require = (name) => (name.startsWith('.') ? load(join(dirname(filename), name)) : requirePackage(name));
+      const require = (name) =>
+        name.startsWith('.') ? load(join(dirname(filename), name)) : requirePackage(name);
       exportsByScript.set(filename, script.runInThisContext()(meta, require, defaultOf) ?? {});
     }
     return exportsByScript.get(filename);
@@ -63,7 +64,9 @@ export async function loadBundle(meta) {
   };
   process.on('exit', keep);
   setTimeout(keep, COMPLETE_MS).unref();
-  const entry = /** @type {{ default?: unknown } | undefined} */ (await load(`${fileURLToPath(meta.url)}.js`));
+  const entry = /** @type {{ default?: unknown } | undefined} */ (
+    await load(`${fileURLToPath(meta.url)}.js`)
+  );
   const exported = entry?.default;
   if (typeof exported !== 'function') return exported;
   // A worker thread has no exit event and runs no timers, so the cache is saved after its tasks.

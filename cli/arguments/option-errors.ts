@@ -47,7 +47,11 @@ export function unknownCommandError(given: string): CommandError {
 }
 
 /** Rewrites one of Commander's error messages in Lockstep's style, without any password. */
-export function rewriteParserError(message: string, argv: readonly string[], subcommands: readonly Subcommand[]): string {
+export function rewriteParserError(
+  message: string,
+  argv: readonly string[],
+  subcommands: readonly Subcommand[],
+): string {
   return withoutPasswords(message)
     .replace(/^error: /, '')
     .replace(/\n\(Did you mean (.*)\?\)$/s, '; did you mean $1?')

@@ -65,7 +65,8 @@ export function readRequest(argv: readonly string[], conditions: ParserOptions):
     program.parse(argv, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
-    if (error.exitCode !== 0) throw new CommandError('usage', rewriteParserError(error.message, argv, conditions.subcommands));
+    if (error.exitCode !== 0)
+      throw new CommandError('usage', rewriteParserError(error.message, argv, conditions.subcommands));
     return {
       kind: error.code === 'commander.version' ? 'version' : 'help',
       text,
@@ -76,7 +77,10 @@ export function readRequest(argv: readonly string[], conditions: ParserOptions):
   return { kind: 'request', ...found.parsed };
 }
 
-function commandLine({ version, subcommands }: ParserOptions, take: (parsed: ParsedRequest) => void): Command {
+function commandLine(
+  { version, subcommands }: ParserOptions,
+  take: (parsed: ParsedRequest) => void,
+): Command {
   const program = new Command(COMMAND)
     .description(
       'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +

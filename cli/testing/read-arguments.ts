@@ -6,6 +6,9 @@ import { loadSubcommands } from '../arguments/subcommands.ts';
 export const SUBCOMMANDS = await loadSubcommands(['--help']);
 
 /** Parses the command's arguments, with all subcommands loaded. */
-export function readArguments(argv: readonly string[], options: Omit<ParserOptions, 'subcommands'>): ParsedArguments {
+export function readArguments(
+  argv: readonly string[],
+  options: Omit<ParserOptions, 'subcommands'>,
+): ParsedArguments {
   return readRequest(argv, { ...options, subcommands: SUBCOMMANDS });
 }

@@ -29,10 +29,12 @@ export function asScript(module, { imports }, isEntry) {
   });
   if (replaced !== statements)
     throw new Error(`the bundle has ${statements} imports, and ${replaced} were found`);
-  const body = script.replace(LOWERED_IMPORT, 'require($1)').replace(EXPORT, (_, names, value) =>
-    names === undefined
-      ? `return { default: ${value} };\n`
-      : `return ${String(names).replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')};\n`,
-  );
+  const body = script
+    .replace(LOWERED_IMPORT, 'require($1)')
+    .replace(EXPORT, (_, names, value) =>
+      names === undefined
+        ? `return { default: ${value} };\n`
+        : `return ${String(names).replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')};\n`,
+    );
   return `(${isEntry ? 'async ' : ''}function (lockstep_import_meta, require, lockstep_default) { ${body}})\n`;
 }

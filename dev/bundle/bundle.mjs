@@ -110,7 +110,9 @@ export async function bundled(main, { file, mutant, imported, command }) {
       error.stack = error.message; // the stack trace within esbuild is of no use
       throw error;
     });
-  const outputs = new Map(Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]));
+  const outputs = new Map(
+    Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]),
+  );
   const files = result.outputFiles.map(({ path, text }) => {
     const output = outputs.get(path);
     if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);

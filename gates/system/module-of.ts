@@ -102,7 +102,15 @@ export function replayOfDefined(
 /** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
 function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {
   const name = basename(file).replace(/(\.(test|spec))?\.[cm]?[jt]sx?$/, '');
-  return { path: `./${file}`, name, digest, system, programSupport: PROGRAM_SUPPORT, reload: null, stackOf: stackInFiles };
+  return {
+    path: `./${file}`,
+    name,
+    digest,
+    system,
+    programSupport: PROGRAM_SUPPORT,
+    reload: null,
+    stackOf: stackInFiles,
+  };
 }
 
 /** Returns the rerun command for runs that only the test can execute. */

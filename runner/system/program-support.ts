@@ -10,6 +10,10 @@ import { causesOfDifference } from './first-difference.ts';
 export const PROGRAM_SUPPORT: ProgramSupport = {
   observers: (isHandWritten) => [programObserver(), ...(isHandWritten ? [earlyRestarts()] : [])],
   // A scenario that lists its faults may deliberately silence no connection.
-  optionalProperties: (listsFaults) => [ASSERTIONS_HOLD, PROGRAMS_RESTART, ...(listsFaults ? [SURVIVES_BLACKHOLE] : [])],
+  optionalProperties: (listsFaults) => [
+    ASSERTIONS_HOLD,
+    PROGRAMS_RESTART,
+    ...(listsFaults ? [SURVIVES_BLACKHOLE] : []),
+  ],
   causesOfDifference,
 };

@@ -77,9 +77,9 @@ async function openedSystem(
   upgradeFrom: string | undefined,
 ): Promise<OpenedSystem | null> {
   const load = async (path: string, ref: string | undefined): Promise<LoadedSystem> => {
- const { loadSystem } = await import('./load-system.ts');
- return loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
-};
+    const { loadSystem } = await import('./load-system.ts');
+    return loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
+  };
   if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
   if (!isScenarioPath(nameOrPath)) return null;
   const text = readInputText('scenario', nameOrPath, resolve(host.directory, nameOrPath));

@@ -6,7 +6,7 @@ import { DETECTION_VARIANTS } from './detection-variants.ts';
 import { atOnce } from '../../sim/index.ts';
 
 describe('the comparison of adaptive failure detection with a fixed 15 s timeout (S1.6)', () => {
-  it('produces the golden table that the docs show', () => {
+  it('formats its results as a Markdown table', () => {
     const convergence = { n: 1_234, min: 0, p50: 590, p99: 2_113, max: 2_315, mean: 700 };
     const table = comparisonTable([
       { name: 'as built', convergence, late: 0, right: 1_000, observed: 1_000 },

@@ -17,19 +17,20 @@ import { Symmetry } from './symmetry.ts';
 
 /** A state of the whole system. */
 export interface SystemState {
+  /** One condition for each node, by its index. */
   readonly locals: readonly LocalState[];
   /** The messages that can be delivered, sorted by digest. */
   readonly network: readonly Stimulus[];
   /**
    * How much of each search bound the path to this state has consumed: the numbers of requests, crashes,
-   * duplicates and timer expiries.
+   * duplicates and timer expiries. Every bound has an entry.
    */
   readonly used: readonly number[];
   readonly moment: ClockReading;
   readonly memory: InvariantMemory;
   /**
    * For each permutation of the nodes, the sum of the digests of all components, as alternating low and high
-   * words.
+   * words. The `digests` of every component have the same length.
    */
   readonly sums: readonly number[];
 }

@@ -2,7 +2,7 @@ import { missing } from '../../errors/missing.ts';
 
 /**
  * Several bit sets in one array of 32-bit words. The functions' parameter `start` is the index of a set's
- * first word.
+ * first word. The array has a word for every bit that is read or written.
  */
 export type BitSets = Int32Array;
 

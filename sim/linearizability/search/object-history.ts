@@ -11,7 +11,7 @@ export interface ObjectHistory<Input, Output> {
   readonly operations: readonly Operation<Input, Output>[];
   /**
    * The events in history order. Operation `i` is encoded as `2 * i` for its invocation, and as `2 * i + 1`
-   * for its result.
+   * for its result. Every `i` is an index of `operations`, and a result always follows its invocation.
    */
   readonly order: readonly number[];
 }
