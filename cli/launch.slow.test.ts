@@ -79,6 +79,20 @@ describe('the launcher', () => {
     expect((await sim()).stdout).toBe('a/b / 1 true');
   });
 
+  test('runs a module when it is imported, shares the others with it, and names its source in stacks', async () => {
+    repository.write('cli/log.ts', 'export const log: string[] = [];\n');
+    repository.write(
+      'cli/late.ts',
+      "import { log } from './log.ts';\nlog.push('late');\nexport default new Error().stack;\n",
+    );
+    repository.write(
+      'cli/main.ts',
+      "import { log } from './log.ts';\nlog.push('main');\nconst late = await import('./late.ts');\n" +
+        'process.stdout.write(`${log.join()} ${late.default}`);\n',
+    );
+    expect((await sim()).stdout).toMatch(/^main,late Error\n.*cli\/late\.ts:3:/);
+  });
+
   test('patches the requested known bug into the bundle, and leaves the sources unchanged', async () => {
     repository.write('core/vote.ts', "export const votes = 'once';\n");
     repository.write(

@@ -1,0 +1,54 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { LAUNCHER } from './process-host.ts';
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
+
+/** A module that prints the path of every script that the process compiles. */
+const PRINT_SCRIPTS = `
+import vm from 'node:vm';
+import { syncBuiltinESMExports } from 'node:module';
+vm.Script = class extends vm.Script {
+  constructor(code, options) {
+    super(code, options);
+    if (options?.filename) process.stderr.write('script ' + options.filename + '\\n');
+  }
+};
+syncBuiltinESMExports();`;
+
+/** The parts that only some commands need. The bundle of a checkout contains their packages too. */
+const PARTS = {
+  check: /^(?:check|experiments)\//,
+  live: /^live\/|node_modules\/prom-client\//,
+  servers: /^programs\/databases\/|node_modules\/shell-quote\//,
+  histories: /^cli\/commands\/history\/|node_modules\/edn-data\//,
+};
+
+/** Runs the command, and returns the names of the parts of which it has loaded any source file. */
+function partsLoadedBy(argv: readonly string[]): string[] {
+  const preload = `data:text/javascript,${encodeURIComponent(PRINT_SCRIPTS)}`;
+  const { status, stderr } = spawnSync(process.execPath, ['--import', preload, LAUNCHER, 'sim', ...argv], {
+    encoding: 'utf8',
+  });
+  expect(status, stderr).toBe(0);
+  const loaded = [...stderr.matchAll(/(?<=^script ).*/gm)].flatMap(([script]) => {
+    const { sources } = JSON.parse(readFileSync(`${script}.map`, 'utf8')) as { sources: string[] };
+    return sources.map((source) => relative(ROOT, resolve(dirname(script), source)));
+  });
+  return Object.entries(PARTS).flatMap(([name, pattern]) =>
+    loaded.some((path) => pattern.test(path)) ? [name] : [],
+  );
+}
+
+describe('a command loads what it uses', () => {
+  it.each([
+    ['--seed 42 --duration 1s', []],
+    ['list scenarios', []],
+    ['--help', Object.keys(PARTS)],
+  ])('%s loads %j', (line, parts) => {
+    expect(partsLoadedBy(line.split(' '))).toEqual(parts);
+  });
+});
