@@ -222,7 +222,7 @@ export function openSystemTrace(
     codeDigest,
     ...opened,
     async replay(yieldNow) {
-      const observer = observerOf(loaded.system, chosen.input, true);
+      const observer = observerOf(loaded, chosen.input, true);
       const { watches: watch } = observer;
       const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
       const outcome = await withUserErrors(loaded, () => replayAgainstTrace(trace, spec, yieldNow));
