@@ -217,12 +217,11 @@ export class StateSpace {
     // The smallest sum over all permutations is the canonical fingerprint.
     let min = 0;
     for (let at = 2; at < sums.length; at += 2) {
-      const above = (sums[at + 1] ?? missing('word')) - (sums[min + 1] ?? missing('word'));
-      if (above < 0 || (above === 0 && (sums[at] ?? missing('word')) < (sums[min] ?? missing('word'))))
-        min = at;
+      const above = (sums[at + 1] as number) - (sums[min + 1] as number);
+      if (above < 0 || (above === 0 && (sums[at] as number) < (sums[min] as number))) min = at;
     }
-    this.low = sums[min] ?? missing('word');
-    this.high = sums[min + 1] ?? missing('word');
+    this.low = sums[min] as number;
+    this.high = sums[min + 1] as number;
   }
 
   after(state: SystemState, move: Move): SystemState {
@@ -318,12 +317,10 @@ export class StateSpace {
     const { stimulus, outcome, bound } = move;
     const { local, moment, sent } = outcome;
     const before = state.locals[local.node]?.digests ?? missing('node');
+    // The loops over words are the hottest code of a search, so the length is checked once instead of each word.
+    if (local.digests.length !== sums.length) missing('image');
     for (let at = 0; at < sums.length; at += 1)
-      sums[at] =
-        ((state.sums[at] ?? missing('word')) +
-          (local.digests[at] ?? missing('word')) -
-          (before[at] ?? missing('word'))) |
-        0;
+      sums[at] = ((state.sums[at] as number) + (local.digests[at] as number) - (before[at] as number)) | 0;
     if (moment !== state.moment) {
       addToAll(sums, moment, 1);
       addToAll(sums, state.moment, -1);
@@ -452,14 +449,15 @@ function crashes({ stimulus, outcome }: Move): boolean {
 }
 
 function add(sums: number[], digests: readonly number[], sign: 1 | -1): void {
+  if (digests.length !== sums.length) missing('image');
   for (let at = 0; at < sums.length; at += 1)
-    sums[at] = ((sums[at] ?? missing('word')) + Math.imul(sign, digests[at] ?? missing('word'))) | 0;
+    sums[at] = ((sums[at] as number) + Math.imul(sign, digests[at] as number)) | 0;
 }
 
 /** Adds a digest that is invariant under permutation to the sums of all permutations. */
 function addToAll(sums: number[], { low, high }: Digest, sign: 1 | -1): void {
   for (let at = 0; at < sums.length; at += 1)
-    sums[at] = ((sums[at] ?? missing('word')) + Math.imul(sign, at & 1 ? high : low)) | 0;
+    sums[at] = ((sums[at] as number) + Math.imul(sign, at & 1 ? high : low)) | 0;
 }
 
 function comesFirst(one: Digest, other: Digest): boolean {
