@@ -120,6 +120,10 @@ const DETERMINISTIC = [
 /** The syntax that is forbidden in all files. */
 const SYNTAX = [
   {
+    selector: 'ObjectExpression > SpreadElement > ObjectExpression',
+    message: 'Spreading an object literal hides excess fields from the type checker: write its fields out.',
+  },
+  {
     selector: 'TSAsExpression > TSAsExpression > TSUnknownKeyword',
     message: "A cast through 'unknown' bypasses type checking: narrow the value, or change the type.",
   },

@@ -111,7 +111,11 @@ it('the shards of a campaign are merged', async () => {
     releasedText('documents/merge.json'),
   ) as Record<string, unknown>;
   expect(await documentOf('merge', 'stored/shards')).toMatchObject({
-    ...{ hash, seeds, properties, failures, distinct },
+    hash,
+    seeds,
+    properties,
+    failures,
+    distinct,
   });
 });
 
