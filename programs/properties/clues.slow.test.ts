@@ -84,7 +84,7 @@ it('the log of an exit long ago gives way to the last error of the running progr
     else console.error('giving up');
     export const ask = isEarly;`;
   const clues = await cluesOf(code, RESET);
-  expect(clues).toContain('last error: app at 0:06: giving up');
+  expect(clues).toContain('error log: app at 0:06: giving up');
   expect(clues).not.toContain('long ago');
 });
 

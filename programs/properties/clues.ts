@@ -78,7 +78,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
         { label: 'repeats', lines: [...rejections(view), ...repeated] },
         {
-          label: 'last error',
+          label: 'error log',
           lines: stuckProgram === undefined || repeated.length > 0 ? [] : lastError(stuckProgram, errors),
         },
         {
