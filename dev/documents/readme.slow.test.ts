@@ -156,7 +156,10 @@ describe('the README and the manual', () => {
     // This bundle has no source map, so it cannot name the code.
     const withoutCode = (lines: string[]): string =>
       lines.join('\n').replace(/ {2}Code that ran[^]*?\n\n/, '');
-    expect(withoutCode(transcript('failure'))).toBe(withoutCode(timeless(report.stdout)));
+    // A line with only an ellipsis stands for omitted steps.
+    const printed = withoutCode(timeless(report.stdout));
+    for (const excerpt of withoutCode(transcript('failure')).split('\n  …\n'))
+      expect(printed).toContain(excerpt);
     sandbox.remove();
   });
 

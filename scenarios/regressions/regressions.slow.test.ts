@@ -65,7 +65,7 @@ function tableOf(page: string): Regression[] {
     .filter((line) => line.startsWith('|'))
     .slice(2)
     .map((line) => {
-      const [name = '', , property = '', mutant = '', seed = ''] = line
+      const [name = '', property = '', mutant = '', seed = ''] = line
         .split('|')
         .slice(1, -1)
         .map((cell) => cell.replaceAll('`', '').trim());
