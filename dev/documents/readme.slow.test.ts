@@ -101,8 +101,10 @@ describe('the README and the manual', () => {
       symlinkSync(join(ROOT, part), join(sandbox.directory, part));
     }
     await build({
-      entryPoints: [join(ROOT, 'cli/main.ts')],
-      outfile: bundle,
+      entryPoints: { broken: join(ROOT, 'cli/main.ts') },
+      outdir: join(sandbox.directory, 'build'),
+      outExtension: { '.js': '.mjs' },
+      splitting: true,
       bundle: true,
       platform: 'node',
       format: 'esm',
