@@ -195,3 +195,10 @@ it("redirects Prisma's native engine, and attributes its statements by the sched
   ]);
   expect(servers.dump()).toBe(before);
 });
+
+it('names a rejection as the cause of a crash, also if Node raises it as an exception', async () => {
+  const directory = shopProject(`routes['/late'] = async () => (void routes['/visits'](), [200, {}]);
+    await withShop((post) => post('/late'));`);
+  const { findings } = await servers.check(directory, 'node --unhandled-rejections=strict test.cjs');
+  expect(findings.flatMap(({ cause }) => cause ?? [])).toEqual(['a promise is rejected, and has no handler']);
+});

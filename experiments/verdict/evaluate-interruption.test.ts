@@ -236,6 +236,7 @@ it('takes a spent token for minor, if the request has presented it and nothing e
 it.each([
   [200, '{"error":"lost"}', ['; the response is {"id":1}', '; the response is {"error":"lost"}']],
   [200, '{"id":1}', [undefined, undefined]],
+  [200, '{"id":2}', [undefined, undefined]],
   [202, '{"error":"lost"}', [undefined, undefined]],
 ])('shows the bodies only if they differ under the same status: %i %s', (status, body, shown) => {
   const [chunk, file] = [inserted('chunks', { size: 1 }), inserted('files', { name: 'a' })];

@@ -35,11 +35,22 @@ export function findSharedField(outcome: Outcome, orders: readonly Outcome[]): s
   );
 }
 
+const ID_FIELD = /(?:(?:^|[._])(?:uu)?id|Id)$/;
+const ISO_TIME = /\d{4}-\d\d-\d\d[T ][\d:.]+/g;
+
+/** Removes from a body the times and the ids, which differ in each experiment. An id may recur in a link. */
+function withoutIds(body: string): string {
+  const ids = [...leavesOf(body)].flatMap(([path, json]) =>
+    ID_FIELD.test(path) ? json.replaceAll('"', '') : [],
+  );
+  return body.replace(ISO_TIME, '').replace(/[\w-]+/g, (word) => (ids.includes(word) ? '' : word));
+}
+
 /** Describes the body of the response to A, if nothing else tells it from the response in another outcome. */
 export function describeBody(outcome: Outcome, other: Outcome): string {
   const [body = '', otherBody = ''] = [outcome, other].map(({ bodies }) =>
     bodies.A?.replace(/\s+/g, ' ').trim(),
   );
-  if (outcome.statuses.A !== other.statuses.A || body === otherBody) return '';
+  if (outcome.statuses.A !== other.statuses.A || withoutIds(body) === withoutIds(otherBody)) return '';
   return `the response is ${body === '' ? 'empty' : excerpt(body, firstDifference(body, otherBody))}`;
 }

@@ -33,13 +33,15 @@ export class CrashGuard {
   install(): void {
     const { isolation } = this.agent;
     patch(process, 'emit', (_self, args, emit) => {
-      const [event, error, promise] = args;
+      const [event, error, origin] = args;
       // Bluebird emits this event itself, and only logs the error if nobody listens.
-      if (event === 'unhandledRejection' && !types.isPromise(promise) && isolation.applies) return true;
+      if (event === 'unhandledRejection' && !types.isPromise(origin) && isolation.applies) return true;
       if ((event !== 'uncaughtException' && event !== 'unhandledRejection') || !isolation.applies)
         return emit(...args);
+      // With `--unhandled-rejections=strict`, a rejection arrives as an exception.
+      const mechanism = CRASH_MECHANISMS[origin === 'unhandledRejection' ? origin : event];
       // The service's own listener is not called, since it may shut the service down.
-      if (this.runsTests() || process.listenerCount(event) === 0) this.report(error, CRASH_MECHANISMS[event]);
+      if (this.runsTests() || process.listenerCount(event) === 0) this.report(error, mechanism);
       return true;
     });
     patch(process, 'exit', (_self, args, exit) =>
