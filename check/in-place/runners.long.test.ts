@@ -11,7 +11,7 @@ import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopLineOf } from './
 const PACKAGES = [
   ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
-  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13', 'koa-route@3'],
+  ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13', 'koa-route@3', 'bluebird@3'],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -255,4 +255,28 @@ it('continues after a failed test in spite of mocha --bail', async () => {
   });
   const result = await servers.check(directory, 'mocha --bail shop.test.js', '--single-pass');
   expect(result).toMatchObject({ ids: [SHOP_RACE], testRun: { exit: 'exit code 1' } });
+});
+
+it("follows a request through Bluebird's queue", async () => {
+  const directory = projectWith({
+    'test.cjs': `const { query, routes } = require('./shop.cjs'), Bluebird = require('bluebird'), waiting = [];
+      setInterval(() => waiting.shift()?.(), 1);
+      routes['/counts'] = () => new Bluebird((resolve) => waiting.push(resolve))
+        .then(() => query('select value from counters'))
+        .then(([{ value }]) => query('update counters set value = $1', value + 1))
+        .then(() => [200, {}]);
+      require('./shop-test.cjs').withShop((post) => post('/counts')).then(() => process.exit());`,
+  });
+  const { findings } = await servers.check(
+    directory,
+    'node test.cjs',
+    '--only',
+    'race POST /counts (counters)',
+  );
+  expect(findings[0]?.calls.map(({ by, source }) => `${by} ${source}`).sort()).toEqual([
+    'A test.cjs:4',
+    'A test.cjs:5',
+    'B test.cjs:4',
+    'B test.cjs:5',
+  ]);
 });

@@ -81,6 +81,12 @@ const PATCHES = [
     find: /this\.callback = callback/,
     insert: `this.callback = ${HOOKS}?.bind(callback) ?? callback`,
   },
+  // Bluebird runs the callbacks of all promises from one queue, in the context of whichever request has started it.
+  {
+    file: /[\\/]bluebird[\\/]js[\\/]release[\\/]promise\.js$/,
+    find: /var haveInternalData = /,
+    insert: `[didFulfill, didReject] = [didFulfill, didReject].map((each) => (typeof each === 'function' && ${HOOKS}?.bind(each)) || each); $&`,
+  },
 ];
 
 /** Changes the sources of some libraries as they are loaded, so that they call the hooks. */
