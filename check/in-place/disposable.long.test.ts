@@ -67,7 +67,7 @@ it('works through a pooler for a role that owns nothing, isolates the experiment
   expect(failedOutput(directory, result)).toBe('');
   expect(result).toMatchObject({ ids: [SHOP_RACE], warnings: [], uncompared: ['unreadable table secrets'] });
   expect(result.findings[0]?.repeat).toContain('--disposable');
-  expect(payments.count('/charges') - paid, 'one for each pass').toBe(2);
+  expect(payments.count('/charges') - paid, "only the test's own").toBe(1);
   expect([servers.dump(), servers.redis('GET', 'runs')]).toEqual([before, '5']);
 });
 
