@@ -112,3 +112,14 @@ it('completes in a final pass what the first has put off, although the requests 
   });
   expect(readFileSync(join(directory, 'passes'), 'utf8')).toBe('...');
 });
+
+it('completes with tests that always fail, and whose number of requests varies', async () => {
+  const directory = shopProject(`const fs = require('node:fs');
+    fs.appendFileSync('passes', '.');
+    await withShop(async (post) => { for (let left = [5, 4, 6][fs.statSync('passes').size - 1]; left > 0; left -= 1) await post('/visits'); });
+    process.exit(1);`);
+  expect(await servers.check(directory, 'node test.cjs', '--experiments', '35')).toMatchObject({
+    complete: true,
+    requests: 6,
+  });
+});

@@ -17,6 +17,8 @@ const SHOWN_LINES = 25;
 const SUCCESS = 'exit code 0';
 /** The maximum number of passes that look for routes. */
 const MAX_PASSES = 3;
+/** Tests that can run twice send at least this part of their requests again. They may poll less often, or fail elsewhere. */
+const MIN_REPEATED_PART = 0.5;
 
 /** A test command, and how it is run. */
 export interface PassOptions extends DatabaseOptions {
@@ -39,7 +41,7 @@ export class TestPasses {
   readonly logFile: string;
   readonly warnings = new Set<string>();
   readonly notes = new Set<string>();
-  /** It is false once a pass has timed out, been refused, or failed earlier than the first. */
+  /** It is false once a pass has timed out, been refused, or failed much earlier than the first. */
   isRepeatable = true;
   private readonly options: PassOptions;
   private readonly host: Host;
@@ -74,8 +76,11 @@ export class TestPasses {
       return `the tests had not finished, but were ended after ${duration(options.maxSilenceMs)} without a request or output: raise --max-silence`;
     if (furthest.every(({ exit, hasTimedOut }) => hasTimedOut || KILLED.test(exit ?? '')))
       return `the tests were killed (${furthest[0]?.exit})`;
-    if (passes.slice(0, MAX_PASSES - 1).some((pass) => furthest.includes(pass))) return undefined;
-    return 'the tests failed in every pass, and still got further in the last: let them continue after a failure';
+    const advances = passes.filter(({ requests }, at) =>
+      passes.slice(0, at).every((earlier) => earlier.requests < requests),
+    );
+    if (advances.length < MAX_PASSES) return undefined;
+    return 'the tests failed in every pass, and got further each time: let them continue after a failure';
   }
 
   /** @throws {CommandError} if a database cannot be copied, or the tests send no request */
@@ -96,8 +101,7 @@ export class TestPasses {
     if (isStopped()) return;
     if (failure?.error instanceof Refusal) this.stopRepeating(`was stopped: ${failure.error.message}`);
     else if (failure !== null) throw failure.error;
-    // Tests that pass may just poll less often.
-    else if (requests < first.requests && (exit !== SUCCESS || requests === 0))
+    else if (requests < MIN_REPEATED_PART * first.requests && (exit !== SUCCESS || requests === 0))
       this.stopRepeating(
         `sent only ${requests} of ${formatCount(first.requests, 'request')} (see ${logFile}); --single-pass gives the first more of the budget`,
       );
