@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { sim } from './command.mjs';
@@ -209,7 +209,7 @@ function digestOfFolder(directory) {
   const hash = createHash('sha256');
   for (const path of readdirSync(directory, { recursive: true, encoding: 'utf8' }).sort()) {
     hash.update(`${path}\n`);
-    if (/\.\w+$/.test(path)) hash.update(readFileSync(join(directory, path)));
+    if (statSync(join(directory, path)).isFile()) hash.update(readFileSync(join(directory, path)));
   }
   return hash.digest('hex');
 }
