@@ -88,6 +88,13 @@ it('compares what a request writes after its response', async () => {
   expect(ids).toEqual(['half-done POST /later', 'race POST /later (counters)']);
 });
 
+it('checks a route whose only writes begin long after its response', async () => {
+  const { checkedRoutes } = await check(`
+    routes['/queued'] = async () => (setTimeout(() => routes['/visits']().catch(() => {}), 100), [202, {}]);
+    await withShop(async (post) => (await post('/visits'), post('/queued')));`);
+  expect(checkedRoutes).toContain('POST /queued');
+});
+
 it('gets past a rate limit in memory, and past requests that the tests send at once', async () => {
   const { ids, checkedRoutes } = await check(`
     const counts = new Map(), shop = require('./shop.cjs').httpServer();

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { setImmediate as realSetImmediate } from 'node:timers';
 import type { IdleQuery } from '../messages/messages.ts';
 import { now } from './clock.ts';
-import { contexts } from './context.ts';
+import { contexts, liveContext } from './context.ts';
 
 /** The function is saved at startup, because tests may replace it with a fake. */
 const defer = realSetImmediate;
@@ -11,7 +11,7 @@ const defer = realSetImmediate;
 /** These resources have all run before the agent handles its next message, or only wait for other work. */
 const NO_WORK = new Set(['PROMISE', 'TickObject', 'Microtask']);
 
-/** An asynchronous resource that the copy of a request has created. */
+/** An asynchronous resource that a request has created. */
 interface Work {
   readonly request: number;
   readonly type: string;
@@ -20,7 +20,7 @@ interface Work {
   startedAt: number;
 }
 
-/** Tracks what can still make the copy of a request continue: its timers, its jobs in the thread pool, and the replies that it awaits. */
+/** Tracks what can still make a request continue: its timers, its jobs in the thread pool, and the replies that it awaits. */
 export class PendingWork {
   /** The resources by their async id. */
   private readonly resources = new Map<number, Work>();
@@ -28,11 +28,12 @@ export class PendingWork {
   private readonly awaited = new Map<Socket, number>();
   /** The sockets to which any code has written since they last received data. */
   private readonly unanswered = new Set<Socket>();
+  private users = 0;
   private readonly hook = createHook({
     init: (id, type, _trigger, resource: object) => {
       if (NO_WORK.has(type) || resource instanceof AsyncResource) return;
-      const context = contexts.getStore();
-      if (context?.isCopy === true && !context.isOver)
+      const context = liveContext();
+      if (context !== undefined)
         this.resources.set(id, { request: context.id, type, resource, startedAt: now() });
     },
     after: (id) => {
@@ -47,11 +48,15 @@ export class PendingWork {
     return [...this.unanswered].some(({ destroyed }) => !destroyed);
   }
 
+  /** Tracks work until `stop` has been called as often. Tracking slows the process down. */
   start(): void {
+    this.users += 1;
     this.hook.enable();
   }
 
   stop(): void {
+    this.users -= 1;
+    if (this.users > 0) return;
     this.hook.disable();
     this.resources.clear();
     this.awaited.clear();
@@ -60,8 +65,8 @@ export class PendingWork {
   /** Records that the running code has written to a socket. */
   sent(socket: Socket): void {
     this.unanswered.add(socket);
-    const context = contexts.getStore();
-    if (context?.isCopy === true && !context.isOver) this.awaited.set(socket, context.id);
+    const context = liveContext();
+    if (context !== undefined && this.users > 0) this.awaited.set(socket, context.id);
   }
 
   /** Records that a socket has received data, or has closed. */

@@ -103,10 +103,11 @@ export class Requests {
     line: RequestLine,
     run: (context: RequestContext | null) => Promise<Completion>,
   ): Promise<void> {
-    const { hub } = this.agent;
+    const { hub, work } = this.agent;
     const { id, isWatched } = await hub.call('begin', line);
     const context = newContext(id, false);
     let exchange: Exchange | null = null;
+    if (isWatched) work.start();
     try {
       const completion = await run(isWatched ? context : null);
       if (completion === null) return;
@@ -122,6 +123,7 @@ export class Requests {
     } finally {
       await hub.call('end', { id, exchange });
       context.isOver = true;
+      if (isWatched) work.stop();
     }
   }
 }

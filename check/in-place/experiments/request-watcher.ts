@@ -19,7 +19,7 @@ const MAX_TURN_WAIT = 500 * MILLISECOND;
 const MAX_TURN = 3 * SECOND;
 /**
  * A request counts as finished after `AFTER_WRITE` without database traffic. One that has not written yet first gets
- * `BEFORE_WRITE` to do so.
+ * `BEFORE_WRITE` to do so, and up to `MAX_LATE_WORK` while it has pending work.
  */
 const AFTER_WRITE = 3 * MILLISECOND;
 const BEFORE_WRITE = 20 * MILLISECOND;
@@ -178,7 +178,7 @@ export class RequestWatcher implements RequestHandler {
     if (!isSuccess(status) || (isRead && !hasWritten)) return step;
     const obstacle = data.obstacleOf(actor.calls);
     if (obstacle !== null) return hasWritten ? { ...step, obstacle } : step;
-    if (!hasWritten) await this.workspace.waitUntil(() => false, BEFORE_WRITE);
+    if (!hasWritten) await this.waitForLateWrite(turn);
     await this.workspace.waitUntilQuiet(
       AFTER_WRITE,
       data.earlierTransactions.size > 0 ? BEFORE_WRITE : MAX_LATE_WORK,
@@ -193,6 +193,24 @@ export class RequestWatcher implements RequestHandler {
         ? `it uses the server at ${foreignServer}, which must not get its copies`
         : null,
     };
+  }
+
+  /** Waits for the first write of a request that has already responded, as long as one may still come. */
+  private async waitForLateWrite({ id, service, actor }: Turn): Promise<void> {
+    const { workspace } = this;
+    const hasWritten = (): boolean => actor.calls.some(({ writes }) => writes.length > 0);
+    let end = workspace.now + MAX_LATE_WORK;
+    await workspace.waitUntil(() => false, BEFORE_WRITE);
+    while (!hasWritten()) {
+      // A login can take seconds, because the first one waits for the copy of its database.
+      if (workspace.logins > 0) end = workspace.now + MAX_LATE_WORK;
+      else {
+        const { movedAt, now } = workspace;
+        const query = { requests: [id], since: id, withinMs: (end - now) / MILLISECOND };
+        if (now >= end || ((await service.isIdle(query)) && workspace.movedAt === movedAt)) return;
+      }
+      await workspace.waitUntil(hasWritten, AFTER_WRITE);
+    }
   }
 
   private async experiment(
