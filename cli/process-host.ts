@@ -8,10 +8,10 @@ import { UNKNOWN_CODE } from '../runner/host/host.ts';
 import type { ProcessResult } from '../runner/host/host.ts';
 import type { Interrupt } from '../runner/host/interrupt.ts';
 import { PACKAGE_ROOT } from '../runner/host/package-root.ts';
-import { NO_PROGRESS } from '../runner/host/progress.ts';
 import { piscinaThreads } from '../runner/threads/piscina-threads.ts';
 import type { CommandHost, Output } from './command-host.ts';
 import { EXIT } from './exit-code.ts';
+import { warningsTo } from './progress/warnings.ts';
 
 declare const __LOCKSTEP_CODE_DIGEST__: string | undefined;
 declare const __LOCKSTEP_PROGRAM_DIGEST__: string | undefined;
@@ -27,9 +27,10 @@ const DRAWN_SEEDS = 1_000_000_000;
  * @param program the URL of the running program, which its worker threads also run
  */
 export function processHost(program: string): CommandHost {
+  const stderr = outputTo(process.stderr);
   return {
     stdout: outputTo(process.stdout),
-    stderr: outputTo(process.stderr),
+    stderr,
     environment: process.env,
     directory: process.cwd(),
     version: typeof __LOCKSTEP_VERSION__ === 'string' ? __LOCKSTEP_VERSION__ : 'unbundled',
@@ -38,7 +39,7 @@ export function processHost(program: string): CommandHost {
       typeof __LOCKSTEP_PROGRAM_DIGEST__ === 'string' ? __LOCKSTEP_PROGRAM_DIGEST__ : UNKNOWN_CODE,
     mutant: typeof __LOCKSTEP_MUTANT__ === 'string' ? __LOCKSTEP_MUTANT__ : null,
     launch,
-    progress: NO_PROGRESS,
+    progress: warningsTo(stderr),
     startThreads: piscinaThreads(fileURLToPath(program)),
     processors: availableParallelism(),
     clock: () => performance.now(),

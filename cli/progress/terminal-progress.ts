@@ -1,4 +1,3 @@
-import { printable } from '../../reports/index.ts';
 import type { ProgressListener } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import type { Printer } from '../output/printer.ts';
@@ -6,10 +5,11 @@ import { workProgress } from './progress.ts';
 import { runProgress } from './run-progress.ts';
 import { searchProgress } from './search-progress.ts';
 import { explanationProgress, shrinkProgress } from './shrink-progress.ts';
+import { warningsTo } from './warnings.ts';
 
 /** Shows the runner's progress: notes with the result, and bars or occasional lines on stderr. */
 export function terminalProgress(show: Printer, host: CommandHost): ProgressListener {
-  const toStderr = (line: string): void => host.stderr.write(`${printable(line)}\n`);
+  const toStderr = (line: string): void => warningsTo(host.stderr).warning(line);
   return {
     notes: (lines) => show.notes(lines),
     status(line) {

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { ProcessResult, StartThreads } from '../../runner/host/host.ts';
-import { NO_PROGRESS } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
 import { command } from '../command.ts';
 import type { ExitCode } from '../exit-code.ts';
+import { warningsTo } from '../progress/warnings.ts';
 
 /**
  * A fake host for tests of the command: an empty directory, captured output, and a clock that advances in
@@ -35,6 +35,8 @@ export class Sandbox {
 
   /** The machine as the command sees it. */
   host(): CommandHost {
+    const write = (text: string): void => void (this.stderr += text);
+    const stderr = { isTerminal: this.isTerminal, stream: null, write };
     return {
       stdout: {
         isTerminal: this.isTerminal,
@@ -43,13 +45,7 @@ export class Sandbox {
           this.stdout += text;
         },
       },
-      stderr: {
-        isTerminal: this.isTerminal,
-        stream: null,
-        write: (text) => {
-          this.stderr += text;
-        },
-      },
+      stderr,
       environment: this.environment,
       directory: this.directory,
       version: '9.9.9',
@@ -57,7 +53,7 @@ export class Sandbox {
       programDigest: this.codeDigest,
       mutant: this.mutant,
       launch: (argv) => Promise.resolve(this.launched(argv)),
-      progress: NO_PROGRESS,
+      progress: warningsTo(stderr),
       startThreads: this.startThreads,
       processors: this.processors,
       clock: () => (this.now += this.tickMs),
