@@ -38,8 +38,8 @@ const SERVERS = [...ALL_DATABASES, 'haproxy', 'pgbouncer', 'iproute2'];
 const LONG_TOOLS = [...SERVERS, 'chromium'];
 
 /**
- * The groups of long test files that have their own task, by path prefix. `compatibility-rest` runs all other
- * files.
+ * The groups of long test files that have their own task, by path prefix. The longest prefix decides.
+ * `compatibility-rest` runs all other files.
  */
 const LONG_TESTS = {
   table: ['programs/compatibility/'],
@@ -367,8 +367,10 @@ function withMongodb(job, first, others) {
 
 /** @param {string | undefined} group a key of {@link LONG_TESTS}; undefined: the files in no group */
 function longTestFiles(group) {
-  const groupOf = (/** @type {string} */ file) =>
-    Object.entries(LONG_TESTS).find(([, paths]) => paths.some((path) => file.startsWith(path)))?.[0];
+  const prefixes = Object.entries(LONG_TESTS)
+    .flatMap(([name, paths]) => paths.map((path) => ({ name, path })))
+    .sort((a, b) => b.path.length - a.path.length);
+  const groupOf = (/** @type {string} */ file) => prefixes.find(({ path }) => file.startsWith(path))?.name;
   const files = git('ls-files', '--cached', '--others', '--exclude-standard', '*.long.test.ts').split('\n');
   return files.filter((file) => groupOf(file) === group);
 }
