@@ -45,7 +45,9 @@ function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512) 
     timeout: 120_000,
     killSignal: 'SIGKILL',
   });
-  expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
+  // A campaign that takes long reports its progress.
+  const errors = stderr.replace(/^\d of 2 runs, .*\n/gm, '');
+  expect({ status, errors }).toEqual({ status: 1, errors: '' });
   expect(stdout).toContain('no-crash in 2 runs');
   expect(readFileSync(join(cwd, 'junit.xml'), 'utf8')).toContain('<failure');
   return stdout;
