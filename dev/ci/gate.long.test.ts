@@ -140,7 +140,8 @@ process.stdout.write(JSON.stringify({ schema: 1, hash: at < 0 ? campaign() : ${a
 
   test('fails if a known bug is not found', async () => {
     const command = (found: boolean): string =>
-      `const mutants = [{ id: 'apply-twice', found: true }, { id: 'no-noop', found: ${found} }];
+      `const ids = process.argv[process.argv.indexOf('--only') + 1].split(',');
+const mutants = ids.map((id) => ({ id, found: ${found} || id !== 'join-not-reserved' }));
 process.exitCode = ${found} ? 0 : 1;
 process.stdout.write(JSON.stringify({ schema: 1, mutants }));\n`;
     repository.write('cli/main.ts', command(true));
@@ -148,7 +149,7 @@ process.stdout.write(JSON.stringify({ schema: 1, mutants }));\n`;
     repository.write('cli/main.ts', command(false));
     const bad = await repository.run('.ci/run', 'mutants');
     expect(good.stdout).toMatch(/\n1 passed, 0 failed\n$/);
-    expect(bad.stdout).toContain('missed: no-noop');
+    expect(bad.stdout).toContain('missed: join-not-reserved');
     expect(bad.stdout).toMatch(/\nFAILED {2}mutants .*exit code 1.*\n.*\n0 passed, 1 failed\n$/);
   });
 });
