@@ -2,6 +2,7 @@ import { closeSync, constants, existsSync, openSync, readSync, readdirSync, stat
 import { join } from 'node:path';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { bytesAt } from '../../os/disk/volume.ts';
 
 /** When Redis syncs its append-only file: before each reply, or once a second. */
 export type AppendFsync = 'always' | 'everysec';
@@ -42,7 +43,7 @@ export class AppendOnlyFile {
   /** The current contents of the simulated file. */
   get content(): Buffer {
     const node = this.program.files.disk.volume.nodes.get(this.node);
-    return node?.kind === 'file' ? node.data.subarray(0, node.size) : Buffer.alloc(0);
+    return node?.kind === 'file' ? bytesAt(node) : Buffer.alloc(0);
   }
 
   /**

@@ -1,5 +1,6 @@
 import { constants } from 'node:fs';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { bytesAt } from '../../os/disk/volume.ts';
 
 const NAME = 'dump.rdb';
 const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
@@ -11,7 +12,7 @@ const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
 export function readSnapshot({ files }: RunningProgram): Buffer | null {
   const { root, nodes } = files.disk.volume;
   const node = nodes.get(root.entries.get(NAME) ?? 0);
-  return node?.kind === 'file' ? Buffer.from(node.data.subarray(0, node.size)) : null;
+  return node?.kind === 'file' ? Buffer.from(bytesAt(node)) : null;
 }
 
 /** Writes an RDB snapshot to the simulated disk and syncs it. */

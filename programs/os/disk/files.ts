@@ -5,10 +5,13 @@ import type { Disk } from './disk.ts';
 import { contentOf, isChange, tracedFileAction } from './file-action.ts';
 import type { FileAction } from './file-action.ts';
 import type { FileStore } from './file-store.ts';
+import { resolvePath } from './resolve-path.ts';
+import type { ErrorPaths, ResolveOptions, ResolvedPath } from './resolve-path.ts';
 import { crashAt } from './sudden-crash.ts';
 import { systemError } from './system-error.ts';
 import type { ErrorCode } from './system-error.ts';
-import type { Change, FileInode, FolderInode, Inode } from './volume.ts';
+import { bytesAt } from './volume.ts';
+import type { Change, FileInode, Inode } from './volume.ts';
 
 const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
   constants;
@@ -17,27 +20,7 @@ const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
 /** The lowest descriptor for an opened file. Descriptors 0 to 2 are the standard streams. */
 const FIRST_DESCRIPTOR = 3;
 
-/** A resolved path: a directory entry and its inode, which is null if the entry does not exist. */
-interface ResolvedPath {
-  readonly store: FileStore;
-  readonly folder: FolderInode;
-  readonly name: string;
-  readonly node: Inode | null;
-  /** The absolute path, with symlinks resolved. */
-  readonly path: string;
-}
-
-/** Whether a symlink in the last path component is returned itself (`link`) or followed (`target`). */
-type LastLinkMode = 'link' | 'target';
-
-/** Max symlinks followed in one path. */
-const MAX_LINKS = 40;
-const MAX_NAME_BYTES = 255;
 const BLOCK_BYTES = 4096;
-const NAME_AND_PARENT = /^((?:.*?\/)??(?!\.\.?\/)[^/]+)\/+\.\.(?=\/|$)(.*)$/;
-
-/** The path arguments of a call as the program passed them, for error messages. */
-type ErrorPaths = readonly [path: string, dest?: string];
 
 /** A file or folder that a program has open. */
 interface OpenFile {
@@ -126,20 +109,17 @@ export class Files {
   openFile(path: string, flags: number, mode: number): number {
     const call = 'open';
     const isWritten = (flags & ACCESS) !== O_RDONLY;
-    // A file opened with `O_CREAT` is the program's own, and is not taken from its project.
-    const ofProject = (flags & O_CREAT) === 0;
     const isNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
     const last = isNew || (flags & O_NOFOLLOW) !== 0 ? 'link' : 'target';
-    const location = this.lookUp(call, path, { ofProject, last });
+    const location = this.lookUp(call, path, { last, createsFile: (flags & O_CREAT) !== 0 });
     const { store, node } = location;
     if (isWritten) this.written.add(this.absolutePath(path));
     if (node !== null && isNew) throw this.failure('EEXIST', call, path);
     if (node?.kind === 'link') throw systemError('ELOOP', call, path);
-    if (node?.kind === 'folder' && ((flags & ACCESS) !== O_RDONLY || (flags & O_CREAT) !== 0))
+    if (node?.kind === 'folder' && (isWritten || (flags & (O_CREAT | O_TRUNC)) !== 0))
       throw systemError('EISDIR', call, path);
     if (node?.kind === 'file' && (flags & O_DIRECTORY) !== 0) throw systemError('ENOTDIR', call, path);
     if (node === null && (flags & O_CREAT) === 0) throw this.failure('ENOENT', call, path);
-    if (node === null && path.endsWith('/')) throw systemError('EISDIR', call, path);
     const opened = node ?? this.create(location, 'file', mode);
     if (node === null) this.report('create', path);
     if (opened.kind === 'file' && (flags & O_TRUNC) !== 0 && opened.size > 0) {
@@ -160,14 +140,14 @@ export class Files {
   read(descriptor: number, into: Uint8Array, position: number | null): number {
     const file = this.getOpenFile('read', descriptor);
     if ((file.flags & ACCESS) === O_WRONLY) throw systemError('EBADF', 'read');
-    const { data, size } = fileOf('read', file.node);
+    const node = fileOf('read', file.node);
     const from = position ?? file.position;
-    const found = data.subarray(Math.min(from, size), Math.min(from + into.length, size));
+    const found = bytesAt(node, from, from + into.length);
     into.set(found);
     if (this.isInCall) this.transferred += found.length;
     if (position === null) file.position += found.length;
     // The final empty read at EOF is not traced.
-    if (found.length > 0 || size === 0) this.report('read', file.path, () => contentOf(found));
+    if (found.length > 0 || node.size === 0) this.report('read', file.path, () => contentOf(found));
     return found.length;
   }
 
@@ -244,7 +224,7 @@ export class Files {
   }
 
   /** The inode at a path. */
-  find(call: string, path: string, last: LastLinkMode = 'target'): Inode {
+  find(call: string, path: string, last: 'link' | 'target' = 'target'): Inode {
     const { store, node } = this.lookUp(call, path, { last });
     if (node === null) throw this.failure('ENOENT', call, path);
     this.report('look', path, () => {
@@ -281,21 +261,17 @@ export class Files {
   makeLink(target: string, path: string): void {
     const errorPaths = [target, path] as const;
     if (target === '') throw systemError('ENOENT', 'symlink', ...errorPaths);
-    const location = this.lookUp('symlink', path, { errorPaths, last: 'link' });
-    if (location.node !== null) throw this.failure('EEXIST', 'symlink', ...errorPaths);
-    this.create(location, 'link', 0o777, target);
+    this.create(this.newEntry('symlink', path, errorPaths), 'link', 0o777, target);
     this.report('link', target, () => ({ to: this.absolutePath(path) }));
   }
 
   makeFolder(path: string, mode: number): void {
-    const location = this.lookUp('mkdir', path, { last: 'link' });
-    if (location.node !== null) throw this.failure('EEXIST', 'mkdir', path);
-    this.create(location, 'folder', mode);
+    this.create(this.newEntry('mkdir', path), 'folder', mode);
     this.report('folder', path);
   }
 
   removeFolder(path: string): void {
-    const location = this.lookUp('rmdir', path, { last: 'link' });
+    const location = this.lookUp('rmdir', path, { last: 'entry' });
     const { node } = location;
     if (node === null) throw this.failure('ENOENT', 'rmdir', path);
     if (node.kind !== 'folder') throw systemError('ENOTDIR', 'rmdir', path);
@@ -306,9 +282,10 @@ export class Files {
   }
 
   unlink(path: string): void {
-    const location = this.lookUp('unlink', path, { last: 'link' });
+    const location = this.lookUp('unlink', path, { last: 'entry' });
     if (location.node === null) throw this.failure('ENOENT', 'unlink', path);
     if (location.node.kind === 'folder') throw systemError('EISDIR', 'unlink', path);
+    if (path.endsWith('/')) throw systemError('ENOTDIR', 'unlink', path);
     location.store.change({ kind: 'unlink', ...entryOf(location) });
     this.report('remove', path);
   }
@@ -317,28 +294,28 @@ export class Files {
     const fail = (code: ErrorCode): never => {
       throw this.failure(code, 'rename', path, dest);
     };
-    const how = { errorPaths: [path, dest], last: 'link' } as const;
+    const how = { errorPaths: [path, dest], last: 'entry' } as const;
     const [from, to] = [this.lookUp('rename', path, how), this.lookUp('rename', dest, how)];
     if (from.node === null) return fail('ENOENT');
     if (this.mounts.has(from.path) || this.mounts.has(to.path)) fail('EBUSY');
     if (from.store !== to.store) fail('EXDEV');
+    if (to.path.startsWith(`${from.path}/`)) fail('EINVAL');
+    if (from.path.startsWith(`${to.path}/`)) fail('ENOTEMPTY');
+    if (from.node.kind !== 'folder' && (path.endsWith('/') || dest.endsWith('/'))) fail('ENOTDIR');
     if (from.node === to.node) return;
     if (from.node.kind === 'folder') {
       if (to.node !== null && to.node.kind !== 'folder') fail('ENOTDIR');
       if (to.node?.kind === 'folder' && to.node.entries.size > 0) fail('ENOTEMPTY');
-      if (this.absolutePath(dest).startsWith(`${this.absolutePath(path)}/`)) fail('EINVAL');
     } else if (to.node?.kind === 'folder') fail('EISDIR');
-    else if (to.node === null && dest.endsWith('/')) fail('ENOTDIR');
     to.store.change({ kind: 'rename', from: entryOf(from), to: entryOf(to) });
     this.written.add(this.absolutePath(dest));
     this.report('rename', path, () => ({ to: this.absolutePath(dest) }));
   }
 
   link(path: string, dest: string): void {
-    const how = { errorPaths: [path, dest], last: 'link' } as const;
-    const [{ store, node }, to] = [this.lookUp('link', path, how), this.lookUp('link', dest, how)];
+    const { store, node } = this.lookUp('link', path, { errorPaths: [path, dest], last: 'link' });
     if (node === null) throw this.failure('ENOENT', 'link', path, dest);
-    if (to.node !== null) throw this.failure('EEXIST', 'link', path, dest);
+    const to = this.newEntry('link', dest, [path, dest]);
     if (node.kind === 'folder') throw systemError('EPERM', 'link', path, dest);
     if (store !== to.store) throw this.failure('EXDEV', 'link', path, dest);
     store.change({ kind: 'link', ...entryOf(to), node: node.id });
@@ -393,70 +370,16 @@ export class Files {
     return volume.nodes.get(node) as Inode;
   }
 
-  /**
-   * Resolves a path to its directory entry and inode. `ofProject` is false if the last component must not be
-   * taken from the project's files.
-   */
-  private lookUp(
-    call: string,
-    path: string,
-    how: {
-      readonly errorPaths?: ErrorPaths;
-      readonly ofProject?: boolean;
-      readonly last?: LastLinkMode;
-    } = {},
-  ): ResolvedPath {
-    const { disk } = this;
-    const { root } = disk.volume;
-    const { errorPaths = [path], ofProject = true } = how;
-    if (path === '') throw systemError('ENOENT', call, ...errorPaths);
-    // A path with a trailing slash must be a folder, or a symlink to one.
-    const isFolder = path.endsWith('/');
-    const last = isFolder ? 'target' : (how.last ?? 'target');
-    let whole = this.absolutePath(path.includes('..') ? this.resolveDotDot(call, path, errorPaths) : path);
-    // Walk the path from the root. Each symlink rewrites the path and restarts the walk.
-    for (let links = 0; links < MAX_LINKS; links += 1) {
-      const names = whole.split('/').filter((name) => name !== '');
-      const name = names.at(-1);
-      if (name === undefined) return { store: disk, folder: root, name: '.', node: root, path: whole };
-      let folder: FolderInode = root;
-      let store: FileStore = disk;
-      let next: string | null = null;
-      for (const [at, step] of names.entries()) {
-        const isLast = at === names.length - 1;
-        const here = `/${names.slice(0, at + 1).join('/')}`;
-        const mount = this.mounts.get(here);
-        store = mount ?? store;
-        // A mount point takes precedence over the disk's own entry, which takes precedence over a project
-        // file.
-        const found: Inode | undefined =
-          mount?.volume.root ??
-          store.volume.nodes.get(folder.entries.get(step) ?? 0) ??
-          (store !== disk || (isLast && !ofProject) ? undefined : disk.fromProject(folder, step, () => here));
-        if (found?.kind === 'link' && (!isLast || last === 'target')) {
-          next = posix.resolve(posix.dirname(here), found.target, ...names.slice(at + 1));
-          break;
-        }
-        if (found === undefined && Buffer.byteLength(step) > MAX_NAME_BYTES)
-          throw systemError('ENAMETOOLONG', call, ...errorPaths);
-        if (isLast && !(isFolder && found?.kind === 'file'))
-          return { store, folder, name, node: found ?? null, path: whole };
-        if (found === undefined) throw systemError('ENOENT', call, ...errorPaths);
-        if (found.kind !== 'folder') throw systemError('ENOTDIR', call, ...errorPaths);
-        folder = found;
-      }
-      whole = next ?? whole;
-    }
-    throw systemError('ELOOP', call, ...errorPaths);
+  private lookUp(call: string, path: string, options?: ResolveOptions): ResolvedPath {
+    return resolvePath(this, call, path, options);
   }
 
-  /** Resolves each `name/..` in a path. `name` must be a folder or a symlink to one, whose parent may be elsewhere. */
-  private resolveDotDot(call: string, path: string, errorPaths: ErrorPaths): string {
-    const [, name, rest = ''] = NAME_AND_PARENT.exec(path) ?? [];
-    if (name === undefined) return path;
-    const folder = this.lookUp(call, `${name}/`, { errorPaths });
-    if (folder.node === null) throw systemError('ENOENT', call, ...errorPaths);
-    return this.resolveDotDot(call, `${posix.dirname(folder.path)}${rest}`, errorPaths);
+  /** Resolves the path of an entry that a call creates. Only the path of a new folder may end in a slash. */
+  private newEntry(call: string, path: string, errorPaths: ErrorPaths = [path]): ResolvedPath {
+    const location = this.lookUp(call, path, { errorPaths, last: 'entry' });
+    if (location.node !== null) throw this.failure('EEXIST', call, ...errorPaths);
+    if (call !== 'mkdir' && path.endsWith('/')) throw this.failure('ENOENT', call, ...errorPaths);
+    return location;
   }
 
   private getOpenFile(call: string, descriptor: number): OpenFile {

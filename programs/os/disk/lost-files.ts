@@ -1,5 +1,6 @@
 import { entriesOf } from './journal.ts';
 import type { DiskImage } from './journal.ts';
+import { bytesAt } from './volume.ts';
 import type { FileInode, FolderInode, Volume } from './volume.ts';
 
 /** A trace note: the files whose changes were lost in a power loss. */
@@ -58,5 +59,7 @@ function leavesOf(volume: Volume): ReadonlyMap<string, Leaf> {
 
 function isSame(one: Leaf | undefined, other: Leaf | undefined): boolean {
   if (typeof one !== 'object' || typeof other !== 'object') return one === other;
-  return one.data.subarray(0, one.size).equals(other.data.subarray(0, other.size));
+  // Beyond the longer buffer, both have a hole.
+  const end = Math.max(one.data.length, other.data.length);
+  return one.size === other.size && bytesAt(one, 0, end).equals(bytesAt(other, 0, end));
 }

@@ -1,6 +1,7 @@
 import type { Stream } from '../../../sim/index.ts';
 import { entriesOf } from './journal.ts';
 import type { JournalEntry, DiskImage } from './journal.ts';
+import { store } from './volume.ts';
 import type { Change, Volume } from './volume.ts';
 
 /** The unit of atomic writes, in bytes. */
@@ -49,10 +50,12 @@ export function damage(volume: Volume, random: Stream): void {
     .filter((inode) => inode.kind === 'file')
     .filter(({ size }) => size > 0);
   if (files.length === 0) return;
-  const { data, size } = random.pick(files);
+  const file = random.pick(files);
+  const { size } = file;
   const from = random.int(0, size - 1);
   const to = Math.min(size, from + random.int(1, SECTOR));
-  for (let at = from; at < to; at += 1) data[at] = random.int(0, 255);
+  store(file, to);
+  for (let at = from; at < to; at += 1) file.data[at] = random.int(0, 255);
 }
 
 /** The journal positions up to which changes are durable: for directory entries, and for each file. */

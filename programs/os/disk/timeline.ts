@@ -1,4 +1,5 @@
 import type { Micros } from '../../../sim/index.ts';
+import { store } from './volume.ts';
 import type { Change, Volume } from './volume.ts';
 
 /** A change to a volume, with its time and author. */
@@ -113,6 +114,7 @@ function undoOf(volume: Volume, change: Change): () => void {
   const { size } = node;
   const from = Math.min(size, change.kind === 'write' ? change.position : change.size);
   const to = change.kind === 'write' ? Math.min(size, change.position + change.data.length) : size;
+  store(node, to);
   const bytes = Buffer.from(node.data.subarray(from, to));
   return () => {
     bytes.copy(node.data, from);

@@ -14,7 +14,10 @@ interface Attributes {
 /** A file. */
 export interface FileInode extends Attributes {
   readonly kind: 'file';
-  /** The buffer, which may be larger than `size`. */
+  /**
+   * The stored bytes. The buffer may be larger than `size`. It is smaller if the file ends in a hole, as the files do
+   * that databases preallocate. {@link bytesAt} reads through a hole.
+   */
   data: Buffer;
   size: number;
   /** The path of the project file that this file is a copy of. It is cleared once the file is written to. */
@@ -243,9 +246,25 @@ function newAttributes(id: number, mode: number, now: number): Attributes {
   return { id, mode, accessed: now, modified: now, changed: now, created: now };
 }
 
+/** The content of a file from `from` to before `to`, as far as the file reaches. It may be a view of the file's buffer. */
+export function bytesAt({ data, size }: FileInode, from = 0, to = size): Buffer {
+  const end = Math.min(to, size);
+  const stored = data.subarray(from, end);
+  return end <= data.length || from >= end ? stored : Buffer.concat([stored], end - from);
+}
+
+/** Fills the hole of a file up to `end`, so that its buffer can be changed there. */
+export function store(file: FileInode, end: number): void {
+  if (end <= file.data.length) return;
+  const larger = Buffer.alloc(Math.max(end, 2 * file.data.length));
+  file.data.copy(larger, 0, 0, file.size);
+  file.data = larger;
+}
+
 function writeTo(file: FileInode, position: number, data: Buffer, now: number): void {
   const end = position + data.length;
   if (end > file.size) resize(file, end, now);
+  store(file, end);
   data.copy(file.data, position);
   file.projectPath = undefined;
   file.modified = now;
@@ -253,13 +272,7 @@ function writeTo(file: FileInode, position: number, data: Buffer, now: number): 
 
 /** Resizes a file, filling any extension with zeros. */
 function resize(file: FileInode, size: number, now: number): void {
-  if (size > file.data.length) {
-    const larger = Buffer.alloc(Math.max(size, 2 * file.data.length));
-    file.data.copy(larger, 0, 0, file.size);
-    file.data = larger;
-  } else {
-    file.data.fill(0, Math.min(size, file.size), Math.max(size, file.size));
-  }
+  file.data.subarray(Math.min(size, file.size), Math.max(size, file.size)).fill(0);
   file.size = size;
   file.projectPath = undefined;
   file.modified = now;

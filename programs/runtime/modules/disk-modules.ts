@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import type { Files } from '../../os/disk/files.ts';
 import type { Inode } from '../../os/disk/volume.ts';
+import { bytesAt } from '../../os/disk/volume.ts';
 
 const MAX_LINKS = 40;
 
@@ -30,9 +31,7 @@ export class DiskModules {
   text(path: string): string | null {
     const found = this.peek(path);
     const { node } = found;
-    return node?.kind === 'file' && node.projectPath !== found.path
-      ? node.data.toString('utf8', 0, node.size)
-      : null;
+    return node?.kind === 'file' && node.projectPath !== found.path ? bytesAt(node).toString() : null;
   }
 
   /** Returns whether the nearest `package.json` on the simulated disk has `"type": "module"`. */
