@@ -32,6 +32,7 @@ import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { checkHeap } from './watchdog/watchdog.ts';
 import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
+import { withPowerOutage } from './windows/power-outage.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
@@ -158,7 +159,10 @@ export function createProgramProcess(
       withConnectionFaults,
       withStartupFaults,
       withWindows: (input, choices) =>
-        withAckDelay(withLatencies(withKillInGap(input, choices), choices), choices),
+        withAckDelay(
+          withLatencies(withKillInGap(withPowerOutage(input, choices), choices), choices),
+          choices,
+        ),
       withBlackhole,
       blackholeFamilies,
     },

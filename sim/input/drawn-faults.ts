@@ -9,11 +9,15 @@ import type { FaultLimits } from '../world/spec/fault-limits.ts';
  */
 export type FaultOption = FaultKey | 'clientCrash' | 'startup';
 
-/** Every {@link FaultOption}, the default kinds first. */
-export const FAULT_OPTIONS: readonly FaultOption[] = [
+/** A {@link FaultOption}, or `powerOutage`, which crashes several machines with disks at the same instant. */
+export type StatedFault = FaultOption | 'powerOutage';
+
+/** Every {@link StatedFault}, the default kinds first. */
+export const FAULT_OPTIONS: readonly StatedFault[] = [
   ...new Set([...FAULT_KINDS, ...FAULT_KEYS]),
   'clientCrash',
   'startup',
+  'powerOutage',
 ];
 
 /**
@@ -34,13 +38,13 @@ const PROGRAM_FAULTS: readonly FaultOption[] = ['blackhole'];
  */
 export interface FaultSelection {
   /** Default kinds to leave out. */
-  readonly except?: readonly FaultOption[];
+  readonly except?: readonly StatedFault[];
   /** Kinds to add. */
-  readonly also?: readonly FaultOption[];
+  readonly also?: readonly StatedFault[];
 }
 
 /** The kinds of fault of a system: a list, or changes to the default. */
-export type StatedFaults = readonly FaultOption[] | FaultSelection;
+export type StatedFaults = readonly StatedFault[] | FaultSelection;
 
 /**
  * Returns the kinds of connection and startup fault that generated runs may contain. A service (a system with
@@ -57,9 +61,16 @@ export function serviceFaults(stated: StatedFaults = {}, isService: boolean): re
 }
 
 /** Whether a system asks for a kind of fault by name, in its list or in `also`. */
-export function namesFault(stated: StatedFaults = {}, kind: FaultOption): boolean {
+export function namesFault(stated: StatedFaults = {}, kind: StatedFault): boolean {
   const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
   return also.includes(kind) && !except.includes(kind);
+}
+
+/** Whether generated runs may have power outages. They are a default wherever crashes are. */
+export function hasPowerOutages(stated: StatedFaults = {}): boolean {
+  const isExcluded =
+    isList(stated) || stated.except?.some((kind) => kind === 'crash' || kind === 'powerOutage') === true;
+  return !isExcluded || namesFault(stated, 'powerOutage');
 }
 
 /** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */
@@ -74,7 +85,9 @@ export function drawnFaults(
     ? stated
     : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
-  const general = kinds.filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
+  const general = kinds
+    .filter((kind) => kind !== 'powerOutage')
+    .filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
   return addsClients ? [...general, 'clientCrash'] : general;
 }
 
@@ -86,6 +99,6 @@ export function sparesClients(stated: StatedFaults = {}): boolean {
   return !isList(stated);
 }
 
-function isList(stated: StatedFaults): stated is readonly FaultOption[] {
+function isList(stated: StatedFaults): stated is readonly StatedFault[] {
   return Array.isArray(stated);
 }

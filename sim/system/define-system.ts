@@ -2,7 +2,13 @@ import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../input/calibration.ts';
-import { drawnFaults, namesFault, serviceFaults, sparesClients } from '../input/drawn-faults.ts';
+import {
+  drawnFaults,
+  hasPowerOutages,
+  namesFault,
+  serviceFaults,
+  sparesClients,
+} from '../input/drawn-faults.ts';
 import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
 import type { Settings, StatedSettings } from '../input/settings.ts';
 import type { SystemInput } from '../input/system-input.ts';
@@ -124,6 +130,7 @@ export function defineSystem(
       calibration,
       general: faults,
       connecting: known.connecting ?? [],
+      outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };

@@ -18,6 +18,8 @@ export interface ServiceChoices {
   readonly calibration: Calibration | null;
   /** The nodes whose programs open TCP connections to other machines. */
   readonly connecting: readonly string[];
+  /** The nodes that a power outage may hit: those that write files, or none if the system has no outages. */
+  readonly outageTargets?: readonly string[];
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
