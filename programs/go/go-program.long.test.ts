@@ -1,14 +1,18 @@
-import { readdirSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
+import { keyValueStore } from '../../sim/linearizability/models/key-value-store.ts';
+import { linearizable } from '../properties/linearizable.ts';
+import { inTheEnd } from '../properties/recovery/in-the-end.ts';
 import { simulate } from '../script/simulate.ts';
 import { observedRun } from '../testing/observed-run.ts';
 import { temporaryProject, writeTree } from '../testing/temporary-project.ts';
-import { buildGoPackage } from './build.ts';
+import { buildGoPackage } from './compile/build.ts';
 import { goProgram } from './go-program.ts';
 import type { GoProgramOptions } from './go-program.ts';
-import { Toolchain } from './toolchain.ts';
+import { Toolchain } from './compile/toolchain.ts';
 
 /** A node that runs one command of `testing/probe`. Its state is all that it reports. */
 function probe(command: string, options: GoProgramOptions = {}): ReturnType<typeof goProgram> {
@@ -168,6 +172,66 @@ describe('a Go program', () => {
 
     expect(seen).toEqual([{ exitCode: 2 }, ['panic: only a log line']]);
   });
+
+  it('runs its files for Linux, with time zones, the default dialer and signal handlers', async () => {
+    let state: unknown;
+    const seen = always('the state is recorded', (world) => (state = world.state('app')) !== null);
+    const system = defineSystem({ nodes: { app: probe('linux') }, properties: [seen], chaos: 3 * SECOND });
+    await observedRun(system, {
+      faults: [{ at: SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } }],
+    });
+
+    expect(state).toEqual({ system: 'linux', zone: 9, hasDialer: true, hangup: true, terminated: true });
+  });
+
+  it('gets ENOSYS for a system call that is not simulated, and the report names the call', async () => {
+    const system = defineSystem({ nodes: { app: probe('unsimulated') }, faults: [], chaos: SECOND });
+    const text = JSON.stringify(await observedRun(system));
+
+    expect(text).toContain('app used the system call inotify_init1, which is not simulated');
+    expect(text).toContain('app used the system call clone, which is not simulated');
+  });
+
+  it('ends the run without a verdict if a recursion is too deep for WebAssembly', async () => {
+    const system = defineSystem({ nodes: { app: probe('recurse') }, faults: [], chaos: SECOND });
+
+    await expect(observedRun(system)).rejects.toThrow(/a recursion of thousands of calls in Go/);
+  });
+
+  it('has its timers waited for at the end, and shows its goroutines if it is stuck', async () => {
+    const run = (...args: readonly string[]): ReturnType<typeof observedRun> => {
+      const done = inTheEnd<{ isDone?: boolean }>(
+        'it is done',
+        (world) => world.state('app')?.isDone === true,
+      );
+      const app = probe('', { args: ['deadlock', ...args] });
+      return observedRun(defineSystem({ nodes: { app }, faults: [], chaos: SECOND, properties: [done] }));
+    };
+
+    expect((await run()).violation).toBeNull();
+    expect(JSON.stringify(await run('forever'))).toMatch(
+      /app: main\.deadlock \(probe\/linux\.go:\d+\) in sync\.Mutex\.Lock for/,
+    );
+  });
+
+  it('reports operations by printing lines, and is told about a wrong line', async () => {
+    const run = (...lines: readonly object[]): ReturnType<typeof observedRun> => {
+      const app = probe('', { args: ['print', ...lines.map((line) => JSON.stringify(line))] });
+      return observedRun(
+        defineSystem({
+          nodes: { app },
+          faults: [],
+          chaos: SECOND,
+          properties: [linearizable(keyValueStore)],
+        }),
+      );
+    };
+    const get = { lockstep: 'operation', id: 1, input: { kind: 'get', key: 'a' } };
+
+    expect((await run(get, { lockstep: 'ok', id: 1, result: null })).violation).toBeNull();
+    expect((await run(get, { lockstep: 'ok', id: 1, result: 'x' })).violation?.property).toBe('linearizable');
+    await expect(run(get, { lockstep: 'ok', id: 2 })).rejects.toThrow(/Nothing with its id is in progress/);
+  });
 });
 
 describe('the build', () => {
@@ -205,6 +269,53 @@ describe('the build', () => {
     ['no module', { 'main.go': mainThat('') }, /in no Go module/],
   ])('refuses a folder with %s', (_name, tree, message) => {
     expect(() => build(temporaryProject(tree))).toThrow(message);
+  });
+
+  const LIBRARY = {
+    'lib/go.mod': 'module example.com/lib\n\ngo 1.26\n',
+    'lib/answer_linux.go': 'package lib\n\nfunc Answer() int { return 42 }\n',
+  };
+  const USER = 'package main\n\nimport "example.com/lib"\n\nfunc main() { println(lib.Answer()) }\n';
+  const REQUIRES = `${MODULE['go.mod']}require example.com/lib v1.0.0\nreplace example.com/lib => ./lib\n`;
+
+  it('compiles the files for Linux of a vendored module', () => {
+    const folder = temporaryProject({ ...LIBRARY, 'go.mod': REQUIRES, 'main.go': USER });
+    execFileSync('go', ['mod', 'vendor'], { cwd: folder });
+    rmSync(join(folder, 'lib/answer_linux.go'));
+
+    expect(build(folder).packages).toContain('example.com/lib');
+  });
+
+  it("compiles the files for Linux of a workspace's modules, and of those in the module cache", () => {
+    const store = join(import.meta.dirname, '../../examples/hashicorp-raft/store');
+    const [unix = ''] = /golang\.org\/x\/sys v\S+/.exec(readFileSync(join(store, 'go.mod'), 'utf8')) ?? [];
+    const folder = temporaryProject({
+      ...LIBRARY,
+      'go.work': 'go 1.26\n\nuse (\n\t.\n\t./lib\n)\n',
+      'go.mod': `${MODULE['go.mod']}require ${unix}\n`,
+      'go.sum': readFileSync(join(store, 'go.sum'), 'utf8'),
+      'main.go': USER,
+      'pid.go': 'package main\n\nimport "golang.org/x/sys/unix"\n\nvar pid = unix.Gettid()\n',
+    });
+
+    expect([...build(folder).packages].sort()).toEqual([
+      'example.com/app',
+      'example.com/lib',
+      'golang.org/x/sys/unix',
+    ]);
+  });
+
+  it('names a package that has only assembly, and the remedy', () => {
+    const assembly = 'TEXT ·Answer(SB),0,$0-8\n\tRET\n';
+    const folder = temporaryProject({
+      ...LIBRARY,
+      'lib/answer_linux.go': 'package lib\n\nfunc Answer() int\n',
+      'lib/answer_linux.s': assembly,
+      'go.mod': REQUIRES,
+      'main.go': USER,
+    });
+
+    expect(() => build(folder)).toThrow(/example\.com\/lib has assembly.*-tags=purego/);
   });
 
   it('accepts cgo that has a fallback', () => {

@@ -8,8 +8,9 @@ import type { ProgramOptions } from '../runtime/program-options.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { folderInStack } from '../runtime/program.ts';
 import { restartDelay } from '../runtime/restart.ts';
-import { buildGoPackage } from './build.ts';
-import { starterOf } from './start.ts';
+import { buildGoPackage } from './compile/build.ts';
+import { hasAssertions } from './process/assertions.ts';
+import { starterOf } from './process/start.ts';
 
 /** Options of {@link goProgram}. */
 export interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 'files' | 'restart'> {
@@ -48,7 +49,11 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
     { file: `/${basename(folder)}`, args, env, files, restart },
     state === undefined ? null : ({ exports }) => state(exports as never),
   );
-  return { ...process, properties: () => [...(process.properties?.() ?? []), programsRestart] };
+  return {
+    ...process,
+    hasRealTls: true,
+    properties: () => [...(process.properties?.() ?? []), programsRestart],
+  };
 }
 
 /** The packages that this thread has built, by folder. All nodes and runs of a package share its compiled code. */
@@ -61,7 +66,7 @@ function codeOf(folder: string): Code {
     code = {
       digest: build.digest,
       file: `/${basename(folder)}`,
-      hasAssertions: false,
+      hasAssertions: hasAssertions(build),
       start: starterOf(build),
     };
     built.set(folder, code);

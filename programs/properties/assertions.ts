@@ -26,7 +26,7 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
       report.violate(ASSERTIONS_HOLD, {
         node,
         others: [],
-        message: `Assertion failed: ${note.sentence}`,
+        message: `Assertion failed: ${note.sentence}${note.place === undefined ? '' : ` (${note.place})`}`,
         expected: note.sentence,
         seen: `the assertion is false${details}`,
       });

@@ -11,7 +11,7 @@ import { LogTail, linesOf } from './log-tail.ts';
 import { lostSubscriptions } from './lost-connections.ts';
 import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
-import { placesOfWaiting } from './waits.ts';
+import { goroutinesIn, placesOfWaiting } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
 import { ANSWERS_IN_THE_END } from './ready-made/answers-monitor.ts';
 import { DONE_AT_LEAST_ONCE } from './ready-made/jobs.ts';
@@ -75,6 +75,10 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       const clues: Clue[] = [
         { label: 'lost', lines: kind === 'eventually' ? lostSubscriptions(view) : [] },
         { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
+        {
+          label: 'blocked',
+          lines: goroutinesIn(view, kind === 'eventually', id === 'no-crash' ? culprit : null),
+        },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
         { label: 'repeats', lines: [...rejections(view), ...repeated] },
         {

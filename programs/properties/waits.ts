@@ -28,6 +28,21 @@ export function placesOfWaiting(view: View, stuck: NodeIndex | null): readonly s
   return blocked.length > 0 || stuck === null ? blocked : waitsOf(view, stuck, []);
 }
 
+/** The number of lines about goroutines in a report, which all programs share. */
+const MAX_GOROUTINE_LINES = 9;
+
+/** Describes where the goroutines wait in the Go program that has crashed, or in all that run if the system is stuck. */
+export function goroutinesIn(view: View, isStuck: boolean, crashed: NodeIndex | null): readonly string[] {
+  const ended = crashed === null ? undefined : programOf(view.state(crashed));
+  const programs = (isStuck ? runningPrograms(view) : ended === undefined ? [] : [ended]).filter(
+    ({ goroutines }) => goroutines !== null,
+  );
+  const share = Math.max(1, Math.floor(MAX_GOROUTINE_LINES / programs.length));
+  return programs.flatMap(({ name, goroutines }) =>
+    (goroutines?.() ?? []).slice(0, share).map((line) => `${name}: ${line}`),
+  );
+}
+
 /** The time after which a statement counts as waiting, and no longer as recent. */
 const LONG_STATEMENT = 30 * SECOND;
 

@@ -11,6 +11,8 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
    * method.
    */
   schemaFiles?(): readonly string[];
+  /** Set if the program's TLS is real, so that it cannot connect to the simulated TLS of Node programs and servers. */
+  readonly hasRealTls?: true;
   /**
    * Loads the program's code, before any run. Returns a digest of the code, including the modules that runs
    * have loaded so far. If `earlier` is given, the program starts in that release.

@@ -27,10 +27,12 @@ interface OpenSocket {
   dispose(): void;
 }
 
-/** A key or a timeout that expires inside a server. */
+/** A key or a timeout that expires inside a server, or a timer of a Go program. */
 export interface ServerExpiry {
-  readonly kind: 'key' | 'timeout';
+  readonly kind: 'key' | 'timeout' | 'timer' | 'interval';
   readonly label: string;
+  /** Tells it from others with the same label. */
+  readonly id?: string;
   /** The time at which it expires, on the server's clock. */
   readonly due: Micros;
 }
@@ -90,8 +92,10 @@ export class RunningProgram {
   lastCompletedRequest: CompletedRequest | null = null;
   /** Direct access to the data of a database or mock; null for any other program. */
   admin: Admin | null = null;
-  /** Lists what is going to expire in a server; null for any other program. */
+  /** Lists what is going to expire in a server or a Go program; null for any other program. */
   expiries: (() => readonly ServerExpiry[]) | null = null;
+  /** Describes where the goroutines of a Go program wait, or waited when it crashed; null for any other program. */
+  goroutines: (() => readonly string[]) | null = null;
   /** Whether even short timers remember their source line. That is slow, so it is off until the system seems stuck. */
   recordsAllOrigins = false;
   /** The cookies and the login of an `httpClient()`. */

@@ -7,6 +7,9 @@ import type { Kernel } from './kernel.ts';
  */
 const MAX_LATE_MICROS = 1000;
 
+/** Timers with random delays must not fill the memory. */
+const MAX_RECORDED_DELAYS = 256;
+
 /**
  * Chooses when a program's timers fire. Timers that are due at nearly the same time, or when data arrives,
  * fire in any order. As in Node, the exception is that timers with the same delay fire in the order in which
@@ -24,6 +27,11 @@ export class TimerLists {
   /** The delays that timers have been set for, in milliseconds. */
   get delays(): Iterable<number> {
     return this.last.keys();
+  }
+
+  /** Records the delay of a timer that another runtime, such as Go's, fires by itself. */
+  record(delay: number): void {
+    if (this.last.size < MAX_RECORDED_DELAYS) this.last.set(delay, 0);
   }
 
   /** The actual delay of a timer that is set now. */

@@ -1,5 +1,6 @@
 import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import type { Socket } from '../../node/net/socket.ts';
+import { isProgram } from '../../runtime/loadable-process.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
@@ -254,12 +255,14 @@ export class DatabaseMachine {
 
   private async open(session: Session): Promise<void> {
     for (let packet = session.nextStartupPacket(); packet !== null; packet = session.nextStartupPacket()) {
-      if (packet.kind === 'tls') {
+      const client = this.program.kernel.out.peer?.(session.client.client).process;
+      // A server without TLS lets such a client fall back to plain text, as `sslmode=prefer` does.
+      const offersTls = client === undefined || !isProgram(client) || client.hasRealTls !== true;
+      if (packet.kind === 'tls' && offersTls) {
         session.socket.write('S');
         session.socket.removeAllListeners('data');
         this.attach(session);
-      }
-      if (packet.kind === 'gssapi') session.socket.write('N');
+      } else if (packet.kind === 'tls' || packet.kind === 'gssapi') session.socket.write('N');
       if (packet.kind === 'unknown') session.socket.end();
       if (packet.kind === 'cancel') {
         const pid = packet.session;

@@ -5,6 +5,8 @@ export type AssertionNote =
       readonly sentence: string;
       readonly holds: boolean;
       readonly details?: unknown;
+      /** The file and line of the assertion, if the program has reported them. */
+      readonly place?: string;
     }
   | { readonly kind: 'operation'; readonly id: number; readonly input: unknown }
   | { readonly kind: 'operation-ok'; readonly id: number; readonly output: unknown }

@@ -146,7 +146,7 @@ class StatFs {
 }
 
 /** The `statfs` values of every disk, modelled on ext4. */
-const FILE_SYSTEM = {
+export const FILE_SYSTEM = {
   type: 61267,
   bsize: BLOCK_SIZE,
   blocks: 2 ** 22,

@@ -55,10 +55,10 @@ function timersOf(view: View, program: RunningProgram): readonly Expiry[] {
 }
 
 function serverExpiriesOf(view: View, { kernel, name, expiries }: RunningProgram): readonly Expiry[] {
-  return (expiries?.() ?? []).map(({ kind, label, due }) => ({
+  return (expiries?.() ?? []).map(({ kind, label, id = '', due }) => ({
     kind,
     node: kernel.self,
-    subject: `${label} in ${name}`,
+    subject: `${label}${id} in ${name}`,
     due: view.trueTimeOf(kernel.self, due),
     describe: () => `${label} in ${name}`,
   }));

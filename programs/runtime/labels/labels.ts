@@ -12,6 +12,7 @@ import {
 } from '../../databases/shared/statement-action.ts';
 import type { StatementAction } from '../../databases/shared/statement-action.ts';
 import type { AssertionNote } from '../../node/assert/assertion-notes.ts';
+import type { UnsimulatedNote } from '../../go/linux/linux-process.ts';
 import type { CommandNote } from '../../node/children/missing-commands.ts';
 import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
 import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
@@ -91,6 +92,7 @@ export const programLabels: ReportFormatters = {
       | ServiceNote
       | AddonNote
       | CommandNote
+      | UnsimulatedNote
       | null;
     switch (typedNote?.kind) {
       case 'start':
@@ -111,6 +113,8 @@ export const programLabels: ReportFormatters = {
         return `cannot load the native addon ${typedNote.addon}`;
       case 'command-missing':
         return `cannot find the command ${typedNote.command}`;
+      case 'call-unsimulated':
+        return `cannot use ${typedNote.what}`;
       case 'mishap':
       case 'service':
         return typedNote.text;

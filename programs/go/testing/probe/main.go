@@ -24,6 +24,8 @@ func main() {
 	map[string]func(){
 		"serve": serve, "machine": machine, "orders": orders, "sockets": sockets,
 		"echo": echo, "count": count, "panic": crash, "exit": exit, "fill": fill, "memory": memory,
+		"linux": linux, "unsimulated": unsimulated, "deadlock": deadlock, "print": echoLines,
+		"recurse": func() { recurse(1_000_000) },
 	}[os.Args[1]]()
 	time.Sleep(time.Hour)
 }

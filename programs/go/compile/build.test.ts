@@ -1,0 +1,92 @@
+import { chmodSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { temporaryProject } from '../../testing/temporary-project.ts';
+import { buildGoPackage } from './build.ts';
+import { withOriginalNames, withoutConstraints } from './linux-overlay.ts';
+import { patched } from './standard-library.ts';
+import { withTag } from './toolchain.ts';
+import { goProgram } from '../go-program.ts';
+
+/** Builds with a mock of `go` that prints these values of `go env`. */
+function buildWith({ version = 'go1.26.3', root = 'root', moduleFile = 'go.mod' }): void {
+  const script = `#!/bin/sh\nprintf '%s\\n' '${version}' "$PWD/${root}" "$PWD/${moduleFile}" "$PWD/modules"\n`;
+  const folder = temporaryProject({ 'bin/go': script });
+  chmodSync(join(folder, 'bin/go'), 0o755);
+  buildGoPackage(folder, { PATH: join(folder, 'bin') });
+}
+
+describe('the build of a Go program refuses', () => {
+  it('a missing toolchain', () => {
+    const folder = temporaryProject({});
+
+    expect(() => buildGoPackage(folder, { PATH: folder })).toThrow(/no `go` on the PATH\. Install Go 1\.26/);
+  });
+
+  it.each(['go1.25.4', 'go1.27rc1', 'go1.260.0'])('the version %s', (version) => {
+    expect(() => buildWith({ version })).toThrow(new RegExp(`needs Go 1\\.26, .* this is ${version}\\.`));
+  });
+
+  it('a toolchain in the module cache', () => {
+    expect(() => buildWith({ root: 'modules/golang.org/toolchain' })).toThrow(/into its module cache/);
+  });
+
+  it('a folder outside any module', () => {
+    expect(() => buildWith({ moduleFile: 'null' })).toThrow(/in no Go module/);
+  });
+
+  it('a standard library that its patches do not fit', () => {
+    expect(() => patched('net/interface_linux.go', '')).toThrow(
+      /patches "func interfaceTable\(", .* finds it 0 times/,
+    );
+  });
+
+  it('a file in place of a folder', () => {
+    const file = join(temporaryProject({ 'main.go': '' }), 'main.go');
+
+    expect(() => buildGoPackage(file, {})).toThrow(/takes the folder of a package main/);
+  });
+});
+
+describe('goProgram refuses', () => {
+  it.each([
+    ['', {}, /name the folder/],
+    ['.', { arg: [] }, /'arg'/],
+    ['.', { args: [8080] }, /args must be a list of strings/],
+    ['.', { state: true }, /state must be a function/],
+    ['.', { restart: 'soon' }, /restart/],
+  ])('%j with %j', (folder, options, message) => {
+    expect(() => goProgram(folder, options as never)).toThrow(message);
+  });
+});
+
+it.each([
+  ['', '-tags=sdk'],
+  ['-mod=vendor', '-mod=vendor -tags=sdk'],
+  ['-tags=old --tags=a,b -x', '-tags=old --tags=a,b -x -tags=a,b,sdk'],
+])('a build tag joins those of GOFLAGS=%j', (flags, expected) => {
+  expect(withTag(flags, 'sdk')).toBe(expected);
+});
+
+it('a file for Linux keeps its lines, its code and its language version, and loses its other constraints', () => {
+  const header = fc.constantFrom(
+    ['//go:build linux && !android', ''],
+    ['//go:build unix && go1.21', '//go:build go1.21'],
+    ['//go:build linux && !go1.30', ''],
+    ['// +build linux', ''],
+    ['// Copyright', '// Copyright'],
+  );
+  const property = fc.property(fc.array(header), fc.string(), (lines, code) => {
+    const body = `package p\n\nconst text = \`\n//go:build linux\n\`\n${code}`;
+    const file = (side: number): string => [...lines.map((line) => line[side]), body].join('\n');
+    expect(withoutConstraints(file(0))).toBe(file(1));
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+it('a stack trace has the names that the files have on disk', () => {
+  expect(withOriginalNames('os/file_linux_.go:7 bolt/bolt_arm64_.go:1 app/my_.go:2')).toBe(
+    'os/file_linux.go:7 bolt/bolt_arm64.go:1 app/my_.go:2',
+  );
+});

@@ -1,0 +1,96 @@
+import { createHash } from 'node:crypto';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
+import { homedir } from 'node:os';
+import { isAbsolute, join } from 'node:path';
+import { ProgramError } from '../../runtime/program-error.ts';
+import { selectFiles } from './file-selection.ts';
+import type { Selection } from './file-selection.ts';
+import { linuxOverlay, withOriginalNames } from './linux-overlay.ts';
+import { writeOverlay } from './overlay.ts';
+import { Toolchain } from './toolchain.ts';
+import type { Environment } from './toolchain.ts';
+
+/** A Go program, compiled to WebAssembly. */
+export interface GoBuild {
+  readonly wasm: Uint8Array;
+  /** The digest of the module. It does not depend on where the sources are. */
+  readonly digest: string;
+  /** The paths of the program's packages outside the standard library. */
+  readonly packages: ReadonlySet<string>;
+}
+
+/**
+ * Builds the package in a folder with the user's Go. The module stays in the user's cache, and Go decides
+ * whether it is up to date. Nothing is written into the project.
+ * @throws {ProgramError}
+ */
+export function buildGoPackage(folder: string, environment: Environment = process.env): GoBuild {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new ProgramError(
+      "there is no such folder: goProgram() takes the folder of a package main, such as './cmd/server'",
+      { file: folder },
+    );
+  const go = new Toolchain(realpathSync(folder), { ...environment, PWD: realpathSync(folder) });
+  const selections = selectFiles(go);
+  const overlay = linuxOverlay(go, selections);
+
+  const cache = cacheFolder(environment);
+  const cached = join(cache, `${digestOf(go.folder)}.wasm`);
+  const scratch = createScratchFolder(cache);
+  try {
+    // Other threads and processes may be building the same package, so each works on a copy.
+    const output = join(scratch, 'program.wasm');
+    if (existsSync(cached)) copyFileSync(cached, output);
+    const options = ['-overlay', writeOverlay(overlay, scratch), '-trimpath', '-buildvcs=false'];
+    go.run(['build', ...options, '-o', output, '.'], {}, (errors) => explainFailure(errors, selections));
+    const wasm = readFileSync(output);
+    renameSync(output, cached);
+    const others = selections.filter(({ chosen }) => chosen.Standard !== true);
+    return { wasm, digest: digestOf(wasm), packages: new Set(others.map(({ chosen }) => chosen.ImportPath)) };
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+function cacheFolder({ XDG_CACHE_HOME: given = '' }: Environment): string {
+  return join(isAbsolute(given) ? given : join(homedir(), '.cache'), 'lockstep', 'go');
+}
+
+function createScratchFolder(cache: string): string {
+  try {
+    mkdirSync(cache, { recursive: true });
+    return mkdtempSync(join(cache, 'unfinished-'));
+  } catch (error) {
+    throw new ProgramError(
+      `the cache cannot be written (${String(error)}). Set XDG_CACHE_HOME to use another folder.`,
+      { file: cache },
+    );
+  }
+}
+
+/** Adds the cause and the remedy to the compiler's errors, for each package that fails because of its assembly. */
+function explainFailure(errors: string, selections: readonly Selection[]): string {
+  const names = new Set(errors.split(/[\s:]+/));
+  const causes = selections
+    .filter(({ isAssemblyOnly, chosen }) => isAssemblyOnly && names.has(chosen.ImportPath))
+    .map(
+      ({ chosen }) =>
+        `${chosen.ImportPath} has assembly, which cannot run in the simulation, and does not compile without it. ` +
+        'If it has a build tag for pure Go, set that, as in GOFLAGS=-tags=purego. Otherwise replace the package.',
+    );
+  return [withOriginalNames(errors), ...causes].join('\n');
+}
+
+function digestOf(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex').slice(0, 16);
+}

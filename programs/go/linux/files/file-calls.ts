@@ -1,0 +1,158 @@
+import { onDisk } from '../call.ts';
+import type { Calls, Result } from '../call.ts';
+import { ERRNO, fail } from '../errno.ts';
+import type { LinuxProcess } from '../linux-process.ts';
+import { DiskFile } from './disk-file.ts';
+import { flock } from './lock-calls.ts';
+import { changeOwner } from './path-calls.ts';
+import { pathOfFolder } from './paths.ts';
+import { modeOf, writeDiskStatus, writeSpecialStatus, writeStatus } from './status.ts';
+
+const FALLOC_FL_KEEP_SIZE = 1;
+const PROT_WRITE = 2;
+const MAP = { SHARED: 1, FIXED: 0x10, ANONYMOUS: 0x20 } as const;
+const MS_SYNC = 4;
+const MADV_DONTNEED = 4;
+const PAGE_BYTES = 4096;
+/** The bytes of a `struct linux_dirent64` before its name. */
+const ENTRY_HEADER_BYTES = 19;
+
+/** The system calls for open files of the disk, and for mappings. */
+export function fileCalls(process: LinuxProcess): Calls {
+  const { memory, descriptors, mappings, running } = process;
+  const { files } = running;
+  /** Fails the call with `otherwise` for a socket, a pipe or a device. */
+  const fileOf = (descriptor: number, otherwise: number): DiskFile => {
+    const file = descriptors.get(descriptor);
+    return file instanceof DiskFile ? file : fail(otherwise);
+  };
+  const sync = (descriptor: number): Result => fileOf(descriptor, ERRNO.EINVAL).sync();
+  /** For calls that change only the speed of later ones. */
+  const hint = (): number => 0;
+
+  return {
+    pread64(descriptor, into, size, offset) {
+      if (offset < 0) return ERRNO.EINVAL;
+      const file = fileOf(descriptor, ERRNO.ESPIPE);
+      return file.isReadable
+        ? file.transfer('read', () => file.readAt(memory.slice(into, size), offset))
+        : ERRNO.EBADF;
+    },
+    pwrite64(descriptor, from, size, offset) {
+      if (offset < 0) return ERRNO.EINVAL;
+      const file = fileOf(descriptor, ERRNO.ESPIPE);
+      return file.isWritable
+        ? file.transfer('change', () => file.writeAt(memory.slice(from, size), offset))
+        : ERRNO.EBADF;
+    },
+    lseek(descriptor, offset, whence) {
+      if (descriptors.get(descriptor).type === 'device') return 0;
+      const file = fileOf(descriptor, ERRNO.ESPIPE);
+      const base = [0, file.position, file.size][whence];
+      if (base === undefined) return process.unsimulated(`lseek with whence ${whence}`, ERRNO.EINVAL);
+      if (base + offset < 0) return ERRNO.EINVAL;
+      file.position = base + offset;
+      file.unlisted = null;
+      return file.position;
+    },
+    ftruncate(descriptor, size) {
+      const file = fileOf(descriptor, ERRNO.EINVAL);
+      return onDisk('change', () => file.resize(size));
+    },
+    fallocate(descriptor, mode, offset, length) {
+      const file = fileOf(descriptor, ERRNO.ESPIPE);
+      if (offset < 0 || length <= 0) return ERRNO.EINVAL;
+      if (!file.isWritable) return ERRNO.EBADF;
+      if ((mode & ~FALLOC_FL_KEEP_SIZE) !== 0)
+        return process.unsimulated(`fallocate with the mode ${mode}`, ERRNO.EOPNOTSUPP);
+      return onDisk('change', () => {
+        if (offset + length <= file.size) return;
+        if (files.storeOf(file.node).isFull) fail(ERRNO.ENOSPC);
+        if (mode === 0) file.resize(offset + length);
+      });
+    },
+    fsync: sync,
+    fdatasync: sync,
+    // This call makes nothing durable, as its manual page warns.
+    sync_file_range: hint,
+    fadvise64: hint,
+    readahead: hint,
+    flock: (descriptor, operation) => flock(process, descriptors.get(descriptor), operation),
+    fstat(descriptor, into) {
+      const file = descriptors.get(descriptor);
+      return file instanceof DiskFile
+        ? writeStatus(process, file.node, into)
+        : writeSpecialStatus(process, file.type, into);
+    },
+    fstatfs(descriptor, into) {
+      descriptors.get(descriptor);
+      return writeDiskStatus(process, into);
+    },
+    fchmod(descriptor, mode) {
+      const { path, node } = fileOf(descriptor, ERRNO.EPERM);
+      return onDisk('change', () => files.touch(path, node, { mode: mode & 0o7777 }));
+    },
+    fchown(descriptor, user, group) {
+      descriptors.get(descriptor);
+      return changeOwner(user, group);
+    },
+    getdents64(descriptor, into, size) {
+      const folder = fileOf(descriptor, ERRNO.ENOTDIR);
+      return onDisk('read', () => {
+        const path = pathOfFolder(process, descriptor);
+        folder.unlisted ??= [...files.entriesOf(path)];
+        return writeEntries(folder.unlisted, memory.slice(into, size));
+      });
+    },
+
+    mmap(_address, length, protection, flags, descriptor, offset) {
+      if (offset % PAGE_BYTES !== 0) return ERRNO.EINVAL;
+      const file = (flags & MAP.ANONYMOUS) === 0 ? fileOf(descriptor, ERRNO.ENODEV) : null;
+      const [isWritable, isShared] = [(protection & PROT_WRITE) !== 0, (flags & MAP.SHARED) !== 0];
+      if (length <= 0) return ERRNO.EINVAL;
+      if ((flags & MAP.FIXED) !== 0) return process.unsimulated('mmap with MAP_FIXED', ERRNO.ENOMEM);
+      if (file !== null && (!file.isReadable || (isWritable && isShared && !file.isWritable)))
+        return ERRNO.EACCES;
+      if (file?.type === 'folder') return ERRNO.ENODEV;
+      const address = mappings.map({ file, offset, length, isWritable, isShared });
+      return address < 0 ? process.unsimulated('a mapping that does not fit into 4 GiB', address) : address;
+    },
+    munmap: (address, length) =>
+      mappings.unmap(address, length)
+        ? 0
+        : process.unsimulated('munmap of a part of a mapping', ERRNO.EINVAL),
+    msync(address, _length, flags) {
+      const mapping = mappings.at(address);
+      if (mapping === undefined) return ERRNO.ENOMEM;
+      const { file, isShared } = mapping;
+      if (!(file instanceof DiskFile) || !isShared) return 0;
+      mappings.writeBack(file.node);
+      return (flags & MS_SYNC) === 0 ? 0 : file.sync();
+    },
+    madvise: (address, _length, advice) =>
+      advice === MADV_DONTNEED && mappings.at(address)?.isShared !== true
+        ? process.unsimulated('MADV_DONTNEED for private memory', ERRNO.EINVAL)
+        : 0,
+    mlock: hint,
+    munlock: hint,
+    mlockall: hint,
+    munlockall: hint,
+  };
+}
+
+/** Moves as many entries as fit into a buffer, each as a `struct linux_dirent64`. Returns the number of bytes. */
+function writeEntries(entries: NonNullable<DiskFile['unlisted']>, into: Buffer): number {
+  let [at, count] = [0, 0];
+  for (const [name, node] of entries) {
+    const size = Math.ceil((ENTRY_HEADER_BYTES + Buffer.byteLength(name) + 1) / 8) * 8;
+    if (at + size > into.length) break;
+    into.fill(0, at, at + size).writeUInt32LE(node.id, at);
+    into.writeUInt16LE(size, at + 16);
+    into.writeUInt8(modeOf(node) >> 12, at + 18);
+    into.write(name, at + ENTRY_HEADER_BYTES);
+    at += size;
+    count += 1;
+  }
+  entries.splice(0, count);
+  return at;
+}

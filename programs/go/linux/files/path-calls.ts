@@ -1,0 +1,151 @@
+import { USER_ID } from '../../../node/process/process-users.ts';
+import type { Inode } from '../../../os/disk/volume.ts';
+import { onDisk } from '../call.ts';
+import type { Calls, Pending, Result } from '../call.ts';
+import { O } from '../description.ts';
+import { Device } from '../devices.ts';
+import { ERRNO, errnoOf, fail } from '../errno.ts';
+import type { LinuxProcess } from '../linux-process.ts';
+import { DiskFile } from './disk-file.ts';
+import { AT_FDCWD, pathAt, pathOfFolder } from './paths.ts';
+import { writeDiskStatus, writeSpecialStatus, writeStatus } from './status.ts';
+
+const AT_SYMLINK_NOFOLLOW = 0x100;
+const AT_REMOVEDIR = 0x200;
+const RENAME_NOREPLACE = 1;
+const X_OK = 1;
+/** The nanoseconds that stand for the current time, and for no change, in `utimensat`. */
+const [UTIME_NOW, UTIME_OMIT] = [2 ** 30 - 1, 2 ** 30 - 2];
+
+/** Returns the result of a change of owner. All files belong to one user, who may not give them away. */
+export function changeOwner(user: number, group: number): number {
+  return [user, group].every((id) => (id | 0) === -1 || id === USER_ID) ? 0 : ERRNO.EPERM;
+}
+
+/** The system calls that take a path. */
+export function pathCalls(process: LinuxProcess): Calls {
+  const { memory, descriptors, devices, running } = process;
+  const { files } = running;
+  const read = (action: () => number | void): Pending => onDisk('read', action);
+  const change = (action: () => number | void): Pending => onDisk('change', action);
+  const path = (folder: number, pointer: number): string => pathAt(process, folder, pointer);
+  const find = (call: string, at: string, flags = 0): Inode =>
+    files.find(call, at, (flags & AT_SYMLINK_NOFOLLOW) === 0 ? 'target' : 'link');
+  const enter = (folder: string): void => {
+    if (find('chdir', folder).kind !== 'folder') fail(ERRNO.ENOTDIR);
+    files.directory = files.realPath(folder);
+  };
+  const exists = (at: string): boolean => {
+    try {
+      return Boolean(find('rename', at, AT_SYMLINK_NOFOLLOW));
+    } catch (error) {
+      return errnoOf(error) === 0;
+    }
+  };
+  const rename = (fromFolder: number, from: number, toFolder: number, to: number, flags: number): Result => {
+    if ((flags & ~RENAME_NOREPLACE) !== 0)
+      return process.unsimulated(`renameat2 with the flags ${flags}`, ERRNO.EINVAL);
+    return change(() => {
+      const [source, target] = [path(fromFolder, from), path(toFolder, to)];
+      if (flags === RENAME_NOREPLACE && exists(source) && exists(target)) fail(ERRNO.EEXIST);
+      files.rename(source, target);
+    });
+  };
+  /** Reads a `struct timespec` as milliseconds since 1970; undefined if it asks for no change. */
+  const timeAt = (pointer: number): number | undefined => {
+    const nanos = memory.int64(pointer + 8);
+    if (nanos === UTIME_OMIT) return undefined;
+    return nanos === UTIME_NOW ? files.disk.now : memory.int64(pointer) * 1000 + nanos / 1e6;
+  };
+
+  return {
+    openat(folder, name, flags, mode) {
+      const device = devices.get(memory.text(name));
+      if (device !== undefined) return descriptors.add(new Device(flags & O.ACCMODE, device));
+      if ((flags & (O.PATH | O.TMPFILE)) !== 0)
+        return process.unsimulated('open with O_PATH or O_TMPFILE', ERRNO.EOPNOTSUPP);
+      return onDisk((flags & (O.CREAT | O.TRUNC)) === 0 ? 'read' : 'change', () =>
+        descriptors.add(new DiskFile(process, path(folder, name), flags, mode)),
+      );
+    },
+    newfstatat(folder, name, into, flags) {
+      const device = devices.get(memory.text(name));
+      if (device !== undefined) return writeSpecialStatus(process, new Device(0, device).type, into);
+      return read(() => writeStatus(process, find('stat', path(folder, name), flags), into));
+    },
+    statfs: (name, into) =>
+      read(() => {
+        find('statfs', path(AT_FDCWD, name));
+        return writeDiskStatus(process, into);
+      }),
+    faccessat: (folder, name, mode) =>
+      read(() => {
+        const isExecutable = (find('access', path(folder, name)).mode & 0o111) !== 0;
+        return (mode & X_OK) === 0 || isExecutable ? 0 : ERRNO.EACCES;
+      }),
+    readlinkat(folder, name, into, size) {
+      const put = (target: string): number => Buffer.from(target).copy(memory.slice(into, size));
+      if (memory.text(name) === '/proc/self/exe') return put(running.invocation.file);
+      return read(() => {
+        const node = find('readlink', path(folder, name), AT_SYMLINK_NOFOLLOW);
+        return node.kind === 'link' ? put(node.target) : ERRNO.EINVAL;
+      });
+    },
+    getcwd(into, size) {
+      const text = Buffer.from(`${files.directory}\0`);
+      return text.length > size ? ERRNO.ERANGE : text.copy(memory.slice(into, size));
+    },
+    chdir: (name) => read(() => enter(path(AT_FDCWD, name))),
+    fchdir: (folder) => read(() => enter(pathOfFolder(process, folder))),
+    mkdirat: (folder, name, mode) =>
+      change(() => files.makeFolder(path(folder, name), mode & 0o1777 & ~files.umask)),
+    unlinkat: (folder, name, flags) =>
+      change(() =>
+        (flags & AT_REMOVEDIR) === 0
+          ? files.unlink(path(folder, name))
+          : files.removeFolder(path(folder, name)),
+      ),
+    symlinkat: (target, folder, name) =>
+      change(() => files.makeLink(memory.text(target), path(folder, name))),
+    linkat: (fromFolder, from, toFolder, to, flags) =>
+      flags === 0
+        ? change(() => files.link(path(fromFolder, from), path(toFolder, to)))
+        : process.unsimulated(`linkat with the flags ${flags}`, ERRNO.EINVAL),
+    renameat: (fromFolder, from, toFolder, to) => rename(fromFolder, from, toFolder, to, 0),
+    renameat2: rename,
+    truncate(name, size) {
+      if (size < 0) return ERRNO.EINVAL;
+      return change(() => {
+        const file = new DiskFile(process, path(AT_FDCWD, name), O.WRONLY, 0);
+        file.retain();
+        try {
+          file.resize(size);
+        } finally {
+          file.release();
+        }
+      });
+    },
+    fchmodat: (folder, name, mode) =>
+      change(() => {
+        const at = path(folder, name);
+        const node = find('chmod', at);
+        files.touch(at, node, { mode: (node.mode & ~0o7777) | (mode & 0o7777) });
+      }),
+    fchownat: (folder, name, user, group, flags) =>
+      read(() => {
+        find('chown', path(folder, name), flags);
+        return changeOwner(user, group);
+      }),
+    utimensat(folder, name, times, flags) {
+      if (name === 0) return process.unsimulated('utimensat without a path', ERRNO.EINVAL);
+      return change(() => {
+        const [accessed, modified] = [0, 16].map((at) => (times === 0 ? files.disk.now : timeAt(times + at)));
+        const at = path(folder, name);
+        files.touch(at, find('utime', at, flags), {
+          ...(accessed !== undefined && { accessed }),
+          ...(modified !== undefined && { modified }),
+        });
+      });
+    },
+  };
+}

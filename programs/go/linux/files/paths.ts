@@ -1,0 +1,32 @@
+import type { Inode, Volume } from '../../../os/disk/volume.ts';
+import { ERRNO, fail } from '../errno.ts';
+import type { LinuxProcess } from '../linux-process.ts';
+import { DiskFile } from './disk-file.ts';
+
+/** The descriptor that stands for the working directory. */
+export const AT_FDCWD = -100;
+
+/** Reads the path argument of a call such as `openat`, and makes it independent of the folder's descriptor. */
+export function pathAt(process: LinuxProcess, folder: number, pointer: number): string {
+  const name = process.memory.text(pointer);
+  if (folder === AT_FDCWD || name === '' || name.startsWith('/')) return name;
+  return `${pathOfFolder(process, folder)}/${name}`.replace(/^\/\//, '/');
+}
+
+/** The current path of an open folder, which may have been renamed or removed since. */
+export function pathOfFolder({ descriptors, running }: LinuxProcess, descriptor: number): string {
+  const file = descriptors.get(descriptor);
+  if (!(file instanceof DiskFile) || file.node.kind !== 'folder') return fail(ERRNO.ENOTDIR);
+  const { volume } = running.files.storeOf(file.node);
+  return search(volume, volume.root, file.node)?.replace(/^$/, '/') ?? fail(ERRNO.ENOENT);
+}
+
+function search(volume: Volume, from: Inode | undefined, wanted: Inode): string | undefined {
+  if (from === wanted) return '';
+  if (from?.kind !== 'folder') return undefined;
+  for (const [name, id] of from.entries) {
+    const rest = search(volume, volume.nodes.get(id), wanted);
+    if (rest !== undefined) return `/${name}${rest}`;
+  }
+  return undefined;
+}

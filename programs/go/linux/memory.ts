@@ -1,0 +1,72 @@
+const HIGH_WORD = 2 ** 32;
+
+/** The memory of a Go program, which is little-endian. */
+export class GoMemory {
+  private readonly source: { readonly buffer: ArrayBuffer };
+  private whole: Buffer;
+
+  constructor(source: { readonly buffer: ArrayBuffer }) {
+    this.source = source;
+    this.whole = Buffer.from(source.buffer);
+  }
+
+  /** All of the memory. The view is valid until the memory grows, which empties it. */
+  get bytes(): Buffer {
+    if (this.whole.length === 0) this.whole = Buffer.from(this.source.buffer);
+    return this.whole;
+  }
+
+  /** A view that is valid until Go runs again. */
+  slice(pointer: number, size: number): Buffer {
+    return this.bytes.subarray(pointer, pointer + size);
+  }
+
+  int32(pointer: number): number {
+    return this.bytes.readInt32LE(pointer);
+  }
+
+  setInt32(pointer: number, value: number): void {
+    this.bytes.writeInt32LE(value, pointer);
+  }
+
+  /** Reads a signed number, which is exact up to 2^53. */
+  int64(pointer: number): number {
+    const { bytes } = this;
+    return bytes.readUInt32LE(pointer) + bytes.readInt32LE(pointer + 4) * HIGH_WORD;
+  }
+
+  setInt64(pointer: number, value: number): void {
+    const { bytes } = this;
+    bytes.writeUInt32LE(value >>> 0, pointer);
+    bytes.writeInt32LE(Math.floor(value / HIGH_WORD), pointer + 4);
+  }
+
+  /** Writes a struct of `size` bytes that starts with these 64-bit fields, and is zero after them. */
+  setStruct(pointer: number, fields: readonly number[], size = 8 * fields.length): 0 {
+    this.bytes.fill(0, pointer, pointer + size);
+    for (const [at, value] of fields.entries()) this.setInt64(pointer + 8 * at, value);
+    return 0;
+  }
+
+  /** Reads a string that ends with a zero byte. */
+  text(pointer: number): string {
+    return this.bytes.toString('utf8', pointer, this.bytes.indexOf(0, pointer));
+  }
+
+  /** The buffers of an array of `struct iovec`. */
+  vectors(pointer: number, count: number): readonly Buffer[] {
+    return Array.from({ length: count }, (_, at) =>
+      this.slice(this.int64(pointer + 16 * at), this.int64(pointer + 16 * at + 8)),
+    );
+  }
+
+  /** Lets `read` fill one buffer, and distributes what it has read over an array of `struct iovec`. */
+  scatter(pointer: number, count: number, read: (into: Buffer) => number): number {
+    const parts = this.vectors(pointer, count);
+    const whole = Buffer.alloc(parts.reduce((sum, { length }) => sum + length, 0));
+    const result = read(whole);
+    let at = 0;
+    for (const part of parts) if (at < result) at += whole.copy(part, 0, at, Math.min(result, whole.length));
+    return result;
+  }
+}

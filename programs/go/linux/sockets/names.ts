@@ -1,0 +1,35 @@
+import { nodeOf, publicAddressOf } from '../../../os/tcp/addresses.ts';
+import { dnsFailure, hostNotFound } from '../../../os/tcp/failures.ts';
+import type { LinuxProcess } from '../linux-process.ts';
+
+/** The results of a lookup, as `overlay/net/names.go` numbers them. */
+const [FOUND, UNKNOWN, SERVER_DOWN] = [0, 1, 2];
+
+/** The host functions of `overlay/net/names.go`. */
+export function nameImports({
+  memory,
+  running: { kernel },
+}: LinuxProcess): Readonly<Record<string, (...values: number[]) => number | void>> {
+  const store = (address: string, into: number): void =>
+    memory.bytes.set(address.split('.').map(Number), into >>> 0);
+  return {
+    ownAddress: (into) => store(publicAddressOf(kernel.self), into),
+    lookup(pointer, size, into) {
+      const name = memory
+        .slice(pointer >>> 0, size)
+        .toString()
+        .toLowerCase()
+        .replace(/\.$/, '');
+      if (dnsFailure(kernel, name) !== null) return SERVER_DOWN;
+      const node = nodeOf(kernel, kernel.nodes.find((each) => each.toLowerCase() === name) ?? name);
+      if (node === null) {
+        // This records the failure in the trace, with a hint.
+        hostNotFound(name, 0);
+        return UNKNOWN;
+      }
+      // Members of a cluster resolve their own name to advertise it, so it must not yield the loopback address.
+      store(name === 'localhost' ? '127.0.0.1' : publicAddressOf(node), into);
+      return FOUND;
+    },
+  };
+}

@@ -1,0 +1,99 @@
+import { ERRNO } from '../errno.ts';
+import type { LinuxProcess } from '../linux-process.ts';
+import { AF } from './address.ts';
+import { ConnectionSocket } from './socket.ts';
+import type { IntegerOption, Socket } from './socket.ts';
+
+type Option = IntegerOption | `SO_${'TYPE' | 'ERROR' | 'LINGER' | 'ACCEPTCONN' | 'PROTOCOL' | 'DOMAIN'}`;
+
+/** The options by level and number. */
+const OPTIONS: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
+  0: { 1: 'IP_TOS' },
+  1: {
+    2: 'SO_REUSEADDR',
+    3: 'SO_TYPE',
+    4: 'SO_ERROR',
+    6: 'SO_BROADCAST',
+    7: 'SO_SNDBUF',
+    8: 'SO_RCVBUF',
+    9: 'SO_KEEPALIVE',
+    13: 'SO_LINGER',
+    15: 'SO_REUSEPORT',
+    30: 'SO_ACCEPTCONN',
+    38: 'SO_PROTOCOL',
+    39: 'SO_DOMAIN',
+  },
+  6: {
+    1: 'TCP_NODELAY',
+    4: 'TCP_KEEPIDLE',
+    5: 'TCP_KEEPINTVL',
+    6: 'TCP_KEEPCNT',
+    12: 'TCP_QUICKACK',
+    18: 'TCP_USER_TIMEOUT',
+  },
+  41: { 26: 'IPV6_V6ONLY' },
+};
+
+/** The types of socket, and the protocols of the Internet. */
+export const [SOCK_STREAM, SOCK_DGRAM, IPPROTO_TCP, IPPROTO_UDP] = [1, 2, 6, 17];
+
+const MAX_KEEP_ALIVE: Partial<Record<Option, number>> = {
+  TCP_KEEPIDLE: 32_767,
+  TCP_KEEPINTVL: 32_767,
+  TCP_KEEPCNT: 127,
+};
+
+/** Returns the value of an option, or a negated errno. */
+export function getOption(
+  process: LinuxProcess,
+  socket: Socket,
+  level: number,
+  number: number,
+): Buffer | number {
+  const option = optionOf(process, socket, level, number);
+  const isStream = socket instanceof ConnectionSocket;
+  const encode = (...values: readonly number[]): Buffer => Buffer.from(Int32Array.from(values).buffer);
+  if (typeof option === 'number') return option;
+  if (option === 'SO_ERROR') return encode(-socket.takeError());
+  if (option === 'SO_TYPE') return encode(isStream ? SOCK_STREAM : SOCK_DGRAM);
+  if (option === 'SO_DOMAIN') return encode(socket.family);
+  if (option === 'SO_PROTOCOL')
+    return encode(socket.family === AF.UNIX ? 0 : isStream ? IPPROTO_TCP : IPPROTO_UDP);
+  if (option === 'SO_ACCEPTCONN') return encode(Number(isStream && socket.state === 'listening'));
+  if (option === 'SO_LINGER') return encode(Number(socket.linger !== null), socket.linger ?? 0);
+  return encode(socket.options[option]);
+}
+
+/** Sets an option. Returns 0 or a negated errno. */
+export function setOption(
+  process: LinuxProcess,
+  socket: Socket,
+  level: number,
+  number: number,
+  bytes: Buffer,
+): number {
+  const option = optionOf(process, socket, level, number);
+  if (typeof option === 'number') return option;
+  if (bytes.length < (option === 'SO_LINGER' ? 8 : 4)) return ERRNO.EINVAL;
+  const value = bytes.readInt32LE(0);
+  if (option === 'SO_LINGER') {
+    socket.linger = value === 0 ? null : bytes.readInt32LE(4);
+    return 0;
+  }
+  if (!(option in socket.options)) return ERRNO.ENOPROTOOPT;
+  const max = MAX_KEEP_ALIVE[option];
+  if (max !== undefined && (value < 1 || value > max)) return ERRNO.EINVAL;
+  // Linux doubles the size of a buffer.
+  socket.options[option as IntegerOption] = option.endsWith('BUF') ? 2 * value : value;
+  socket.applyOptions();
+  return 0;
+}
+
+function optionOf(process: LinuxProcess, socket: Socket, level: number, number: number): Option | number {
+  if (level === IPPROTO_TCP && socket.family === AF.UNIX) return ERRNO.EOPNOTSUPP;
+  if (level === IPPROTO_TCP && !(socket instanceof ConnectionSocket)) return ERRNO.ENOPROTOOPT;
+  return (
+    OPTIONS[level]?.[number] ??
+    process.unsimulated(`the socket option ${number} of level ${level}`, ERRNO.ENOPROTOOPT)
+  );
+}

@@ -1,0 +1,30 @@
+import type { ServerExpiry } from '../../runtime/running-program.ts';
+import type { GoMemory } from '../linux/memory.ts';
+
+/** Where things are in the memory of Go's runtime, as `overlay/runtime/inspect.go` reports it. */
+export interface Layout {
+  /** The address of the variable that holds the end of the heap. */
+  readonly heapEnd: number;
+  /** The address of a slice whose elements begin with a pointer to a timer. */
+  readonly timers: number;
+  /** The offsets of the fields of a timer. */
+  readonly when: number;
+  readonly period: number;
+  readonly state: number;
+  /** The bit of `state` for a timer that is stopped, but still in the slice. */
+  readonly stoppedBit: number;
+}
+
+const ELEMENT_BYTES = 16;
+
+/** Reads the pending timers of a blocked program, without running it. Programs turn a timeout off with centuries. */
+export function pendingTimers(memory: GoMemory, layout: Layout): readonly ServerExpiry[] {
+  const [first, length] = [memory.int64(layout.timers), memory.int64(layout.timers + 8)];
+  return Array.from({ length }, (_, at) => memory.int64(first + ELEMENT_BYTES * at)).flatMap((timer) => {
+    const nanos = memory.int64(timer + layout.when);
+    const isStopped = (memory.bytes.readUInt8(timer + layout.state) & layout.stoppedBit) !== 0;
+    if (isStopped || nanos <= 0 || !Number.isSafeInteger(nanos)) return [];
+    const kind = memory.int64(timer + layout.period) > 0 ? 'interval' : 'timer';
+    return { kind, label: 'a timer', id: `${timer} ${nanos}`, due: Math.ceil(nanos / 1000) };
+  });
+}
