@@ -54,6 +54,7 @@ const LONG_TESTS = {
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
   go: ['programs/go/', 'examples/hashicorp-raft/'],
+  'go-servers': ['examples/etcd/', 'examples/nats/'],
   oracle: ['dev/oracle/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
@@ -231,7 +232,8 @@ export const LONG = [
     debian: SERVERS,
     tasks: () => withMongodb('failover', longTestTask('failover', longTestFiles('failover')), []),
   },
-  goTests('go', 'Go programs as nodes, and the example on hashicorp/raft'),
+  goTests('go', 'Go programs as nodes, their system calls against Linux, and the example on hashicorp/raft'),
+  goTests('go-servers', 'the examples on the real etcd and NATS'),
   goTests(
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",

@@ -1,0 +1,16 @@
+import { runSystem } from 'lockstep';
+import { expect, it } from 'vitest';
+import system from './system.ts';
+
+it(
+  'etcd is linearizable and keeps the guarantees of watches, in a run that repeats',
+  { timeout: 1_200_000 },
+  async () => {
+    const { violation, properties, hash } = await runSystem(system, 3);
+    const held = properties.filter(({ status }) => status === 'held').map(({ id }) => id);
+
+    expect(violation).toBeNull();
+    expect(held).toEqual(expect.arrayContaining(['linearizable', 'assertions-hold']));
+    expect((await runSystem(system, 3)).hash).toBe(hash);
+  },
+);
