@@ -3,21 +3,17 @@
 name: term-decreases
 summary: a member with a slow disk saves a newer term, and then overwrites it with an older one
 system: ../system.ts
-seed: 14
+seed: 38
 network: { latency: 50ms..200ms, order: fifo }
-disk: { latency: 0s..1ms }
-clocks: { drift: 500ppm }
-duration: 36.86027s
+disk: { latency: 0s..50ms }
+duration: 29.814603s
 recovery: 0s
+maxRecovery: 15s
 faults:
-  - { at: 13.479s, diskSlow: { node: raft3, latency: 0s..23.2605s, for: 23.2605s } }
-  - { at: 13.808s, isolate: raft2, for: 11.793s }
+  - { at: 8.537s, diskSlow: { node: raft2, latency: 0s..17.352s, for: 21.096398s } }
+  - { at: 9.55s, crash: raft1, for: 836ms }
+  - { at: 17.133s, crash: raft3, for: 1ms }
 requests:
-  - { at: 631ms, node: client1, body: { call: put, with: [key1, v8] } }
-  - { at: 3.097s, node: client1, body: { call: get, with: [key2] } }
-  - { at: 5.031s, node: client3, body: { call: get, with: [key3] } }
-  - { at: 8.597s, node: client2, body: { call: get, with: [key1] } }
-  - { at: 10.822s, node: client2, body: { call: put, with: [key1, v4] } }
-  - { at: 12.278s, node: client1, body: { call: put, with: [key3, v7] } }
-  - { at: 12.649s, node: client3, body: { call: put, with: [key2, v33] } }
-  - { at: 14.12s, node: client3, body: { call: get, with: [key3] } }
+  - { at: 947ms, node: client3, body: { call: get, with: [key1] } }
+  - { at: 3.042s, node: client1, body: { call: get, with: [key1] } }
+  - { at: 8.537s, node: client2, body: { call: put, with: [key2, v29] } }
