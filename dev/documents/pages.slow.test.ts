@@ -22,6 +22,7 @@ const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
   ...['system.ts', 'scenarios/two-leaders.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
+  ...['examples/etcd/system.ts', 'examples/nats/outages.ts'],
   'check',
   'service',
 ]);
