@@ -19,7 +19,7 @@ export class Locks {
   private held: readonly Lock[] = [];
   private readonly waiting: (() => void)[] = [];
 
-  /** The first lock that stands in the way of a request. */
+  /** The first lock that conflicts with a request. */
   conflictOf(wanted: Lock): Lock | undefined {
     if (wanted.mode === 'none') return undefined;
     return this.held.find(
