@@ -20,7 +20,7 @@ export const MSG = {
 } as const;
 
 /** The integer options of a new socket, by the names in socket(7), ip(7), ipv6(7) and tcp(7). */
-export function defaultOptions(): Record<IntegerOption, number> {
+function defaultOptions(): Record<IntegerOption, number> {
   return {
     SO_REUSEADDR: 0,
     SO_REUSEPORT: 0,
