@@ -1,6 +1,7 @@
 import real from 'node:vm';
 import type { Context, RunningCodeOptions } from 'node:vm';
 import { program } from '../../runtime/current.ts';
+import { runTimedScript } from '../../runtime/watchdog/script-timeouts.ts';
 import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 
@@ -64,7 +65,7 @@ function runWithTimeout(options: unknown, run: (options: unknown) => unknown): u
   if (typeof timeout !== 'number' || !(timeout > 0)) return run(options);
   const realMs = Math.max(timeout, MIN_REAL_TIMEOUT_MS);
   try {
-    return run({ ...(options as object), timeout: realMs });
+    return runTimedScript(realMs, () => run({ ...(options as object), timeout: realMs }));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     program().kernel.spend(timeout * 1000);

@@ -7,6 +7,7 @@ import { ExitError, currentProgramOrNull } from '../current.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { MAX_HEAP_BYTES, isHeapFull } from './heap.ts';
 import { heartbeat, isLeavingStep, watching } from './heartbeat.ts';
+import { forgetTimedScripts, isScriptTimingOut } from './script-timeouts.ts';
 import { watchThread } from './watchdog-thread.ts';
 import type { Resource, WatchedThread } from './watchdog-thread.ts';
 
@@ -101,7 +102,7 @@ function stopStep(exceeded: Resource): boolean {
   const clues = lines.length === 0 ? [] : [{ label: 'running', lines }];
   program.termination.failRun(exceeded === 'memory' ? outOfMemory(clues) : endlessLoop(clues));
   const isCritical = isLeavingStep() || watching[0] === 0 || CRITICAL.test(frames[0]?.getFileName() ?? '');
-  if (isCritical) return false;
+  if (isCritical || isScriptTimingOut()) return false;
   discardStack();
   return true;
 }
@@ -164,6 +165,7 @@ function formatFrames(
 function discardStack(): void {
   // Make Node forget the callbacks that were running, as after any uncaught error; otherwise it would abort.
   (Reflect.get(process, '_fatalException') as (error: Error) => void)(new ExitError());
+  forgetTimedScripts();
   const session = new Session();
   session.connect();
   session.post('Runtime.terminateExecution');
