@@ -126,6 +126,12 @@ export const LONG = [
   },
   ...[1, 2, 3, 4, 5, 6, 7, 8].map(knownBugs),
   {
+    name: 'mutations',
+    covers: "a fresh sample of one-line mutations of each source folder, against the gate's tests",
+    debian: SERVERS,
+    tasks: () => [task('mutations', `npx tsx dev/mutations/main.ts --seed ${firstFreshSeed()}`, 1500)],
+  },
+  {
     name: 'versions',
     covers: `each example finds its bug, with the same hash with Node ${NODE_VERSIONS.join(', ')}`,
     debian: DATABASES,
