@@ -2,7 +2,7 @@ import { STATUS_CODES } from 'node:http';
 import { shortenContent } from '../../../runtime/labels/short-text.ts';
 import { FRAME, FrameReader, PREFACE, hasValidLength } from './frames.ts';
 import type { Frame } from './frames.ts';
-import { decodeFields } from './header-block.ts';
+import { HeaderDecoder } from './header-decoder.ts';
 
 /** The default max frame size, which applies unless a program raises it. */
 const MAX_FRAME_LENGTH = 16_384;
@@ -48,7 +48,10 @@ function formatContent({ type, payload }: Frame): readonly string[] {
 }
 
 function formatHeaders(block: Buffer): readonly string[] {
-  const fields = new Map(decodeFields(block)?.map(({ name, value }) => [name, value]));
+  const decoded = new HeaderDecoder().decode(block);
+  // The block refers to earlier ones of its connection.
+  if (decoded === null) return ['compressed headers'];
+  const fields = new Map(decoded.map(({ name, value }) => [name, value]));
   const status = fields.get(':status');
   const result = fields.get('grpc-status');
   return [

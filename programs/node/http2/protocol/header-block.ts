@@ -31,28 +31,3 @@ export function encodeFields(fields: readonly Field[]): Buffer {
     ]),
   );
 }
-
-/** Decodes a header block. Null if it is compressed, which no simulated peer does. */
-export function decodeFields(block: Buffer): readonly Field[] | null {
-  const fields: Field[] = [];
-  let at = 0;
-  const text = (): string => {
-    let length = block[at] ?? 0;
-    at += 1;
-    for (let shift = 0, isLong = length === LONG; isLong; shift += 7) {
-      const byte = block[at] ?? 0;
-      at += 1;
-      length += (byte & 0x7f) * 2 ** shift;
-      isLong = byte > 0x7f;
-    }
-    at += length;
-    return block.toString('latin1', at - length, at);
-  };
-  while (at < block.length) {
-    const form = block[at];
-    if (form !== LITERAL && form !== NEVER_INDEXED) return null;
-    at += 1;
-    fields.push({ name: text(), value: text(), isSensitive: form === NEVER_INDEXED });
-  }
-  return at === block.length ? fields : null;
-}
