@@ -175,7 +175,9 @@ export class Network<T extends ProcessTypes> {
     const receiver = this.world.machine(to);
     const remote = sender.member && receiver.member ? this.between : this.toClients;
     const profile = from !== to && sender.host === receiver.host ? LOOPBACK : remote;
-    const link = new Link<T>(from, to, sender.asks && receiver.member, profile);
+    // A program sends only packets, whatever its group.
+    const carriesRequests = sender.asks && sender.program === null && receiver.member;
+    const link = new Link<T>(from, to, carriesRequests, profile);
     this.links[from * this.nodeCount + to] = link;
     return link;
   }
