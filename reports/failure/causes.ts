@@ -31,14 +31,21 @@ const NEAR = 1;
  */
 const STATE = 4;
 
+/** The positions of a node's events, in ascending order. The rare kinds have lists so that no search visits all events. */
+interface NodeEvents {
+  readonly all: number[];
+  readonly starts: number[];
+  readonly withNote: number[];
+  readonly withLoss: number[];
+}
+
 /**
  * Finds the causes of a trace's events: a sent message, a started save, an earlier state change or a fault.
  */
 export class Causes {
   private readonly events: readonly TraceEvent[];
   private readonly faults: readonly InjectedFault[];
-  /** Positions of the events of each node. */
-  private readonly byNode = new Map<string, number[]>();
+  private readonly byNode = new Map<string, NodeEvents>();
   private readonly numbers: readonly number[];
   /** The position of the last event of the causal chain. */
   private readonly end: number;
@@ -51,9 +58,12 @@ export class Causes {
     for (const [at, event] of events.entries()) {
       const node = nodeOf(event);
       if (node === null) continue;
-      const known = this.byNode.get(node);
-      if (known === undefined) this.byNode.set(node, [at]);
-      else known.push(at);
+      const own = this.byNode.get(node) ?? { all: [], starts: [], withNote: [], withLoss: [] };
+      this.byNode.set(node, own);
+      own.all.push(at);
+      if (event.e === 'start') own.starts.push(at);
+      if (hasNote(event)) own.withNote.push(at);
+      if (effectsOf(event).some(isLost)) own.withLoss.push(at);
     }
   }
 
@@ -225,16 +235,21 @@ export class Causes {
     node: string,
     before: number,
     wanted: (effect: Effect, event: TraceEvent) => boolean,
+    among: keyof NodeEvents = 'all',
   ): number | null {
-    for (const [at, event] of this.backwards(node, before)) {
+    for (const [at, event] of this.backwards(node, before, among)) {
       if (effectsOf(event).some((effect) => wanted(effect, event))) return at;
     }
     return null;
   }
 
   /** The events of a node before a position, the latest first. */
-  private *backwards(node: string, before: number): Generator<[at: number, event: TraceEvent]> {
-    const own = this.byNode.get(node) ?? [];
+  private *backwards(
+    node: string,
+    before: number,
+    among: keyof NodeEvents = 'all',
+  ): Generator<[at: number, event: TraceEvent]> {
+    const own = this.byNode.get(node)?.[among] ?? [];
     for (let i = firstNotBelow(own, before) - 1; i >= 0; i--) {
       const at = own[i] ?? 0;
       const event = this.events[at];
@@ -308,6 +323,7 @@ export class Causes {
         before,
         (effect) =>
           effect['send'] === send && isLost(effect) && isDeepStrictEqual(effect['message'], message),
+        'withLoss',
       );
       const at = lost === null ? undefined : this.events[lost]?.t;
       if (at === undefined) continue;
@@ -364,20 +380,18 @@ export class Causes {
    * start.
    */
   private stateCauses(node: string, before: number): readonly Cause[] {
-    const found: Cause[] = [];
-    let steps = 0;
-    let noted: number | undefined;
-    for (const [at, event] of this.backwards(node, before)) {
-      steps += 1;
-      if (event.e === 'start') {
-        const distance = event['disk'] === 'durable' ? STATE + Math.log2(steps) : NEAR + Math.log10(steps);
-        return [...found, { at, distance, ...(noted === undefined ? {} : { via: noted }) }];
-      }
-      if (noted !== undefined || !hasNote(event)) continue;
-      noted = at;
-      found.push({ at, distance: STATE + Math.log2(steps) });
-    }
-    return found;
+    const own = this.byNode.get(node);
+    if (own === undefined) return [];
+    const latest = (positions: readonly number[]): number =>
+      positions[firstNotBelow(positions, before) - 1] ?? -1;
+    const stepsSince = (at: number): number => firstNotBelow(own.all, before) - firstNotBelow(own.all, at);
+    const [start, noted] = [latest(own.starts), latest(own.withNote)];
+    const found = noted > start ? [{ at: noted, distance: STATE + Math.log2(stepsSince(noted)) }] : [];
+    if (start < 0) return found;
+    const steps = stepsSince(start);
+    const distance =
+      this.events[start]?.['disk'] === 'durable' ? STATE + Math.log2(steps) : NEAR + Math.log10(steps);
+    return [...found, { at: start, distance, ...(noted > start && { via: noted }) }];
   }
 }
 
