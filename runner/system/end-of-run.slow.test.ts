@@ -10,14 +10,15 @@ import { createBackend } from '../create-backend.ts';
 import { inputOf, parseSystemScenario, printSystemScenario, scenarioOf } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 
-/** Runs the command on a system with one program and one property. */
-async function command(app: string, property: string, ...argv: string[]) {
+/** Runs the command on a system with one program. `parts` are more options of the system. */
+async function command(app: string, parts: string, ...argv: string[]) {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
   writeTree(sandbox.directory, {
     'app.mjs': app,
-    'system.mjs': `import { answersInTheEnd, defineSystem, inTheEnd, program } from 'lockstep';
-      export default defineSystem({ nodes: { app: program('./app.mjs') }, faults: [], chaos: 1e6, properties: [${property}] });`,
+    'system.mjs': `import { answersInTheEnd, defineSystem, httpClient, program } from 'lockstep';
+      const app = program('./app.mjs');
+      export default defineSystem({ nodes: { app }, faults: [], chaos: 1e6, ${parts} });`,
   });
   const code = await sandbox.run(createBackend(sandbox.host()), '--system', './system.mjs', ...argv);
   return { code, output: sandbox.stdout, directory: sandbox.directory };
@@ -30,15 +31,23 @@ it.each([
   'with %s, an undecided property is named under the heading and in JSON',
   async (option, seeds, schema, field) => {
     const given = [
-      'setTimeout(() => {}, 7_200_000);',
-      "inTheEnd('done', () => false)",
+      `let n = 0;
+      const serve = (_, response) => setTimeout(() => response.end(), (n += 1) % 3 === 0 ? 7_200_000 : 0);
+      (await import('node:http')).createServer(serve).listen(80);`,
+      "nodes: { app, ann: httpClient() }, requests: { ann: [{ url: 'http://app/' }] }, properties: [answersInTheEnd()]",
       option,
       seeds,
     ] as const;
     const { code, output } = await command(...given);
-    expect([code, output]).toEqual([0, expect.stringMatching(/^PASSED.*\n +warning +done is undecided/)]);
+    expect([code, output]).toEqual([
+      0,
+      expect.stringMatching(/^PASSED.*\n +warning +answers-in-the-end is undecided/),
+    ]);
     const { properties } = schema.parse(JSON.parse((await command(...given, '--json')).output));
-    expect(properties.find(({ id }) => id === 'done')).toMatchObject({ status: 'not-exercised', ...field });
+    expect(properties.find(({ id }) => id === 'answers-in-the-end')).toMatchObject({
+      status: 'not-exercised',
+      ...field,
+    });
   },
 );
 
@@ -46,7 +55,7 @@ it('a shrunk failure keeps its clues and its wait', async () => {
   const hangs = 'export const ask = () => new Promise(() => {});';
   const { code, output, directory } = await command(
     hangs,
-    "answersInTheEnd({ ask: 'ask' })",
+    "properties: [answersInTheEnd({ ask: 'ask' })]",
     '--seeds',
     '1..1',
   );

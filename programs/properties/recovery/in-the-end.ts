@@ -1,5 +1,6 @@
 import { conditionMonitor, propertyIdOf } from '../../../sim/index.ts';
 import type { InvariantDetails, InvariantView, ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
+import { unfinishedWork } from './expiries.ts';
 import { RecoveryWait } from './recovery-wait.ts';
 
 /**
@@ -48,7 +49,9 @@ export function inTheEnd(
         id,
         outstanding() {
           const violation = evaluate(null);
-          return violation && { subject: id, isOverdue: false, violation: () => violation };
+          return (
+            violation && { subject: id, isOverdue: unfinishedWork(view) === null, violation: () => violation }
+          );
         },
       });
       wait.beginAt(plannedEnd);

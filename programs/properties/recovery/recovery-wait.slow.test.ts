@@ -126,20 +126,18 @@ describe('the wait for a recovery', () => {
     );
   });
 
-  it('fails for an overdue call if the bound ends it, and leaves a condition undecided', async () => {
+  it('fails for a call or a condition if the bound ends it, and says how to wait longer', async () => {
     expect((await runOf(asking(after(7200)))).violation?.remedy).toMatch(
       /a timer of 2 h in app \(app\.mjs:4:/,
     );
-    expect(await runOf(ending(after(7200)))).toMatchObject({
-      violation: null,
-      outcome: 'undecided',
-      warnings: ['undecided'],
-    });
+    expect((await runOf(ending(after(7200)))).violation?.remedy).toContain('recovery: 121 * MINUTE');
+    expect((await runOf({ ...ending(after(7200)), recovery: 121 * MINUTE })).outcome).toBe('held');
   });
 
   it('ends at its limit of events', async () => {
-    const { outcome, events } = await runOf(ending(`${after(3000)} setInterval(() => {}, 10);`));
-    expect([outcome, events < 55_000]).toEqual(['undecided', true]);
+    const { violation, events } = await runOf(ending(`${after(3000)} setInterval(() => {}, 10);`));
+    expect(violation?.remedy).toContain('at its limit of 50,000 events, before a timer of 50 min');
+    expect(events).toBeLessThan(55_000);
   });
 
   it.each([

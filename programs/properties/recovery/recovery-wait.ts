@@ -235,8 +235,11 @@ export class RecoveryWait {
       return;
     }
     const minutes = Math.ceil(((expiry?.due ?? 2 * view.now) - view.recoveryFrom) / MINUTE) + 1;
-    const advice = quiet === undefined ? '' : ` To wait longer, give the property quiet: '${minutes}min'.`;
-    report.violate(id, withHint(violation, `The wait ${ending}.${advice}`));
+    const setting =
+      quiet === undefined
+        ? `the system recovery: ${minutes} * MINUTE`
+        : `the property quiet: '${minutes}min'`;
+    report.violate(id, withHint(violation, `The wait ${ending}. To wait longer, give ${setting}.`));
   }
 }
 
