@@ -4,15 +4,17 @@ const HIGH_WORD = 2 ** 32;
 export class GoMemory {
   private readonly source: { readonly buffer: ArrayBuffer };
   private whole: Buffer;
+  private wholeView: DataView;
 
   constructor(source: { readonly buffer: ArrayBuffer }) {
     this.source = source;
     this.whole = Buffer.from(source.buffer);
+    this.wholeView = new DataView(source.buffer);
   }
 
   /** All of the memory. The view is valid until the memory grows, which empties it. */
   get bytes(): Buffer {
-    if (this.whole.length === 0) this.whole = Buffer.from(this.source.buffer);
+    this.followGrowth();
     return this.whole;
   }
 
@@ -22,23 +24,23 @@ export class GoMemory {
   }
 
   int32(pointer: number): number {
-    return this.bytes.readInt32LE(pointer);
+    return this.view.getInt32(pointer, true);
   }
 
   setInt32(pointer: number, value: number): void {
-    this.bytes.writeInt32LE(value, pointer);
+    this.view.setInt32(pointer, value, true);
   }
 
   /** Reads a signed number, which is exact up to 2^53. */
   int64(pointer: number): number {
-    const { bytes } = this;
-    return bytes.readUInt32LE(pointer) + bytes.readInt32LE(pointer + 4) * HIGH_WORD;
+    const { view } = this;
+    return view.getUint32(pointer, true) + view.getInt32(pointer + 4, true) * HIGH_WORD;
   }
 
   setInt64(pointer: number, value: number): void {
-    const { bytes } = this;
-    bytes.writeUInt32LE(value >>> 0, pointer);
-    bytes.writeInt32LE(Math.floor(value / HIGH_WORD), pointer + 4);
+    const { view } = this;
+    view.setUint32(pointer, value >>> 0, true);
+    view.setInt32(pointer + 4, Math.floor(value / HIGH_WORD), true);
   }
 
   /** Writes a struct of `size` bytes that starts with these 64-bit fields, and is zero after them. */
@@ -68,5 +70,16 @@ export class GoMemory {
     let at = 0;
     for (const part of parts) if (at < result) at += whole.copy(part, 0, at, Math.min(result, whole.length));
     return result;
+  }
+
+  private get view(): DataView {
+    this.followGrowth();
+    return this.wholeView;
+  }
+
+  private followGrowth(): void {
+    if (this.whole.length > 0) return;
+    this.whole = Buffer.from(this.source.buffer);
+    this.wholeView = new DataView(this.source.buffer);
   }
 }

@@ -53,7 +53,7 @@ export function describeGoroutines(listing: string, packages: ReadonlySet<string
     .sort((a, b) => rank(b.reason) - rank(a.reason) || b.micros - a.micros)
     .map(({ reason, frame, micros, size }) => {
       const others = size === 1 ? '' : `, and ${count(size - 1)} more`;
-      const name = frame.name.slice(frame.name.lastIndexOf('/') + 1);
+      const name = frame.name.slice(frame.name.lastIndexOf('/') + 1).replaceAll('%2e', '.');
       return `${name} (${shortPlace(frame.place)}) in ${reason} for ${durationOfMicros(micros)}${others}`;
     });
 }

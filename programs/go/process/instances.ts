@@ -1,3 +1,5 @@
+import { setFlagsFromString } from 'node:v8';
+
 /** What is used of `WebAssembly`, which the types of Node leave out. */
 interface WebAssembly {
   readonly Module: {
@@ -29,6 +31,12 @@ export const PAGE_BYTES = 65_536;
 const GROWTH_BYTES = 32 << 20;
 /** An instance whose memory has grown beyond this size is not kept. */
 const MAX_KEPT_BYTES = 512 << 20;
+
+/**
+ * The bytes of a function that V8 executes before it optimises the function. A server has thousands of functions
+ * that run often, and with V8's far lower default, compiling them takes a third of a campaign's CPU time.
+ */
+const TIERING_BUDGET = 300_000_000;
 
 /** The addresses from `start` to before `end`. */
 export interface Range {
@@ -123,6 +131,7 @@ export class InstancePool {
   private initial: Uint8Array | null = null;
 
   constructor(bytes: Uint8Array) {
+    setFlagsFromString(`--wasm-tiering-budget=${TIERING_BUDGET}`);
     this.module = new wasm.Module(bytes);
   }
 
