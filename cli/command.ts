@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { withLoadStatus } from '../programs/runtime/load-status.ts';
 import { setOutputPaths } from '../programs/runtime/modules/lockstep-output.ts';
 import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import { MAX_YAML_BYTES } from '../runner/files/input-file.ts';
@@ -36,7 +37,11 @@ export async function command(
     // Ctrl-C pressed while all this was loading is handled by the launcher, before the work begins.
     await host.yieldNow();
     await receivePipes(inputs, action.maxInputBytes ?? MAX_YAML_BYTES, host);
-    return await action.execute(request, show, { ...host, progress: terminalProgress(show, host) }, backend);
+    const progress = terminalProgress(show, host);
+    return await withLoadStatus(
+      (line) => progress.status(line),
+      () => action.execute(request, show, { ...host, progress }, backend),
+    );
   } catch (error) {
     const known =
       error instanceof CommandError

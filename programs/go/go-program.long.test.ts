@@ -7,7 +7,7 @@ import { keyValueStore } from '../../sim/linearizability/models/key-value-store.
 import { linearizable } from '../properties/linearizable.ts';
 import { inTheEnd } from '../properties/recovery/in-the-end.ts';
 import { simulate } from '../script/simulate.ts';
-import { observedRun } from '../testing/observed-run.ts';
+import { observedRun, programWith } from '../testing/observed-run.ts';
 import { temporaryProject, writeTree } from '../testing/temporary-project.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { goProgram } from './go-program.ts';
@@ -30,6 +30,26 @@ describe('a Go program', () => {
     });
 
     expect(text).toBe('POST /orders lamp');
+  });
+
+  it('serves HTTP/2 with compressed headers to a Node program', async () => {
+    const client = programWith(`
+      import { once } from 'node:events';
+      const session = (await import('node:http2')).connect('http://server:8080');
+      export async function order(item) {
+        const stream = session.request({ 'x-order': item }).resume();
+        const [[headers], [trailers]] = await Promise.all([once(stream, 'response'), once(stream, 'trailers')]);
+        return [headers[':status'], headers['x-order'], trailers['x-result']];
+      }`);
+    const items = ['a lamp', 'a chair', 'a lamp'];
+    const responses: unknown[] = [];
+    await simulate(1, async (world) => {
+      await world.start('server', probe('http2'));
+      await world.start('client', client);
+      for (const item of items) responses.push(await world.call('client', 'order', item));
+    });
+
+    expect(responses).toEqual(items.map((item) => [200, item, item]));
   });
 
   it('has the arguments, environment, files, name and clock of its machine', async () => {
@@ -135,9 +155,11 @@ describe('a Go program', () => {
 
   it('fails the run when it panics, and the report names the Go function', async () => {
     const system = defineSystem({ nodes: { app: probe('panic') }, faults: [], chaos: 5 * SECOND });
-    const { violation } = await observedRun(system);
+    const result = await observedRun(system);
+    const { violation } = result;
 
     expect(violation?.property).toBe('no-crash');
+    expect(JSON.stringify(result)).toMatch(/main\.waitForever \(probe\/main\.go:\d+\) in chan send/);
     expect(JSON.stringify(violation)).toContain('assignment to entry in nil map');
     expect(JSON.stringify(violation)).toMatch(
       /main\.crash \(example\.com\/probe\/main\.go:\d+\), called by main\.main/,
@@ -244,15 +266,15 @@ describe('the build', () => {
     .run(['env', 'GOCACHE'])
     .trim();
 
-  it('has a digest that follows the sources, and not their folder', () => {
+  it('has a digest that follows the sources, and not their folder', async () => {
     const tree = { ...MODULE, 'main.go': mainThat('println(1)') };
     const folder = temporaryProject(tree);
-    const { digest } = build(folder);
+    const { digest } = await build(folder);
 
-    expect(build(folder).digest).toBe(digest);
-    expect(build(temporaryProject(tree)).digest).toBe(digest);
+    expect((await build(folder)).digest).toBe(digest);
+    expect((await build(temporaryProject(tree))).digest).toBe(digest);
     writeTree(folder, { 'main.go': mainThat('println(2)') });
-    expect(build(folder).digest).not.toBe(digest);
+    expect((await build(folder)).digest).not.toBe(digest);
     expect(readdirSync(join(folder, '.cache/lockstep/go'))).toEqual([expect.stringMatching(/\.wasm$/)]);
   });
 
@@ -264,11 +286,16 @@ describe('the build', () => {
       { ...MODULE, 'main.go': mainThat('missing()') },
       /main\.go:3:\d+: undefined: missing/,
     ],
+    [
+      'a compile error in a file for Linux',
+      { ...MODULE, 'main_linux.go': mainThat('missing()') },
+      /\nmain_linux\.go:3:\d+: undefined: missing/,
+    ],
     ['a library', { ...MODULE, 'a.go': 'package store\n' }, /this is package store/],
     ['no Go files', MODULE, /no Go files/],
     ['no module', { 'main.go': mainThat('') }, /in no Go module/],
-  ])('refuses a folder with %s', (_name, tree, message) => {
-    expect(() => build(temporaryProject(tree))).toThrow(message);
+  ])('refuses a folder with %s', async (_name, tree, message) => {
+    await expect(build(temporaryProject(tree))).rejects.toThrow(message);
   });
 
   const LIBRARY = {
@@ -278,15 +305,15 @@ describe('the build', () => {
   const USER = 'package main\n\nimport "example.com/lib"\n\nfunc main() { println(lib.Answer()) }\n';
   const REQUIRES = `${MODULE['go.mod']}require example.com/lib v1.0.0\nreplace example.com/lib => ./lib\n`;
 
-  it('compiles the files for Linux of a vendored module', () => {
+  it('compiles the files for Linux of a vendored module', async () => {
     const folder = temporaryProject({ ...LIBRARY, 'go.mod': REQUIRES, 'main.go': USER });
     execFileSync('go', ['mod', 'vendor'], { cwd: folder });
     rmSync(join(folder, 'lib/answer_linux.go'));
 
-    expect(build(folder).packages).toContain('example.com/lib');
+    expect((await build(folder)).packages).toContain('example.com/lib');
   });
 
-  it("compiles the files for Linux of a workspace's modules, and of those in the module cache", () => {
+  it("compiles the files for Linux of a workspace's modules, and of those in the module cache", async () => {
     const store = join(import.meta.dirname, '../../examples/hashicorp-raft/store');
     const [unix = ''] = /golang\.org\/x\/sys v\S+/.exec(readFileSync(join(store, 'go.mod'), 'utf8')) ?? [];
     const folder = temporaryProject({
@@ -298,14 +325,14 @@ describe('the build', () => {
       'pid.go': 'package main\n\nimport "golang.org/x/sys/unix"\n\nvar pid = unix.Gettid()\n',
     });
 
-    expect([...build(folder).packages].sort()).toEqual([
+    expect([...(await build(folder)).packages].sort()).toEqual([
       'example.com/app',
       'example.com/lib',
       'golang.org/x/sys/unix',
     ]);
   });
 
-  it('names a package that has only assembly, and the remedy', () => {
+  it('names a package that has only assembly, and the remedy', async () => {
     const assembly = 'TEXT ·Answer(SB),0,$0-8\n\tRET\n';
     const folder = temporaryProject({
       ...LIBRARY,
@@ -315,13 +342,25 @@ describe('the build', () => {
       'main.go': USER,
     });
 
-    expect(() => build(folder)).toThrow(/example\.com\/lib has assembly.*-tags=purego/);
+    await expect(build(folder)).rejects.toThrow(/example\.com\/lib has assembly.*-tags=purego/);
   });
 
-  it('accepts cgo that has a fallback', () => {
+  it('accepts a function without a body in a package that has an empty assembly file for Linux', async () => {
+    const folder = temporaryProject({
+      ...LIBRARY,
+      'lib/unused_linux.go': 'package lib\n\nfunc unused()\n',
+      'lib/empty_linux.s': '',
+      'go.mod': REQUIRES,
+      'main.go': USER,
+    });
+
+    expect((await build(folder)).packages).toContain('example.com/lib');
+  });
+
+  it('accepts cgo that has a fallback', async () => {
     const fallback = '//go:build !cgo\n\npackage main\n\nfunc answer() {}\n';
     const tree = { ...MODULE, 'main.go': mainThat('answer()'), 'c.go': WITH_CGO, 'pure.go': fallback };
 
-    expect(build(temporaryProject(tree)).digest).toMatch(/^[0-9a-f]{16}$/);
+    expect((await build(temporaryProject(tree))).digest).toMatch(/^[0-9a-f]{16}$/);
   });
 });

@@ -43,7 +43,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
 
   const calledHere = new Error('called here');
   const load = (folderOf: FolderOf = folderInStack): Promise<Code> =>
-    Promise.resolve(codeOf(pathOf(folder, folderOf(calledHere))));
+    codeOf(pathOf(folder, folderOf(calledHere)));
   const process = createProgramProcess(
     load,
     { file: `/${basename(folder)}`, args, env, files, restart },
@@ -59,17 +59,23 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
 /** The packages that this thread has built, by folder. All nodes and runs of a package share its compiled code. */
 const built = new Map<string, Code>();
 
-function codeOf(folder: string): Code {
-  let code = built.get(folder);
-  if (code === undefined) {
-    const build = buildGoPackage(folder);
-    code = {
-      digest: build.digest,
-      file: `/${basename(folder)}`,
-      hasAssertions: hasAssertions(build),
-      start: starterOf(build),
-    };
-    built.set(folder, code);
-  }
+/** The latest build. Builds run in turn, because concurrent ones would each compile the packages that they share. */
+let latest: Promise<unknown> = Promise.resolve();
+
+function codeOf(folder: string): Promise<Code> {
+  const code = latest.then(async () => built.get(folder) ?? buildCode(folder));
+  latest = code.catch(() => undefined);
+  return code;
+}
+
+async function buildCode(folder: string): Promise<Code> {
+  const build = await buildGoPackage(folder);
+  const code = {
+    digest: build.digest,
+    file: `/${basename(folder)}`,
+    hasAssertions: hasAssertions(build),
+    start: starterOf(build),
+  };
+  built.set(folder, code);
   return code;
 }

@@ -10,30 +10,36 @@ import { withTag } from './toolchain.ts';
 import { goProgram } from '../go-program.ts';
 
 /** Builds with a mock of `go` that prints these values of `go env`. */
-function buildWith({ version = 'go1.26.3', root = 'root', moduleFile = 'go.mod' }): void {
+function buildWith({ version = 'go1.26.3', root = 'root', moduleFile = 'go.mod' }): Promise<unknown> {
   const script = `#!/bin/sh\nprintf '%s\\n' '${version}' "$PWD/${root}" "$PWD/${moduleFile}" "$PWD/modules"\n`;
   const folder = temporaryProject({ 'bin/go': script });
   chmodSync(join(folder, 'bin/go'), 0o755);
-  buildGoPackage(folder, { PATH: join(folder, 'bin') });
+  return buildGoPackage(folder, { PATH: join(folder, 'bin') });
 }
 
 describe('the build of a Go program refuses', () => {
-  it('a missing toolchain', () => {
+  it('a missing toolchain', async () => {
     const folder = temporaryProject({});
 
-    expect(() => buildGoPackage(folder, { PATH: folder })).toThrow(/no `go` on the PATH\. Install Go 1\.26/);
+    await expect(buildGoPackage(folder, { PATH: folder })).rejects.toThrow(
+      /no `go` on the PATH\. Install Go 1\.26/,
+    );
   });
 
-  it.each(['go1.25.4', 'go1.27rc1', 'go1.260.0'])('the version %s', (version) => {
-    expect(() => buildWith({ version })).toThrow(new RegExp(`needs Go 1\\.26, .* this is ${version}\\.`));
+  it.each(['go1.25.4', 'go1.27rc1', 'go1.260.0'])('the version %s', async (version) => {
+    await expect(buildWith({ version })).rejects.toThrow(
+      new RegExp(`needs Go 1\\.26, .* this is ${version}\\.`),
+    );
   });
 
-  it('a toolchain in the module cache', () => {
-    expect(() => buildWith({ root: 'modules/golang.org/toolchain' })).toThrow(/into its module cache/);
+  it('a toolchain in the module cache', async () => {
+    await expect(buildWith({ root: 'modules/golang.org/toolchain' })).rejects.toThrow(
+      /into its module cache/,
+    );
   });
 
-  it('a folder outside any module', () => {
-    expect(() => buildWith({ moduleFile: 'null' })).toThrow(/in no Go module/);
+  it('a folder outside any module', async () => {
+    await expect(buildWith({ moduleFile: 'null' })).rejects.toThrow(/in no Go module/);
   });
 
   it('a standard library that its patches do not fit', () => {
@@ -42,10 +48,10 @@ describe('the build of a Go program refuses', () => {
     );
   });
 
-  it('a file in place of a folder', () => {
+  it('a file in place of a folder', async () => {
     const file = join(temporaryProject({ 'main.go': '' }), 'main.go');
 
-    expect(() => buildGoPackage(file, {})).toThrow(/takes the folder of a package main/);
+    await expect(buildGoPackage(file, {})).rejects.toThrow(/takes the folder of a package main/);
   });
 });
 

@@ -22,11 +22,19 @@ export function writeOverlay(overlay: Overlay, folder: string): string {
   const replaced = [...overlay].map(([path, source], index) => {
     if (source === 'hidden') return [path, ''] as const;
     if ('file' in source) return [path, source.file] as const;
-    const file = join(folder, `${index}.txt`);
+    const file = join(folder, `overlay-${index}.txt`);
     writeFileSync(file, source.text);
     return [path, file] as const;
   });
   const file = join(folder, 'overlay.json');
   writeFileSync(file, JSON.stringify({ Replace: Object.fromEntries(replaced) }));
   return file;
+}
+
+/** Replaces the files of {@link writeOverlay} in the compiler's errors with the paths that they stand for. */
+export function withOverlaidPaths(errors: string, overlay: Overlay, show: (path: string) => string): string {
+  const paths = [...overlay.keys()];
+  return errors.replace(/^.*\/overlay-(\d+)\.txt(?=:)/gm, (file, index) =>
+    show(paths[Number(index)] ?? file),
+  );
 }

@@ -25,7 +25,7 @@ func main() {
 		"serve": serve, "machine": machine, "orders": orders, "sockets": sockets,
 		"echo": echo, "count": count, "panic": crash, "exit": exit, "fill": fill, "memory": memory,
 		"linux": linux, "unsimulated": unsimulated, "deadlock": deadlock, "print": echoLines,
-		"recurse": func() { recurse(1_000_000) },
+		"http2": serveHTTP2, "recurse": func() { recurse(1_000_000) },
 	}[os.Args[1]]()
 	time.Sleep(time.Hour)
 }
@@ -44,6 +44,17 @@ func serve() {
 	log.Fatal(http.ListenAndServe(":8080", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprintf(w, "%s %s %s", r.Method, r.URL.Path, must(io.ReadAll(r.Body)))
 	})))
+}
+
+// serveHTTP2 returns the header X-Order in a header and in a trailer, as gRPC returns its status.
+func serveHTTP2() {
+	server := http.Server{Addr: ":8080", Protocols: new(http.Protocols)}
+	server.Protocols.SetUnencryptedHTTP2(true)
+	server.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("X-Order", r.Header.Get("X-Order"))
+		w.Header().Set(http.TrailerPrefix+"X-Result", r.Header.Get("X-Order"))
+	})
+	log.Fatal(server.ListenAndServe())
 }
 
 func machine() {
@@ -156,10 +167,13 @@ func memory() {
 }
 
 func crash() {
+	go waitForever()
 	time.Sleep(2 * time.Second)
 	var counts map[string]int
 	counts["starts"]++
 }
+
+func waitForever() { make(chan int) <- 1 }
 
 func exit() {
 	fmt.Fprint(os.Stderr, "panic: only a log line")
