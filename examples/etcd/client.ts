@@ -1,12 +1,11 @@
 import { always, operation } from 'lockstep/assert';
 import { call, encode, valueOf } from './gateway.ts';
 import type { EtcdResponse } from './gateway.ts';
-import { recordChange, watch } from './watch.ts';
+import { follow, recordChange } from './watch.ts';
+import type { WatchOptions } from './watch.ts';
 
 /** The highest revision that a response has had. */
-let latest = 0;
-
-void watch();
+let latest = 1;
 
 /** Makes a linearizable call, whose revision cannot be older than one that this client has seen before. */
 async function ordered(path: string, body: object): Promise<EtcdResponse & { readonly revision: number }> {
@@ -42,6 +41,12 @@ export async function get(key: string): Promise<string | null> {
   });
   read.ok(valueOf(kvs[0]));
   return valueOf(kvs[0]);
+}
+
+/** Starts a watch at a revision near the latest one that this client knows, in the past or in the future. */
+export function watch(offset: number, options: WatchOptions): void {
+  // The first write makes revision 2.
+  void follow(Math.max(2, latest + offset), options);
 }
 
 /** Discards the history before the current revision. */

@@ -23,10 +23,14 @@ export const encode = (text: string): string => Buffer.from(text).toString('base
 export const valueOf = (found: KeyValue | undefined): string | null =>
   found?.value === undefined ? null : Buffer.from(found.value, 'base64').toString();
 
-/** Sends a request to the JSON gateway of a random member. */
-export async function post(path: string, body: object, signal: AbortSignal): Promise<Response> {
+/** Sends the messages of one call to the JSON gateway of a random member. */
+export async function post(
+  path: string,
+  messages: readonly object[],
+  signal: AbortSignal,
+): Promise<Response> {
   const member = MEMBERS[Math.floor(Math.random() * MEMBERS.length)];
-  const request = { method: 'POST', body: JSON.stringify(body), signal };
+  const request = { method: 'POST', body: messages.map((each) => JSON.stringify(each)).join('\n'), signal };
   const response = await fetch(`http://${member}:2379/v3/${path}`, request);
   if (!response.ok) throw new Error(await response.text());
   return response;
@@ -34,6 +38,6 @@ export async function post(path: string, body: object, signal: AbortSignal): Pro
 
 /** Makes a call with one response. After an error, its effect is unknown. */
 export async function call(path: string, body: object): Promise<EtcdResponse> {
-  const response = await post(path, body, AbortSignal.timeout(TIMEOUT_MS));
+  const response = await post(path, [body], AbortSignal.timeout(TIMEOUT_MS));
   return (await response.json()) as EtcdResponse;
 }

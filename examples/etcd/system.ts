@@ -1,41 +1,87 @@
 import { MILLISECOND, SECOND, defineSystem, goProgram, keyValueStore, linearizable, program } from 'lockstep';
-import type { ProgramNode, RandomSource } from 'lockstep';
+import type { DefinedSystem, GoProgramOptions, ProgramNode, RandomSource } from 'lockstep';
 
-const MEMBERS = ['etcd1', 'etcd2', 'etcd3'];
 const CLIENTS = ['client1', 'client2'];
-const CLUSTER = MEMBERS.map((name) => `${name}=http://${name}:2380`).join();
 const RECOVERY = 15 * SECOND;
-const CALLS = 150;
+const CALLS = 200;
 
-function member(name: string): ProgramNode {
-  // Garbage collection costs real time, and these heaps are small.
-  return goProgram('./server', { args: [name, CLUSTER], env: { GOGC: '400' }, restart: '1s' });
+/** With these values, a short run takes snapshots, sends them to members that lag, and compacts in several batches. */
+const SETTINGS = {
+  'snapshot-count': 10,
+  'snapshot-catchup-entries': 3,
+  'compaction-batch-limit': 10,
+  'watch-progress-notify-interval': 2e9, // nanoseconds
+  'log-level': 'error',
+};
+
+interface Options {
+  /** Creates the node of a member, for another version of etcd. */
+  readonly server?: (options: GoProgramOptions) => ProgramNode;
+  readonly size?: number;
+  /** More keys of etcd's configuration file. */
+  readonly settings?: object;
 }
 
-// The group `service` keeps the clients out of the cluster, and they still reach it over TCP.
-const client = { process: program('./client.ts', { args: MEMBERS }), group: 'service' } as const;
+/** What a run uses besides reads, writes and watches. Runs leave features out, so that one bug cannot hide all others. */
+interface Features {
+  readonly asksForProgress: boolean;
+  readonly compacts: boolean;
+}
 
-function someCall(random: RandomSource, index: number): object {
+function someCall(random: RandomSource, index: number, { asksForProgress, compacts }: Features): object {
   const [key, percent] = [`key${random.int(1, 4)}`, random.int(1, 100)];
-  if (percent <= 45) return { call: 'put', with: [key, `v${index}`] };
-  if (percent <= 80) return { call: 'get', with: [key] };
-  if (percent <= 92) return { call: 'remove', with: [key] };
-  return { call: percent <= 97 ? 'compact' : 'defragment' };
+  if (percent <= 40) return { call: 'put', with: [key, `v${index}`] };
+  if (percent <= 65) return { call: 'get', with: [key] };
+  if (percent <= 82) return { call: 'remove', with: [key] };
+  if (percent <= 92)
+    return { call: 'watch', with: [random.int(-10, 5), { seconds: random.int(1, 30), asksForProgress }] };
+  return { call: compacts && percent <= 97 ? 'compact' : 'defragment' };
 }
 
-/** Three members of the unchanged etcd, with Node clients. It needs Go; see docs/go.md. */
-export default defineSystem({
-  nodes: {
-    ...Object.fromEntries(MEMBERS.map((name) => [name, member(name)])),
-    ...Object.fromEntries(CLIENTS.map((name) => [name, client])),
-  },
-  recovery: RECOVERY,
-  generate: (random, { chaos }) => ({
-    requests: Array.from({ length: CALLS }, (_, index) => ({
-      at: random.int(2000, (chaos + RECOVERY - 4 * SECOND) / MILLISECOND) * MILLISECOND,
-      node: random.pick(CLIENTS),
-      body: someCall(random, index),
-    })).sort((a, b) => a.at - b.at),
-  }),
-  properties: [linearizable(keyValueStore)],
-});
+/** A cluster of the unchanged etcd, with Node clients. It needs Go; see docs/go.md. */
+export function etcd({
+  server = (options) => goProgram('./server', options),
+  size = 3,
+  settings = {},
+}: Options = {}): DefinedSystem {
+  const members = Array.from({ length: size }, (_, index) => `etcd${index + 1}`);
+  const member = (name: string): ProgramNode => {
+    const configuration = {
+      name,
+      'data-dir': '/data',
+      'initial-cluster': members.map((each) => `${each}=http://${each}:2380`).join(),
+      'listen-peer-urls': 'http://0.0.0.0:2380',
+      'listen-client-urls': 'http://0.0.0.0:2379',
+      'initial-advertise-peer-urls': `http://${name}:2380`,
+      'advertise-client-urls': `http://${name}:2379`,
+      'enable-grpc-gateway': true,
+      ...SETTINGS,
+      ...settings,
+    };
+    const files = { '/etcd.yaml': JSON.stringify(configuration) };
+    // Garbage collection costs real time, and these heaps are small.
+    return server({ args: ['/etcd.yaml'], files, env: { GOGC: '400' }, restart: '1s' });
+  };
+  // The group `service` keeps the clients out of the cluster's faults.
+  const client = { process: program('./client.ts', { args: members }), group: 'service' } as const;
+
+  return defineSystem({
+    nodes: {
+      ...Object.fromEntries(members.map((name) => [name, member(name)])),
+      ...Object.fromEntries(CLIENTS.map((name) => [name, client])),
+    },
+    recovery: RECOVERY,
+    generate(random, { chaos }) {
+      const features = { asksForProgress: random.chance(0.3), compacts: random.chance(0.5) };
+      const requests = Array.from({ length: CALLS }, (_, index) => ({
+        at: random.int(2000, (chaos + RECOVERY - 4 * SECOND) / MILLISECOND) * MILLISECOND,
+        node: random.pick(CLIENTS),
+        body: someCall(random, index, features),
+      }));
+      return { requests: requests.sort((a, b) => a.at - b.at) };
+    },
+    properties: [linearizable(keyValueStore)],
+  });
+}
+
+export default etcd();

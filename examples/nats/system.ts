@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, defineSystem, goProgram, httpClient, inTheEnd } from 'lockstep';
-import type { DefinedSystem, ProgramNode } from 'lockstep';
+import type { DefinedSystem, GoProgramOptions, ProgramNode } from 'lockstep';
 
 const MEMBERS = ['nats1', 'nats2', 'nats3'];
 const MESSAGES = 100;
@@ -22,15 +22,21 @@ const keepsMessages = inTheEnd<Publisher>('the stream has every acknowledged mes
 
 interface Options {
   readonly syncInterval: string;
-  /** Whether power outages are the only faults. */
-  readonly onlyOutages?: boolean;
+  /** The only kind of fault. By default, there are all usual kinds. */
+  readonly only?: 'powerOutage' | 'kill';
+  /** Creates the node of a server, for another version of NATS. */
+  readonly server?: (options: GoProgramOptions) => ProgramNode;
 }
 
 /** Three unchanged NATS servers with one stream of three replicas, and a publisher in Go. It needs Go; see docs/go.md. */
-export function jetStream({ syncInterval, onlyOutages = false }: Options): DefinedSystem {
+export function jetStream({
+  syncInterval,
+  only,
+  server = (options) => goProgram('./server', options),
+}: Options): DefinedSystem {
   const routes = MEMBERS.map((name) => `"nats://${name}:6222"`).join();
   const member = (name: string): ProgramNode =>
-    goProgram('./server', {
+    server({
       args: ['/nats.conf'],
       files: {
         '/nats.conf': `server_name: ${name}
@@ -51,7 +57,7 @@ export function jetStream({ syncInterval, onlyOutages = false }: Options): Defin
       ann: httpClient(),
     },
     // NATS asserts that its writes succeed.
-    faults: onlyOutages ? ['powerOutage'] : { except: ['diskFull'] },
+    faults: only === undefined ? { except: ['diskFull'] } : [only],
     generate: (random, { chaos }) => ({
       requests: Array.from({ length: MESSAGES }, () => ({
         at: random.int((5 * SECOND) / MILLISECOND, chaos / MILLISECOND) * MILLISECOND,

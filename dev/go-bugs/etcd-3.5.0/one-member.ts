@@ -1,0 +1,3 @@
+import { oldEtcd } from './system.ts';
+
+export default oldEtcd(1);

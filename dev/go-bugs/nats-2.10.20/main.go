@@ -1,0 +1,1 @@
+../../../examples/nats/server/main.go
