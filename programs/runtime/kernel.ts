@@ -39,6 +39,10 @@ export const RETRY_MICROS = 100_000;
  *
  * All timers of the program and its children share one timer of the world, the *wake-up timer*, which
  * `settle` sets at the end of each step.
+ *
+ * Each step calls `begin`, `admit`, `wake` if the admitted input is a wake-up, and `settle`, in that order. `admit`
+ * returns no input before `busyUntil`, and releases the held outputs first. So the program's code always starts with
+ * nothing held, and an output cannot overtake an earlier one.
  */
 export class Kernel {
   readonly self: NodeIndex;
@@ -168,7 +172,10 @@ export class Kernel {
     this.busyUntil = this.now;
   }
 
-  /** Blocks the program after this step until the condition holds. */
+  /**
+   * Blocks the program after this step until the condition holds. `admit` checks it whenever an input or a timer is
+   * due, so a program with nothing to do needs no wake-up for it.
+   */
   waitUntil(condition: () => boolean): void {
     this.blockedOn = condition;
   }
@@ -213,6 +220,7 @@ export class Kernel {
   /** Runs an externally visible effect now, or once the program's busy time has elapsed. */
   whenFree(output: () => void): void {
     if (this.spent === 0) output();
+    // The empty timer wakes the program when its busy time ends, and records which event has caused the outputs.
     else (this.held ??= { outputs: [], timer: this.after(0, () => undefined) }).outputs.push(output);
   }
 
@@ -235,6 +243,7 @@ export class Kernel {
     if (!this.isCrashing) this.whenFree(() => this.out.respond(request, body));
   }
 
+  /** Begins a step. `isCrashing` stays set, because a program that has crashed never runs again. */
   begin(now: Micros, out: HostOutbox<ProcessTypes>): void {
     this.time = now;
     this.spent = 0;

@@ -20,9 +20,14 @@ export interface Limits {
   readonly isSinglePass: boolean;
 }
 
-/** The time and the experiments that a check may use. The time of the tests themselves does not count. */
+/**
+ * The time and the experiments that a check may use. The time of the tests themselves does not count.
+ *
+ * A caller asks whether the budget `allows` some {@link Work}, `charge`s it, and runs it inside `spend`. The limit on
+ * experiments applies to the charged costs, which are estimates, so that it allows the same work on every machine.
+ */
 export class Budget {
-  /** The number of experiments that have run. */
+  /** The number of experiments that have really run. The explorer counts them for reports; no limit reads it. */
   experiments = 0;
   /** Which limit has last refused some work, as a reason for a report. */
   whyLeft = OUT_OF_TIME;
@@ -36,6 +41,7 @@ export class Budget {
   private spentCost = 0;
   private spentMs = 0;
   private exemptMs = 0;
+  /** The number of calls of `spend` in progress. While it is positive, the time from `since` on is not in `spentMs`. */
   private users = 0;
   private since = 0;
 
@@ -63,6 +69,7 @@ export class Budget {
     for (const work of this.charged) this.shares.charge(work);
   }
 
+  /** Whether the work fits into both limits. A refusal is remembered in `whyLeft` and `hasWorkToDivide`. */
   allows(work: Work): boolean {
     const reason = !this.fitsExperiments(work)
       ? OUT_OF_EXPERIMENTS
@@ -74,18 +81,20 @@ export class Budget {
     return reason === null;
   }
 
+  /** Counts the cost of work that is about to run. */
   charge(work: Work): void {
     this.spentCost += work.cost;
     this.charged.push(work);
     this.shares.charge(work);
   }
 
-  /** Runs work whose duration does not count against the time limit. */
+  /** Runs a part of some `spend` whose duration does not count against the time limit. Overlapping calls add up. */
   async exempt<T>(work: () => Promise<T>): Promise<T> {
     const began = this.clock();
     return work().finally(() => (this.exemptMs += this.clock() - began));
   }
 
+  /** Runs work on the clock. Overlapping calls count once. */
   async spend(work: () => Promise<void>): Promise<void> {
     if (this.users === 0) this.since = this.clock();
     this.users += 1;
@@ -115,7 +124,7 @@ export class Budget {
   private fitsTime(work: Work): boolean {
     const { usedMs, forMs, spentCost } = this;
     if (!this.hasShare(work)) return usedMs < this.unplannedLimits[work.tier] * forMs;
-    // This much work fits into the time limit, at the speed so far.
+    // This much work fits into the time limit, at the speed so far. While that is unknown, everything fits.
     return this.shares.fits(work, spentCost, (spentCost * forMs) / usedMs);
   }
 }

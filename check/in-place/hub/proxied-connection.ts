@@ -44,7 +44,13 @@ const MAX_BORROW_WAIT = 10 * SECOND;
 
 const ignore = (): void => undefined;
 
-/** A connection of the tests to a copy, with a {@link Gate} between its two sockets. */
+/**
+ * A connection of the tests to a copy, with a {@link Gate} between its two sockets.
+ *
+ * The client's writes reach the gate in order, because none bypasses `delayed` while another waits there. None reaches
+ * it while Lockstep has borrowed the connection, because a delayed write queues in `loans` too. A write may overtake
+ * a loan that has not begun, and the loan then waits for its reply.
+ */
 export class ProxiedConnection {
   readonly opener: Opener;
   readonly gate: Gate<Origin>;
@@ -57,11 +63,13 @@ export class ProxiedConnection {
   /** Receives the server's data while Lockstep uses the connection itself. */
   private borrower: Peer | null = null;
   private readonly loans = new TaskQueue();
-  /** The peer through which Lockstep reads, once it has used the connection. */
+  /** The peer through which Lockstep reads, once it has used the connection. It gets only what `server` pushes to it. */
   private ownPeer: Peer | undefined;
+  /** The origin of the write that the gate is receiving. The gate stores it with each unit that it queues. */
   private readonly causes: { current: Origin | null } = { current: null };
   private readonly owner: ConnectionOwner;
   private readonly delayed = new TaskQueue();
+  /** The number of writes in `delayed` that have not been delivered. */
   private delayedCount = 0;
 
   constructor(client: Peer, redirection: Redirection, opener: Opener, owner: ConnectionOwner) {
