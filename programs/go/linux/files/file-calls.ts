@@ -4,6 +4,7 @@ import { ERRNO, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
 import { flock } from './lock-calls.ts';
+import type { MappingRequest } from './mappings.ts';
 import { changeOwner } from './path-calls.ts';
 import { pathOfFolder } from './paths.ts';
 import { modeOf, writeDiskStatus, writeSpecialStatus, writeStatus } from './status.ts';
@@ -11,6 +12,7 @@ import { modeOf, writeDiskStatus, writeSpecialStatus, writeStatus } from './stat
 const FALLOC_FL_KEEP_SIZE = 1;
 const PROT_WRITE = 2;
 const MAP = { SHARED: 1, FIXED: 0x10, ANONYMOUS: 0x20 } as const;
+const MREMAP_MAYMOVE = 1;
 const MS_SYNC = 4;
 const MADV_DONTNEED = 4;
 const PAGE_BYTES = 4096;
@@ -25,6 +27,10 @@ export function fileCalls(process: LinuxProcess): Calls {
   const fileOf = (descriptor: number, otherwise: number): DiskFile => {
     const file = descriptors.get(descriptor);
     return file instanceof DiskFile ? file : fail(otherwise);
+  };
+  const map = (request: MappingRequest): number => {
+    const address = mappings.map(request);
+    return address < 0 ? process.unsimulated('a mapping that does not fit into 4 GiB', address) : address;
   };
   const sync = (descriptor: number): Result => fileOf(descriptor, ERRNO.EINVAL).sync();
   /** For calls that change only the speed of later ones. */
@@ -114,8 +120,23 @@ export function fileCalls(process: LinuxProcess): Calls {
       if (file !== null && (!file.isReadable || (isWritable && isShared && !file.isWritable)))
         return ERRNO.EACCES;
       if (file?.type === 'folder') return ERRNO.ENODEV;
-      const address = mappings.map({ file, offset, length, isWritable, isShared });
-      return address < 0 ? process.unsimulated('a mapping that does not fit into 4 GiB', address) : address;
+      return map({ file, offset, length, isWritable, isShared });
+    },
+    mremap(address, oldLength, length, flags) {
+      const mapping = mappings.at(address);
+      if (mapping === undefined) return ERRNO.EFAULT;
+      if (length <= 0) return ERRNO.EINVAL;
+      const { file, offset, isWritable, isShared } = mapping;
+      const refuse = (): number =>
+        process.unsimulated('mremap other than of a whole shared file, which may move', ERRNO.ENOMEM);
+      if (flags !== MREMAP_MAYMOVE || file === null || !isShared) return refuse();
+      // The mapping may be all that keeps the file open.
+      file.retain();
+      const result = mappings.unmap(address, oldLength)
+        ? map({ file, offset, length, isWritable, isShared })
+        : refuse();
+      file.release();
+      return result;
     },
     munmap: (address, length) =>
       mappings.unmap(address, length)

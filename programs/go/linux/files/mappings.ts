@@ -8,6 +8,10 @@ const PAGE_BYTES = 4096;
 /** A large mapping of a file has at least this much memory behind it, and at least four times the size of the file. */
 const MIN_WINDOW_BYTES = 64 << 20;
 
+/** Mappings are searched for changes in pieces of this size, and page by page only within a piece that differs. */
+const PIECE_BYTES = 256 << 10;
+const ZEROS = Buffer.alloc(PIECE_BYTES);
+
 /** Memory outside Go's heap. All of it beyond the first `used` bytes is zero. */
 export interface Window {
   readonly start: number;
@@ -82,7 +86,7 @@ export class Mappings {
     const { window, file } = mapping;
     if (file !== null) this.writeBack(file.node);
     this.mapped.delete(address);
-    this.memory.slice(window.start, window.used).fill(0);
+    this.clear(window.start, window.used);
     window.used = 0;
     file?.release();
     return true;
@@ -103,7 +107,7 @@ export class Mappings {
         continue;
       const { window, offset } = mapping;
       const end = Math.max(0, node.size - offset);
-      if (from === to && end < window.used) this.memory.slice(window.start + end, window.used - end).fill(0);
+      if (from === to && end < window.used) this.clear(window.start + end, window.used - end);
       this.copy(mapping, node, from, to);
     }
   }
@@ -116,13 +120,25 @@ export class Mappings {
       if (!isWritable || !isShared || file === null || node === null || (only !== null && only !== node))
         continue;
       const end = Math.min(window.size, node.size - offset);
-      for (let at = 0; at < end; at += PAGE_BYTES) {
-        const page = this.memory.slice(window.start + at, Math.min(PAGE_BYTES, end - at));
-        const position = offset + at;
-        if (page.equals(bytesAt(node, position, position + page.length))) continue;
-        file.writeMapped(page, position);
-        this.refresh(node, position, position + page.length);
+      const bytesIn = (at: number, size: number): Buffer =>
+        this.memory.slice(window.start + at, Math.min(size, end - at));
+      for (let piece = 0; piece < end; piece += PIECE_BYTES) {
+        if (hasBytes(node, offset + piece, bytesIn(piece, PIECE_BYTES))) continue;
+        for (let at = piece; at < Math.min(end, piece + PIECE_BYTES); at += PAGE_BYTES) {
+          const [page, position] = [bytesIn(at, PAGE_BYTES), offset + at];
+          if (hasBytes(node, position, page)) continue;
+          file.writeMapped(page, position);
+          this.refresh(node, position, position + page.length);
+        }
       }
+    }
+  }
+
+  /** Zeroes memory. It skips what is zero already, because a write would commit its pages. */
+  private clear(start: number, size: number): void {
+    for (let at = 0; at < size; at += PIECE_BYTES) {
+      const piece = this.memory.slice(start + at, Math.min(PIECE_BYTES, size - at));
+      if (!isZero(piece)) piece.fill(0);
     }
   }
 
@@ -141,7 +157,10 @@ export class Mappings {
   }
 
   private windowOf(size: number): Window | null {
-    const free = this.windows.find((each) => each.size >= size && !this.mapped.has(each.start));
+    // A small mapping must not take the window that the next large one needs.
+    const fits = (each: Window): boolean =>
+      each.size >= size && each.size <= Math.max(2 * size, MIN_WINDOW_BYTES);
+    const free = this.windows.find((each) => fits(each) && !this.mapped.has(each.start));
     if (free !== undefined) return free;
     const start = this.reserve(size);
     if (start === null) return null;
@@ -149,6 +168,17 @@ export class Mappings {
     this.windows.push(window);
     return window;
   }
+}
+
+/** Whether a file has these bytes, at most a piece, at a position. */
+function hasBytes(node: FileInode, position: number, bytes: Buffer): boolean {
+  return position >= node.data.length
+    ? isZero(bytes)
+    : bytes.equals(bytesAt(node, position, position + bytes.length));
+}
+
+function isZero(piece: Buffer): boolean {
+  return ZEROS.compare(piece, 0, piece.length, 0, piece.length) === 0;
 }
 
 function fileOf({ file }: MappingRequest): FileInode | null {

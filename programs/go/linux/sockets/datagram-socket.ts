@@ -11,7 +11,8 @@ const MAX_DATAGRAM_BYTES = 65_507;
 
 /** A UDP socket. */
 export class DatagramSocket extends Socket {
-  private readonly queue: { readonly bytes: Buffer; readonly sender: Address }[] = [];
+  private readonly queue: { readonly bytes: Buffer; readonly sender: Address; readonly receiver: string }[] =
+    [];
   private queuedBytes = 0;
 
   bind({ host, port }: Address): number {
@@ -45,6 +46,7 @@ export class DatagramSocket extends Socket {
     if (first === undefined) return ERRNO.EAGAIN;
     if (!isPeek) this.queuedBytes -= first.bytes.length;
     arrival.sender = first.sender;
+    arrival.receiver = first.receiver;
     arrival.isTruncated = first.bytes.length > into.length;
     return first.bytes.copy(into);
   }
@@ -85,7 +87,8 @@ export class DatagramSocket extends Socket {
     const isForeign =
       this.peer !== null && (this.peer.port !== port || this.routeTo(this.peer.host)?.node !== from);
     if (group !== undefined || isForeign || this.queuedBytes >= RECEIVE_BUFFER_BYTES) return;
-    this.queue.push({ bytes: Buffer.from(data, 'latin1'), sender });
+    const receiver = from === this.kernel.self ? own : publicAddressOf(this.kernel.self);
+    this.queue.push({ bytes: Buffer.from(data, 'latin1'), sender, receiver });
     this.queuedBytes += data.length;
     this.notify('read');
   }

@@ -5,9 +5,9 @@ import type { LinuxProcess } from '../linux-process.ts';
 import { AF, encodeAddress, readAddress, storeValue } from './address.ts';
 import type { Address } from './address.ts';
 import { DatagramSocket } from './datagram-socket.ts';
+import { messageCalls } from './message-calls.ts';
 import { IPPROTO_TCP, IPPROTO_UDP, SOCK_DGRAM, SOCK_STREAM, getOption, setOption } from './socket-options.ts';
-import { ConnectionSocket, MSG, Socket } from './socket.ts';
-import type { Arrival } from './socket.ts';
+import { ConnectionSocket, Socket } from './socket.ts';
 import { TcpSocket } from './tcp-socket.ts';
 import { UnixSocket } from './unix-socket.ts';
 import type { UnixNames } from './unix-socket.ts';
@@ -15,10 +15,6 @@ import type { UnixNames } from './unix-socket.ts';
 const TYPE_BITS = 0xf;
 /** Go tries Multipath TCP for each listener, and falls back to TCP. */
 const IPPROTO_MPTCP = 262;
-const KNOWN_FLAGS = MSG.PEEK | MSG.DONTWAIT | MSG.NOSIGNAL | MSG.CMSG_CLOEXEC;
-
-/** The offsets of the fields of `struct msghdr`. */
-const HEADER = { name: 0, nameSize: 8, vectors: 16, vectorCount: 24, controlSize: 40, flags: 48 } as const;
 
 /** The system calls for sockets. */
 export function socketCalls(process: LinuxProcess): Calls {
@@ -34,13 +30,8 @@ export function socketCalls(process: LinuxProcess): Calls {
   };
   const addressAt = ({ family }: Socket, pointer: number, size: number): Address =>
     readAddress(family, memory.slice(pointer, size));
-  const storeAddress = ({ family }: Socket, address: Address | undefined, into: number, size: number): 0 =>
-    storeValue(memory, address === undefined ? Buffer.alloc(0) : encodeAddress(family, address), into, size);
-  const transfer = (socket: Socket, flags: number, attempt: () => number): Result => {
-    if ((flags & ~KNOWN_FLAGS) !== 0)
-      return process.unsimulated(`the message flags 0x${flags.toString(16)}`, ERRNO.EOPNOTSUPP);
-    return (flags & MSG.DONTWAIT) === 0 ? socket.transfer('none', attempt) : attempt();
-  };
+  const storeAddress = ({ family }: Socket, address: Address, into: number, size: number): 0 =>
+    storeValue(memory, encodeAddress(family, address), into, size);
   const accept = (descriptor: number, into: number, size: number, flags: number): Result => {
     const listener = streamOf(descriptor);
     return listener.transfer('none', () => {
@@ -117,44 +108,6 @@ export function socketCalls(process: LinuxProcess): Calls {
     },
     setsockopt: (descriptor, level, name, value, size) =>
       setOption(process, socketOf(descriptor), level, name, memory.slice(value, size)),
-    sendto(descriptor, from, size, flags, address, addressSize) {
-      const socket = socketOf(descriptor);
-      const to = address === 0 ? null : addressAt(socket, address, addressSize);
-      return transfer(socket, flags, () => socket.send(memory.slice(from, size), to));
-    },
-    recvfrom(descriptor, into, size, flags, address, addressSize) {
-      const socket = socketOf(descriptor);
-      return transfer(socket, flags, () => {
-        const arrival: Arrival = {};
-        const count = socket.receive(memory.slice(into, size), (flags & MSG.PEEK) !== 0, arrival);
-        if (count >= 0) storeAddress(socket, arrival.sender, address, addressSize);
-        return count;
-      });
-    },
-    sendmsg(descriptor, header, flags) {
-      const socket = socketOf(descriptor);
-      const field = (name: keyof typeof HEADER): number => memory.int64(header + HEADER[name]);
-      if (field('controlSize') > 0) return process.unsimulated('a control message', ERRNO.EINVAL);
-      const size = memory.int32(header + HEADER.nameSize);
-      const to = field('name') === 0 || size === 0 ? null : addressAt(socket, field('name'), size);
-      return transfer(socket, flags, () =>
-        socket.send(Buffer.concat(memory.vectors(field('vectors'), field('vectorCount'))), to),
-      );
-    },
-    recvmsg(descriptor, header, flags) {
-      const socket = socketOf(descriptor);
-      const field = (name: keyof typeof HEADER): number => memory.int64(header + HEADER[name]);
-      return transfer(socket, flags, () => {
-        const arrival: Arrival = {};
-        const count = memory.scatter(field('vectors'), field('vectorCount'), (into) =>
-          socket.receive(into, (flags & MSG.PEEK) !== 0, arrival),
-        );
-        if (count < 0) return count;
-        storeAddress(socket, arrival.sender, field('name'), header + HEADER.nameSize);
-        memory.setInt64(header + HEADER.controlSize, 0);
-        memory.setInt32(header + HEADER.flags, arrival.isTruncated === true ? MSG.TRUNC : 0);
-        return count;
-      });
-    },
+    ...messageCalls(process, socketOf),
   };
 }

@@ -8,7 +8,7 @@ type Option = IntegerOption | `SO_${'TYPE' | 'ERROR' | 'LINGER' | 'ACCEPTCONN' |
 
 /** The options by level and number. */
 const OPTIONS: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
-  0: { 1: 'IP_TOS' },
+  0: { 1: 'IP_TOS', 8: 'IP_PKTINFO', 10: 'IP_MTU_DISCOVER', 13: 'IP_RECVTOS' },
   1: {
     2: 'SO_REUSEADDR',
     3: 'SO_TYPE',
@@ -31,11 +31,19 @@ const OPTIONS: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
     12: 'TCP_QUICKACK',
     18: 'TCP_USER_TIMEOUT',
   },
-  41: { 26: 'IPV6_V6ONLY' },
+  41: { 23: 'IPV6_MTU_DISCOVER', 26: 'IPV6_V6ONLY', 49: 'IPV6_RECVPKTINFO', 66: 'IPV6_RECVTCLASS' },
 };
 
 /** The types of socket, and the protocols of the Internet. */
 export const [SOCK_STREAM, SOCK_DGRAM, IPPROTO_TCP, IPPROTO_UDP] = [1, 2, 6, 17];
+
+const IPPROTO_IPV6 = 41;
+
+/** The option for segmentation offload. Programs test for it, because older kernels lack it. */
+const UDP_SEGMENT = 103;
+
+/** The names of the levels, for messages. */
+const LEVELS: Readonly<Record<number, string>> = { 0: 'IP', 1: 'SOCKET', 6: 'TCP', 17: 'UDP', 41: 'IPV6' };
 
 const MAX_KEEP_ALIVE: Partial<Record<Option, number>> = {
   TCP_KEEPIDLE: 32_767,
@@ -92,8 +100,13 @@ export function setOption(
 function optionOf(process: LinuxProcess, socket: Socket, level: number, number: number): Option | number {
   if (level === IPPROTO_TCP && socket.family === AF.UNIX) return ERRNO.EOPNOTSUPP;
   if (level === IPPROTO_TCP && !(socket instanceof ConnectionSocket)) return ERRNO.ENOPROTOOPT;
+  if (level === IPPROTO_IPV6 && socket.family === AF.INET) return ERRNO.ENOPROTOOPT;
+  if (level === IPPROTO_UDP && number === UDP_SEGMENT) return ERRNO.ENOPROTOOPT;
   return (
     OPTIONS[level]?.[number] ??
-    process.unsimulated(`the socket option ${number} of level ${level}`, ERRNO.ENOPROTOOPT)
+    process.unsimulated(
+      `the ${LEVELS[level] ?? `level ${level}`} option ${number} of a socket`,
+      ERRNO.ENOPROTOOPT,
+    )
   );
 }

@@ -13,6 +13,7 @@ export const RECEIVE_BUFFER_BYTES = 212_992;
 /** The flags of `recv` and `send`. */
 export const MSG = {
   PEEK: 2,
+  CTRUNC: 8,
   TRUNC: 0x20,
   DONTWAIT: 0x40,
   NOSIGNAL: 0x4000,
@@ -29,7 +30,13 @@ function defaultOptions(): Record<IntegerOption, number> {
     SO_SNDBUF: RECEIVE_BUFFER_BYTES,
     SO_RCVBUF: RECEIVE_BUFFER_BYTES,
     IP_TOS: 0,
+    IP_PKTINFO: 0,
+    IP_RECVTOS: 0,
+    IP_MTU_DISCOVER: 1,
     IPV6_V6ONLY: 0,
+    IPV6_RECVPKTINFO: 0,
+    IPV6_RECVTCLASS: 0,
+    IPV6_MTU_DISCOVER: 1,
     TCP_NODELAY: 0,
     TCP_QUICKACK: 1,
     TCP_KEEPIDLE: SYSTEM_KEEP_ALIVE.idle / SECOND,
@@ -43,12 +50,14 @@ function defaultOptions(): Record<IntegerOption, number> {
 export type IntegerOption =
   | `SO_${'REUSEADDR' | 'REUSEPORT' | 'BROADCAST' | 'KEEPALIVE' | 'SNDBUF' | 'RCVBUF'}`
   | `TCP_${'NODELAY' | 'QUICKACK' | 'KEEPIDLE' | 'KEEPINTVL' | 'KEEPCNT' | 'USER_TIMEOUT'}`
-  | 'IP_TOS'
-  | 'IPV6_V6ONLY';
+  | `IP_${'TOS' | 'PKTINFO' | 'RECVTOS' | 'MTU_DISCOVER'}`
+  | `IPV6_${'V6ONLY' | 'RECVPKTINFO' | 'RECVTCLASS' | 'MTU_DISCOVER'}`;
 
 /** What `receive` has found besides its bytes. */
 export interface Arrival {
   sender?: Address;
+  /** The local host to which a datagram was sent. */
+  receiver?: string;
   isTruncated?: boolean;
 }
 

@@ -7,13 +7,26 @@ import (
 	"slices"
 	"syscall"
 	"time"
+	"unsafe"
 )
 
 const (
 	openFileTest = 36
 	openFileLock = 37
 	mappedBytes  = 8192
+	mayMove      = 1
 )
+
+func addressOf(mapping []byte) uintptr { return uintptr(unsafe.Pointer(unsafe.SliceData(mapping))) }
+
+// unmap also takes a mapping that has moved, which syscall.Munmap refuses.
+func unmap(mapping []byte) syscall.Errno {
+	if mapping == nil {
+		return 0
+	}
+	_, _, errno := syscall.Syscall(syscall.SYS_MUNMAP, addressOf(mapping), uintptr(len(mapping)), 0)
+	return errno
+}
 
 func somePath() string {
 	return pick("a", "a", "a", "b", "b", "d", "d", "d/a", "d/e", "d/e/a", "a/", "d/", "d/../b")
@@ -70,7 +83,7 @@ func fileOperations() ([]operation, func()) {
 		if err != nil || mappings[file] == nil {
 			return nil
 		}
-		return mappings[file][:min(info.Size(), mappedBytes)]
+		return mappings[file][:min(int(info.Size()), len(mappings[file]))]
 	}
 	openFile := withPath("open", func(path string) any {
 		flags := pick(os.O_RDONLY, os.O_WRONLY, os.O_RDWR, os.O_RDWR) | pick(0, 0, os.O_CREATE, os.O_CREATE|os.O_EXCL) |
@@ -174,13 +187,23 @@ func fileOperations() ([]operation, func()) {
 		}),
 		withFile("mmap", func(file *os.File) []any {
 			if mappings[file] != nil {
-				err := syscall.Munmap(mappings[file])
+				err := unmap(mappings[file])
 				delete(mappings, file)
 				return []any{"unmap", err}
 			}
 			var err error
 			mappings[file], err = syscall.Mmap(int(file.Fd()), 0, mappedBytes, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
 			return []any{err}
+		}),
+		withFile("mremap", func(file *os.File) []any {
+			old := mappings[file]
+			if old == nil {
+				return nil
+			}
+			size := pick(100, mappedBytes, 3*mappedBytes)
+			address, _, errno := syscall.Syscall6(syscall.SYS_MREMAP, addressOf(old), uintptr(len(old)), uintptr(size), mayMove, 0, 0)
+			mappings[file] = unsafe.Slice((*byte)(unsafe.Pointer(address)), size)
+			return []any{size, errno}
 		}),
 		withFile("load", func(file *os.File) []any {
 			if data := mapped(file); len(data) > 0 {
@@ -203,7 +226,7 @@ func fileOperations() ([]operation, func()) {
 	return operations, func() {
 		for _, file := range open {
 			file.Close()
-			syscall.Munmap(mappings[file])
+			unmap(mappings[file])
 		}
 	}
 }

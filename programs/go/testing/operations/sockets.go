@@ -34,6 +34,34 @@ func readNow(from syscall.Conn, size, flags int) string {
 	return fmt.Sprint(summary(data[:max(0, n)]), " ", failure, " ", err)
 }
 
+// exchangeDatagram sends a datagram to a new socket that asks for some control messages, and receives it with them.
+func exchangeDatagram() []any {
+	network := pick("udp", "udp4")
+	server, err := net.ListenUDP(network, nil)
+	check(err)
+	defer server.Close()
+	raw, err := server.SyscallConn()
+	check(err)
+	result := []any{"control", network}
+	for _, option := range [][2]int{
+		{syscall.IPPROTO_IP, syscall.IP_PKTINFO}, {syscall.IPPROTO_IP, syscall.IP_RECVTOS},
+		{syscall.IPPROTO_IP, syscall.IP_MTU_DISCOVER}, {syscall.IPPROTO_IPV6, syscall.IPV6_MTU_DISCOVER},
+		{syscall.IPPROTO_IPV6, syscall.IPV6_RECVPKTINFO}, {syscall.IPPROTO_IPV6, syscall.IPV6_RECVTCLASS},
+	} {
+		value := random.IntN(2)
+		raw.Control(func(fd uintptr) {
+			result = append(result, value, syscall.SetsockoptInt(int(fd), option[0], option[1], value))
+		})
+	}
+	self := &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: server.LocalAddr().(*net.UDPAddr).Port}
+	_, _, err = server.WriteMsgUDP([]byte("ping"), nil, self)
+	check(err)
+	data, control := make([]byte, pick(2, 10)), make([]byte, pick(0, 200))
+	n, controlBytes, flags, _, err := server.ReadMsgUDP(data, control)
+	messages, _ := syscall.ParseSocketControlMessage(control[:controlBytes])
+	return append(result, string(data[:n]), flags&(syscall.MSG_TRUNC|syscall.MSG_CTRUNC), messages, err)
+}
+
 func socketOperations() ([]operation, func()) {
 	var listeners []net.Listener
 	var streams []stream
@@ -152,6 +180,7 @@ func socketOperations() ([]operation, func()) {
 			keep(server, client)
 			return []any{"udp", client.LocalAddr(), client.RemoteAddr()}
 		},
+		exchangeDatagram,
 		withListener("accept", accept),
 		withListener("relisten", func(listener net.Listener) []any {
 			if isClosed[listener] {
