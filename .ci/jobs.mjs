@@ -54,7 +54,7 @@ const LONG_TESTS = {
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
   go: ['programs/go/', 'examples/hashicorp-raft/'],
-  'go-servers': ['examples/etcd/', 'examples/nats/'],
+  'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
   oracle: ['dev/oracle/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
@@ -238,8 +238,14 @@ export const LONG = [
     debian: SERVERS,
     tasks: () => withMongodb('failover', longTestTask('failover', longTestFiles('failover')), []),
   },
-  goTests('go', 'Go programs as nodes, their system calls against Linux, and the example on hashicorp/raft'),
-  goTests('go-servers', 'the examples on the real etcd and NATS'),
+  {
+    ...goTests(
+      'go',
+      'Go programs as nodes, their system calls against Linux, and the example on hashicorp/raft',
+    ),
+    debian: ['postgresql'],
+  },
+  goTests('go-servers', 'the examples on the real etcd and NATS, and the published bugs of older versions'),
   goTests(
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { keyValueStore } from '../../sim/linearizability/models/key-value-store.ts';
+import { postgres } from '../databases/postgres/postgres.ts';
 import { linearizable } from '../properties/linearizable.ts';
 import { inTheEnd } from '../properties/recovery/in-the-end.ts';
 import { simulate } from '../script/simulate.ts';
@@ -50,6 +51,19 @@ describe('a Go program', () => {
     });
 
     expect(responses).toEqual(items.map((item) => [200, item, item]));
+  });
+
+  it('is offered no TLS by PostgreSQL, whose simulated TLS it could not speak', async () => {
+    let state: unknown;
+    await simulate(1, async (world) => {
+      await world.start('db', postgres());
+      await world.sleep('5s');
+      await world.start('app', probe('postgres'));
+      await world.sleep('5s');
+      state = world.state('app');
+    });
+
+    expect(state).toEqual({ reply: 'N' });
   });
 
   it('has the arguments, environment, files, name and clock of its machine', async () => {
@@ -182,6 +196,15 @@ describe('a Go program', () => {
     expect(logs).toMatch(
       /panic: assignment to entry in nil map\s+goroutine 1 \[running\]:\s+main\.crash\(\)/,
     );
+  });
+
+  it('fails the run if it can never start again', async () => {
+    const system = defineSystem({ nodes: { app: probe('once', { restart: '1s' }) }, chaos: 5 * SECOND });
+    const { violation } = await observedRun(system, {
+      faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }],
+    });
+
+    expect(violation?.property).toBe('programs-restart');
   });
 
   it('has not panicked just because it prints that word', async () => {

@@ -185,8 +185,8 @@ class RestartMonitor implements Monitor<ProcessTypes> {
 
   private recordStart(node: NodeIndex): void {
     const current = programOf(this.view.state(node));
-    // Lockstep's own servers and clients load no modules.
-    if (current === undefined || current.loader === null) return;
+    // Lockstep's own servers and clients have neither modules nor goroutines.
+    if (current === undefined || (current.loader === null && current.goroutines === null)) return;
     if (this.nodes.has(node)) this.report.exercise(PROGRAMS_RESTART);
     else this.report.nothingToCheck?.(PROGRAMS_RESTART);
     const before = this.nodes.get(node) ?? {

@@ -30,6 +30,6 @@ it('responses with a status of 500 or more are reported as needing attention', a
     'GET http://server/502 returned status 502; it had logged: Error: the store is gone',
   );
   expect(await remarkOf('/503', '/500')).toBe(
-    'GET http://server/503 returned status 503; 2 such responses in this run',
+    'GET http://server/503 returned status 503; 2 responses in this run had a 5xx status',
   );
 });

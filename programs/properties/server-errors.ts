@@ -38,7 +38,7 @@ export function serverErrors(): RunObserver<ProcessTypes> {
     ],
     findings() {
       if (first === null) return {};
-      const summary = times === 1 ? first : `${first}; ${times} such responses in this run`;
+      const summary = times === 1 ? first : `${first}; ${times} responses in this run had a 5xx status`;
       const text =
         reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);

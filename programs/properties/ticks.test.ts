@@ -91,3 +91,20 @@ it('a check that finds nothing to inspect gets no tick, and does not make a camp
     properties: properties.map(() => ({ status: 'not-exercised' })),
   });
 });
+
+it('a server that is never ready gives no-server-errors nothing to check', async () => {
+  const app = programWith(
+    `(await import('node:http')).createServer((_, response) => response.writeHead(503).end()).listen(80);`,
+  );
+  const system = defineSystem({
+    nodes: { app, ann: httpClient() },
+    requests: { ann: [{ url: 'http://app/' }] },
+    chaos: SECOND,
+    faults: [],
+    properties: [noServerErrors()],
+  });
+  const { properties, responses } = await observedRun(system);
+
+  expect(responses).toContainEqual(expect.objectContaining({ status: 503 }));
+  expect(properties.find(({ id }) => id === 'no-server-errors')?.status).toBe('not-exercised');
+});

@@ -67,7 +67,7 @@ export class RunningProgram {
   hasSloppyCode = false;
   stackSettings: StackSettings | null = null;
   sourceLocations: SourceLocations | null = null;
-  /** The program's module loader, or null if it runs no user code. */
+  /** The program's module loader, or null if it runs no JavaScript of the user. */
   loader: ProgramLoader | null = null;
   /**
    * Runs a module of this project as the entry of the current program, which is a thread or child process.

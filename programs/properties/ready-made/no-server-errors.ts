@@ -37,10 +37,11 @@ export function noServerErrors(): PropertyWithWorkload {
         ...trackOperations(view, (operation) => () => {
           const { status } = Object(operation.response) as HttpResponse;
           if (status === undefined) return;
-          if (hasFault) report.nothingToCheck?.(ID);
-          else report.exercise(ID);
           isReady ||= status < 500;
-          if (hasFault || status < 500 || (status === 503 && !isReady)) return;
+          const isExcused = hasFault || (status === 503 && !isReady);
+          if (isExcused) report.nothingToCheck?.(ID);
+          else report.exercise(ID);
+          if (isExcused || status < 500) return;
           report.violate(ID, {
             node: operation.node,
             message: 'A request gets a server error without any fault.',

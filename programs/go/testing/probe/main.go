@@ -25,7 +25,7 @@ func main() {
 		"serve": serve, "machine": machine, "orders": orders, "sockets": sockets,
 		"echo": echo, "count": count, "panic": crash, "exit": exit, "fill": fill, "memory": memory,
 		"linux": linux, "unsimulated": unsimulated, "deadlock": deadlock, "print": echoLines,
-		"http2": serveHTTP2, "recurse": func() { recurse(1_000_000) },
+		"http2": serveHTTP2, "postgres": askForTLS, "once": startOnce, "recurse": func() { recurse(1_000_000) },
 	}[os.Args[1]]()
 	time.Sleep(time.Hour)
 }
@@ -142,6 +142,20 @@ func count() {
 	must(0, file.Sync())
 	must(0, must(os.Open(".")).Sync())
 	report("starts", bytes.Count(mapped, []byte("x")))
+}
+
+// startOnce leaves a lock file behind, because of which it cannot start again.
+func startOnce() {
+	must(os.OpenFile("lock", os.O_CREATE|os.O_EXCL, 0o600))
+}
+
+// askForTLS sends PostgreSQL's SSLRequest, as a driver does with sslmode=prefer.
+func askForTLS() {
+	conn := must(net.Dial("tcp", "db:5432"))
+	must(conn.Write([]byte{0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f}))
+	reply := make([]byte, 1)
+	must(conn.Read(reply))
+	report("reply", string(reply))
 }
 
 // fill extends a file until the disk is full.
