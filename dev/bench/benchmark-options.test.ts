@@ -9,6 +9,7 @@ const DEFAULTS = {
   ratios: false,
   pages: false,
   peers: false,
+  etcd: false,
   bugs: false,
   scenario: 'swarm',
   mutant: null,

@@ -25,6 +25,8 @@ export interface BenchOptions {
   readonly largeState: boolean;
   /** Whether to measure only the speed of Raft beside that of etcd-io/raft. */
   readonly peers: boolean;
+  /** Whether to measure only the cost of a simulated etcd cluster beside that of a real one. */
+  readonly etcd: boolean;
   /** Whether to measure only how quickly known bugs are found. */
   readonly bugs: boolean;
   /** The scenario that searches for the known bugs. */
@@ -74,6 +76,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
     .option('--live', 'how fast empty and filled stores acknowledge writes, beside etcd, and nothing else')
     .option('--large-state', 'how a state of 1 GB reaches a new member (needs Linux), and nothing else')
     .option('--peers', 'how fast Raft runs beside etcd-io/raft (needs Go), and nothing else')
+    .option('--etcd', 'what a simulated etcd costs beside a real one (needs Go and Linux), and nothing else')
     .option('--bugs', 'how soon a campaign finds known bugs, and nothing else')
     .addOption(
       new Option('--scenario <name>', 'with --bugs: the scenario of the campaign (default: swarm)').choices(
@@ -115,6 +118,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
         live: given.live ?? false,
         largeState: given.largeState ?? false,
         peers: given.peers ?? false,
+        etcd: given.etcd ?? false,
         bugs: given.bugs ?? false,
         scenario: given.scenario ?? 'swarm',
         mutant: given.mutant ?? null,
@@ -128,9 +132,9 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
   }
 }
 
-function roundsOf({ quick, bugs, failovers, live, ratios }: Partial<BenchOptions>): number {
+function roundsOf({ quick, bugs, failovers, live, ratios, etcd }: Partial<BenchOptions>): number {
   if (failovers) return quick ? QUICK_FAILOVERS : FULL_FAILOVERS;
-  if (live || ratios) return quick ? 1 : FULL_PROCESS_ROUNDS;
+  if (live || ratios || etcd) return quick ? 1 : FULL_PROCESS_ROUNDS;
   if (bugs) return quick ? QUICK_SEARCHES : FULL_SEARCHES;
   return quick ? QUICK_ROUNDS : FULL_ROUNDS;
 }

@@ -8,6 +8,7 @@ import { benchmark, stepsOf } from './benchmark.ts';
 import type { BenchmarkSize } from './benchmark.ts';
 import { NO_BUG, bugTable, meanSeconds, measureAllBugs, measureBug } from './bug-benchmark.ts';
 import type { BugSample } from './bug-benchmark.ts';
+import { etcdSamples, etcdTable } from './etcd/etcd-benchmark.ts';
 import { failoverTable } from './failovers/failover-table.ts';
 import { failoverSamples } from './failovers/live-failovers.ts';
 import { historySamples, historyTable } from './history-benchmark.ts';
@@ -101,6 +102,12 @@ async function print(options: BenchOptions): Promise<void> {
     const peers = peerSamples(options.rounds, log);
     if (options.json) printJson({ schema: 1, peers });
     else process.stdout.write(`${peerTable(peers)}\n`);
+    return;
+  }
+  if (options.etcd) {
+    const etcd = etcdSamples(options.rounds, options.quick, log);
+    if (options.json) printJson({ schema: 1, etcd });
+    else process.stdout.write(`${etcdTable(etcd)}\n`);
     return;
   }
   if (options.bugs) {

@@ -1,18 +1,10 @@
 import { MILLISECOND, SECOND, defineSystem, goProgram, keyValueStore, linearizable, program } from 'lockstep';
 import type { DefinedSystem, GoProgramOptions, ProgramNode, RandomSource } from 'lockstep';
+import { configurationOf } from './configuration.ts';
 
 const CLIENTS = ['client1', 'client2'];
 const RECOVERY = 15 * SECOND;
 const CALLS = 200;
-
-/** With these values, a short run takes snapshots, sends them to members that lag, and compacts in several batches. */
-const SETTINGS = {
-  'snapshot-count': 10,
-  'snapshot-catchup-entries': 3,
-  'compaction-batch-limit': 10,
-  'watch-progress-notify-interval': 2e9, // nanoseconds
-  'log-level': 'error',
-};
 
 interface Options {
   /** Creates the node of a member, for another version of etcd. */
@@ -20,6 +12,7 @@ interface Options {
   readonly size?: number;
   /** More keys of etcd's configuration file. */
   readonly settings?: object;
+  readonly hasFaults?: boolean;
 }
 
 /** What a run uses besides reads, writes and watches. Runs leave features out, so that one bug cannot hide all others. */
@@ -43,22 +36,11 @@ export function etcd({
   server = (options) => goProgram('./server', options),
   size = 3,
   settings = {},
+  hasFaults = true,
 }: Options = {}): DefinedSystem {
   const members = Array.from({ length: size }, (_, index) => `etcd${index + 1}`);
   const member = (name: string): ProgramNode => {
-    const configuration = {
-      name,
-      'data-dir': '/data',
-      'initial-cluster': members.map((each) => `${each}=http://${each}:2380`).join(),
-      'listen-peer-urls': 'http://0.0.0.0:2380',
-      'listen-client-urls': 'http://0.0.0.0:2379',
-      'initial-advertise-peer-urls': `http://${name}:2380`,
-      'advertise-client-urls': `http://${name}:2379`,
-      'enable-grpc-gateway': true,
-      ...SETTINGS,
-      ...settings,
-    };
-    const files = { '/etcd.yaml': JSON.stringify(configuration) };
+    const files = { '/etcd.yaml': configurationOf(name, members, settings) };
     // Garbage collection costs real time, and these heaps are small.
     return server({ args: ['/etcd.yaml'], files, env: { GOGC: '400' }, restart: '1s' });
   };
@@ -71,6 +53,7 @@ export function etcd({
       ...Object.fromEntries(CLIENTS.map((name) => [name, client])),
     },
     recovery: RECOVERY,
+    ...(!hasFaults && { faults: [] }),
     generate(random, { chaos }) {
       const features = { asksForProgress: random.chance(0.3), compacts: random.chance(0.5) };
       const requests = Array.from({ length: CALLS }, (_, index) => ({

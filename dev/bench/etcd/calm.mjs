@@ -1,0 +1,3 @@
+import { etcd } from '../../../examples/etcd/system.ts';
+
+export default etcd({ hasFaults: false });
