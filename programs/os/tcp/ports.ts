@@ -48,6 +48,8 @@ export class Ports implements ConnectionHost {
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
   private opened = 0;
   /** Whether the program has ever listened, accepted a connection, and connected to another machine. */
+  /** Whether a new connection waits in a queue, until the program takes it and calls {@link markAccepted}. */
+  queuesConnections = false;
   private readonly history = { hasListened: false, hasAccepted: false, hasLeftMachine: false };
   /** Whether the next connection that sends data to another machine goes silent. */
   private silencesNext = false;
@@ -382,6 +384,11 @@ export class Ports implements ConnectionHost {
     this.cachedKeepAlive = undefined;
   }
 
+  /** Records that the program has got a connection from a listener. */
+  markAccepted(): void {
+    this.history.hasAccepted = true;
+  }
+
   /** Takes over the closing connections of the previous start of the program. */
   inherit({ connections, brokenIds }: Ports): void {
     for (const connection of connections) {
@@ -403,7 +410,7 @@ export class Ports implements ConnectionHost {
     if (opened !== undefined) opened.discardHandshakeRtt();
     else if (this.overflows(port)) return;
     else {
-      this.history.hasAccepted = true;
+      if (!this.queuesConnections) this.markAccepted();
       const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
       this.add(connection);
       connection.use({ ...PLACEHOLDER_USER, connected: () => listener(connection) });

@@ -19,6 +19,7 @@ const IPPROTO_MPTCP = 262;
 /** The system calls for sockets. */
 export function socketCalls(process: LinuxProcess): Calls {
   const { memory, descriptors, ports, running } = process;
+  running.kernel.ports.queuesConnections = true;
   const unixNames: UnixNames = new Map();
   const socketOf = (descriptor: number): Socket => {
     const found = descriptors.get(descriptor);
@@ -37,6 +38,7 @@ export function socketCalls(process: LinuxProcess): Calls {
     return listener.transfer('none', () => {
       const socket = listener.accept();
       if (typeof socket === 'number') return socket;
+      running.kernel.ports.markAccepted();
       socket.flags |= flags & O.NONBLOCK;
       storeAddress(socket, socket.peer ?? socket.name, into, size);
       return descriptors.add(socket);

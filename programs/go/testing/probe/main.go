@@ -144,8 +144,10 @@ func count() {
 	report("starts", bytes.Count(mapped, []byte("x")))
 }
 
-// startOnce leaves a lock file behind, because of which it cannot start again.
+// startOnce leaves a lock file behind, because of which it cannot start again. Its port gets a connection before that.
 func startOnce() {
+	must(net.Listen("tcp", ":80"))
+	must(net.Dial("tcp", "localhost:80"))
 	must(os.OpenFile("lock", os.O_CREATE|os.O_EXCL, 0o600))
 }
 
