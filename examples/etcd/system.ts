@@ -67,4 +67,5 @@ export function etcd({
   });
 }
 
+/** Three members under the default faults. */
 export default etcd();

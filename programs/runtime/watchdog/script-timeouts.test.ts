@@ -12,8 +12,8 @@ it('reports a timeout that is near, of the innermost script or of one around it'
 });
 
 it('forgets an inner script when the timeout of the outer one discards its stack', () => {
-  const inner = () => runTimedScript(10, () => runInNewContext('for (;;);'));
-  const outer = () => runInNewContext('inner()', { inner }, { timeout: 200 });
+  const inner = () => runTimedScript(10, (): unknown => runInNewContext('for (;;);'));
+  const outer = (): unknown => runInNewContext('inner()', { inner }, { timeout: 200 });
   expect(() => runTimedScript(200, outer)).toThrow('timed out');
   expect(isScriptTimingOut()).toBe(false);
 });
