@@ -14,3 +14,10 @@ it(
     expect((await runSystem(system, 3)).hash).toBe(hash);
   },
 );
+
+it('a power loss can leave a member that never starts again', { timeout: 1_200_000 }, async () => {
+  const { violation } = await runSystem(system, 19);
+
+  expect(violation?.property).toBe('programs-restart');
+  expect(violation?.seen).toContain('failed to recover v3 backend from snapshot');
+});
