@@ -44,7 +44,7 @@ export function etcd({
     // Garbage collection costs real time, and these heaps are small.
     return server({ args: ['/etcd.yaml'], files, env: { GOGC: '400' }, restart: '1s' });
   };
-  // The group `service` keeps the clients out of the cluster's faults.
+  // The group `service` keeps the clients from counting as members.
   const client = { process: program('./client.ts', { args: members }), group: 'service' } as const;
 
   return defineSystem({

@@ -5,7 +5,8 @@ import { RecoveryWait } from './recovery-wait.ts';
 
 /**
  * Declares a condition for the end of a run. `check` has the argument and the results of an invariant of `always`. If
- * it is false in a system of programs, the run continues until it is true, or until nothing is left to wait for.
+ * it is false in a system of programs, the run continues until it is true. It is violated once nothing is left to wait
+ * for, or the wait has reached its bound.
  *
  * ```ts
  * inTheEnd<Queue>('no job is left', (world) => world.state('worker')?.pending === 0);
