@@ -1,3 +1,5 @@
+import { acceptingNew } from './factory-functions.ts';
+
 /**
  * The original `Reflect.defineProperty`. It bypasses the tracking in `isolation/`, which must not undo these
  * changes as if a program had made them.
@@ -18,7 +20,8 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
   if (!isObject(own) || !isObject(simulated) || (own as unknown) === simulated) return simulated;
   if ('promises' in simulated) withDetailsOf(Reflect.get(own, 'promises'), simulated.promises);
   for (const key of Reflect.ownKeys(simulated)) {
-    const [real, replacement] = [own, simulated].map((module) => valueOf(module, key));
+    const real = valueOf(own, key);
+    const replacement = acceptingNew(key, real, valueOf(simulated, key));
     const isConfigurable = Reflect.getOwnPropertyDescriptor(simulated, key)?.configurable === true;
     if (replacement !== undefined && isConfigurable && key in own)
       defineProperty(simulated, key, descriptorLike(own, key, replacement));

@@ -9,7 +9,8 @@ export function zeroUnsafeBuffers(isInProgram: () => boolean): void {
   isPatched = true;
   for (const name of ['allocUnsafe', 'allocUnsafeSlow'] as const) {
     const real = Buffer[name].bind(Buffer);
-    const allocate: typeof real = (size) => {
+    // This is not an arrow function, because packages call it with `new`.
+    const allocate: typeof real = function (size) {
       if (!isInProgram()) return real(size);
       // Small buffers still share Node's pool, and large ones take no memory until they are used.
       return size < Buffer.poolSize ? real(size).fill(0) : Buffer.alloc(size);
