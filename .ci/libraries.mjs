@@ -6,8 +6,8 @@ import { shardOf } from './shard.mjs';
 
 /**
  * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `programs/compatibility/libraries/` on each
- * given Node version. All versions must give the same hash, and a library must work either in every run or in
- * none. KIND is `databases` for programs that use a database, or `others`.
+ * given Node version. All versions must give the same hash, and a library must work in every run.
+ * KIND is `databases` for programs that use a database, or `others`.
  * `programs/compatibility/install.mjs` must first install the programs in `build/ci/libraries`.
  */
 const [kind, shard = '', ...versions] = process.argv.slice(2);
@@ -17,6 +17,8 @@ const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
 /** Programs whose runs change from a certain Node version on, with that version. See docs/determinism.md. */
 const OTHER_RUNS_FROM = new Map([['aws-s3.mjs', 24]]);
+/** Programs that must fail in every run, because their system lacks their server. The job `mongodb` has it. */
+const WITHOUT_SERVER = new Set(['mongodb.mjs']);
 
 const programs = readdirSync(FOLDER).filter((file) => {
   if (!/\.m?[jt]s$/.test(file)) return false;
@@ -47,9 +49,11 @@ for (const program of shardOf(programs, shard)) {
   const groups = versions.map((version) => Number(version) >= otherFrom);
   const isSame = groups.every((group, at) => results[at] === results[groups.indexOf(group)]);
   const hashes = [...new Set(results)].join(`, and from Node ${otherFrom} on `);
-  const counts = new Set(failures.map(({ length }) => length));
-  if (!isSame || counts.size > 1 || [...counts].some((count) => count > 0 && count < SEEDS))
-    wrong.push(program);
+  const [expectedStatus, expectedFailures] = WITHOUT_SERVER.has(program) ? [1, SEEDS] : [0, 0];
+  const isAsExpected =
+    outcomes.every(({ status }) => status === expectedStatus) &&
+    failures.every(({ length }) => length === expectedFailures);
+  if (!isSame || !isAsExpected) wrong.push(program);
   const seconds = outcomes.map((outcome) => outcome.seconds.toFixed(1)).join(' and ');
   const verdict = isSame ? `${hashes}, the same` : `${results.join(' and ')}, NOT the same`;
   process.stdout.write(`${program}: ${verdict} with Node ${versions.join(', ')}; ${seconds} s\n`);
