@@ -14,8 +14,9 @@ const wrappers = new WeakMap<object, Callable>();
  * functions, whereas an arrow function or a method would throw. Any other value is returned as it is.
  */
 export function acceptingNew(key: PropertyKey, real: unknown, replacement: unknown): unknown {
-  if (typeof replacement !== 'function' || 'prototype' in replacement) return replacement;
-  if (typeof real !== 'function' || !('prototype' in real) || !FACTORY.test(String(key))) return replacement;
+  if (typeof replacement !== 'function' || replacement.prototype !== undefined) return replacement;
+  if (typeof real !== 'function' || real.prototype === undefined || !FACTORY.test(String(key)))
+    return replacement;
   const wrapper = wrappers.get(replacement) ?? wrap(replacement as Callable);
   wrappers.set(replacement, wrapper);
   return wrapper;
