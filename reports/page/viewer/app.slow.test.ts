@@ -1,0 +1,253 @@
+import { describe, expect, it } from 'vitest';
+import type { PageRun } from '../page-data.ts';
+import { pageFile, withRun, withWaits } from '../page-file.ts';
+import {
+  ELECTION,
+  FORMATTERS,
+  PASSED,
+  deliver,
+  failedAt,
+  member,
+  record,
+  send,
+  tick,
+} from '../testing/scripted-run.ts';
+import { Page, openRun } from './testing/open-page.ts';
+
+const FAILED = failedAt([9, 12, 15]);
+
+const SHRUNK: PageRun = {
+  ...failedAt([3, 5, 6], {
+    headline: 'safety',
+    expected: 'A term has one leader.',
+    seen: 'Term 2 has two leaders.',
+    versions: 'ann runs the old version',
+    waitingFor: 'a vote',
+    nodes: ['cem'],
+  }),
+  role: 'shrunk',
+  faultCount: 1,
+  replay: 'lockstep replay trace.jsonl',
+  steps: [
+    { event: 3, words: 'wins', changes: [{ name: 'role', before: 'follower', after: 'leader' }] },
+    { event: 5, words: 'learns of it', changes: [] },
+    { event: 6, words: 'does not step down', changes: [] },
+  ],
+};
+
+const BOTH_RUNS = withRun(
+  withWaits(pageFile('', FAILED, ELECTION), [{ from: 0, until: 1, words: 'All wait.', causes: [] }]),
+  SHRUNK,
+  record(
+    [
+      tick(100, 'ann', {
+        effects: [send('cem', 'yes')],
+        states: { ann: member('leader', 2), cem: member('follower', 1) },
+      }),
+      deliver(200, 'ann', 'cem', 'yes', { effects: [{ save: 1 }] }),
+      { ms: 300, e: 'durable', node: 'cem', states: { cem: member('leader', 2) } },
+      tick(350, 'cem', { effects: [send('ann', 'append')] }),
+      deliver(400, 'cem', 'ann', 'append'),
+      { ms: 500, e: 'deadline', node: 'cem', description: 'misses its deadline' },
+    ],
+    FORMATTERS,
+  ),
+);
+
+describe('the viewer', () => {
+  it('shows a failed run', async () => {
+    const page = await openRun(FAILED, ELECTION);
+    await expect(page.outline('#page > *')).toMatchFileSnapshot('golden/failed.txt');
+  });
+
+  it('explains a failure with its shrunk run', async () => {
+    const page = await Page.open(BOTH_RUNS);
+    await expect(
+      page.outline('.headline, .explanation, .run > header, .states.focused > details'),
+    ).toMatchFileSnapshot('golden/shrunk.txt');
+    await page.click('.command button');
+    expect(page.clipboard).toBe(SHRUNK.replay);
+  });
+
+  it('shows a passing run at the event that the URL names', async () => {
+    const page = await openRun(
+      {
+        ...PASSED,
+        checklist: [{ status: 'held', title: 'safety', text: '3 checks' }],
+        injected: '1 crash, 1 pause',
+        clients: ['9 served', '1 refused'],
+        findings: [{ text: 'bob lost its disk', remedy: 'Replace it.' }, { text: 'ann is slow' }],
+      },
+      ELECTION,
+      '#event=6',
+    );
+    await expect(page.outline('.headline, .states')).toMatchFileSnapshot('golden/passed.txt');
+    expect(page.all('.explanation, .violation, .overview .end')).toEqual([]);
+    expect([await page.press('ArrowUp'), await page.press('ArrowDown')]).toEqual([false, false]);
+  });
+
+  it.each([
+    ['', 'This report contains no run.'],
+    ['<script type="text/plain" data-run="found">00000</script>', 'This report cannot be shown: '],
+  ])('reports missing or damaged data: %s', async (data, message) => {
+    const page = await Page.open(`<main id="page"></main>${data}`);
+    expect(page.find('#page').textContent).toContain(message);
+  });
+
+  it.each([
+    ['cem', 'receives no', ['A similar run that passes has this step instead: 0:00.900000 cem receives no']],
+    [
+      null,
+      'FAULT crash cem',
+      ['A similar run that passes has this step instead: 0:00.900000  fault: crash cem'],
+    ],
+    ['bob', 'receives no', ['A similar run that passes does not have this step at this time.']],
+    ['cem', 'receives yes', []],
+  ])('compares a step with a passing run in which %s %s', async (node, words, expected) => {
+    const event = {
+      n: 2,
+      at: 900_000,
+      node: 'cem',
+      concerns: [],
+      weight: 'turn',
+      words: 'receives yes',
+    } as const;
+    const page = await openRun(
+      { ...failedAt([2]), nearestPass: { event, instead: { ...event, node, words } } },
+      record([tick(1), tick(2, 'cem')]),
+    );
+    expect(page.texts('.instead')).toEqual(expected);
+    expect(page.texts('.violation .instead')).toEqual(expected);
+  });
+});
+
+describe('the selection', () => {
+  it('follows the keyboard, and stays if there is no event in that direction', async () => {
+    const page = await openRun(FAILED, ELECTION);
+    const moves = [
+      ['ArrowRight', 15],
+      [']', 15],
+      ['ArrowDown', 15],
+      ['c', 14],
+      ['c', 13],
+      [']', 15],
+      ['p', 13],
+      ['[', 8],
+      ['e', 8],
+      ['ArrowLeft', 7],
+      ['ArrowDown', 9],
+      ['ArrowUp', 7],
+      ['Home', 1],
+      ['[', 1],
+      ['n', 5],
+      ['e', 6],
+      ['e', 7],
+      ['n', 7],
+      ['ArrowRight', 8],
+      ['End', 15],
+    ] as const;
+    for (const [key, event] of moves)
+      expect([key, await page.press(key), page.selected, page.location.hash]).toEqual([
+        key,
+        true,
+        event,
+        `#event=${event}`,
+      ]);
+    for (const modifier of ['ctrlKey', 'metaKey', 'altKey'])
+      expect(await page.press('Home', { [modifier]: true })).toBe(false);
+    expect([await page.press('x'), page.selected]).toEqual([false, 15]);
+  });
+
+  it('follows buttons and links', async () => {
+    const page = await openRun(FAILED, ELECTION);
+    for (const [selector, text, event] of [
+      ['[aria-label="Previous event"]', '', 14],
+      ['.event-link', 'tick', 13],
+      ['[aria-label="Next event"]', '', 14],
+      ['.fault-labels button', 'crash', 9],
+      ['.fault-list button', 'pause', 11],
+      ['.lane-marks button', '', 13],
+      ['.sequence button', 'vote from ann', 6],
+    ] as const) {
+      await page.click(selector, text);
+      expect(page.selected, selector).toBe(event);
+    }
+  });
+
+  it('follows the URL if it names an event', async () => {
+    const page = await openRun(PASSED, ELECTION, '#event=3');
+    for (const hash of ['#event=0', '#event=16', '#event=1.5', '#run=shrunk&event=1', '']) {
+      await page.navigate(hash);
+      expect(page.selected, hash).toBe(3);
+    }
+    for (const [event, disabled] of [
+      [1, '←'],
+      [15, '→'],
+    ]) {
+      await page.navigate(`#event=${event}`);
+      expect([page.selected, ...page.texts('.details [disabled]')]).toEqual([event, disabled]);
+    }
+  });
+
+  it('is highlighted only in its own run', async () => {
+    const page = await Page.open(BOTH_RUNS, '#event=3');
+    const shown = (): object => ({
+      hash: page.location.hash,
+      timeline: page.texts('.choice [aria-pressed=true]').join(),
+      inDiagram: page.all('[aria-current]').length,
+      inTimeline: page.canvas.inColour('accent-soft').length,
+      notes: page.all('.waits, .run > header .none').length,
+    });
+    expect(shown()).toEqual({
+      hash: '#event=3',
+      timeline: 'Shrunk run',
+      inDiagram: 1,
+      inTimeline: 1,
+      notes: 0,
+    });
+    await page.click('.choice button', 'Original');
+    expect(page.texts('.details h2')).toEqual(['Event 15 of 15 in the original run']);
+    await page.navigate('#run=found&event=3');
+    expect(shown()).toEqual({
+      hash: '#run=found&event=3',
+      timeline: 'Original run',
+      inDiagram: 0,
+      inTimeline: 1,
+      notes: 2,
+    });
+    await page.click('.sequence button', 'learns');
+    expect(shown()).toEqual({
+      hash: '#event=5',
+      timeline: 'Original run',
+      inDiagram: 1,
+      inTimeline: 0,
+      notes: 2,
+    });
+  });
+
+  it('cycles through the matches of a search, which disables the shortcuts until Escape', async () => {
+    const page = await openRun(PASSED, ELECTION, '#event=8');
+    const search = async (value: string): Promise<string[]> => {
+      await page.fire(Object.assign(page.find('input'), { value }), 'input');
+      return page.texts('output');
+    };
+    await page.press('/');
+    expect(await search(' ')).toEqual([]);
+    expect(await search('nothing')).toEqual(['0']);
+    await page.fire('form', 'submit');
+    expect(await search('BOB  yes')).toEqual(['4']);
+    for (const expected of [
+      [14, '3 of 4'],
+      [15, '4 of 4'],
+      [6, '1 of 4'],
+    ]) {
+      await page.fire('form', 'submit');
+      expect([page.selected, ...page.texts('output')]).toEqual(expected);
+    }
+    for (const event of [15, 14, 7])
+      expect([await page.press('Enter', { shiftKey: true }), page.selected]).toEqual([true, event]);
+    expect([await page.press('Enter'), await page.press('Home', { shiftKey: true })]).toEqual([false, false]);
+    await page.press('Escape');
+    expect(await page.press('Home')).toBe(true);
+  });
+});
