@@ -225,6 +225,13 @@ describe('the selection', () => {
     });
   });
 
+  it('does not move in the original run by the event numbers of the shrunk one', async () => {
+    const page = await Page.open(BOTH_RUNS, '#run=found&event=15');
+    expect([await page.press('ArrowUp'), page.selected]).toEqual([false, 15]);
+    await page.navigate('#event=5');
+    expect([await page.press('ArrowUp'), page.selected]).toEqual([true, 3]);
+  });
+
   it('cycles through the matches of a search, which disables the shortcuts until Escape', async () => {
     const page = await openRun(PASSED, ELECTION, '#event=8');
     const search = async (value: string): Promise<string[]> => {

@@ -87,10 +87,13 @@ export function App({
   }, [runs, select]);
 
   const inspected = node ?? Math.max(0, run?.nodeOf[selection.event] ?? 0);
+  const selectedStory = selection.role === main ? story : null;
   useLayoutEffect(
     () =>
-      run === undefined ? undefined : listenToKeys({ run, selection, story, node: inspected, field, select }),
-    [run, selection, story, inspected, field, select],
+      run === undefined
+        ? undefined
+        : listenToKeys({ run, selection, story: selectedStory, node: inspected, field, select }),
+    [run, selection, selectedStory, inspected, field, select],
   );
 
   if (run === undefined || timelineRun === undefined) return <p>This report contains no run.</p>;
