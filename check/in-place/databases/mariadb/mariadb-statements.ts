@@ -37,7 +37,7 @@ export interface RewrittenBatch {
 const NAME_SOURCES = { column: /^(?:\w+_schema|schema_name|db)$/, call: 'database|schema ( )' };
 const SERVER_WIDE = [
   'create|alter|drop|rename or? replace? user|role|server',
-  'set @? @? global|persist|persist_only|password',
+  'set global|persist|persist_only|password',
   'set default role',
   'install|uninstall|kill',
 ];
@@ -156,9 +156,8 @@ export class MariadbRewriter {
   /** Refuses or records a statement that reaches beyond the copies even after its names have been replaced. */
   private checkReach(statement: Statement, tables: readonly TableReference[]): void {
     const { context } = this;
-    const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
-    if (serverWide !== undefined)
-      return context.passedOn(statement.spelling(serverWide).replaceAll('@ ', ''));
+    const serverWide = serverWideCommand(statement);
+    if (serverWide !== null) return context.passedOn(serverWide);
     if (statement.has('revoke all privileges? ,')) return context.refuse('REVOKE ALL for all databases');
     if (statement.hasVerb('grant|revoke')) {
       if (!statement.has('on') || statement.has('* . *'))
@@ -196,6 +195,18 @@ export class MariadbRewriter {
       (this.isInSystemDatabase && (written.length === 0 || statement.has('rename')))
     );
   }
+}
+
+/** The name of a statement that changes accounts or settings for all databases, or null for any other. */
+function serverWideCommand(statement: Statement): string | null {
+  const phrase = SERVER_WIDE.find((each) => statement.hasVerb(each));
+  if (phrase !== undefined) return statement.spelling(phrase);
+  // A word after `@` is no keyword, so no phrase can match the scope in `SET @@global.name`.
+  const scope = statement
+    .afterEach('set @ @')
+    .map((at) => statement.name(at))
+    .find((name) => ['global', 'persist', 'persist_only'].includes(name));
+  return scope === undefined ? null : `SET ${scope.toUpperCase()}`;
 }
 
 /** The position of the database in `GRANT … ON shop.*`. It is a pattern, and need not exist. */
