@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { delay, inVirtualTime } from '../testing/virtual-time.ts';
 import { Budget } from './budget.ts';
 import type { Limits } from './budget.ts';
 import type { ExpectedRoute, Work } from './shares.ts';
@@ -68,3 +69,28 @@ it('allows the same experiments at any speed', () =>
     }),
     { seed: 1, numRuns: 60 },
   ));
+
+it(
+  'counts overlapping work once, and neither pauses nor exempt work',
+  inVirtualTime(async () => {
+    const budget = new Budget({ forMs: 100, maxExperiments: null, isSinglePass: false }, () =>
+      performance.now(),
+    );
+    const state = () => [
+      budget.elapsedMs,
+      TIERS.slice(0, 2).filter((tier) => budget.allows({ route: 'a', tier, cost: 1 })),
+      budget.hasWorkToDivide,
+    ];
+    await Promise.all([0, 9].map((ms) => delay(ms).then(() => budget.spend(() => delay(20)))));
+    await budget.spend(() => budget.exempt(() => delay(500)));
+    await delay(1000);
+    const states = [state()];
+    for (const ms of [1, 50, 20]) await budget.spend(() => delay(ms).then(() => void states.push(state())));
+    expect(states).toEqual([
+      [529, ['first', 'essential'], false],
+      [530, ['first'], true],
+      [580, ['first'], false],
+      [600, [], false],
+    ]);
+  }),
+);
