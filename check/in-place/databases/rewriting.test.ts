@@ -38,7 +38,7 @@ describe('the statements of PostgreSQL', () => {
     prefix: 'copy_',
     forChange: copyOf,
     forLookup: async (name: string) => (name === 'shop' ? copyOf(name) : name),
-    hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app'),
+    hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app' || role === null),
     passedOn,
   };
   const rewrite = async (sql: string): Promise<string> => (await rewriteBatch(sql, POSTGRES, context)).sql;
@@ -56,9 +56,41 @@ describe('the statements of PostgreSQL', () => {
     "do 'begin if true then execute ''alter database §a reset all''; end if; end'",
     "do $$ begin execute format('alter database %I reset all', current_database()); end $$",
     'drop owned by guest',
+    'create database §template template default',
+    'create database §a template §template10; create database §b template §my_template1',
+    'alter database §a set template = b',
+    "select pg_database_size('§shop'), pg_database_size(shop), my_pg_database_size('shop'), pg_database_sizes('shop')",
+    "select has_database_privilege('shop', '§shop', 'shop'), has_database_privileges('shop', 'a')",
+    'select §shop.public.items.id from items',
+    "select 1 from pg_stat_activity where '§shop' = datname or datname::text <> '§shop' or datname = shop",
+    "select 1 from pg_database d, hosts h where h.datname = 'shop' or old_datname = 'shop' or datnames = 'shop'",
+    "select 1 from my_pg_database where datname = 'shop'",
+    "select 'shop', datname from pg_database, pg_roles where pg_database.datname like '§shop'",
+    "select 1 from information_schema.tables where table_catalog = '§shop'",
+    "select '§shop' = current_database(), '§shop' = lower(current_database())",
+    "create function f(a text default 'drop database a') returns void as 'drop database §a' language sql",
+    "do $$ begin raise notice 'on database a'; execute 'select ' || 1; end $$",
+    "do $$ begin perform 'drop owned'; end $$",
+    'grant execute on function dblink(text) to app; select my_dblink(), dblink_get_pkey()',
+    'update my_pg_database set a = 1; update pg_databases set a = 1',
+    'copy items from stdin; select * from program',
   ];
   const refused = [
     'drop owned by guest, app',
+    'drop owned by current_user',
+    "delete from pg_database where datname = 'a'",
+    "update pg_database set datallowconn = false where datname > 'a'",
+    'update pg_database set datallowconn = false where datname = other',
+    "update pg_database set datname = 'b' where datname = 'a'",
+    "update pg_database set datallowconn = false from items where datname = 'a'",
+    'create function f(text) returns void as $$ update pg_database set datconnlimit = 0 where datname = $1 $$',
+    "do $$ begin execute 'drop owned by ' || name; end $$",
+    "do $$ begin execute 'alter database shop set a = ' || current_database(); end $$",
+    "select dblink('a', 'b')",
+    'create foreign table a () server s',
+    'import foreign schema a from server s into b',
+    'create subscription s',
+    "copy items to program 'cat'",
     'reassign owned by app to guest',
     "update pg_database set datallowconn = false where true or datname = 'a'",
     'delete from pg_catalog.pg_db_role_setting',
@@ -76,7 +108,10 @@ describe('the statements of PostgreSQL', () => {
     await rewrite(
       'do $$ begin create role a; end $$; grant a to b; grant all on items to a; alter system reset all',
     );
-    expect(passed).toEqual(['CREATE ROLE', 'GRANT', 'ALTER SYSTEM']);
+    await rewrite(
+      'revoke all on tablespace t from a; alter role a in database b reset all; drop user mapping for a server s',
+    );
+    expect(passed).toEqual(['CREATE ROLE', 'GRANT', 'ALTER SYSTEM', 'REVOKE']);
   });
 });
 
@@ -102,6 +137,26 @@ describe('the statements of MariaDB', () => {
     'create table "§shop"."fresh" (n int references §shop.fresh (n))',
     'select §shop.fresh.n, shop.items, shop.* from §shop.items shop',
     'rename table shop to §shop.fresh',
+    'alter database character set utf8; create database §comment',
+    "show tables from §shop; show columns from items; show databases like '§shop'",
+    'select §shop.total(), nextval(§shop.ids), next value for §shop.ids, other.n, @shop.n from shop',
+    'delete §shop.items from §shop.items, shop where shop.items = 1',
+    'delete shop.* from shop',
+    'create view v as select shop.items from shop',
+    'create trigger shop before insert on §shop.items for each row set new.n = 1',
+    'alter table shop add check (shop.n > 0)',
+    "select 1 from tenants where db = 'shop'",
+    "select 1 from mysql.db where db = '§shop' or db = 'other' or dbs = 'shop' or mydb = 'shop'",
+    "execute immediate 'delete from §shop.items where id = ?' using 1",
+    'prepare s from "select 1"; set @a = \'shop\'',
+    "set @a = (select 1 from mysql.db where db = '§shop'); prepare s from @a",
+    'create table t as select mysql.user.host from mysql.user',
+    'use mysql; show create database mysql; select * from user; create table §shop.t (n int)',
+    'use §mysql_test; drop table t; use §my_sys; drop table t',
+    'create table t (n int) engine = innodb; update cars set engine = spider',
+    "set sql_mode = 'ANSI'; set @a = 'no_backslash_escapes'; select '\\n'",
+    "select '\\n'; set sql_mode = 'NO_BACKSLASH_ESCAPES'",
+    "select @@sql_mode = 'NO_BACKSLASH_ESCAPES'; select '\\n'",
     'show columns from items in §shop',
     'grant all on §other.* to app',
     "select 1 from information_schema.tables, tenants t where `TABLE_SCHEMA` = '§shop' and t.schema_name = 'shop'",
@@ -113,6 +168,14 @@ describe('the statements of MariaDB', () => {
     'use mysql; insert into orders values (1)',
     'create index i on mysql.orders (id)',
     'drop database mysql',
+    'shutdown',
+    'call mysql.clean()',
+    'use mysql; call clean()',
+    'use mysql; alter table shop.items rename to items',
+    'use mysql; prepare s from @s',
+    'update items, mysql.user set a = 1',
+    "do 1; execute immediate concat('truncate ', 'shop.items')",
+    "execute immediate 'truncate ' 'shop.items'",
     "set @s = 'truncate shop.items'; prepare s from @s",
     'revoke all privileges, grant option from app',
     'grant all on `sho%`.* to app',
@@ -123,6 +186,14 @@ describe('the statements of MariaDB', () => {
   it.each(rewritten)('%s', async (sql) => expect(marked(await rewrite(unmarked(sql)))).toBe(sql));
   it.each(refused)('refuse %s', (sql) => expect(rewrite(sql)).rejects.toThrow(Refusal));
   it('may be malformed', () => fuzz([...rewritten, ...refused], rewrite));
+
+  it('are named if they affect the whole server', async () => {
+    passed.length = 0;
+    await rewrite(
+      'set @@global.a = 1; set @@session.a = @@global.a; set @global = 1; set persist a = 1; grant a to b; revoke select on *.* from b; grant all on shop.* to b',
+    );
+    expect(passed).toEqual(['SET GLOBAL', 'SET PERSIST', 'GRANT', 'REVOKE']);
+  });
 
   it('get the name of a copy as a parameter, after any other values', () => {
     const value = fc.oneof(
@@ -169,11 +240,31 @@ describe('the commands of Redis', () => {
   });
 
   it.each([
+    'set flushall reset',
+    'get move',
+    'lmove a b left left',
+    'copy a db replace',
+    'mset a b db c',
+    'incr 1',
+    'select 1x',
+    'select x1',
+    'config set maxmemory-policy noeviction',
+    "eval redis.call('copy','a','b') 0 flushalls noswapdb",
+    'publish __keyspace@0__ a',
+    'subscribe my__keyspace@0__',
+  ])('leave %s unchanged', async (line) =>
+    expect(await rewrite(...line.split(' '))).toEqual(line.split(' ')),
+  );
+
+  it.each([
     [['MOVE', 'key', '0']],
     [['copy', 'a b', 'c', 'replace', 'db', '0']],
     [['client', 'kill', 'type', 'normal']],
     [['eval', "redis.call('select', 0)", '0']],
     [['reset']],
+    [['config', 'set', 'hz', '10', 'maxmemory-policy', 'allkeys-lru']],
+    [['evalsha', 'a1', '0', 'flushall']],
+    [['script', 'load', "redis.call ( 'copy', 'a', 'b', 'db', 0)"]],
     [['config', 'set', 'maxmemory', '1mb']],
   ])('refuse %j', (args) => expect(rewrite(...args)).rejects.toThrow(Refusal));
 });

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { asOwnLogin, encodeLogin, parseLogin } from './mariadb-login.ts';
+import { expect, it, vi } from 'vitest';
+import { encodePacket } from '../../../../programs/api/mariadb.ts';
+import { memorySocket } from '../../testing/memory-socket.ts';
+import { Peer } from '../peer.ts';
+import { LoginRelay, asOwnLogin, encodeLogin, parseLogin, plainGreeting } from './mariadb-login.ts';
 
 it('reads back any login that it has encoded', () => {
   const name = fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0'));
@@ -13,3 +16,42 @@ it('reads back any login that it has encoded', () => {
     { seed: 1 },
   );
 });
+
+it('hides TLS, compression and query attributes in a greeting', () => {
+  const greeting = (lower: string, upper: string, mariadb: string): Buffer =>
+    Buffer.from(`0a313100${'ff'.repeat(13)}${lower}ffffff${upper}${'ff'.repeat(7)}${mariadb}ff`, 'hex');
+  expect(plainGreeting(greeting('ffff', 'ffff', 'ffffffff'))).toEqual(greeting('dff7', 'fff3', '04000000'));
+  expect(plainGreeting(Buffer.of(0xff, 1))).toEqual(Buffer.of(0xff, 1));
+});
+
+it('refuses a request for TLS, and knows the default method', () => {
+  expect(() => parseLogin(Buffer.alloc(32))).toThrow('uses TLS');
+  expect(parseLogin(Buffer.alloc(34))).toMatchObject({ database: '', method: 'mysql_native_password' });
+});
+
+it.each([
+  [['0103', '00'], [], '00'],
+  [['fe03', '0104', '010300', '00'], [3, 5, 7], '00'],
+  [['fe', 'ff01'], [3], undefined],
+])(
+  'relays the authentication %j, in which the client responds as packets %j',
+  async (packets, sequences, ok) => {
+    const [toClient, toServer, failed] = [[], [], vi.fn()];
+    const client = new Peer(
+      memorySocket((data) => {
+        toClient.push(data.toString('hex', 4));
+        client.push(encodePacket({ sequence: data[3] + 1, body: Buffer.of(9) }), null);
+      }),
+    );
+    const server = new Peer(memorySocket((data) => toServer.push(data[3])));
+    for (const [at, hex] of packets.entries())
+      server.push(encodePacket({ sequence: 2 + 2 * at, body: Buffer.from(hex, 'hex') }), null);
+    const result = await new LoginRelay(client, failed).logIn(server, parseLogin(Buffer.alloc(34)));
+    expect([result?.toString('hex'), toServer, toClient]).toEqual([
+      ok,
+      [1, ...sequences],
+      packets.filter((hex) => hex !== ok),
+    ]);
+    expect(failed).toHaveBeenCalledTimes(ok === undefined ? 1 : 0);
+  },
+);

@@ -1,6 +1,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import { CAPABILITY, encodeLogin, encodePacket } from '../../../../programs/databases/mariadb/protocol.ts';
+import { eventually } from '../../testing/eventually.ts';
+import { leftOverName } from '../../testing/left-over.ts';
 import { TestMariadb } from '../../testing/mariadb-server.ts';
+import { OpenHub } from '../../testing/open-hub.ts';
 import { throughHub } from '../../testing/through-hub.ts';
 import { Peer } from '../peer.ts';
 import { parsePacket } from './mariadb-login.ts';
@@ -9,8 +12,7 @@ import { MariadbSession } from './mariadb-session.ts';
 const server = new TestMariadb();
 const AUTHENTICATION_SWITCH = 0xfe;
 
-/** Runs statements as a user without a password, and returns the values of all their rows. */
-async function run(url: string, statements: string, user = 'admin'): Promise<string> {
+async function logIn(url: string, user = 'admin'): Promise<MariadbSession> {
   const peer = await Peer.connect({ host: '127.0.0.1', port: Number(new URL(url).port) });
   await peer.read(parsePacket);
   peer.write(encodeLogin(user, CAPABILITY.namedMethod));
@@ -20,10 +22,18 @@ async function run(url: string, statements: string, user = 'admin'): Promise<str
     next = await peer.read(parsePacket)
   )
     peer.write(encodePacket({ sequence: next.sequence + 1, body: Buffer.alloc(0) }));
-  const session = new MariadbSession(peer);
+  return new MariadbSession(peer);
+}
+
+/** Runs statements as a user without a password, and returns the values of all their rows. */
+async function run(url: string, statements: string, user = 'admin'): Promise<string> {
+  const session = await logIn(url, user);
   const values: string[] = [];
-  for (const statement of statements.split(';')) values.push(...(await session.texts(statement)).flat());
-  session.close();
+  try {
+    for (const statement of statements.split(';')) values.push(...(await session.texts(statement)).flat());
+  } finally {
+    session.close();
+  }
   return values.join(' ');
 }
 
@@ -95,4 +105,64 @@ it('warns of a changed original, and of commands for the whole server', async ()
     expect.stringMatching(/database auth has changed.*\(users\)/),
     expect.stringContaining('CREATE USER'),
   ]);
+});
+
+const openHub = (options = {}): OpenHub => new OpenHub('mariadb', Number(new URL(server.url).port), options);
+const urlOf = async (hub: OpenHub, worker?: string): Promise<string> =>
+  `mysql://127.0.0.1:${await hub.port(worker)}`;
+
+it('copies routines and views that use each other, passes them on to a worker, and removes leftovers', async () => {
+  await run(
+    server.url,
+    `create database Blog; use Blog; create table Posts (id serial, n int); create table tags (name text) engine = myisam;
+    create function one() returns int return 1; create view b as select count(*) + one() n from Posts;
+    create view a as select n from b; create user reader; grant select (n) on Blog.Posts to reader`,
+  );
+  const before = await dump();
+  await run(server.url, `create database ${leftOverName()}`);
+  const hub = openHub();
+  const url = await urlOf(hub);
+  expect(await run(url, 'insert into blog.Posts (n) values (5); select Blog.one(), n from Blog.a')).toBe(
+    '1 2',
+  );
+  expect(await run(url, 'select n from Blog.Posts', 'reader')).toBe('5');
+  await expect(run(url, 'select id from Blog.Posts', 'reader')).rejects.toThrow('denied');
+  expect(
+    await run(url, "create database fresh; show databases like 'fresh'; show databases like 'none'"),
+  ).toBe('fresh');
+  await eventually(() => hub.main.activeCopies.length === 0);
+  expect(await run(await urlOf(hub, 'worker'), 'select n from Blog.a')).toBe('2');
+  await expect(run(url, 'use Blog', 'clerk')).rejects.toThrow(/denied|closed/);
+  await expect(run(url, 'create table mysql.mine (n int)')).rejects.toThrow('closed');
+  await run(server.url, 'drop view Blog.a; revoke select (n) on Blog.Posts from reader');
+  expect(await hub.finish()).toEqual([
+    expect.stringMatching(/no privileges on a copy: Access denied .* 'Blog'/),
+    expect.stringContaining('changes a system database'),
+    expect.stringContaining('(its privileges, view a)'),
+  ]);
+  expect(await dump()).toBe(before);
+});
+
+it('sees a statement that waits for a lock, and logs in again after losing its own session', async () => {
+  await run(
+    server.url,
+    'create database locks; create table locks.t (n int); insert into locks.t values (1)',
+  );
+  const hub = openHub({ isDisposable: true });
+  const url = await urlOf(hub);
+  await run(url, 'use locks');
+  const [copy] = hub.main.copies.keys();
+  const holder = await logIn(server.url);
+  for (const lock of ['select * from t for update', 'lock tables t write']) {
+    for (const statement of ['begin', lock]) await holder.query(statement, 'locks');
+    expect(await copy.hasLockWait()).toBe(false);
+    const waiting = run(url, 'use locks; update t set n = n + 1');
+    await eventually(() => copy.hasLockWait());
+    await Promise.all([holder.query('begin'), waiting]);
+  }
+  await holder.query('kill user admin').catch(() => undefined);
+  holder.close();
+  await eventually(() => copy.hasLockWait().catch(() => true));
+  expect(await run(url, 'select n from locks.t')).toBe('3');
+  expect([await hub.finish(), await run(server.url, 'select n from locks.t')]).toEqual([[], '1']);
 });

@@ -1,0 +1,33 @@
+import { expect, it, vi } from 'vitest';
+import { DataGuard } from './data-guard.ts';
+
+const GONE = new Error('gone');
+
+it.each([
+  [{ a: '1' }, { a: '1' }, null],
+  [
+    { f: '1', e: '1', same: '1' },
+    { e: '2', d: '', c: '', b: '', a: '', same: '1' },
+    '(a, b, c, d and 2 more)',
+  ],
+  [{ a: '' }, GONE, null],
+  [{ a: '', b: '1' }, GONE, 'it is unknown whether the original shop has changed: gone'],
+  [GONE, {}, 'it is unknown'],
+])('compares the first checksums %j with the last ones %j', async (before, after, warning) => {
+  const states = [before, after];
+  const read = vi.fn(() => {
+    const state = states.shift();
+    if (state === GONE) return Promise.reject(GONE);
+    return Promise.resolve(new Map(Object.entries(state)));
+  });
+  const guard = new DataGuard();
+  await Promise.all([guard.watch('shop', read), guard.watch('shop', read)]);
+  expect(read).toHaveBeenCalledOnce();
+  expect(await guard.finish()).toEqual(warning === null ? [] : [expect.stringContaining(warning)]);
+});
+
+it('names each command for the whole server once', async () => {
+  const guard = new DataGuard();
+  for (const command of ['GRANT', 'CREATE ROLE', 'GRANT']) guard.passedOn(command);
+  expect(await guard.finish()).toEqual([expect.stringMatching(/: CREATE ROLE, GRANT$/)]);
+});
