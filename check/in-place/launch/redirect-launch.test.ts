@@ -74,3 +74,40 @@ it('finds any password in a password file', () =>
     }),
     { seed: 1 },
   ));
+
+const HUB_VARIABLES = { PGHOST: '127.0.0.1', PGPORT: '40001' };
+
+it.each([
+  [{ A: 'postgres://app@/shop' }, HUB_VARIABLES, [{ host: 'localhost', port: 5432 }]],
+  [
+    { PGHOSTADDR: 'db', PGPORT: '7' },
+    { ...HUB_VARIABLES, PGHOSTADDR: '127.0.0.1' },
+    [{ host: 'db', port: 7 }],
+  ],
+  [
+    { A: 'mysql2://a:b@[::1]/shop' },
+    { A: 'mysql2://a:b@127.0.0.1:40001/shop' },
+    [{ host: '::1', port: 3306 }],
+  ],
+  [
+    { A: 'jdbc:postgresql+pg8000://db:77' },
+    { A: 'jdbc:postgresql+pg8000://127.0.0.1:40001' },
+    [{ host: 'db', port: 77 }],
+  ],
+  [{ A: 'mysql://db/shop?socket=/a' }, { A: 'mysql://127.0.0.1:40001/' }, [undefined]],
+  [{ A: 'see rediss://db or postgres:///shop', B: undefined }, {}, []],
+])('changes the variables %j by %j', (given, changes, expected) => {
+  const addresses: unknown[] = [];
+  const { env } = redirectLaunch({ args: [], env: given }, ({ address }) => 40_000 + addresses.push(address));
+  expect([env, addresses]).toEqual([
+    { ...given, ...changes, LOCKSTEP_IN_PLACE_ORIGINALS: expect.any(String) as unknown },
+    expected,
+  ]);
+});
+
+it('restores the addresses in the values that a shell has derived', () => {
+  const { env } = redirectLaunch({ args: [], env: { A: 'redis://cache:7', PGHOST: 'db' } }, ports());
+  Object.assign(env, { A: `${env['A']}/2`, HOST: '127.0.0.1', OTHER: '127.0.0.1:80' });
+  restoreLaunch({ argv: [], env });
+  expect(env).toEqual({ A: 'redis://cache:7/2', PGHOST: 'db', HOST: '127.0.0.1', OTHER: '127.0.0.1:80' });
+});

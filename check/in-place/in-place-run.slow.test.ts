@@ -1,0 +1,59 @@
+import { existsSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { TestCommand } from './command/test-command.ts';
+import { InPlaceRun } from './in-place-run.ts';
+import { eventually } from './testing/eventually.ts';
+
+const environment = { PATH: process.env.PATH, NODE_OPTIONS: '--no-warnings' };
+const SHIMS = '${PATH%%:*}';
+
+const run = (line: string, limits = {}) =>
+  new InPlaceRun(
+    {},
+    { allowedHosts: [], isDisposable: false },
+    { environment, directory: temporaryProject({}) },
+  ).run(line, { maxSilenceMs: 0, mayStartSlowly: true, isStopped: () => false, ...limits });
+
+it("returns the exit and the output of a command that starts slowly, and removes the agent's files", async () => {
+  const { output, ...end } = await run(`echo ${SHIMS} $NODE_OPTIONS; sleep 0.15; exit 3`);
+  expect(end).toEqual({
+    exit: 'exit code 3',
+    hasTimedOut: false,
+    hasSeenDatabase: false,
+    connectionErrors: [],
+    notes: [],
+    failure: null,
+  });
+  expect(output).toMatch(/bin --require .*agent\.cjs" --no-warnings\n$/);
+  expect(existsSync(output.split(' ')[0])).toBe(false);
+});
+
+it('ends a command that is silent, stopped or refused', async () => {
+  const ends = await Promise.all([
+    run('sleep 60', { mayStartSlowly: false }),
+    run('sleep 60', { isStopped: () => true }),
+    run(`printf 'no copy\\nAdvice.' > ${SHIMS}/../refusal.txt; sleep 60`),
+  ]);
+  expect(ends).toMatchObject([
+    { exit: null, hasTimedOut: true, failure: null },
+    { exit: null, hasTimedOut: false, failure: null },
+    { exit: null, hasTimedOut: false, failure: { error: { message: 'no copy', notes: ['Advice.'] } } },
+  ]);
+});
+
+it.runIf(process.platform === 'linux')('lists and kills all processes of a command', async () => {
+  const command = new TestCommand('sleep 60 & echo $$ $! >&2; wait', temporaryProject({}), environment);
+  onTestFinished(() => command.kill());
+  await eventually(() => command.output !== '' && command.processes.some(({ name }) => name === 'sleep'));
+  const [shell, sleep] = command.output.split(' ').map(Number);
+  expect(new Set(command.processes)).toEqual(
+    new Set([
+      { pid: shell, parent: process.pid, name: 'sh' },
+      { pid: sleep, parent: shell, name: 'sleep' },
+    ]),
+  );
+  command.kill();
+  expect(await command.ended).toBe('signal SIGKILL');
+  await eventually(() => command.processes.length === 0);
+});
