@@ -29,6 +29,10 @@ it('responses with a status of 500 or more are reported as needing attention', a
   expect(await remarkOf('/502')).toBe(
     'GET http://server/502 returned status 502; it had logged: Error: the store is gone',
   );
+  expect(await remarkOf('/404', '/500')).toBe('GET http://server/500 returned status 500');
+  expect(await remarkOf('/500', '/502', '/503')).toBe(
+    'GET http://server/502 returned status 502; 3 responses in this run had a 5xx status; it had logged: Error: the store is gone',
+  );
   expect(await remarkOf('/503', '/500')).toBe(
     'GET http://server/503 returned status 503; 2 responses in this run had a 5xx status',
   );

@@ -8,37 +8,53 @@ import { shorten } from '../runtime/labels/short-text.ts';
 /** The lowest HTTP status that counts as a server error. */
 const MIN_SERVER_ERROR_STATUS = 500;
 
+interface LoggedError {
+  readonly text: string;
+  readonly event: number;
+}
+
 /**
  * Reports workload requests that got a server error. No property may forbid these, but an operator would
  * investigate them.
  */
 export function serverErrors(): RunObserver<ProcessTypes> {
-  let first: string | null = null;
+  /** The first response for which the server has logged a reason, or else the first of all. */
+  let example: { readonly response: string; readonly reason: string | undefined } | null = null;
   let times = 0;
-  /** The last error that each node's program has logged, which usually explains a server error. */
-  const logged = new Map<string, string>();
-  let reason: string | undefined;
+  /** The last error that each node's program has logged. */
+  const logged = new Map<string, LoggedError>();
+  /** The event in which each open request of the workload began, by its id. */
+  const began = new Map<number, number>();
   return {
     watches: [
       (view) => ({
         onNote(node, observed) {
           const note = observed as LogNote | null;
-          if (note?.kind === 'log' && note.level === 'error') logged.set(view.name(node), note.text);
+          if (note?.kind === 'log' && note.level === 'error')
+            logged.set(view.name(node), { text: note.text, event: view.events });
         },
-        onRespond(node, _id, response, origin) {
-          if (origin >= 0 || typeof response !== 'object' || response === null) return;
-          const { status = 0, method = '', url = '' } = response as HttpResponse;
+        onRequest(_node, id, _body, origin) {
+          if (origin < 0) began.set(id, view.events);
+        },
+        onRespond(node, id, response, origin) {
+          const since = began.get(id);
+          if (origin >= 0 || since === undefined) return;
+          began.delete(id);
+          const { status = 0, method = '', url = '' } = Object(response) as HttpResponse;
           if (status < MIN_SERVER_ERROR_STATUS) return;
-          first ??= `${method} ${url} returned status ${status}`;
           times += 1;
+          if (example?.reason !== undefined) return;
           const server = /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? view.name(node);
-          reason ??= logged.get(server);
+          const reason = reasonIn(logged.get(server), since);
+          if (example === null || reason !== undefined)
+            example = { response: `${method} ${url} returned status ${status}`, reason };
         },
       }),
     ],
     findings() {
-      if (first === null) return {};
-      const summary = times === 1 ? first : `${first}; ${times} responses in this run had a 5xx status`;
+      if (example === null) return {};
+      const { response, reason } = example;
+      const summary = times === 1 ? response : `${response}; ${times} responses in this run had a 5xx status`;
       const text =
         reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);
@@ -47,6 +63,15 @@ export function serverErrors(): RunObserver<ProcessTypes> {
       };
     },
   };
+}
+
+/**
+ * Returns the text of an error that can explain the response to a request that began in the event `since`. An earlier
+ * error counts only if it is a known mistake in the setup, because such a mistake lasts.
+ */
+function reasonIn(error: LoggedError | undefined, since: number): string | undefined {
+  if (error === undefined) return undefined;
+  return error.event >= since || hintFor(error.text) !== undefined ? error.text : undefined;
 }
 
 /** Returns the first line of a logged error and its cause, without stack frames. */
