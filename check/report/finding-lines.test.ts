@@ -5,6 +5,7 @@ import type { CheckReport, ConfirmedFinding } from '../check-report.ts';
 import type { Call } from '../../experiments/lab/actor.ts';
 import { selectReportedCalls } from '../../experiments/verdict/calls/reported-calls.ts';
 import { call, subject } from '../../experiments/verdict/testing/outcomes.ts';
+import { findingOf } from '../search/testing/scripted-search.ts';
 import { checkAnnotations } from './check-annotations.ts';
 import { findingLines } from './finding-lines.ts';
 
@@ -86,4 +87,49 @@ it("annotates the handler's line of the stale read, relative to the repository, 
   expect(head).toBe('error file=api/a%2Cb.js,line=4,title=RACE  POST /likes/%3Aid');
   expect(decodeURIComponent(message).split('\n')).toEqual(findingLines(finding, plainPaint).slice(1, -1));
   expect(checkAnnotations(report, { environment: {}, directory: '/repo/api' })).toEqual([]);
+});
+
+it.each([
+  ['PUT /a as ann', '', 'the same request'],
+  ['PUT /a', '', 'the same request'],
+  ['PUT /a as bob', '', 'the same request, with other credentials'],
+  ['PUT /b', '', 'PUT /b'],
+  ['PUT /a', '{"n":1}', 'PUT /a {"n":1}'],
+  ['PUT /a', 'PNG\0', 'PUT /a (4 bytes)'],
+  [
+    'POST /graphql',
+    JSON.stringify({ query: 'mutation {\npay(id: "7") }' }),
+    'POST /graphql mutation { pay(id: "7") }',
+  ],
+  [`PUT /${'x'.repeat(69)}`, '', `PUT /${'x'.repeat(69)}`],
+  [`PUT /${'x'.repeat(70)}`, '', `PUT /${'x'.repeat(69)}…`],
+])('describes the second request, %s %j', (line, body, text) => {
+  const { route, request } = subject(line);
+  const subjects = [subject('PUT /a as ann'), { route, request: { ...request, body } }];
+  expect(findingLines({ ...raceWith([]), subjects }, plainPaint)).toContain(`  B  ${text}`);
+});
+
+it('shows one request for a fault, and only the files that were written', () => {
+  const race = { ...findingOf('race', 0), title: 'POST /likes/:id', subjects: [subject('POST /likes')] };
+  const linesWith = (files: object): string[] =>
+    findingLines(
+      {
+        ...race,
+
+        trigger: { fault: {} as never },
+        files: { ...files, experiment: 'x.mjs' },
+      },
+      plainPaint,
+    );
+  expect(linesWith({})).toEqual([
+    'minor RACE  POST /likes/:id',
+    '  A  POST /likes',
+    '',
+    '  id    race',
+    '  test  x.mjs',
+    '',
+  ]);
+  expect(linesWith({ trace: 'x.jsonl', page: 'x.html' }).join('\n')).toMatch(
+    /replay x\.jsonl\n +html +x\.html/,
+  );
 });

@@ -1,0 +1,78 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { CheckFinding } from '../../experiments/verdict/finding.ts';
+import { Results } from './results.ts';
+import { NOTHING_ACCEPTED, findingOf, plannedOf } from './testing/scripted-search.ts';
+
+function resultsOf(findings: readonly CheckFinding[], accept: readonly string[] = []): Results {
+  const results = new Results({ ...NOTHING_ACCEPTED, accept });
+  results.record(plannedOf('POST /a'), null, findings);
+  return results;
+}
+
+it('divides findings into major, minor and accepted ones, in whichever order they appear', () => {
+  const harms = {
+    'race a': [0, 30, 60],
+    'race b': [0, 40],
+    'hang c': [90],
+    'race d': [0, 0],
+    'repeat e': [0],
+    'race x': [99],
+    'race y': [0],
+  };
+  const all = Object.entries(harms).flatMap(([id, list]) => list.map((harm) => findingOf(id, harm)));
+  fc.assert(
+    fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (findings) => {
+      const results = resultsOf(findings, ['race y', 'race x', 'race gone']);
+      expect(results.major.map((examples) => examples.map(({ finding }) => finding.harm))).toEqual([
+        [90],
+        [60, 30],
+        [40],
+      ]);
+      expect(results.known.toSorted()).toEqual(['hang c', 'race a']);
+      expect(results.report('')).toMatchObject({
+        minor: [{ id: 'race d', subjects: [{ route: 'POST /a' }] }, { id: 'repeat e' }],
+        accepted: ['race x', 'race y'],
+      });
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});
+
+it.each([
+  [[], ['race a']],
+  [['race a'], ['race c']],
+  [['race middleware'], []],
+])('reports one finding for an alias, and accepting %j leaves %j', (accept, ids) => {
+  const paused = (id: string, harm: number, first: string, pauseAfter: string): CheckFinding =>
+    findingOf(id, harm, { alias: 'race middleware', trigger: { schedule: { first, pauseAfter } } as never });
+  const findings = [
+    paused('race c', 1, 'A', 'update'),
+    paused('race b', 2, 'B', 'select'),
+    paused('race a', 3, 'A', 'select'),
+  ];
+  expect(
+    resultsOf(findings, accept)
+      .major.flat()
+      .map(({ finding }) => finding.id),
+  ).toEqual(ids);
+});
+
+it('gives each route the first reason for a gap, and sorts the routes', () => {
+  const results = resultsOf([]);
+  results.record(plannedOf('PUT /d'), { skipped: null }, []);
+  results.record(plannedOf('PUT /c'), { skipped: null, gap: 'a rate limit' }, []);
+  results.record(plannedOf('PUT /b'), { skipped: 'PUT /b fails on its own' }, []);
+  results.skip('PUT /b', 'a later reason');
+  for (const route of ['PUT /b', 'PUT /a', 'PUT /e']) results.plan(plannedOf(route));
+  expect(results.report('no time')).toMatchObject({
+    checkedRoutes: ['PUT /c', 'PUT /d'],
+    partlyChecked: [{ route: 'PUT /c', reason: 'a rate limit' }],
+    unchecked: [
+      { route: 'PUT /a', reason: 'no time' },
+      { route: 'PUT /b', reason: 'it fails on its own' },
+      { route: 'PUT /e', reason: 'no time' },
+    ],
+    probes: { done: 1, skipped: 2, left: 3 },
+  });
+});
