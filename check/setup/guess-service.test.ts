@@ -305,3 +305,74 @@ it('prefers the command that was seen to listen, unless the script leads there o
   ]);
   for (const entry of ['src/main.ts', 'dist/main']) expect(starts(entry)[0]).toEqual(['npm start', {}]);
 });
+
+it.each<[string, string, string, string[]]>([
+  ['pg mysql2', '', '', ['postgres']],
+  ['pg mysql', 'MYSQL_HOST=a', '', ['mariadb']],
+  ['', '', 'mariadb', ['mariadb']],
+  ['pg mongoose', '', '', ['postgres']],
+  ['pg mongoose', '', 'mongo', ['postgres', 'mongodb']],
+  ['mongodb cache-manager-redis-store', '', '', ['mongodb', 'redis']],
+  ['', 'SMTP_HOST=a', 'redis', []],
+  ['', 'A=1\nREDIS_HOST=a', 'redis', ['redis']],
+  [
+    '@types/pg pg-mem @types/mysql mysql-parser @types/mongodb mongodb-uri @types/redis redis-mock @types/nodemailer nodemailer-mock',
+    '',
+    '',
+    [],
+  ],
+])(
+  "gives the packages '%s', the variables %j and the image '%s' the servers %j",
+  (packages, env, image, servers) => {
+    const compose = JSON.stringify({ services: { proxy: { image: 'nginx' }, server: { image } } });
+    expect(
+      guessService(project({}, packages.split(' '), { '.env.example': env, 'compose.yml': compose })).servers,
+    ).toEqual(servers);
+  },
+);
+
+it.each<[string, Record<string, string>, string[]]>([
+  ['env-cmd jest', {}, ['Scripts of package.json read .env, which does not exist.']],
+  [
+    'node --env-file=.env a.js',
+    { '.env.example': 'A=' },
+    ['Scripts of package.json read .env, which does not exist: copy .env.example to it.'],
+  ],
+  ['env-cmd jest', { '.env': '' }, []],
+  ['env-cmd -f ci.env node --env-file .env.ci a.js', {}, []],
+  ['jest', { 'compose.yml': '[' }, ['compose.yml is not valid YAML, and was not used.']],
+  [
+    'jest',
+    { 'a.js': 'process.env.NODE_ENV, process.env.PORT, process.env.REGION' },
+    ['There is no example env file, and the sources also read REGION.'],
+  ],
+])("says what is missing for the script '%s' and the files %j", (test, files, missing) => {
+  expect(guessService(project({ build: 'tsc', test }, [], files)).missing).toEqual(missing);
+});
+
+it.each([
+  ['.env.example', 'hunter22', ['ann', 'hunter22']],
+  ['.env', 'hunter22', ['ann', 'app']],
+  ['.env', '', null],
+])("takes the MongoDB login from %s with the password '%s'", (file, password, login) => {
+  const guess = guessService(
+    project({}, ['mongodb'], { [file]: `SMTP_USER=bob\nMONGO_USER=ann\nMONGO_PASSWORD=${password}` }),
+  );
+  expect(guess.mongoLogin).toEqual(login);
+  expect(systemText(guess).includes("users: { 'ann'")).toBe(login !== null);
+});
+
+it('takes the name of a MariaDB database from its URL, and its tables from the Compose file', () => {
+  const guess = guessService(
+    project({}, ['mysql2', 'redis'], {
+      '.env.example':
+        'WORKERS=4\nPORT=80 or 81\nREDIS_URL=redis://host/1\nTEST_DB_NAME=test\nDB_URL=mysql://host/shop?a=1',
+      'compose.yml': `services: { cache: { image: redis }, db: { image: mysql, volumes: ['./a.sql:/docker-entrypoint-initdb.d/a.sql'] } }`,
+      'a.sql': '',
+    }),
+  );
+  expect(guess.port).toBe(3000);
+  expect(systemText(guess)).toContain(
+    "db: mariadb({ database: 'shop', schema: '../a.sql' }),\n    redis: redis(),",
+  );
+});

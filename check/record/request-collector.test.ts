@@ -1,0 +1,77 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import fc from 'fast-check';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { RequestCollector } from './request-collector.ts';
+
+function collecting(servers: object = {}) {
+  const folder = join(temporaryProject({}), 'reports');
+  const collector = new RequestCollector(folder, new Map(Object.entries(servers)));
+  onTestFinished(() => collector.close());
+  const report = async (kind: 'begin' | 'end', id: string, rest: object = {}): Promise<void> => {
+    const file = join(folder, `${id}.json`);
+    const response = { status: 200, headers: {}, body: '' };
+    writeFileSync(
+      file,
+      JSON.stringify({ kind, id, method: 'GET', path: id, headers: {}, body: '', response, ...rest }),
+    );
+    while (existsSync(file)) await sleep(0);
+  };
+  return { collector, report };
+}
+
+it('lists requests in the order of their arrival, and marks those that were ever open together', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.shuffledSubarray([...'aabbcc'], { minLength: 6 }), async (ids) => {
+      const { collector, report } = collecting();
+      const [open, overlapping] = [new Set<string>(), new Set<string>()];
+      for (const id of ids) {
+        if (!open.delete(id)) open.add(id);
+        await report(open.has(id) ? 'begin' : 'end', id);
+        if (open.size > 1) for (const each of open) overlapping.add(each);
+      }
+      expect(await collector.requests()).toMatchObject(
+        [...new Set(ids)].map((path) => ({ path, overlaps: overlapping.has(path) })),
+      );
+    }),
+    { seed: 1, numRuns: 12, examples: [[[...'aabbcc']], [[...'abbcca']]] },
+  );
+});
+
+it('reads the databases at both ends of a request, and shares unchanged states', async () => {
+  let contents = 'old';
+  const db = {
+    isInTransaction: true,
+    snapshot() {
+      const now = contents;
+      if (now === 'locked') return Promise.reject(new Error('a table is locked'));
+      return Promise.resolve(Object.assign(() => now, { others: new Map([['audit', 'log']]) }));
+    },
+  };
+  const { collector, report } = collecting({
+    db,
+    cache: { isInTransaction: false, snapshot: () => Promise.resolve(() => 'keys') },
+  });
+  await report('end', 'unknown');
+  await report('begin', 'a', { env: { KEY: 'first' }, headers: { Host: 'app', 'X-Count': 1, Via: [1, 2] } });
+  expect(collector.hasRequests).toBe(false);
+  [contents, db.isInTransaction] = ['new', false];
+  await report('end', 'a');
+  await report('begin', 'b', { env: { KEY: 'second' } });
+  contents = 'locked';
+  await report('end', 'b');
+  const [a, b] = await collector.requests();
+  expect([a, b]).toMatchObject([
+    { before: { db: 'old', 'db audit': 'log', cache: 'keys' }, after: { db: 'new' }, inTransaction: true },
+    { after: null, inTransaction: false },
+  ]);
+  expect(b?.before).toBe(a?.after);
+  expect(a?.headers).toEqual({ 'x-count': '1', via: ['1', '2'] });
+  expect([collector.hasRequests, collector.variables, collector.envFiles]).toEqual([
+    true,
+    { KEY: 'first' },
+    [],
+  ]);
+});
