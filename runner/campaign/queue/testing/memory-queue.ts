@@ -25,6 +25,8 @@ class Jobs {
   readonly byId = new Map<string, Stored>();
   /** The waiting jobs, the next one first. */
   readonly waiting: Stored[] = [];
+  /** The log lines of each job, by its id. */
+  readonly logs = new Map<string, readonly string[]>();
   readonly counts = { active: 0, completed: 0, workers: 0 };
   /** Workers that have room for a job. */
   private readonly takers: ((job: Stored) => boolean)[] = [];
@@ -48,9 +50,14 @@ async function afterRoundTrip<R>(action: () => R): Promise<R> {
   return action();
 }
 
-/** An in-memory queue server with as much of BullMQ's API as distributing seeds needs. */
+/** An in-memory queue server with as much of BullMQ's API as a campaign needs. */
 export class MemoryQueues {
   private readonly queues = new Map<string, Jobs>();
+
+  /** The ids of the jobs in all queues. */
+  get jobIds(): readonly string[] {
+    return [...this.queues.values()].flatMap(({ byId }) => [...byId.keys()]);
+  }
 
   /**
    * Returns a fake BullMQ module for one machine. Once `isLost` is true, its writes are dropped, and its jobs
@@ -88,9 +95,23 @@ function queueEnd(jobs: Jobs, isLost: () => boolean): object {
         const job = jobs.byId.get(id);
         return job && { ...job };
       }),
-    getJobCounts: () => afterRoundTrip(() => ({ ...jobs.counts, waiting: jobs.waiting.length })),
+    getJobCounts: (...states: readonly string[]) =>
+      afterRoundTrip(() => {
+        const counts = Object.entries({ ...jobs.counts, waiting: jobs.waiting.length });
+        return Object.fromEntries(counts.filter(([state]) => states.includes(state)));
+      }),
     getWorkersCount: () => afterRoundTrip(() => jobs.counts.workers),
-    getJobLogs: () => afterRoundTrip(() => ({ logs: [] })),
+    getJobs: () => afterRoundTrip(() => [...jobs.byId.values()]),
+    addJobLog: (id: string, line: string) =>
+      afterRoundTrip(() => jobs.logs.set(id, [...(jobs.logs.get(id) ?? []), line])),
+    getJobLogs: (id: string, from: number) =>
+      afterRoundTrip(() => ({ logs: jobs.logs.get(id)?.slice(from) ?? [] })),
+    obliterate: () =>
+      afterRoundTrip(() => {
+        jobs.byId.clear();
+        jobs.waiting.length = 0;
+        jobs.counts.completed = 0;
+      }),
     remove: (id: string) =>
       afterRoundTrip(() => {
         if (jobs.byId.get(id)?.finishedOn !== undefined) jobs.counts.completed -= 1;

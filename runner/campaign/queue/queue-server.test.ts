@@ -1,0 +1,83 @@
+import { EventEmitter } from 'node:events';
+import { expect, it } from 'vitest';
+import { queueAddress } from '../../backend/queue-address.ts';
+import { CommandError } from '../../host/command-error.ts';
+import { QueueServer } from './queue-server.ts';
+import { SharedSeeds } from './shared-seeds.ts';
+import { onVirtualClock } from './testing/virtual-timers.ts';
+
+class Queue extends EventEmitter {
+  readonly settings: readonly unknown[];
+  disconnects = 0;
+
+  constructor(_name: string, ...settings: unknown[]) {
+    super();
+    this.settings = settings;
+  }
+
+  disconnect(): Promise<void> {
+    this.disconnects += 1;
+    return Promise.resolve();
+  }
+}
+
+function serverAt(url = 'redis://:hunter2@queue') {
+  const lines: string[] = [];
+  const bullmq = { Queue, createPostgresBackend: 'the backend' } as never;
+  return { lines, server: new QueueServer(queueAddress(url), bullmq, (line) => void lines.push(line)) };
+}
+const errorWith = (code: unknown, message = ''): Error => Object.assign(new Error(message), { code });
+
+it('retries a request, and reports each outage and its end once', () =>
+  onVirtualClock(async (clock) => {
+    const { server, lines } = serverAt();
+    const after = (...errors: Error[]) =>
+      server.withRetries(() =>
+        errors.length > 0 ? Promise.reject(errors.shift() as Error) : Promise.resolve(clock()),
+      );
+    expect(await after()).toBe(0);
+    expect(await after(new AggregateError([errorWith('ECONNREFUSED')]), new Error('still down'))).toBe(2000);
+    await expect(after(new CommandError('usage', 'no outage'))).rejects.toThrow('no outage');
+    const queue = server.queue('runs');
+    queue.emit('error', errorWith(-2, 'a lock is lost'));
+    queue.emit('error', errorWith('EPIPE', 'broken pipe'));
+    expect(lines).toEqual([
+      'no response from redis://queue (ECONNREFUSED): retrying',
+      'redis://queue responds again',
+      'no response from redis://queue (broken pipe): retrying',
+    ]);
+  }));
+
+it('closes each connection once, and is silent afterwards', async () => {
+  const { server, lines } = serverAt();
+  const [released, open] = [server.queue('a'), server.queue('b')];
+  await server.release(released);
+  await server.close();
+  open.emit('error', new Error('closed'));
+  expect([released, open, lines]).toMatchObject([{ disconnects: 1 }, { disconnects: 1 }, []]);
+  expect(await server.withRetries(() => Promise.resolve('a result'))).toBeNull();
+});
+
+it('lets BullMQ create its tables in PostgreSQL, and wait for Redis without a limit', () => {
+  expect(
+    ['postgres://queue/db', 'redis://queue'].map(
+      (url) => (serverAt(url).server.queue('a') as object as Queue).settings,
+    ),
+  ).toEqual([
+    [{ connection: { connectionString: 'postgres://queue/db', migrate: true } }, 'the backend'],
+    [{ connection: { url: 'redis://queue', maxRetriesPerRequest: null } }],
+  ]);
+});
+
+it.each([
+  ['job stalled more than allowable limit', 'every worker that tried has disconnected'],
+  ['out of memory', 'out of memory'],
+])("ends a campaign whose range the server has given up with '%s'", async (failedReason, why) => {
+  const data = { from: 1, to: 8 };
+  const queue = {
+    getJobCounts: () => Promise.resolve({}),
+    getJob: () => Promise.resolve({ data, finishedOn: 1, failedReason }),
+  };
+  const shared = new SharedSeeds({ queue: () => queue } as never, { id: 'a' } as never, data, 1);
+  await expect(shared.take()).rejects.toThrow(`seeds 1..8: ${why}`);
+});

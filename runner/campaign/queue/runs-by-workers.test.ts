@@ -1,0 +1,221 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { resultOf } from '../../../cli/testing/fake-backend.ts';
+import { queueAddress } from '../../backend/queue-address.ts';
+import type { CampaignRequest } from '../../backend/run-request.ts';
+import type { Host } from '../../host/host.ts';
+import { NO_PROGRESS } from '../../host/progress.ts';
+import type { WorkDone } from '../../host/progress.ts';
+import { fakeThreads } from '../../testing/fake-threads.ts';
+import { CAMPAIGN, failingBackend, temporarySandbox, withoutTimes } from '../../testing/scripted-campaign.ts';
+import { runCampaign } from '../campaign.ts';
+import { QueueServer } from './queue-server.ts';
+import { runWorker } from './run-worker.ts';
+import { runsByWorkers } from './runs-by-workers.ts';
+import { MemoryQueues } from './testing/memory-queue.ts';
+import { onVirtualClock } from './testing/virtual-timers.ts';
+import { pause } from './until-pressed.ts';
+
+const queue = queueAddress('redis://queue');
+const TITLE = 'chaos, seeds 1..24';
+
+/** A machine whose threads need `taskMs` for each task. */
+function machineOn(clock: () => number, changes: Partial<Host> = {}, taskMs = (_task: string) => 300) {
+  const [sandbox, backend] = [temporarySandbox(), failingBackend()];
+  const [lines, updates]: [string[], WorkDone[]] = [[], []];
+  const log = (line: string): void => void lines.push(line);
+  const host: Host = {
+    ...sandbox.host(),
+    clock,
+    progress: {
+      ...NO_PROGRESS,
+      notes: (all) => all?.forEach(log),
+      status: log,
+      warning: log,
+      work: () => ({ update: (state) => void updates.push(state), end() {} }),
+    },
+    // A worker takes one job more than it has threads.
+    startThreads: (options) =>
+      fakeThreads(host, backend, { schedule: (done, task = '') => pause(taskMs(task)).then(() => done) })({
+        ...options,
+        size: options.size + 1,
+      }),
+    ...changes,
+  };
+  return {
+    backend,
+    lines,
+    updates,
+    pressCtrlC: () => sandbox.pressCtrlC(),
+    work: () => runWorker({ queue, jobs: null }, host, backend),
+    start: (rest: Partial<CampaignRequest> = {}) =>
+      runCampaign({ ...CAMPAIGN, queue, ...rest }, host, backend, {}, (course) =>
+        runsByWorkers(course, queue, backend),
+      ),
+  };
+}
+
+/** Runs a test on a virtual clock, with a queue server in memory. */
+function inFleet(test: (clock: () => number, queues: MemoryQueues) => Promise<void>): Promise<void> {
+  const queues = new MemoryQueues();
+  const connect = vi
+    .spyOn(QueueServer, 'connect')
+    .mockImplementation((address, log) => Promise.resolve(new QueueServer(address, queues.client(), log)));
+  onTestFinished(() => connect.mockRestore());
+  return onVirtualClock((clock) =>
+    Promise.race([test(clock, queues), pause(300_000).then(() => expect.unreachable('the fleet hangs'))]),
+  );
+}
+
+async function onOneMachine(rest: Partial<CampaignRequest> = {}, backend = failingBackend()) {
+  return withoutTimes(
+    (await runCampaign({ ...CAMPAIGN, ...rest }, temporarySandbox().host(), backend)).summary,
+  );
+}
+
+it.each<[Partial<CampaignRequest>, string]>([
+  [{}, ', 3 failures shrunk'],
+  [{ shrinkMs: 0 }, ''],
+  [{ scenario: './own.yaml' }, ', 3 failures shrunk'],
+  [{ scenario: '../outside.yaml' }, ''],
+])("gives the result of one machine for %j, and the worker reports '%s'", (request, shrunk) =>
+  inFleet(async (clock, queues) => {
+    const [starter, worker] = [machineOn(clock), machineOn(clock)];
+    if (shrunk !== '') starter.backend.shrinks = 0;
+    const working = worker.work();
+    const { summary } = await starter.start(request);
+    expect(withoutTimes(summary)).toEqual(await onOneMachine(request));
+    expect(summary.failures.flatMap(({ seed, files }) => (files.trace === undefined ? seed : []))).toEqual([
+      18, 21,
+    ]);
+    expect(starter.lines).toEqual(request.shrinkMs === 0 ? [] : ['shrinking 2 failures']);
+    expect(queues.jobIds).toEqual([]);
+    await pause(3000);
+    const title = TITLE.replace('chaos', request.scenario ?? 'chaos');
+    expect(worker.lines.slice(1)).toEqual([`joined ${title}`, `24 runs completed for ${title}${shrunk}`]);
+    worker.pressCtrlC();
+    await working;
+  }),
+);
+
+it('says once why each worker refuses, and that none is connected', () =>
+  inFleet(async (clock) => {
+    const [starter, edited, other] = [machineOn(clock), machineOn(clock), machineOn(clock)];
+    const refusing = [machineOn(clock, { programDigest: 'old' }), edited, other];
+    edited.backend.scenarioDigest = 'edited';
+    [starter.backend.inputs, other.backend.inputs] = [{ LIMIT: 'a' }, { LIMIT: 'b' }];
+    const ended = starter.start({ to: 2 });
+    for (const each of refusing) void each.work();
+    await pause(20_000);
+    expect(starter.lines).toEqual(
+      [
+        /cannot join.*different build/,
+        /cannot join.*\(edited\)/,
+        /cannot join.*LIMIT/,
+        /^no worker is connected/,
+      ].map((pattern) => expect.stringMatching(pattern) as unknown),
+    );
+    expect([starter.updates[3]?.workers, starter.updates.at(-1)?.workers]).toEqual([undefined, 0]);
+    void machineOn(clock).work();
+    expect(withoutTimes((await ended).summary)).toEqual(await onOneMachine({ to: 2 }));
+    expect(refusing.flatMap(({ backend }) => backend.runs)).toEqual([]);
+  }));
+
+it('counts the runs behind a slow one as progress, and does not repeat them after Ctrl-C', () =>
+  inFleet(async (clock, queues) => {
+    const [starter, second] = [machineOn(clock), machineOn(clock)];
+    const first = machineOn(clock, {}, (task) => (task.includes('"from":20,') ? 20_000 : 300));
+    void first.work();
+    void pause(15_000).then(starter.pressCtrlC);
+    expect(await starter.start({ shrinkMs: 0 })).toMatchObject({
+      isCutShort: true,
+      summary: { seeds: { done: 19 } },
+    });
+    expect(starter.updates.at(-1)).toMatchObject({ done: 23, workers: 1 });
+    expect([starter.lines, queues.jobIds.includes('runs-1')]).toEqual([[], false]);
+    first.pressCtrlC();
+    await pause(15_000);
+    void second.work();
+    expect(withoutTimes((await starter.start({ shrinkMs: 0 })).summary)).toEqual(
+      await onOneMachine({ shrinkMs: 0 }),
+    );
+    expect(new Set(second.backend.runs.map(({ seed }) => seed))).toEqual(new Set([20]));
+  }));
+
+it('runs each seed once if ranges take too long and are split', () =>
+  inFleet(async (clock) => {
+    const tasks: string[] = [];
+    const worker = machineOn(
+      () => worker.backend.runs.length * 6000,
+      {},
+      (task) => (tasks.push(task), 1),
+    );
+    worker.backend.outcome = (seed) => resultOf(seed, false);
+    void worker.work();
+    const request = { from: 11, to: 140 };
+    const { summary } = await machineOn(clock).start(request);
+    // Each of the two threads repeats its first run, to check determinism.
+    expect(worker.backend.runs).toHaveLength(132);
+    expect(tasks.join()).toMatch(/"from":11,"to":13.*"from":1[23],"to":13/);
+    expect(withoutTimes(summary)).toEqual(await onOneMachine(request, worker.backend));
+  }));
+
+it('lets only an idle worker move to another campaign', () =>
+  inFleet(async (clock) => {
+    const [busy, idle] = [machineOn(clock, {}, () => 60_000), machineOn(clock)];
+    void machineOn(clock).start({ shrinkMs: 0 });
+    await pause(100);
+    void busy.work();
+    await pause(100);
+    void idle.work();
+    await pause(20_000);
+    expect(idle.lines.slice(1)).toEqual([`joined ${TITLE}`]);
+    await machineOn(clock).start({ to: 2 });
+    expect(idle.lines.slice(2, 4)).toEqual([`22 runs completed for ${TITLE}`, 'joined chaos, seeds 1..2']);
+    await pause(3000);
+    expect(busy.lines.slice(1)).toEqual([`joined ${TITLE}`]);
+  }));
+
+it('shrinks a failure itself if the last worker leaves', () =>
+  inFleet(async (clock) => {
+    const worker = machineOn(clock, {}, (task) => (task.includes('smallest') ? 60_000 : 1));
+    void worker.work();
+    void pause(10_000).then(worker.pressCtrlC);
+    const { summary } = await machineOn(clock).start({ to: 3 });
+    expect(withoutTimes(summary)).toEqual(await onOneMachine({ to: 3 }));
+  }));
+
+it('warns of a failure that a worker could not shrink', () =>
+  inFleet(async (clock) => {
+    const [starter, worker] = [machineOn(clock), machineOn(clock)];
+    worker.backend.shrinks = 0;
+    void worker.work();
+    expect((await starter.start({ to: 3 })).summary.failures[0]).not.toHaveProperty('shrunk');
+    expect(starter.lines.at(-1)).toContain('cannot be written as a scenario file');
+  }));
+
+it('reports failures without files after Ctrl-C during their rerun', () =>
+  inFleet(async (clock) => {
+    const starter = machineOn(clock, { yieldNow: () => Promise.resolve(void starter.pressCtrlC()) });
+    void machineOn(clock).work();
+    const { summary, isCutShort } = await starter.start({ to: 6 });
+    expect([isCutShort, summary.failures.map(({ files }) => files)]).toEqual([false, [{}, {}]]);
+  }));
+
+it.each([
+  [
+    'starter',
+    /seed 3 .* after 100 events on a worker, and passed after 100 here/,
+    () => ({ ...resultOf(3, false), events: 100 }),
+  ],
+  ['starter', /and violated after 7 here/, () => ({ ...resultOf(3, true), events: 7 })],
+  ['starter', /internal error.* seed 3 .*a bug/, () => expect.fail('a bug')],
+  ['worker', /internal error.* seed 1 .*a bug/, () => expect.fail('a bug')],
+] as const)('ends because of the %s with %s, and empties the queue', (name, message, outcome) =>
+  inFleet(async (clock, queues) => {
+    const machines = { starter: machineOn(clock), worker: machineOn(clock) };
+    machines[name].backend.outcome = outcome;
+    void machines.worker.work();
+    await expect(machines.starter.start({ to: 3 })).rejects.toThrow(message);
+    expect(queues.jobIds).toEqual([]);
+  }),
+);
