@@ -29,3 +29,29 @@ it('names at most five files and eight lines', () => {
   const files = filesOf(step(...Array.from({ length: 100 }, (_, line) => effect(`file${line % 10}`, line))));
   expect([new Set(files).size, files.length]).toEqual([5, 8]);
 });
+
+it('adds further effects to the best line of a file, but no reads and no repeated actions', () => {
+  const read = (line: number): ExecutedLine => ({
+    ...effect('a', line),
+    action: `reads ${line}`,
+    role: 'context',
+  });
+  const lines = [
+    effect('b'),
+    read(1),
+    read(2),
+    effect('a', 2),
+    effect('a', 3),
+    { ...effect('a', 3), line: 4 },
+  ];
+  expect(rankLines([step(...lines)], SAMPLES).map(({ file, action }) => `${file} ${action}`)).toEqual([
+    'a sends 2',
+    'a sends 3',
+    'b sends 1',
+  ]);
+});
+
+it('divides the weight of a step among its lines, and does not count steps without any', () => {
+  const late = step(effect('a'), effect('b'), effect('c'));
+  expect(filesOf(step(effect('early')), step(), late)).toEqual(['early', 'a', 'b', 'c']);
+});

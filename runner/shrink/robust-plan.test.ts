@@ -39,3 +39,25 @@ it('measures a candidate plan with all runs if it fails more reliably than the c
     [4 * SECOND, 19, 19],
   ]);
 });
+
+it('leaves a plan alone that fails in 36 of 40 runs', async () => {
+  const { plans, inputs } = await searched(({ seed }) => Number(seed) <= 18);
+  expect([plans, inputs.length]).toEqual([[[SECOND, 18, 18]], 40]);
+});
+
+it('moves a plan from the edge of the failing times towards their middle', async () => {
+  const { plans, inputs } = await searched(({ span }) => span.chaos >= SECOND && span.chaos < 1.2 * SECOND);
+  expect(plans).toEqual([
+    [SECOND, 20, expect.any(Number)],
+    [1.1 * SECOND, 20, 20],
+  ]);
+  expect(inputs.at(-1)?.seed).toBeLessThanOrEqual(20);
+});
+
+it.each<[number, string, (input: SystemInput) => boolean]>([
+  [1, 'its seed', ({ seed }) => Number(seed) < 10],
+  [3, 'its exact times', ({ span }) => span.chaos === SECOND],
+])('gives up after %i rounds of moving a plan that depends on %s', async (rounds, _name, fails) => {
+  const { plans, inputs } = await searched(fails);
+  expect([plans.length, inputs.filter(({ seed }) => Number(seed) > 20).length]).toEqual([1, 20 * rounds]);
+});

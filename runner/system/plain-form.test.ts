@@ -1,0 +1,165 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { SECOND, always, defineSystem } from '../../sim/index.ts';
+import type { SystemInput, TraceHeader } from '../../sim/index.ts';
+import { asLoaded } from '../testing/loaded-system.ts';
+import { isSystemConfiguration, plainForm } from './plain-form.ts';
+import {
+  inputOf,
+  moduleNamedIn,
+  printSystemScenario,
+  releaseNamedIn,
+  scenarioOf,
+} from './system-scenario.ts';
+
+const idle = { timers: [], start: () => 0, step: () => 0 };
+const system = defineSystem({
+  nodes: { a: idle, b: idle },
+  requests: { a: ['go'] },
+  properties: [always('holds', () => true)],
+});
+const form = plainForm(asLoaded(system), '/');
+const TITLE = { name: 'own', summary: 'a scenario', system: './own.ts' };
+const UNCHANGED = { nodes: null, durationMicros: null, config: null, properties: null };
+const inputIn = (header: Partial<TraceHeader>) => form.inputIn(header as TraceHeader);
+
+function read(keys: object) {
+  const reading = form.read('own.yaml', JSON.stringify({ ...TITLE, ...keys }));
+  return 'value' in reading ? reading.value : expect.unreachable(JSON.stringify(reading));
+}
+
+const NETWORK = { clientLatency: '3ms..4ms', loss: '5%', duplicate: '2%', order: 'fifo' };
+const OPTIONAL = {
+  clocks: { drift: '50ppm' },
+  statementLatency: '1ms..2ms',
+  handlerLatency: '2ms..3ms',
+  ackDelay: '40ms',
+  maxOpenCalls: 9,
+  maxRecovery: '2m',
+  faults: [{ at: '9s', crash: 'b' }],
+  requests: [{ at: '8s', node: 'b', body: { n: 1 } }],
+};
+const someOf = (keys: object) =>
+  fc.subarray(Object.entries(keys)).map((entries): object => Object.fromEntries(entries));
+
+it("restores a scenario from its input, and an input from a trace's header", () => {
+  fc.assert(
+    fc.property(someOf(NETWORK), someOf(OPTIONAL), (network, keys) => {
+      const scenario = read({
+        seed: 7,
+        duration: '10s',
+        recovery: '3s',
+        disk: { latency: '5ms..6ms' },
+        network: { latency: '7ms..8ms', ...network },
+        ...keys,
+      });
+      const input = form.inputOf(scenario, 7, UNCHANGED);
+      expect(scenarioOf(TITLE, input)).toStrictEqual(scenario);
+      expect(form.read('own.yaml', printSystemScenario(scenario, system))).toEqual({ value: scenario });
+      const chosen = { input, selected: ['holds'] };
+      expect(inputIn({ ...input, configuration: form.configurationOf(chosen) })).toStrictEqual(chosen);
+    }),
+    {
+      seed: 1,
+      numRuns: 12,
+      examples: [
+        [NETWORK, OPTIONAL],
+        [{}, {}],
+      ],
+    },
+  );
+});
+
+it('generates only the parts that a scenario asks for and does not state', () => {
+  const partsOf = ({ profile, plan }: SystemInput) => ({
+    ...profile,
+    faults: plan.faults,
+    requests: plan.requests,
+  });
+  const partsWith = (keys: object) =>
+    partsOf(form.inputOf(read(keys), 3, { ...UNCHANGED, durationMicros: 30 * SECOND }));
+  const [generated, plain] = [partsOf(system.generate(3, 30 * SECOND)), partsWith({})];
+  const generate = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
+  for (const part of generate) {
+    expect(generated[part], part).not.toEqual(plain[part]);
+    expect(partsWith({ generate: [part] })).toEqual({ ...plain, [part]: generated[part] });
+  }
+  const stated = { ...OPTIONAL, network: NETWORK, disk: { latency: '5ms' } };
+  const { requests, network, disk, clocks } = partsWith({ ...stated, generate });
+  expect(partsWith(stated)).toMatchObject({ network, disk, clocks });
+  expect(requests.map(({ at }) => at)).toEqual(
+    [8 * SECOND, ...generated.requests.map(({ at }) => at)].sort((a, b) => a - b),
+  );
+});
+
+it.each([
+  [{ name: 'own-shrunk' }, true, 2],
+  [{ name: 'own-shrunk' }, false, 1],
+  [{ name: 'own-shrunk', seed: 1 }, true, 1],
+  [{}, true, 1],
+])('prolongs only an old shrunk scenario of programs: %j, %j', (keys, programs, seconds) => {
+  expect(
+    inputOf(read({ ...keys, duration: '1s' }), 1, { ...system, ...(programs && { programs: [] }) }).span
+      .chaos,
+  ).toBe(seconds * SECOND);
+});
+
+it('requires the delivery of requests only if there are any', () => {
+  for (const scenario of [form.plainest, read(OPTIONAL), read({ generate: ['requests'] })])
+    expect(form.required(scenario, null).toSorted()).toEqual(['holds', 'requests-delivered']);
+  expect(form.required(read({}), null)).toEqual(['holds']);
+});
+
+it.each([
+  [{ nodes: 3 }, /^--nodes cannot/],
+  [{ properties: ['holds', 'hold'] }, /'hold': did you mean holds/],
+  [{ properties: ['zzzzzzzz'] }, /available: .*holds/],
+])('refuses the options %j', (changes, message) => {
+  expect(form.complaintAbout(form.plainest, { ...UNCHANGED, ...changes })).toMatch(message);
+});
+
+it('refuses a header with any field of the wrong type', () => {
+  const input = {
+    ...system.generate(1, SECOND),
+    order: [{} as never],
+    settings: { size: 1 },
+    calibration: {} as never,
+    objectives: {},
+  };
+  const configuration = form.configurationOf({ input, selected: null });
+  expect(inputIn({ ...input, configuration })).toEqual({ input, selected: null });
+  const edits = [
+    ...[
+      'system',
+      'module',
+      'moduleDigest',
+      'upgradeFrom',
+      'profile',
+      'span',
+      'selected',
+      'objectives',
+      'order',
+    ].map((key) => ({ [key]: 1 })),
+    { span: null },
+    { order: [{}, null] },
+    { order: [1] },
+    { selected: ['a', 1] },
+  ];
+  expect(edits.filter((edit) => isSystemConfiguration({ ...(configuration as object), ...edit }))).toEqual(
+    [],
+  );
+  for (const none of [null, undefined])
+    expect(inputIn({ configuration: none })).toBe('this is not the trace of a system');
+});
+
+it('finds the module and the release of a scenario before its system is loaded', () => {
+  expect(
+    ['system: a.ts', 'system: a/b', 'system: raft', 'system: 1', 'text', '['].map(moduleNamedIn),
+  ).toEqual(['a.ts', 'a/b', null, null, null, null]);
+  expect(['upgradeFrom: 1.10', 'upgradeFrom: []', 'text', '['].map(releaseNamedIn)).toEqual([
+    '1.10',
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});
