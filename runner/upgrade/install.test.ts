@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
+import { installAndBuild } from './install.ts';
+
+const STUB = fileURLToPath(new URL('testing/package-manager.sh', import.meta.url));
+
+/** Installs a project on a machine that has only stubs of these programs, and returns their calls. */
+async function callsFor(
+  tree: ProjectTree,
+  programs = 'npm pnpm yarn bun corepack',
+  ending = '',
+): Promise<string[]> {
+  const links = Object.fromEntries(programs.split(' ').map((name) => [`bin/${name}`, `-> ${STUB}`]));
+  const folder = temporaryProject({ ...tree, ...links, calls: '' });
+  await installAndBuild(folder, 'v1', { PATH: join(folder, 'bin'), ENDING: ending });
+  return readFileSync(join(folder, 'calls'), 'utf8').match(/.+/g) ?? [];
+}
+
+const BUILD = { scripts: { build: 'tsc' } };
+
+it.each<[ProjectTree, string[]]>([
+  [{ 'package.json': 'not JSON' }, []],
+  [{ 'package.json': `\uFEFF${JSON.stringify(BUILD)}` }, ['npm run build']],
+  [
+    { 'package.json': { workspaces: [] }, 'package-lock.json': '', '.yarnrc.yml': '' },
+    ['development npm ci --include=dev --no-audit --no-fund', 'npm run build --workspaces --if-present'],
+  ],
+  [
+    { 'pnpm-lock.yaml': '', 'pnpm-workspace.yaml': '' },
+    ['development pnpm install --frozen-lockfile', 'pnpm --recursive --if-present run build'],
+  ],
+  [{ 'yarn.lock': '' }, ['development yarn install --frozen-lockfile']],
+  [{ 'yarn.lock': '', '.yarnrc.yml': '' }, ['development yarn install --immutable']],
+  [
+    { 'yarn.lock': '', 'package.json': { packageManager: 'yarn@1.22.0' } },
+    ['development yarn install --frozen-lockfile'],
+  ],
+  [
+    { 'yarn.lock': '', 'package.json': { packageManager: 'yarn@4.1.0' } },
+    ['development corepack yarn install --immutable'],
+  ],
+  [
+    { 'bun.lock': '', 'package.json': { packageManager: 'other@1.0.0' } },
+    ['development bun install --frozen-lockfile'],
+  ],
+  [{ 'package.json': { ...BUILD, packageManager: 'pnpm@9.0.0' } }, ['pnpm run build']],
+])('installs %j with %j', async (tree, calls) => {
+  expect(await callsFor(tree)).toEqual(calls);
+});
+
+it('falls back on Corepack only for the managers that it provides', async () => {
+  const withCorepack = (name: string) =>
+    callsFor({ 'package.json': { ...BUILD, packageManager: `${name}@9.0.0` } }, 'corepack');
+  expect(await withCorepack('pnpm')).toEqual(['corepack pnpm run build']);
+  for (const name of ['npm', 'bun'])
+    await expect(withCorepack(name)).rejects.toThrow(`v1 needs ${name}, which is not in PATH`);
+});
+
+it.each(['', 'echo Clean install a project >&2;'])(
+  'shows the last lines of a failure, without the help of npm',
+  async (help) => {
+    const lines = [...'abcdefghijklmn'];
+    await expect(
+      callsFor({ 'package-lock.json': '' }, 'npm', `printf '%s\\n \\n' ${lines.join(' ')}; ${help} exit 1`),
+    ).rejects.toMatchObject({
+      message: '--upgrade-from: the dependencies of v1 cannot be installed: npm ci --include=dev reports',
+      notes: lines.slice(2),
+    });
+  },
+);
