@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { ToldAction } from '../../../sim/index.ts';
 import { Conversation } from './conversation.ts';
 import { encodePacket, encodeQuery } from './protocol.ts';
+import { errorPacket, okPacket, packets, resultSet } from './testing/packets.ts';
 
 it('traces a DDL statement after the transaction that it implicitly commits', () => {
   const conversation = new Conversation(() => 1);
@@ -21,5 +22,90 @@ it('traces a DDL statement after the transaction that it implicitly commits', ()
       reads: [],
       changes: ['orders'],
     },
+  ]);
+});
+
+it('follows transactions through errors, waits and prepared statements', () => {
+  let transactions = 0;
+  const conversation = new Conversation(() => (transactions += 1));
+  conversation.isLoggedIn = true;
+  const nothing = Buffer.alloc(0);
+  const exchange = (command: string, ...responses: Buffer[]) => {
+    const actions: string[] = [];
+    const request = packets(0, command);
+    expect(conversation.fromClient(request.subarray(0, 3))).toEqual({ passed: nothing });
+    expect(conversation.fromClient(request.subarray(3))).toEqual({ passed: request });
+    const { statement } = conversation;
+    const trace = (action: () => ToldAction) => {
+      const { did, of } = action();
+      actions.push([did.result ?? 'waits', of, did.then].filter(Boolean).join(', '));
+    };
+    for (const bytes of responses) expect(conversation.fromServer(bytes, trace)).toEqual(bytes);
+    return [statement, ...actions, conversation.isInTransaction, conversation.takeError()];
+  };
+  expect([
+    exchange('\x03drop table a', okPacket()),
+    exchange('\x16bad', errorPacket(1064, 'syntax')),
+    exchange('\x16delete from a', packets(1, '\0\x07\0\0\0\0\0\0\0')),
+    exchange('\x17\x07\0\0\0', nothing, nothing, okPacket(2, 1)),
+    exchange('\x03create temporary table b', okPacket(0, 1)),
+    exchange('\x03select sleep (1)', nothing, resultSet('\xfe\0\0\x01\0', '\x010', '\xfe\0\0\x01\0')),
+    exchange('\x03select 1', errorPacket(1205, 'timeout')),
+    exchange('\x03drop table a', errorPacket(1213, 'deadlock')),
+    exchange('\x03select 1', resultSet('\xfe\0\0\x01\0\0\0')),
+    exchange('\x0e', okPacket()),
+    exchange('\x03 commit -- drop', okPacket()),
+    exchange('\x03begin', okPacket(0, 1)),
+    exchange('\x1f', okPacket()),
+  ]).toEqual([
+    ['drop table a', 'DROP', false, null],
+    [null, 'the error 1064: syntax', false, 'syntax'],
+    [null, false, null],
+    ['delete from a', 'waits', 'DELETE 2, transaction 1', true, null],
+    ['create temporary table b', 'CREATE, transaction 1', true, null],
+    ['select sleep (1)', '1 row: 0, transaction 1', true, null],
+    ['select 1', 'the error 1205: timeout, transaction 1', true, 'timeout'],
+    ['drop table a', 'the error 1213: deadlock, transaction 1, ends', false, 'deadlock'],
+    ['select 1', '0 rows, transaction 2', true, null],
+    [null, true, null],
+    [' commit -- drop', 'COMMIT, transaction 2, ends', false, null],
+    ['begin', 'BEGIN, transaction 3', true, null],
+    [null, false, null],
+  ]);
+});
+
+it('hides TLS and passwords from the server, and its random challenges from the client', () => {
+  const conversation = new Conversation(() => 1);
+  const fromServer = (bytes: Buffer) => conversation.fromServer(bytes, () => undefined);
+  const greeting = (random: string, flags: string) =>
+    packets(0, `\x0a11.4\0id00${random.repeat(8)}\0${flags}${'-'.repeat(16)}${random.repeat(12)}\0method\0`);
+  const [withTls, withoutTls] = ['\0\x0a', '\0\x02'].map((flags) => flags.padEnd(32, '\0'));
+
+  expect(fromServer(greeting('r', '\x21\x02'))).toEqual(greeting('s', '\x01\x0a'));
+  expect(conversation.fromClient(Buffer.concat([packets(1, withTls), Buffer.from('hello')]))).toEqual({
+    passed: Buffer.alloc(0),
+    encrypted: Buffer.from('hello'),
+  });
+  expect(conversation.fromClient(packets(2, `${withTls}ann\0\x02pwdb\0`))).toEqual({
+    passed: packets(1, `${withoutTls}ann\0\0db\0`),
+    user: 'ann',
+  });
+  expect(fromServer(packets(2, `\xfemethod\0${'r'.repeat(20)}\0`))).toEqual(
+    packets(3, `\xfemethod\0${'s'.repeat(20)}\0`),
+  );
+  expect(conversation.fromClient(packets(4, withoutTls))).toEqual({ passed: packets(3, '') });
+  expect([fromServer(packets(4, '\0\0\0\x02')), conversation.isLoggedIn]).toEqual([
+    packets(5, '\0\0\0\x02'),
+    true,
+  ]);
+
+  expect(conversation.fromClient(packets(0, '\x11bob\0\x02pwdb\0'))).toEqual({
+    passed: packets(0, '\x11bob\0\0db\0'),
+    user: 'bob',
+  });
+  expect(conversation.isLoggedIn).toBe(false);
+  expect([fromServer(errorPacket(1045, 'denied')), conversation.isLoggedIn]).toEqual([
+    errorPacket(1045, 'denied'),
+    true,
   ]);
 });
