@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatMongoMessage, commandAction } from './commands.ts';
-import { MessageReader, bson, encodeCommand, parseMessage } from './protocol.ts';
+import { accessOf, formatMongoMessage, commandAction } from './commands.ts';
+import { MessageReader, bson, encodeCommand, expectsResponse, parseMessage } from './protocol.ts';
 import type { Document } from './protocol.ts';
 
 function response(body: Document): Buffer {
@@ -16,6 +16,13 @@ it.each([
   [response({ ok: 1, n: 1, nModified: 0 }), 'ok for 0 documents'],
   [response({ ok: 1, writeErrors: [{ code: 11_000, errmsg: 'duplicate' }] }), 'the error 11000: duplicate'],
   [response({ ok: 0, codeName: 'WriteConflict', errmsg: 'retry' }), 'the error WriteConflict: retry'],
+  [encodeCommand({ update: 'a', updates: [{ q: 1 }] }), 'update a {"q":1}'],
+  [encodeCommand({ aggregate: 1, pipeline: [1, 2] }), 'aggregate [1,2]'],
+  [response({ ok: 1, cursor: { nextBatch: [] } }), 'no documents'],
+  [response({ ok: 1, value: null }), 'no documents'],
+  [response({ ok: 1, value: { id: 1 } }), '1 document: {"id":1}'],
+  [response({ ok: 1, n: 1 }), 'ok for 1 document'],
+  [response({ ok: 1 }), 'ok'],
   [Buffer.from('GET / HTTP/1.1\r\nhost: docs\r\n\r\n'), null],
 ])(
   'formats MongoDB commands, results and errors for the trace, and ignores other protocols (case %#)',
@@ -57,4 +64,27 @@ it('counts a write as a change only if it has changed a document', () => {
     changes: [],
   });
   expect(commandAction({ hello: 1 }, { ok: 1 })).toBeNull();
+});
+
+it('tells the commands that read documents from those that write them', () => {
+  const names = ['find', 'delete', 'createIndexes', 'hello'];
+  expect(names.map((name) => accessOf({ [name]: 'a' }))).toEqual(['read', 'write', null, null]);
+});
+
+it.each([
+  ['OP_QUERY', 2004, `\x02\0\0\0admin.$cmd\0${'\0'.repeat(8)}`, '', { a: 1 }, true],
+  ['OP_REPLY', 1, '\0'.repeat(20), '', { a: 1 }, true],
+  ['OP_MSG with a checksum', 2013, '\x01\0\0\0\0', 'csum', { a: 1 }, true],
+  ['OP_MSG with moreToCome', 2013, '\x02\0\0\0\0', '', { a: 1 }, false],
+  ['OP_COMPRESSED', 2012, '\0\0\0\0\0', '', undefined, true],
+])('reads %s', (_name, operation, before, after, body, hasResponse) => {
+  const bytes = Buffer.concat([
+    Buffer.alloc(16),
+    Buffer.from(before),
+    bson().serialize({ a: 1 }),
+    Buffer.from(after),
+  ]);
+  bytes.writeInt32LE(bytes.length);
+  bytes.writeInt32LE(operation, 12);
+  expect([parseMessage(bytes)?.body, expectsResponse(bytes)]).toEqual([body, hasResponse]);
 });
