@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import { ANN, BOB } from '../testing/mock-program.ts';
+import { MockWorld } from '../testing/mock-world.ts';
+import { doneAtLeastOnce, doneAtMostOnce } from './jobs.ts';
+
+const submit = (job: string) => ({ call: 'add', with: [job] });
+const done = (job: string) => ({ kind: 'done', job });
+
+describe('doneAtLeastOnce', () => {
+  const worldWith = (latestEnd?: number) =>
+    new MockWorld(doneAtLeastOnce({ submit: 'add' }), latestEnd).exchange(ANN, submit('a'));
+
+  it('demands only accepted jobs, 30 s after the last new one', () => {
+    const world = worldWith()
+      .exchange(ANN, submit('b'), false)
+      .note(ANN, done('a'))
+      .at(15)
+      .exchange(BOB, submit('c'));
+    world.at(20).exchange(ANN, submit('c')).exchange(ANN, { call: 'other' }).emit('onStop', BOB);
+    expect(world.end()).toMatchObject({
+      exercised: 2,
+      violation: {
+        at: 45,
+        node: BOB,
+        evidence: [6, 7, 12],
+        remedy:
+          "If the system may take longer than 30s to recover, give the property more time, as with quiet: '2min'.",
+      },
+    });
+  });
+
+  it('points out that no program calls done()', () => {
+    expect(worldWith().note(ANN, { kind: 'owns' }).end().violation?.remedy).toMatch(
+      /^No program has called done\('a'\)/,
+    );
+  });
+
+  it.each([
+    [20, 1, true],
+    [50, 1, false],
+    [50, 2, true],
+  ])('with a job submitted again at %i s and done %i times, passes: %s', (time, times, passes) => {
+    const world = worldWith(3600).at(time).exchange(ANN, submit('a')).at(60);
+    world.note(ANN, ...Array.from({ length: times }, () => done('a'))).end();
+    expect([world.violation === null, world.violation?.remedy]).toEqual([passes, undefined]);
+  });
+});
+
+it.each([
+  [ANN, []],
+  [BOB, [ANN]],
+])(
+  'doneAtMostOnce reports a second execution by node %i, unless the job was submitted twice',
+  (node, others) => {
+    const world = new MockWorld(doneAtMostOnce({ submit: 'add' }));
+    for (const job of ['a', 'a', 'b']) world.request(ANN, submit(job));
+    world.note(ANN, done('a'), done('a'), { kind: 'owns' }, done('b')).note(node, done('b'));
+    expect(world).toMatchObject({
+      exercised: 2,
+      violation: { node, others, expected: 'b is done once', evidence: [7] },
+    });
+    expect(doneAtMostOnce()).not.toHaveProperty('workload');
+  },
+);

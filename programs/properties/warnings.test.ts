@@ -1,0 +1,193 @@
+import { expect, it } from 'vitest';
+import { SECOND } from '../../sim/index.ts';
+import { ANN, BOB, DB } from './testing/mock-program.ts';
+import { MockWorld } from './testing/mock-world.ts';
+import { caughtRefusals } from './caught-refusals.ts';
+import { earlyRestarts } from './early-restarts.ts';
+import { programAttempts } from './program-attempts.ts';
+import { programRecords } from './program-records.ts';
+import { unendedOutage } from './recovery/unended-outage.ts';
+import { serverErrors } from './server-errors.ts';
+import { unansweredRequests } from './unanswered-requests.ts';
+import { uncheckedInvariants } from './unchecked-invariants.ts';
+
+const error = (text: string) => ({ kind: 'log', level: 'error', text });
+const [START, INFO, DOWN] = [
+  { kind: 'start' },
+  { kind: 'log', level: 'info', text: 'fine' },
+  { error: 'down' },
+];
+
+it('names each refusal once', () => {
+  const world = new MockWorld(caughtRefusals()).note(ANN, null, undefined, INFO);
+  expect(world.warnings()).toBeUndefined();
+  const call = { kind: 'call-unsimulated', what: 'fork' };
+  world.note(
+    ANN,
+    call,
+    call,
+    { kind: 'addon-refused', addon: 're2' },
+    { kind: 'command-missing', command: 'git' },
+  );
+  expect(world.warnings()).toEqual([
+    'ann used fork, which is not simulated',
+    'ann was refused the native addon re2',
+    'ann did not find the command git',
+  ]);
+});
+
+it.each([
+  [{}, true],
+  [{ for: 1.2 * SECOND }, true],
+  [{ for: 1_100_000 }, false],
+  [{ stays: 'down' }, false],
+  [{ signal: undefined }, false],
+  [{ node: 'bob' }, false],
+])('warns of a restart one second after a crash with %j: %s', (fields, warns) => {
+  const world = new MockWorld(earlyRestarts());
+  const fault = { kind: 'crash', node: 'ann', signal: 'SIGTERM', ...fields };
+  for (const time of [1, 5])
+    world
+      .at(time)
+      .emit('onFault', fault, false)
+      .note(ANN, INFO)
+      .at(time + 1)
+      .emit('onFault', fault, true)
+      .note(ANN, START);
+  expect(world.warnings()).toEqual(
+    warns ? ['ann was back after 1 s, because a program restarts by itself after SIGTERM'] : undefined,
+  );
+  expect(world.warnings({ violation: {} })).toBeUndefined();
+});
+
+it('explains exits by an uncaught error, or else by the last logged one', () => {
+  const world = new MockWorld(programRecords());
+  const uncaught = { error: { message: 'thrown', place: null } };
+  expect([
+    world
+      .note(BOB, START)
+      .exit(BOB, 0)
+      .note(ANN, START, error('old'))
+      .exit(ANN, 137, { signal: 'SIGKILL' })
+      .warnings(),
+    world.note(ANN, START).exit(ANN, 2).warnings(),
+    world.note(ANN, START, error('bad\n    at main (app.js:10:20)'), INFO).exit(ANN, 1).warnings(),
+    world.exit(ANN, 1, uncaught).exit(ANN, 1).warnings(),
+    world.exit(ANN, 1, uncaught).warnings(),
+    world.warnings({ violation: { property: 'no-crash' } }),
+  ]).toEqual([
+    undefined,
+    ['ann exited with: exit code 2'],
+    ['ann exited 2 times, last with: bad (app.js:10:20)'],
+    ['ann exited with an uncaught error: thrown'],
+    ['ann exited 2 times with an uncaught error, last: thrown'],
+    undefined,
+  ]);
+  expect(world.findings({ neverStarted: 'ann' })).toMatchObject({
+    findings: [{ times: 2 }],
+    programs: [
+      { starts: 1, ends: 1 },
+      { starts: 3, ends: 5, neverStarted: { log: ['bad', 'fine'] } },
+    ],
+  });
+});
+
+it('quotes what the server has logged during a request with a 5xx response', () => {
+  const response = { method: 'GET', url: 'http://db:80/a', status: 500 };
+  const world = new MockWorld(serverErrors()).exchange(ANN, {}, null).exchange(ANN, {}, { status: 499 });
+  world.request(ANN, {}, ANN)(response);
+  expect(world.warnings()).toBeUndefined();
+  const respond = world.request(ANN, {});
+  world
+    .note(DB, error('bad {x} {\n    at f\n  code: 1\n  [cause]: worse {\n}'), INFO)
+    .note(ANN, error('other'));
+  expect(respond(response).exchange(ANN, {}, response).warnings()).toEqual([
+    expect.stringMatching(
+      /^GET http:\/\/db:80\/a returned status 500.*2 responses.*: bad \{x\}, caused by worse$/,
+    ),
+  ]);
+});
+
+it('counts the HTTP requests without a response that no fault explains', () => {
+  const world = new MockWorld(unansweredRequests()).note(ANN, INFO).emit('onFault', {}, true);
+  const fail = (url: string) => world.exchange(ANN, { url }, DOWN);
+  expect(fail('/a').exchange(ANN, { call: 'f' }, DOWN).warnings()).toEqual([
+    expect.stringMatching(/^1 of 1 request got/),
+  ]);
+  world.note(DB, { kind: 'mishap', mishap: 'error' });
+  fail('/a').at(10).exchange(ANN, { url: '/a' }, { status: 500 }).request(ANN, { url: '/a' }, ANN)(DOWN);
+  fail('/b');
+  fail('/b').note(ANN, { kind: 'blackhole' });
+  expect(fail('/a').warnings()).toEqual([
+    '3 of 4 requests got no response while no fault was active, most often GET /b',
+  ]);
+});
+
+it('names an invariant whose last query could not run', () => {
+  const note = { kind: 'invariant', sentence: 'it' };
+  const world = new MockWorld(uncheckedInvariants()).note(DB, null, {
+    ...note,
+    unavailable: { message: 'locked' },
+  });
+  expect([world.warnings(), world.note(DB, note).warnings()]).toEqual([
+    ["the invariant 'it' could not be checked: locked"],
+    undefined,
+  ]);
+});
+
+it.each([
+  [10, [true, DOWN, DOWN, DOWN], 'an outage of 30 s lasted to the end of the run: f() fails: down'],
+  [9, [true, DOWN, DOWN, undefined], 'an outage of 31 s lasted to the end of the run: f() gets no response'],
+  [9, [true, DOWN, DOWN, DOWN], undefined],
+  [10, [true, DOWN, true, DOWN, DOWN], undefined],
+  [10, [DOWN, DOWN, DOWN, DOWN], undefined],
+])('looks for an unended outage in the responses at %i s: %j', (time, responses, text) => {
+  const world = new MockWorld(unendedOutage());
+  world.at(time).start(ANN);
+  for (const response of responses) {
+    const respond = world.request(ANN, { call: 'f' });
+    if (response !== undefined) respond(response);
+  }
+  world.at(40).emit('onEnd');
+  expect([
+    world.warnings({ properties: [{ id: 'other' }] })?.[0],
+    world.warnings({ properties: [{ id: 'answers-in-the-end' }] }),
+  ]).toEqual([text, undefined]);
+});
+
+it('counts the requests and connections that fail', () => {
+  const world = new MockWorld(programAttempts());
+  expect(world.request(ANN, {}, ANN)(DOWN).findings()).toEqual({});
+  for (const call of ['f', 'f', 'g']) world.exchange(ANN, { call }, { error: 'no\nstack' });
+  for (const [status, apikey] of [
+    [399, 'good'],
+    [400, 'good'],
+    [401, 'bad'],
+  ])
+    world.exchange(ANN, { url: '/', headers: { apikey } }, { status, method: 'GET', url: '/', body: apikey });
+  for (const kind of ['syn', 'ack', 'syn-ack']) world.emit('onDeliver', ANN, BOB, { connection: 1, kind });
+  world.note(ANN, INFO, { kind: 'unreached', reason: 'ENOTFOUND', message: 'no host' });
+  expect(world.warnings()).toEqual([
+    'the call f was rejected 2 times, first with: no',
+    'the call g was rejected with: no',
+  ]);
+  expect(world.findings().attempts).toMatchObject([
+    {
+      tried: 6,
+      succeeded: 1,
+      hasAuthenticated: true,
+      failures: [
+        { reason: 'f: an error', times: 2 },
+        { reason: 'g: an error' },
+        { reason: '400', first: 'GET /' },
+        { reason: '401' },
+      ],
+      alike: [
+        { what: 'f()' },
+        { what: 'g()' },
+        { what: 'GET /', succeeded: 1, failures: [{ first: 'good' }, { first: 'bad' }] },
+      ],
+    },
+    { tried: 5, succeeded: 4, failures: [{ reason: 'ENOTFOUND' }] },
+  ]);
+});
