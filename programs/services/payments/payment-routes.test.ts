@@ -129,3 +129,83 @@ it('expands nested references in objects and lists without changing the state', 
   });
   expect(state.paymentIntents[0]?.latest_charge).toBe('ch_1');
 });
+
+it('takes a payment through a decline, a hold, a partial capture and two refunds, with their events', () => {
+  const { post, get, state, webhooks } = payments();
+  const step = (path: string, form = '') => {
+    const { status, error } = post(path, form).body as { status?: string; error?: { code: string } };
+    return [
+      status ?? error?.code,
+      ...webhooks.splice(0).map((event) => (event as { type: string }).type),
+    ].join(' ');
+  };
+  const steps = [
+    [
+      'payment_intents',
+      `${PRICE}&metadata[a]=1&metadata[b]=&off_session=false`,
+      'requires_payment_method payment_intent.created',
+    ],
+    ['payment_intents/pi_1/capture', '', 'payment_intent_unexpected_state'],
+    [
+      'payment_intents/pi_1/confirm',
+      'payment_method=declined&capture_method=manual',
+      'card_declined charge.failed payment_intent.payment_failed',
+    ],
+    ['payment_intents/pi_1/confirm', 'payment_method=', 'parameter_missing'],
+    [
+      'payment_intents/pi_1/confirm',
+      'payment_method=visa',
+      'requires_capture charge.succeeded payment_intent.amount_capturable_updated',
+    ],
+    ['charges/ch_2/capture', '', 'charge_invalid_parameter'],
+    ['refunds', 'payment_intent=pi_1', 'charge_not_refundable'],
+    [
+      'payment_intents/pi_1/capture',
+      'amount_to_capture=300&metadata[c]=2',
+      'succeeded charge.captured payment_intent.succeeded',
+    ],
+    ['payment_intents/pi_1/cancel', '', 'payment_intent_unexpected_state'],
+    ['refunds', 'payment_intent=pi_1&amount=0', 'parameter_invalid_integer'],
+    ['refunds', 'payment_intent=pi_1&amount=1', 'succeeded refund.created charge.refunded'],
+    ['refunds', 'charge=ch_2&amount=300', 'amount_too_large'],
+    ['refunds', 'charge=ch_2', 'succeeded refund.created charge.refunded'],
+    ['refunds', 'charge=ch_2', 'charge_already_refunded'],
+    [
+      'payment_intents',
+      'amount=50&currency=usd&payment_method=visa',
+      'requires_confirmation payment_intent.created',
+    ],
+    ['payment_intents/pi_2/cancel', '', 'canceled payment_intent.canceled'],
+    ['charges', `${PRICE}&source=declined`, 'card_declined charge.failed'],
+    ['charges/ch_3/capture', '', 'charge_invalid_parameter'],
+    ['refunds', 'charge=ch_3', 'charge_not_refundable'],
+  ];
+  expect(steps.map(([path, form]) => [path, form, step(path, form)])).toEqual(steps);
+  expect(state.paymentIntents[0]?.metadata).toEqual({ a: '1', c: '2' });
+  expect(state.charges.map(({ amount_captured }) => amount_captured)).toEqual([0, 300, 0]);
+  expect(get('refunds?charge=ch_2').body).toMatchObject({ data: [{ amount: 299 }, { amount: 1 }] });
+});
+
+it.each([
+  ['charges/none', 404, 'resource_missing'],
+  ['charges/search', 404, undefined],
+  ['charges?limit=x', 400, 'parameter_invalid_integer'],
+  ['charges?starting_after=a&ending_before=b', 400, 'parameters_exclusive'],
+  ...['created[eq]=1', 'created=x', 'expand=customer', 'expand[]=a.b.c.d.e'].map((query) => [
+    `charges?${query}`,
+    400,
+    'parameter_invalid',
+  ]),
+])('rejects a GET of %s', (path, ...expected) => {
+  const { status, body } = payments().get(path);
+  expect([status, (body as { error: { code?: string } }).error.code]).toEqual(expected);
+});
+
+it.each([
+  [0, 200],
+  [1, 400],
+])('responds to metadata that exceeds its limits by %i with %i', (more, status) => {
+  const keys = Array.from({ length: 50 + more }, (_, at) => `metadata[k${at}]=1`).join('&');
+  const forms = [keys, `metadata[${'k'.repeat(40 + more)}]=1`, `metadata[k]=${'v'.repeat(500 + more)}`];
+  expect(forms.map((form) => payments().post('customers', form).status)).toEqual([status, status, status]);
+});

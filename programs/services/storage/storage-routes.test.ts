@@ -127,3 +127,90 @@ describe('a multipart upload', () => {
     expect(others).toEqual(['NoSuchUpload', 'NoSuchUpload', 'NoSuchUpload']);
   });
 });
+
+it.each([
+  ['bytes=10-11', 206, 'bytes 10-11/13', 'kl'],
+  ['bytes=11-', 206, 'bytes 11-12/13', 'lm'],
+  ['bytes=-1', 206, 'bytes 12-12/13', 'm'],
+  ['bytes=-99', 206, 'bytes 0-12/13', 'abcdefghijklm'],
+  ['bytes=0-1,3-4', 200, undefined, 'abcdefghijklm'],
+  ['bytes=13-', 416, undefined, expect.stringContaining('InvalidRange')],
+])('reads the range %s', (range, ...expected) => {
+  const { call } = storage();
+  call('PUT /b/a', 'abcdefghijklm', { 'content-type': 'text/plain' });
+  const { status, headers, body } = call('GET /b/a', '', { range });
+  expect([status, headers['content-range'], body]).toEqual(expected);
+});
+
+it.each<[string, Record<string, string>, string | number, string | undefined]>([
+  ['PUT /b/a', { 'if-none-match': '*' }, 'PreconditionFailed', 'x'],
+  ['PUT /b/new', { 'if-none-match': '*' }, 200, 'x'],
+  ['PUT /b/new', { 'if-match': ETAG }, 'NoSuchKey', 'x'],
+  ['PUT /b/a', { 'if-match': '"0"' }, 'PreconditionFailed', 'x'],
+  ['PUT /b/a', { 'if-match': ETAG.slice(1, -1) }, 200, 'y'],
+  ['PUT /a', { host: 'b.s3.amazonaws.com' }, 200, 'y'],
+  ['PUT /b/a', { 'x-amz-copy-source': 'b/none' }, 'NoSuchKey', 'x'],
+  ['PUT /b/a', { 'x-amz-copy-source': '/b/%61', 'x-amz-storage-class': 'STANDARD' }, 200, 'x'],
+  ['DELETE /b/a', { 'if-match': '"0"' }, 'PreconditionFailed', 'x'],
+  ['DELETE /b/a', {}, 204, undefined],
+  ['DELETE /b/none', { 'if-match': '"0"' }, 204, 'x'],
+  ['GET /b/none', {}, 'NoSuchKey', 'x'],
+  ['GET /b/a?acl', {}, 'NotImplemented', 'x'],
+  ['GET /b/a?response-expires=1&response-content-type=a%0A', {}, 'InvalidArgument', 'x'],
+  ['GET /b?list-type=2&max-keys=-1', {}, 'InvalidArgument', 'x'],
+  ['POST /b/a?uploadId=none', {}, 'NoSuchUpload', 'x'],
+])('responds to %s with %j: %s', (line, headers, ...expected) => {
+  const { outcome, state } = storage();
+  expect([outcome(line, 'y', headers), state.objects['b/a']?.text]).toEqual(expected);
+});
+
+it('stores a chunked upload with its headers, which a copy keeps or replaces', () => {
+  const { call } = storage();
+  const stored = { 'content-type': 'text/plain', 'x-amz-meta-owner': 'ann' };
+  const common = { etag: etagOf(Buffer.from('abc')), 'content-length': '3', 'last-modified': WRITTEN };
+  call('PUT /b/a', '2;signature=1\r\nab\r\n1\r\nc\r\n0\r\n\r\n', {
+    ...stored,
+    'content-encoding': 'br, aws-chunked',
+    'x-expires': '1',
+  });
+  call('PUT /b/copy', '', { 'x-amz-copy-source': 'b/a' });
+  call('PUT /b/a', '', {
+    'x-amz-copy-source': 'b/a',
+    'x-amz-metadata-directive': 'REPLACE',
+    'content-type': 'text/csv',
+  });
+  expect(call('GET /b/copy?x-id=GetObject')).toEqual({
+    status: 200,
+    body: 'abc',
+    headers: { ...stored, ...common, 'content-encoding': 'br' },
+  });
+  expect(call('GET /b/a').headers).toEqual({ ...common, 'content-type': 'text/csv' });
+});
+
+it('lists keys and common prefixes in pages', () => {
+  const { call } = storage();
+  for (const key of ['d/z', 'd/e/1', 'd/e/2', 'd/a&b', 'd/y', 'e']) call(`PUT /b/${key}`, 'x');
+  const list = (query: string) => {
+    const xml = String(call(`GET /b?list-type=2&prefix=d/&delimiter=/&${query}`).body);
+    return ['Key', 'Prefix', 'IsTruncated', 'NextContinuationToken'].map((name) =>
+      textsOf(xml, name).join(' '),
+    );
+  };
+  const first = list('max-keys=2');
+  expect(first.slice(0, 3)).toEqual(['d/a&b', 'd/ d/e/', 'true']);
+  expect(list(`max-keys=2&continuation-token=${first[3]}`)).toEqual(['d/y d/z', 'd/', 'false', '']);
+  expect([list('start-after=d/y'), list('max-keys=0')]).toEqual([
+    ['d/z', 'd/', 'false', ''],
+    ['', 'd/', 'false', ''],
+  ]);
+});
+
+it('has only short texts in its state, and restores other contents as zeros', () => {
+  const { call, state } = storage();
+  const contents = ['x'.repeat(1000), 'x'.repeat(1001), Buffer.of(0xff)];
+  for (const [at, content] of contents.entries()) call(`PUT /b/${at}`, content);
+  const restored = routeCaller(storageRoutes(parameterRefusal('test')), structuredClone(state));
+  expect(
+    contents.map((_, at) => restored.call(`GET /b/${at}?response-content-type=text/plain`).body),
+  ).toEqual([contents[0], '\0'.repeat(1001), '\0']);
+});
