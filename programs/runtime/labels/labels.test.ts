@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest';
+import { programLabels } from './labels.ts';
+
+const data = (text: string, fields = {}) => ({
+  kind: 'data',
+  connection: 'c',
+  to: 'server',
+  at: 0,
+  data: text,
+  ...fields,
+});
+
+it.each([
+  ['restarts', { kind: 'start' }],
+  ['starts the migration', { kind: 'start', version: 'migration' }],
+  ['starts the next version', { kind: 'start', version: 'next' }],
+  ['is killed by SIGKILL', { kind: 'end', signal: 'SIGKILL' }],
+  ['exits with code 3', { kind: 'end', signal: null, error: null, exitCode: 3 }],
+  ['exits with "bad"', { kind: 'end', signal: null, error: { message: 'bad' } }],
+  ['loses all further packets of a connection to db:1', { kind: 'blackhole', address: 'db:1' }],
+  ['cannot connect: refused', { kind: 'unreached', message: 'refused' }],
+  ['cannot load the native addon re2', { kind: 'addon-refused', addon: 're2' }],
+  ['cannot find the command git', { kind: 'command-missing', command: 'git' }],
+  ['cannot use fork', { kind: 'call-unsimulated', what: 'fork' }],
+  ['is slow', { kind: 'service', text: 'is slow' }],
+  ['logs "hello"', { kind: 'log', text: 'hello' }],
+  ['syncs a', { kind: 'fsync', file: 'a' }],
+  ['finishes syncing a', { kind: 'fsync-done', file: 'a', isRoutine: true }, true],
+  ['loses unsynced changes to a', { kind: 'lost', files: ['a'], more: 0 }],
+  ['loses unsynced changes to a, 2 more', { kind: 'lost', files: ['a'], more: 2 }],
+  ['finds that "it"', { kind: 'always', sentence: 'it', holds: true }, true],
+  ['finds that "it"', { kind: 'sometimes', sentence: 'it', holds: true }],
+  ['finds that "it" is false', { kind: 'always', sentence: 'it', holds: false }],
+  ['finds that "it"', { kind: 'invariant', sentence: 'it', broken: [] }, true],
+  [
+    'cannot check "it": locked',
+    { kind: 'invariant', sentence: 'it', broken: [], unavailable: { message: 'locked' } },
+    true,
+  ],
+  ["now has id 'a', n 1", { kind: 'invariant', broken: [{ id: 'a', n: 1 }] }],
+  ['invokes [1]', { kind: 'operation', input: [1] }],
+  ['completes with 1', { kind: 'operation-ok', output: 1 }],
+  ['fails an operation, with no effect', { kind: 'operation-failed' }],
+  ['completes job1', { kind: 'done', job: 'job1' }],
+  ['acquires a', { kind: 'owns', name: 'a' }],
+  ['releases a', { kind: 'owns-no-more', name: 'a' }],
+  [undefined, null],
+])('labels a note: %s', (label, note, isRoutine = false) => {
+  expect([programLabels.note?.(note), programLabels.isRoutine?.(note)]).toEqual([label, isRoutine]);
+});
+
+it.each([
+  ['a connection request', { kind: 'syn', connection: 'c' }, true],
+  ['a connection reset', { kind: 'rst', connection: 'c' }],
+  ['a datagram "ping"', data('ping', { kind: 'datagram' }), true],
+  ['a part of a message', data(''), true],
+  ['GET /items', data('GET /items HTTP/1.1\r\nhost: a\r\n\r\n')],
+  [
+    '200 OK (GET /) one, two',
+    data('HTTP/1.1 200 OK\r\n\r\n05\r\none, \r\n3\r\ntwo\r\n0\r\n\r\n', { request: 'GET /' }),
+  ],
+  ['the rest of a message body', data('st: a\r\n\r\nbody')],
+  ['the rest of a message', data('ems HTTP/1.1\r\n')],
+  ['4 bytes "a…b"', data('a\0\xffb')],
+  // The two examples of RFC 6455, section 5.7.
+  ['a WebSocket message "Hello"', data('\x81\x05Hello')],
+  ['a WebSocket message "Hello"', data('\x81\x85\x37\xfa\x21\x3d\x7f\x9f\x4d\x51\x58')],
+  ['4 bytes "…He"', data('\x81\x05He')],
+  ['4 bytes "…He"', data('\x82\x02He')],
+  ['work(1)', { call: 'work', with: [1] }],
+  ['404 (GET /) gone', { url: '/', method: 'GET', status: 404, body: 'gone' }],
+  [undefined, 5],
+])('labels a message: %s', (label, message, isRoutine = false) => {
+  expect([
+    programLabels.message?.(message),
+    programLabels.isRoutine?.(message),
+    programLabels.isAnswer?.(message),
+  ]).toEqual([label, isRoutine, label?.startsWith('200') === true]);
+});
+
+it('labels requests and timers', () => {
+  expect([{ url: '/', json: 1 }, { call: 'f' }, 5].map((body) => programLabels.request?.(body))).toEqual([
+    'sends POST / 1',
+    'calls f()',
+    undefined,
+  ]);
+  expect(['SIGTERM', 'hold', 'release', 'wake'].map((name) => programLabels.timer?.(name))).toEqual([
+    'receives SIGTERM',
+    'is kept down',
+    'may start again',
+    'resumes after a wait',
+  ]);
+});
+
+it('joins the contiguous segments of one sender', () => {
+  const others = [null, data('x', { to: 'client', at: 2 })];
+  expect(programLabels.joined?.([data('ab'), ...others, data('c', { at: 2 }), data('e', { at: 4 })])).toEqual(
+    [data(''), ...others, data('abc'), data('e', { at: 4 })],
+  );
+});
