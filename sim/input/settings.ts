@@ -68,8 +68,8 @@ type ValueOf<S extends Setting> = S extends { readonly kind: 'choice'; readonly 
 /** The values that a scenario file gives for some settings. A number can be a range. */
 export type StatedSettings = Readonly<Record<string, number | string | boolean | Range>>;
 
-/** Shares are drawn in steps of a thousandth. */
-const SHARE_STEPS = 1000;
+/** Shares are drawn in thousandths, or in the coarsest of these fractions of which their range has at least two. */
+const SHARE_STEPS = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8];
 
 /**
  * Returns the value of each setting for one run: the stated value, or else the default. A value is drawn from
@@ -94,7 +94,11 @@ export function settingsOf(
 export function drawnFrom([min, max]: Range, stream: Stream, kind?: Setting['kind']): number {
   if (min === max) return min;
   if (kind !== 'share') return stream.int(min, max);
-  return stream.int(Math.ceil(min * SHARE_STEPS), Math.floor(max * SHARE_STEPS)) / SHARE_STEPS;
+  for (const steps of SHARE_STEPS) {
+    const [first, last] = [Math.ceil(min * steps), Math.floor(max * steps)];
+    if (first < last) return stream.int(first, last) / steps;
+  }
+  return stream.pick([min, max]);
 }
 
 /**
@@ -137,16 +141,16 @@ export function differingDefaults(
  */
 export function validateSettings(settings: unknown, taken: readonly string[]): string | null {
   if (typeof settings !== 'object' || settings === null) return 'settings must be an object with keys';
-  const declared = settings as Readonly<Record<string, Partial<Setting>>>;
+  const declared = settings as Readonly<Record<string, Partial<Setting> | null>>;
   for (const [name, setting] of entriesAsWritten(declared)) {
     if (!/^[a-z]\w*$/i.test(name)) return `settings cannot have the key '${name}': it must be a plain word`;
     if (taken.includes(name)) return `settings cannot have the key '${name}': every scenario file has it`;
-    const { kind, summary } = setting;
+    const { kind, summary, default: usual } = setting ?? {};
     if (kind === undefined || !KINDS.includes(kind))
       return `settings.${name} must have a kind: ${KINDS.join(', ')}`;
     if (typeof summary !== 'string')
       return `settings.${name} must have a summary, for authors of scenario files`;
-    if (setting.default === undefined) return `settings.${name} must have a default`;
+    if (usual === undefined) return `settings.${name} must have a default`;
   }
   return null;
 }
