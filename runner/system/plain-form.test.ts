@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { sampleViolation } from '../../reports/testing/sample.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { SystemInput, TraceHeader } from '../../sim/index.ts';
 import { asLoaded } from '../testing/loaded-system.ts';
@@ -163,3 +164,27 @@ it('finds the module and the release of a scenario before its system is loaded',
     undefined,
   ]);
 });
+
+it.each([undefined, 'c0de00000000c0de'])(
+  'writes a shrunk run with the simulator %s, but only if the file gives that run again',
+  (simulator) => {
+    const input = form.inputOf(read(OPTIONAL), 7, UNCHANGED);
+    const reduction = form.reduce(
+      form.plainest,
+      input,
+      { ...sampleViolation, property: 'holds' },
+      '/out',
+      simulator,
+    );
+    const text = reduction.fileOf(reduction.start) ?? '';
+    expect(form.read('shrunk.yaml', text)).toMatchObject({
+      value: { seed: 7, system: '../own.ts', properties: ['holds'] },
+    });
+    expect(text.includes('shrunkWith')).toBe(simulator !== undefined);
+    for (const request of [
+      { at: 0, node: 'none', body: 1 },
+      { at: 0, node: 'a', body: new Date(0) },
+    ])
+      expect(reduction.fileOf({ ...input, plan: { faults: [], requests: [request] } })).toBeNull();
+  },
+);

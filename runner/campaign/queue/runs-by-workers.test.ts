@@ -219,3 +219,26 @@ it.each([
     expect(queues.jobIds).toEqual([]);
   }),
 );
+
+it('ends if the traced rerun of a failure has another result', () =>
+  inFleet(async (clock) => {
+    const { backend, start } = machineOn(clock);
+    const { outcome } = backend;
+    backend.outcome = (seed) => ({ ...outcome(seed), hash: String(backend.runs.length) });
+    void machineOn(clock).work();
+    await expect(start({ to: 3 })).rejects.toMatchObject({ kind: 'nondeterminism' });
+  }));
+
+it('does not split ranges that are quick', () =>
+  inFleet(async (clock) => {
+    let tasks = 0;
+    const worker = machineOn(
+      () => clock() + 60_000,
+      {},
+      () => ((tasks += 1), 1),
+    );
+    worker.backend.outcome = (seed) => resultOf(seed, false);
+    void worker.work();
+    await machineOn(clock).start({ to: 70 });
+    expect(tasks).toBeLessThan(70);
+  }));
