@@ -28,11 +28,13 @@ function worldStateOf(part: object): WorldState<RegisterTypes> {
   return Reflect.get(part, 'world') as WorldState<RegisterTypes>;
 }
 
-/** Returns the property's violation in a scripted run, or null if there is none. */
+/** Returns the message of the violation in a scripted run, or null if there is none. A snapshot has its evidence. */
 function saidOf(setup: ScriptedRun): string | null {
   const spec = specOf({ recovery: SECOND, ...setup });
   const { violation } = run({ ...spec, families: [worldFidelity(spec.profile)] });
-  return violation?.message ?? null;
+  if (violation === null) return null;
+  expect(`expected ${violation.expected}; seen ${violation.seen}`).toMatchSnapshot();
+  return violation.message;
 }
 
 /** A process that sends a message and saves every 10 ms of its local clock. */
