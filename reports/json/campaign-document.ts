@@ -114,7 +114,7 @@ export interface FailureDocument {
   /** The number of events up to the violation. */
   readonly events: number;
   readonly plan: PlanDocument;
-  /** The result of shrinking. Only the first failure of each kind is shrunk. */
+  /** The result of shrinking. Only one failure of each kind is shrunk. */
   readonly shrunk?: ShrunkDocument;
   readonly files: RunFiles;
 }

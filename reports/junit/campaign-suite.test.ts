@@ -87,6 +87,16 @@ describe('the JUnit suite of a campaign', () => {
     await expect(`${failure?.text ?? ''}\n`).toMatchFileSnapshot('../golden/junit-failure.txt');
   });
 
+  it('shows the failure that was shrunk, even if it is not the first of its kind', () => {
+    const summary = summaryOf([3, 5, 6]);
+    const failures = summary.failures.map((each) =>
+      each.seed === 5 ? { ...each, shrunk: sampleShrunk } : each,
+    );
+    const [failure] = testCase(xmlOf({ ...summary, failures }), 'one-leader-per-term').children;
+    expect(failure?.text).toMatch(/^Seed 5$[^]*^Also seeds 3, 6$/m);
+    expect(failure?.text).toContain(sampleShrunk.scenario);
+  });
+
   it('has an error where a required property was not exercised', () => {
     const xml = xmlOf(summaryOf([], ['leader-returns']));
     expect(outcomes(xml)).toMatchObject({ 'leader-returns': 'error', 'lease-sound': 'skipped' });

@@ -125,15 +125,17 @@ function violationOutcome(id: string, summary: CampaignSummary, rerun: Rerun): J
 
 function kindLines(kind: FailureKind, summary: CampaignSummary, rerun: Rerun): string[] {
   const alike = summary.failures.filter(({ violation }) => signatureOf(violation) === kind.signature);
-  // Prefer the entry in `failures`, because only that one has the result of shrinking.
-  const first = alike[0] ?? kind.first;
-  const others = alike.slice(1, 1 + SEEDS_NAMED).map(({ seed }) => String(seed));
+  const shown = alike.find(({ shrunk }) => shrunk !== undefined) ?? alike[0] ?? kind.first;
+  const others = alike
+    .filter((each) => each !== shown)
+    .slice(0, SEEDS_NAMED)
+    .map(({ seed }) => String(seed));
   const more = kind.failures - 1 - others.length;
   return [
-    `Seed ${first.seed}`,
-    ...violationFacts(first.violation),
-    ...commands(first, rerun),
-    ...(first.shrunk === undefined ? [] : ['', ...shrunkFacts(first.shrunk)]),
+    `Seed ${shown.seed}`,
+    ...violationFacts(shown.violation),
+    ...commands(shown, rerun),
+    ...(shown.shrunk === undefined ? [] : ['', ...shrunkFacts(shown.shrunk)]),
     ...(others.length === 0
       ? []
       : [`Also seeds ${others.join(', ')}${more > 0 ? ` and ${count(more)} more` : ''}`]),
