@@ -49,7 +49,7 @@ function chainOf(
     name: (node: number) => 'abcd'.charAt(node),
     localClock: (_: number) => 2 * SECOND,
   };
-  const watch = history.watch(view as WorldView<ProcessTypes>);
+  const watch = history.watch(view as WorldView<ProcessTypes>, { wakeAt: () => undefined });
   const states: Record<string, object> = {};
   const events = steps.map(({ sets, ...event }): TraceEvent => {
     const { node } = event;

@@ -43,6 +43,14 @@ describe('the JSON of a run', () => {
     expect(serviceDocument(unserved)).toStrictEqual(unserved);
   });
 
+  it('is the same without the properties that do not apply to the run, which a replay does not know', () => {
+    const headline = { title: 'other', position: 0, kind: 'main' } as const;
+    const other = { id: 'other', sentence: '', requirements: [], kind: 'always', headline } as const;
+    expect(runDocument({ ...passedReport, properties: [...sampleProperties, other] })).toEqual(
+      runDocument(passedReport),
+    );
+  });
+
   it('has the violation, the findings and the shrunk run', () => {
     const kept = { scenario: 'kept.yaml', test: 'kept.test.ts', command: 'npm test' };
     const robustness = { runs: 9, seeds: 8, timings: 7, percent: 10 };

@@ -12,6 +12,7 @@ export const sampleCrash: ExplainedPart = {
 /** The outage of two seconds that {@link sampleCrash} causes. */
 export const sampleWait: ExplainedWait = {
   kind: 'outage',
+  isStart: false,
   clients: [],
   from: 10_000_000,
   until: 12_000_000,

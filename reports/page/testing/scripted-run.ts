@@ -32,7 +32,7 @@ export function record(events: readonly ScriptedEvent[], formatters: ReportForma
     isPaused: (node: number) => pausedNodes.includes(name(node)),
   };
   const recorder = new RunRecorder(formatters);
-  recorder.watch(view as WorldView<ProcessTypes>);
+  recorder.watch(view as WorldView<ProcessTypes>, { wakeAt: () => undefined });
   events.forEach(({ ms, states, paused, ...event }, index) => {
     Object.assign(current, states);
     pausedNodes = paused ?? pausedNodes;
