@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { pathToFileURL } from 'node:url';
+import { setImmediate } from '../timers/timers.ts';
 import { MessagePort } from './message-ports.ts';
 import { Worker } from './worker-threads.ts';
 
