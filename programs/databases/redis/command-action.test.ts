@@ -58,8 +58,11 @@ const commands = new CommandTable([
     [],
     [range(['RO'], ['keyword', 'STREAMS', 'startfrom', 1], -1, 2)],
   ],
-  // This entry has the format of Redis 6.
+  // These entries have the format of Redis 6.
   ['mset', -3, ['write'], 1, -1, 2, []],
+  ['mget', -2, ['readonly'], 1, -1, 1, []],
+  ['blpop', -3, ['write'], 1, -2, 1, []],
+  ['smove', 4, ['write'], 1, 2, 1, []],
 ] as never);
 
 it.each([
@@ -69,6 +72,10 @@ it.each([
   ['EVAL script 2 a b c', ['a', 'b'], ['a', 'b']],
   ['XREAD COUNT 1 STREAMS a b 0 0', ['a', 'b'], []],
   ['MSET a 1 b 2', [], ['a', 'b']],
+  ['MGET a b', ['a', 'b'], []],
+  ['BLPOP a b 0', [], ['a', 'b']],
+  ['SMOVE a b c', [], ['a', 'b']],
+  ['XREAD COUNT 1', [], []],
   ['PING', [], []],
 ])('finds the keys that %s reads and changes', (command, reads, changes) => {
   expect(commandAction({ command: command.split(' '), reply: 'OK' }, commands)).toMatchObject({

@@ -52,6 +52,8 @@ export class CommandTable {
     const [name, , flags, first, last, step, , , specs, parts] = listIn(entry);
     const has = (flag: string): boolean => listIn(flags).includes(flag);
     const inFlags = { reads: !has('write'), changes: has('write') };
+    // A negative position counts from the end of the command, and not from the first key.
+    const lastKey = Number(last) < 0 ? Number(last) : Number(last) - Number(first);
     this.infoByName.set(textIn(name), {
       isReadOnly: has('readonly') && !has('blocking'),
       // Redis 6 has no key specifications, only the first key, last key and step.
@@ -60,7 +62,7 @@ export class CommandTable {
         : [
             {
               ...inFlags,
-              keysOf: rangeOf(() => Number(first), Number(last) - Number(first), Number(step), 0),
+              keysOf: rangeOf(() => Number(first), lastKey, Number(step), 0),
             },
           ],
     });
