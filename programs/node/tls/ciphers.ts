@@ -120,3 +120,10 @@ export function describeCipher(name: string): CipherNameAndProtocol {
       : 'TLSv1.2';
   return { name, standardName: standardName(name), version };
 }
+
+/** The result of `getSharedSigalgs` on a server. */
+export const SIGNATURES = [
+  ...['ECDSA+SHA256', 'ECDSA+SHA384', 'ECDSA+SHA512', 'Ed25519+UNDEF'],
+  ...['RSA-PSS+SHA256', 'RSA-PSS+SHA384', 'RSA-PSS+SHA512', 'RSA-PSS+SHA256', 'RSA-PSS+SHA384'],
+  ...['RSA-PSS+SHA512', 'RSA+SHA256', 'RSA+SHA384', 'RSA+SHA512'],
+];

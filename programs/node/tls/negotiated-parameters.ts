@@ -37,6 +37,8 @@ export interface HandshakeListener {
   onServerHello?(agreement: NegotiatedParameters): void;
   /** Called on a server with the requested name (SNI). */
   onServerName?(servername: string): void;
+  /** Called on a server with the certificate that it has selected for the client. */
+  onOwnCertificate?(certificate: X509Certificate): void;
   /** Called on a client with its session tickets. */
   onTickets?(tickets: readonly string[]): void;
   /** Called when the handshake fails. Without an error, the socket is just closed. */

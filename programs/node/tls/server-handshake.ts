@@ -199,6 +199,7 @@ export class ServerHandshake implements Negotiator {
       return;
     }
     const own = chains[keyTypes.findIndex((each) => supportsKeyType(chosen.cipher, each))];
+    if (own?.[0] !== undefined) this.end.onOwnCertificate?.(own[0]);
     const isTicketKnown =
       hello.ticket !== null &&
       options.ticketKeys !== null &&

@@ -5,7 +5,7 @@ import type { PeerCertificate } from 'node:tls';
 import type { NegotiatedParameters, HandshakeListener } from './negotiated-parameters.ts';
 import { certificateOf, withIssuers } from './certificate-chain.ts';
 import { TlsChannel } from './channel.ts';
-import { describeCipher } from './ciphers.ts';
+import { SIGNATURES, describeCipher } from './ciphers.ts';
 import { ClientHandshake } from './client-handshake.ts';
 import { sslError } from './errors.ts';
 import { convertALPNProtocols, parseAlpnProtocols } from './protocol-names.ts';
@@ -72,13 +72,6 @@ const FORWARDED_EVENTS = [
   'connectionAttemptTimeout',
 ];
 
-/** The result of `getSharedSigalgs` on a server. */
-const SIGNATURES = [
-  ...['ECDSA+SHA256', 'ECDSA+SHA384', 'ECDSA+SHA512', 'Ed25519+UNDEF'],
-  ...['RSA-PSS+SHA256', 'RSA-PSS+SHA384', 'RSA-PSS+SHA512', 'RSA-PSS+SHA256', 'RSA-PSS+SHA384'],
-  ...['RSA-PSS+SHA512', 'RSA+SHA256', 'RSA+SHA384', 'RSA+SHA512'],
-];
-
 /**
  * `tls.TLSSocket`. The ends authenticate each other as real ones do. The data is then sent unencrypted, since real
  * encryption would differ in each run. Members with an underscore mirror Node's, which packages use.
@@ -106,6 +99,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   #requestedServername: string | null = null;
   #session: Buffer | null = null;
   #ticket: Buffer | undefined;
+  #selectedCertificate: X509Certificate | undefined;
   #hasSentHello = false;
   /** Whether the server is verified; `session` events are held back until then. */
   #isVerified = false;
@@ -250,6 +244,10 @@ export class TLSSocket extends Socket implements HandshakeListener {
     this.emit('secure');
   }
 
+  onOwnCertificate(certificate: X509Certificate): void {
+    this.#selectedCertificate = certificate;
+  }
+
   onServerName(servername: string): void {
     this.servername = servername;
   }
@@ -357,11 +355,11 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   getCertificate(): PeerCertificate | object | null {
-    return this._handle === null ? null : (this.#context.certificates[0]?.toLegacyObject() ?? {});
+    return this._handle === null ? null : (this.getX509Certificate()?.toLegacyObject() ?? {});
   }
 
   getX509Certificate(): X509Certificate | undefined {
-    return this._handle === null ? undefined : this.#context.certificates[0];
+    return this._handle === null ? undefined : (this.#selectedCertificate ?? this.#context.certificates[0]);
   }
 
   getProtocol(): string | null {
