@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import { simulate } from '../../script/simulate.ts';
+import { inlineProgram } from '../../testing/inline-program.ts';
+import { UdpHandle } from './udp-handle.ts';
+
+const [EBADF, EINVAL, EMSGSIZE, EADDRINUSE, EADDRNOTAVAIL] = [-9, -22, -90, -98, -99];
+const GROUP = '239.1.1.1';
+
+it('validates options and memberships as Linux does', () =>
+  simulate(1, async (world) => {
+    const handle = new UdpHandle();
+    expect([handle.setBroadcast(), handle.getsockname({}), handle.getpeername({})]).toEqual([
+      EBADF,
+      EBADF,
+      EBADF,
+    ]);
+    expect(['name', '10.239.1.1', GROUP, GROUP].map((group) => handle.addMembership(group))).toEqual([
+      EINVAL,
+      EINVAL,
+      0,
+      EADDRINUSE,
+    ]);
+    expect(['name', '0.0.0.0', undefined].map((at) => handle.dropMembership(GROUP, at))).toEqual([
+      EINVAL,
+      0,
+      EADDRNOTAVAIL,
+    ]);
+    expect([handle.bind('0.0.0.0', 1), handle.setBroadcast(), handle.setMulticastLoopback(1)]).toEqual([
+      EINVAL,
+      0,
+      0,
+    ]);
+    expect(['name', '0.0.0.0'].map((at) => handle.setMulticastInterface(at))).toEqual([EINVAL, 0]);
+    expect([0, 1, 255, 256].map((ttl) => [handle.setTTL(ttl), handle.setMulticastTTL(ttl)])).toEqual([
+      [EINVAL, 0],
+      [0, 0],
+      [0, 0],
+      [EINVAL, EINVAL],
+    ]);
+    expect(
+      [65_507, 65_508].map((size) => handle.send(null, [Buffer.alloc(size)], 1, 9, '127.0.0.1')),
+    ).toEqual([65_508, EMSGSIZE]);
+    await world.sleep(1);
+  }));
+
+it('delivers a multicast datagram to the members of its group, and to its own machine only with loopback', () =>
+  simulate(1, async (world) => {
+    const received: string[] = [];
+    const open = (name: string, address: string, group: string) => {
+      const handle = new UdpHandle();
+      handle.bind(address, 53);
+      handle.addMembership(group);
+      handle.onmessage = (_size, _handle, data, from) =>
+        received.push(`${name} ${String(data)} ${from.address}`);
+      return handle;
+    };
+    await world.start(
+      'member',
+      inlineProgram(() => open('member', '::', GROUP)),
+    );
+    await world.start(
+      'other',
+      inlineProgram(() => open('other', '0.0.0.0', '239.2.2.2')),
+    );
+    const sender = open('sender', '0.0.0.0', GROUP);
+    for (const text of ['one', 'two']) {
+      sender.send(null, [Buffer.from(text)], 1, 53, GROUP);
+      sender.setMulticastLoopback(0);
+    }
+    await world.sleep(100);
+    expect(received.sort()).toEqual([
+      'member one ::ffff:10.0.0.1',
+      'member two ::ffff:10.0.0.1',
+      'sender one 127.0.0.1',
+    ]);
+  }));
