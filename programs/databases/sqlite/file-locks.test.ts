@@ -1,0 +1,75 @@
+import { expect, it, vi } from 'vitest';
+import { FileLocks, LOCK, SharedIndex } from './file-locks.ts';
+
+/** A connection of a program of its own, with a small memory. */
+function connection() {
+  let next = 0;
+  const library = {
+    bytes: Buffer.alloc(64),
+    allocate: (size: number) => (next += size),
+    calls: { free: vi.fn() },
+  };
+  return { program: { hasTerminated: false }, library };
+}
+
+it('lets one writer wait for the readers, and keeps new readers out meanwhile', () => {
+  const [locks, writer, reader, late] = [new FileLocks(), connection(), connection(), connection()];
+  expect([
+    locks.lock(writer, LOCK.shared),
+    locks.isReserved,
+    locks.lock(writer, LOCK.reserved),
+    locks.isReserved,
+  ]).toEqual([true, false, true, true]);
+  expect([
+    locks.lock(reader, LOCK.shared),
+    locks.lock(reader, LOCK.reserved),
+    locks.lock(writer, LOCK.exclusive),
+  ]).toEqual([true, false, false]);
+  expect([locks.lock(late, LOCK.shared), locks.lock(reader, LOCK.shared)]).toEqual([false, true]);
+  reader.program.hasTerminated = true;
+  expect(locks.lock(writer, LOCK.exclusive)).toBe(true);
+  locks.unlock(writer, LOCK.shared);
+  expect([LOCK.shared, LOCK.reserved, LOCK.exclusive].map((level) => locks.lock(late, level))).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  locks.unlock(writer, LOCK.none);
+  expect(locks.lock(late, LOCK.exclusive)).toBe(true);
+});
+
+it('locks ranges of the slots of a WAL index', () => {
+  // The flags of xShmLock.
+  const [UNLOCK, READ, WRITE] = [1 | 8, 2 | 4, 2 | 8];
+  const [index, a, b] = [new SharedIndex(), connection(), connection()];
+  expect([
+    index.lock(a, 1, 1, READ),
+    index.lock(b, 1, 1, READ),
+    index.lock(b, 0, 2, WRITE),
+    index.lock(b, 0, 1, WRITE),
+  ]).toEqual([true, true, false, true]);
+  expect([index.lock(a, 0, 2, UNLOCK), index.lock(a, 0, 1, READ), index.lock(b, 0, 2, WRITE)]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+  b.program.hasTerminated = true;
+  expect(index.lock(a, 0, 2, WRITE)).toBe(true);
+});
+
+it('shares a WAL index among programs until its last user is gone', () => {
+  const [index, a, b, c] = [new SharedIndex(), connection(), connection(), connection()];
+  expect(index.map(a, 0, 4, false)).toBe(0);
+  const inA = index.map(a, 1, 4, true);
+  a.library.bytes.write('once', inA);
+  const inB = index.map(b, 1, 4, false);
+  expect(b.library.bytes.toString('utf8', inB, inB + 4)).toBe('once');
+  b.library.bytes.write('more', inB);
+  index.unmap(b);
+  expect([a.library.bytes.toString('utf8', inA, inA + 4), b.library.calls.free.mock.calls.length]).toEqual([
+    'more',
+    2,
+  ]);
+  a.program.hasTerminated = true;
+  expect(index.map(c, 0, 4, false)).toBe(0);
+});
