@@ -128,6 +128,8 @@ it(
     const hung = send('/hang');
     expect(await isSlow(hung)).toBe(true);
     const sleeping = send('/slow/100');
+    await delay(1);
+    send('/hang');
     await delay(5);
     expect([
       await isSlow(hung),

@@ -219,6 +219,7 @@ it.each(['lockstep', 'app'])(
     ]);
     const state = `${ROWS}; show session_replication_role; show row_security; show lock_timeout`;
     const checkpoint = await client.run(state);
+    expect(checkpoint).toMatch(/ origin on 0$/);
     await data.saveCheckpoint();
 
     await data.stores.restore(data.before);
