@@ -70,30 +70,41 @@ async function realFailover(
   }
 }
 
-/** Returns the seconds that a simulated failover takes, or Infinity if there is none within a minute. */
-async function simulatedFailover(system: DefinedSystem, fault: FaultName, phase: number): Promise<number> {
+/**
+ * Returns the seconds that a simulated failover takes, or Infinity if there is none within a minute. The seed decides
+ * from which member a MongoDB secondary replicates, so this takes the first seed with the real cluster's topology.
+ */
+async function simulatedFailover(
+  system: DefinedSystem,
+  fault: FaultName,
+  phase: number,
+  attempt = 1,
+): Promise<number> {
+  expect(attempt, 'the number of seeds with chained replication').toBeLessThan(20);
   const at = SETTLED + phase * MILLISECOND;
-  const input = system.generate(`${fault} ${phase}`);
+  const input = system.generate(`${fault} ${phase} ${attempt}`);
   const plan = { faults: [{ at, fault: FAULTS[fault] }], requests: [] };
   let writtenAt: Micros = Infinity;
+  let isChained = false;
   const world = createWorld({
     ...system.build({ ...input, plan, span: { chaos: at + 60 * SECOND, recovery: 0 } }, true),
     watch: (view) => ({
       onNote(_node, note) {
         if ((note as LogNote).text === 'written') writtenAt = view.now;
+        if ((note as LogNote).text === 'chained') isChained = true;
       },
     }),
   });
   await runToEnd({
     hasPrograms: true,
-    step: () => writtenAt === Infinity && world.step(),
+    step: () => writtenAt === Infinity && !isChained && world.step(),
     settle: () => world.settle(),
     get unsettled() {
       return world.unsettled;
     },
   });
   expect(world.result().violation).toBeNull();
-  return (writtenAt - at) / SECOND;
+  return isChained ? simulatedFailover(system, fault, phase, attempt + 1) : (writtenAt - at) / SECOND;
 }
 
 const medianOf = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1];

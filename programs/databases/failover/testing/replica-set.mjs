@@ -1,6 +1,6 @@
 /*
- * Forms a replica set of the real MongoDB servers on the given hosts, in the state that a simulated one starts in: the first
- * member is the primary, and the others replicate from it. A failover is 5 s faster if one secondary replicates from the other.
+ * Forms a replica set of the real MongoDB servers on the given hosts. The first member is the primary, and the others
+ * replicate from it. A failover is 5 s faster if one secondary replicates from the other.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MongoClient } from 'mongodb';

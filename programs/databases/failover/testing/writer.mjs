@@ -1,6 +1,7 @@
 /*
  * Tries to write to the members that survive a failover, ten times a second, and prints `written` at the first success. It
  * runs unchanged on a real network and in the simulation. Its arguments are the kind of cluster, and the survivors' hosts.
+ * It prints `chained` if one survivor replicates from another.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -13,6 +14,7 @@ const CLIENTS = {
     const client = await MongoClient.connect(
       `mongodb://${host}/notes?directConnection=true&w=majority&retryWrites=false`,
     );
+    if (hosts.includes(await syncSourceOf(client))) console.log('chained');
     return () => client.db().collection('notes').insertOne({});
   },
   async postgres(host) {
@@ -26,6 +28,15 @@ const CLIENTS = {
     return () => client.incr('notes');
   },
 };
+
+/** Waits until a MongoDB secondary replicates, and returns the host of its source. */
+async function syncSourceOf(client) {
+  for (;;) {
+    const { syncSourceHost } = await client.db('admin').command({ replSetGetStatus: 1 });
+    if (syncSourceHost) return syncSourceHost.split(':')[0];
+    await sleep(200);
+  }
+}
 
 async function writeOnce(write) {
   for (;;) {
