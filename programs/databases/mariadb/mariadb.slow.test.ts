@@ -30,6 +30,8 @@ it('serves sessions on the virtual clock, keeps their commits through crashes, a
     1,
     async (world) => {
       await world.start('db', db);
+      // Only a recovery takes time.
+      expect(world.now).toBeLessThan(SECOND / 10);
       const socket = open();
       const [ann, bob, reader, root] = [
         await logIn(socket, 'ann', 'bank'),
@@ -88,7 +90,9 @@ it('serves sessions on the virtual clock, keeps their commits through crashes, a
       await world.sleep('2s');
       expect(world.state('db')).toEqual([{ balance: 110 }]);
 
+      const crashedAt = world.now;
       await world.restart('db');
+      expect(world.now - crashedAt).toBeGreaterThan(SECOND / 10);
       expect(await (await sessionOf('ann'))('select max(balance) most from accounts')).toEqual([
         { most: 110 },
       ]);
@@ -106,6 +110,20 @@ it('serves sessions on the virtual clock, keeps their commits through crashes, a
     { timeout: '30s' },
   );
   await expect(run).rejects.toThrow(/no note is bad: words 'bad1'; words 'bad2'; words 'bad3'(?!;)/);
+});
+
+it('refuses an account that no simulated client can match', async () => {
+  const run = simulate(
+    1,
+    async (world) => {
+      await world.start('db', db);
+      const root = await sessionOf('root');
+      await root("create user far@'10.%'");
+      await sessionOf('far');
+    },
+    { timeout: '5s' },
+  );
+  await expect(run).rejects.toThrow("does not simulate the host of the account 'far'@'10.%'");
 });
 
 it('names a repeated SQL error in the report of a failure', async () => {
