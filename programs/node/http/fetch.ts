@@ -1,6 +1,6 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { program } from '../../runtime/current.ts';
-import { expectInteger } from '../internal/argument-errors.ts';
+import { expectInteger, withCode } from '../internal/argument-errors.ts';
 import type { ClientResponse } from './client/client-connection.ts';
 import type { Bytes } from '../../os/tcp/connection.ts';
 import { headerOf } from './client/header-of.ts';
@@ -62,7 +62,7 @@ export async function fetchWithCookies(
     response.body.discard();
     if (redirect === 'error') throw fetchError(new Error('unexpected redirect'));
     if (redirects === MAX_REDIRECTS) throw fetchError(new Error('redirect count exceeded'));
-    sent = redirectRequest(sent, status, new URL(location, sent.url));
+    sent = redirectRequest(sent, status, location);
   }
 }
 
@@ -169,11 +169,27 @@ function withSeededBoundary(
   };
 }
 
-function redirectRequest(sent: OutgoingRequest, status: number, url: URL): OutgoingRequest {
-  const becomesGet = status === 303 || (status < 303 && sent.method === 'POST');
-  if (!becomesGet) return { ...sent, url };
-  const headers = Object.entries(sent.headers).filter(([name]) => name !== 'content-type');
-  return { url, method: 'GET', headers: Object.fromEntries(headers), body: null };
+/** The headers that a redirect removes with the body, and those that it removes if it leaves the origin. */
+const BODY_HEADERS = /^content-(?:encoding|language|length|location|type)$/;
+const ORIGIN_HEADERS = /^(?:authorization|proxy-authorization|cookie|host)$/;
+
+function redirectRequest(sent: OutgoingRequest, status: number, location: string): OutgoingRequest {
+  const { method } = sent;
+  const url = redirectTarget(location, sent.url);
+  const becomesGet =
+    status === 303 ? method !== 'GET' && method !== 'HEAD' : status < 303 && method === 'POST';
+  const isRemoved = (name: string): boolean =>
+    (becomesGet && BODY_HEADERS.test(name)) || (url.origin !== sent.url.origin && ORIGIN_HEADERS.test(name));
+  const headers = Object.fromEntries(Object.entries(sent.headers).filter(([name]) => !isRemoved(name)));
+  return becomesGet ? { url, method: 'GET', headers, body: null } : { ...sent, url, headers };
+}
+
+function redirectTarget(location: string, base: URL): URL {
+  try {
+    return new URL(location, base);
+  } catch (error) {
+    throw fetchError(error as Error);
+  }
 }
 
 function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise<ClientResponse> {
@@ -214,6 +230,10 @@ function serializeRequest({ url, method, headers, body }: OutgoingRequest): Byte
   const head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\n${lines}`;
   if (body === null) return `${head}${WITH_BODY.has(method) ? 'content-length: 0\r\n' : ''}\r\n`;
   const length = Buffer.byteLength(body);
+  if (Number(headers['content-length'] ?? length) !== length) {
+    const error = new Error('Request body length does not match content-length header');
+    throw fetchError(withCode(error, 'UND_ERR_REQ_CONTENT_LENGTH_MISMATCH'));
+  }
   const whole = `${head}content-length: ${length}\r\n\r\n`;
   // Each character of ASCII is one byte.
   if (typeof body === 'string' && length === body.length) return whole + body;
@@ -226,7 +246,8 @@ function serializeHeaders(headers: Readonly<Record<string, string>>): string {
   for (const [name, value] of Object.entries(headers)) {
     validateHeaderName(name);
     validateHeaderValue(name, value);
-    lines += `${name}: ${value}\r\n`;
+    // The length is written with the body, and servers reject a second one.
+    if (name !== 'content-length') lines += `${name}: ${value}\r\n`;
   }
   return lines;
 }
