@@ -140,6 +140,18 @@ it('refuses a system that is missing, or has no service or no requests', async (
   await expect(check(REQUEST, project().host)).rejects.toThrow('check has no requests');
 });
 
+it('fails only the task of a worker whose service does not start', async () => {
+  const { host } = project();
+  const worker = localWorker(await loadChecked(USUAL_SYSTEM, host), host);
+  onTestFinished(() => worker.close());
+  const task = { kind: 'flow', requests: [], startsAt: 0, forMs: Infinity } as const;
+
+  expect((await worker.run({ ...task, variables: { NODE_ENV: 'test' } })).failure?.message).toContain(
+    'does not start',
+  );
+  expect((await worker.run({ ...task, variables: {} })).failure).toBeNull();
+});
+
 it('keeps the service of a worker alive between tasks, within the limits of each task', async () => {
   const { host } = project();
   const worker = localWorker(await loadChecked(USUAL_SYSTEM, host), host);

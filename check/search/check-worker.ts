@@ -8,7 +8,7 @@ import { backgroundTables, survey } from '../../experiments/probes/survey.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { withUserErrors } from '../../runner/system/user-errors.ts';
+import { attributeError } from '../../runner/system/user-errors.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { prove } from './proof.ts';
 import type { CheckTask, SeriesKind, TaskResponse, Tasks, WarmTask } from './tasks.ts';
@@ -52,14 +52,13 @@ export class CheckWorker {
       return { done, failure, findings: this.findings, experiments: this.experiments, startMs: this.startMs };
     };
     try {
-      if (task.kind !== 'proof')
-        return response(await withUserErrors(this.loaded, () => this.inWorld(task, isWanted)));
+      if (task.kind !== 'proof') return response(await this.inWorld(task, isWanted));
       this.close();
       return response({ result: await prove(task, this.host, isWanted) });
     } catch (error) {
       if (error instanceof LabError) return response(null, { message: error.message, notes: error.notes });
       this.close();
-      throw error;
+      throw task.kind === 'proof' ? error : attributeError(this.loaded, error);
     }
   }
 
