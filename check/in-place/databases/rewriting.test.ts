@@ -195,6 +195,18 @@ describe('the statements of MariaDB', () => {
     expect(passed).toEqual(['SET GLOBAL', 'SET PERSIST', 'GRANT', 'REVOKE']);
   });
 
+  it.each([
+    ['set a = 1, global b = 2', ['SET GLOBAL']],
+    ['set @a = 1, @@GLOBAL.b := 2', ['SET GLOBAL']],
+    ['set @@global.hot.key_buffer_size = 2', ['SET GLOBAL']],
+    ['set @global = 1, @b = concat(1, @@global.b)', []],
+    ['update t set a = 1, global = 2', []],
+  ])('are named for a global assignment anywhere in a list: %s', async (sql, expected) => {
+    passed.length = 0;
+    await rewrite(sql);
+    expect(passed).toEqual(expected);
+  });
+
   it('get the name of a copy as a parameter, after any other values', () => {
     const value = fc.oneof(
       fc.constant({ type: 8, bytes: Buffer.alloc(8, 0xfc) }),

@@ -201,9 +201,10 @@ export class MariadbRewriter {
 function serverWideCommand(statement: Statement): string | null {
   const phrase = SERVER_WIDE.find((each) => statement.hasVerb(each));
   if (phrase !== undefined) return statement.spelling(phrase);
-  // A word after `@` is no keyword, so no phrase can match the scope in `SET @@global.name`.
+  // Each assignment has its own scope, as in `SET a = 1, GLOBAL b = 2, @@global.c = 3`.
   const scope = statement
-    .afterEach('set @ @')
+    .afterEach(statement.hasVerb('set') ? 'set|, @? @?' : 'set @ @')
+    .filter((at) => statement.is('=|:=|:', statement.lastPart(statement.is('.', at + 1) ? at : at + 1) + 1))
     .map((at) => statement.name(at))
     .find((name) => ['global', 'persist', 'persist_only'].includes(name));
   return scope === undefined ? null : `SET ${scope.toUpperCase()}`;
