@@ -63,7 +63,7 @@ const LONG_TESTS = {
 };
 
 /**
- * The jobs of the CI gate, which must take at most 12 minutes in total on two cores.
+ * The jobs of the CI gate, which must take at most 16 minutes in total on two cores.
  *
  * @type {readonly Job[]}
  */
