@@ -155,4 +155,5 @@ it('shares nine lines among the goroutines of stuck programs, or gives them to t
   expect(
     [clues(), clues('no-crash', 'always'), clues('other', 'always')].map((each) => each['blocked']?.length),
   ).toEqual([8, 9, undefined]);
+  expect(clues('programs-restart')).not.toHaveProperty('blocked');
 });

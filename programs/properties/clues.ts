@@ -9,6 +9,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
 import { lostSubscriptions } from './lost-connections.ts';
+import { PROGRAMS_RESTART } from './programs-restart.ts';
 import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
 import { goroutinesIn, placesOfWaiting } from './waits.ts';
@@ -77,7 +78,12 @@ export const programClues: Watch<ProcessTypes> = (view) => {
         { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
         {
           label: 'blocked',
-          lines: goroutinesIn(view, kind === 'eventually', id === 'no-crash' ? culprit : null),
+          // If a program cannot start, the goroutines of the healthy ones would only hide its error.
+          lines: goroutinesIn(
+            view,
+            kind === 'eventually' && id !== PROGRAMS_RESTART,
+            id === 'no-crash' ? culprit : null,
+          ),
         },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
         { label: 'repeats', lines: [...rejections(view), ...repeated] },
