@@ -4,7 +4,8 @@ import type { Failover } from './testing/leadership.ts';
 import { libraryFailovers } from './testing/library-cluster.ts';
 import { simulatedFailovers } from './testing/simulated-cluster.ts';
 
-const FAILOVERS = 300;
+/** The p90 lies at the edge of the failovers with a second election, so a few hundred would not determine it. */
+const FAILOVERS = 1_000;
 /** The number of isolations in one run. Members keep their connections from one to the next. */
 const ROUNDS = 20;
 /** The largest difference between the model and the library, as a share of the library's time. */
