@@ -232,3 +232,10 @@ describe('a stated objective', () => {
     expect(define).toThrow(new TypeError(`defineSystem: ${message}`));
   });
 });
+
+it('counts a request that is open at the end as failed only once it has waited for 10 s', () => {
+  const isolated = [{ at: 40 * SECOND, fault: { kind: 'isolate', node: 'desk', clients: true } }] as const;
+  const fails = (second: number) => violationIn({ served: '100%' }, [1, second], isolated) !== null;
+
+  expect([49, 51].map(fails)).toEqual([true, false]);
+});
