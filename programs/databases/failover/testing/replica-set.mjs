@@ -31,4 +31,8 @@ for (let isReady = false; !isReady;) {
     if (myState === 2) await command(secondary, { replSetSyncFrom: hosts[0] });
   }
 }
+
+// The first request of a new oplog cursor takes up to 5 s. A secondary that loses its source meanwhile tries to kill
+// that cursor, which delays the failover by 10 s. A simulated cluster is older than that at its fault, too.
+await sleep(5000);
 process.exit(0);
