@@ -14,5 +14,11 @@ it.each([
   const parse = (value: string) => parseConfiguration('ctrl.yaml', text.replace('VALUE', value));
 
   expect(parse(valid)).not.toHaveProperty('problems');
-  expect(parse(invalid).ok).toBe(false);
+  expect(JSON.stringify(parse(invalid))).toMatch(/"expected":"(?:at most|less than|more than) /);
+});
+
+it('does not hold a derived default against a stated setting', () => {
+  expect(parseConfiguration('ctrl.yaml', 'raft: { leaderLeaseTimeout: 120ms }')).not.toHaveProperty(
+    'problems',
+  );
 });

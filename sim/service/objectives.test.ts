@@ -63,6 +63,7 @@ function violationIn(
   objectives: StatedObjectives,
   seconds: readonly number[],
   faults: readonly TimedFault[] = [],
+  recovery = 10 * SECOND,
 ): Violation | null {
   const system = office(objectives);
   const requests = seconds.flatMap((second) => {
@@ -81,7 +82,7 @@ function violationIn(
       clocks: { driftPpm: 0 },
     },
     plan: { faults, requests },
-    span: { chaos: 50 * SECOND, recovery: 10 * SECOND },
+    span: { chaos: 60 * SECOND - recovery, recovery },
   };
   return run(system.build(input)).violation;
 }
@@ -235,7 +236,7 @@ describe('a stated objective', () => {
 
 it('counts a request that is open at the end as failed only once it has waited for 10 s', () => {
   const isolated = [{ at: 40 * SECOND, fault: { kind: 'isolate', node: 'desk', clients: true } }] as const;
-  const fails = (second: number) => violationIn({ served: '100%' }, [1, second], isolated) !== null;
+  const fails = (second: number) => violationIn({ served: '100%' }, [1, second], isolated, 0) !== null;
 
   expect([49, 51].map(fails)).toEqual([true, false]);
 });
