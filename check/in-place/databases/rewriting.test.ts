@@ -207,6 +207,9 @@ describe('the statements of MariaDB', () => {
     expect(passed).toEqual(expected);
   });
 
+  it('are refused for a change of a system database, even with a global assignment', () =>
+    expect(rewrite('set statement a = 1, global b = 2 for delete from mysql.user')).rejects.toThrow(Refusal));
+
   it('get the name of a copy as a parameter, after any other values', () => {
     const value = fc.oneof(
       fc.constant({ type: 8, bytes: Buffer.alloc(8, 0xfc) }),

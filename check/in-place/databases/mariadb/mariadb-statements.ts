@@ -156,8 +156,10 @@ export class MariadbRewriter {
   /** Refuses or records a statement that reaches beyond the copies even after its names have been replaced. */
   private checkReach(statement: Statement, tables: readonly TableReference[]): void {
     const { context } = this;
-    const serverWide = serverWideCommand(statement);
-    if (serverWide !== null) return context.passedOn(serverWide);
+    const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
+    if (serverWide !== undefined) return context.passedOn(statement.spelling(serverWide));
+    const scope = globalScope(statement);
+    if (scope !== undefined) context.passedOn(`SET ${scope.toUpperCase()}`);
     if (statement.has('revoke all privileges? ,')) return context.refuse('REVOKE ALL for all databases');
     if (statement.hasVerb('grant|revoke')) {
       if (!statement.has('on') || statement.has('* . *'))
@@ -197,17 +199,17 @@ export class MariadbRewriter {
   }
 }
 
-/** The name of a statement that changes accounts or settings for all databases, or null for any other. */
-function serverWideCommand(statement: Statement): string | null {
-  const phrase = SERVER_WIDE.find((each) => statement.hasVerb(each));
-  if (phrase !== undefined) return statement.spelling(phrase);
-  // Each assignment has its own scope, as in `SET a = 1, GLOBAL b = 2, @@global.c = 3`.
-  const scope = statement
+/** The first server-wide scope among the assignments of a statement such as `SET a = 1, GLOBAL b = 2, @@global.c = 3`. */
+function globalScope(statement: Statement): string | undefined {
+  const isAssigned = (scope: number): boolean => {
+    const variable = statement.is('.', scope + 1) ? scope : scope + 1;
+    return statement.is('=|:=|:', statement.lastPart(variable) + 1);
+  };
+  return statement
     .afterEach(statement.hasVerb('set') ? 'set|, @? @?' : 'set @ @')
-    .filter((at) => statement.is('=|:=|:', statement.lastPart(statement.is('.', at + 1) ? at : at + 1) + 1))
+    .filter(isAssigned)
     .map((at) => statement.name(at))
     .find((name) => ['global', 'persist', 'persist_only'].includes(name));
-  return scope === undefined ? null : `SET ${scope.toUpperCase()}`;
 }
 
 /** The position of the database in `GRANT … ON shop.*`. It is a pattern, and need not exist. */
