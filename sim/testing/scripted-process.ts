@@ -1,4 +1,5 @@
 import type { Disk, Input, NodeIndex, Outbox, Process } from '../process/process.ts';
+import type { SettlingProcess } from '../world/spec/settling-process.ts';
 
 /** The payload of scripted nodes: a text, with an optional number. */
 export interface ScriptPayload {
@@ -61,5 +62,19 @@ export function scriptedProcess(script: Script): Process<ScriptTypes> {
       const word = input.kind === 'receive' ? input.message : input.body;
       return { ...state, received: [...state.received, word] };
     },
+  };
+}
+
+/** Returns a scripted process that the simulator treats as a program. */
+export function scriptedProgram(
+  parts: Partial<SettlingProcess<ScriptTypes>> = {},
+  script: Script = {},
+): SettlingProcess<ScriptTypes> {
+  return {
+    ...scriptedProcess(script),
+    clock: 'synchronised',
+    goesOn: () => false,
+    settled: (state) => state,
+    ...parts,
   };
 }

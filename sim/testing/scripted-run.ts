@@ -4,11 +4,12 @@ import type { Disk, NodeIndex } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { digestOfText } from '../values/rolling-hash.ts';
 import type { RunResult, RunSpec, TraceEvent } from '../world/spec/run-spec.ts';
+import type { SettlingProcess } from '../world/spec/settling-process.ts';
 import { createWorld } from '../world/run.ts';
 import type { NetworkProfile, System } from '../world/spec/system.ts';
 import type { World } from '../world/world.ts';
 import type { WorldView } from '../property/world-view.ts';
-import { scriptedProcess } from './scripted-process.ts';
+import { scriptedProcess, scriptedProgram } from './scripted-process.ts';
 import type { Script, ScriptTypes, ScriptPayload } from './scripted-process.ts';
 
 /**
@@ -41,6 +42,10 @@ export interface ScriptedRun {
   readonly eventsPerSecond?: number;
   readonly progress?: (view: WorldView<ScriptTypes>) => number;
   readonly pending?: (view: WorldView<ScriptTypes>) => string | null;
+  /** The nodes that the world treats as programs, by name. Their steps settle at once by default. */
+  readonly programs?: Readonly<Record<string, Partial<SettlingProcess<ScriptTypes>>>>;
+  readonly system?: Partial<System<ScriptTypes>>;
+  readonly spec?: Partial<RunSpec<ScriptTypes>>;
 }
 
 /** The message kinds, each with its own random streams. Any other payload counts as the last kind. */
@@ -62,7 +67,8 @@ export function specOf(setup: ScriptedRun): RunSpec<ScriptTypes> {
     nodes: names.map((name, at) => ({
       name,
       group: at < members.length ? 'member' : clients.includes(name) ? 'client' : 'service',
-      process,
+      process:
+        setup.programs?.[name] === undefined ? process : scriptedProgram(setup.programs[name], setup.script),
       disk: setup.disk ?? { kind: 'blank' },
       autostart: setup.off?.includes(name) !== true,
     })),
@@ -80,6 +86,7 @@ export function specOf(setup: ScriptedRun): RunSpec<ScriptTypes> {
     ...(setup.sizeOf === undefined ? {} : { sizeOf: setup.sizeOf }),
     ...(setup.progress === undefined ? {} : { progress: setup.progress }),
     ...(setup.pending === undefined ? {} : { pending: setup.pending }),
+    ...setup.system,
   };
   return {
     seed: setup.seed ?? 1,
@@ -104,6 +111,7 @@ export function specOf(setup: ScriptedRun): RunSpec<ScriptTypes> {
     },
     families: setup.families ?? [],
     ...(setup.properties === undefined ? {} : { properties: setup.properties }),
+    ...setup.spec,
   };
 }
 
