@@ -23,7 +23,7 @@ import type { LinkFaults } from './link-faults.ts';
 /** A fault of the plan that has been injected, or is armed. */
 interface InjectedFault {
   readonly fault: Fault;
-  /** The serial number under which the link or disk faults track it. */
+  /** The serial number under which the link or disk faults track it, or 0 if they do not. */
   serial: number;
 }
 
@@ -81,6 +81,7 @@ export class FaultInjector<T extends ProcessTypes> {
     const stopped = fault === null ? null : stoppedNode(fault);
     const exceedsModel =
       fault !== null && stopped !== null && !isWithinModel(world, fault, this.machine(stopped));
+    const lastSerial = this.serial;
     if (fault === null || exceedsModel || !this.apply(fault)) {
       if (world.recorder !== null)
         world.recorder.effect({
@@ -89,7 +90,7 @@ export class FaultInjector<T extends ProcessTypes> {
       world.hooks.faultSkipped(planned);
       return;
     }
-    this.injected.set(position, { fault, serial: this.serial });
+    this.injected.set(position, { fault, serial: this.serial === lastSerial ? 0 : this.serial });
     if (isArmed(fault)) {
       world.hooks.armed(fault, planned);
       return;
