@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LONGEST_DURATION, formatDuration, parseDuration } from '../../index.ts';
-import { bandwidths, durations, partsPerMillion, percentages, rates } from './quantity.ts';
+import { readWith } from '../testing/read-with.ts';
+import { bandwidths, durations, partsPerMillion, percentages, range, rates, single } from './quantity.ts';
 import type { Quantity } from './quantity.ts';
 
 describe('a duration in Go notation', () => {
@@ -155,4 +156,82 @@ describe('quantities', () => {
       );
     },
   );
+});
+
+describe('the schema of a quantity', () => {
+  const [one, two] = [single(durations, [2e6, 20e6]), range(durations, [2e6, 20e6])];
+
+  it('includes both bounds', () => {
+    expect([
+      readWith(one, '2s'),
+      readWith(one, '20s'),
+      readWith(two, '2s..20s'),
+      readWith(two, '3s'),
+    ]).toEqual([2e6, 20e6, [2e6, 20e6], [3e6, 3e6]]);
+    expect([two.print([2e6, 3e6]), two.print([2e6, 2e6])]).toEqual(['2s..3s', '2s']);
+  });
+
+  it.each([
+    ['1s', null],
+    ['21s', null],
+    ['1', null],
+    ['2', '2s'],
+    ['20', '20s'],
+    ['21', null],
+    ['3000m', null],
+    ['[]', null],
+  ])('rejects %s, and suggests %s', (text, nearest) => {
+    expect([readWith(one, text), readWith(two, text)]).toMatchObject([[{ nearest }], [{ nearest }]]);
+  });
+
+  it.each([
+    ['3s..2s', '2s..3s'],
+    ['2..20', '2s..20s'],
+    ['2500..3000ms', '2500ms..3000ms'],
+    ['2s..3', '2s..3s'],
+    ['2..2.5s', '2s..2.5s'],
+    ['2..2.5', '2s..2.5s'],
+    ['1..3', null],
+    ['2..21', null],
+    ['2s..', null],
+    ['..3s', null],
+    ['2s5..9s', null],
+  ])('rejects the range %s, and suggests %s', (text, nearest) => {
+    expect(readWith(two, text)).toMatchObject([{ nearest }]);
+  });
+
+  it.each([
+    ['0.05', '5%'],
+    ['.125', '12.5%'],
+    ['0.50', '50%'],
+    ['10.5', '10.5%'],
+    ['0.1..0.2', '10%..20%'],
+    ['0.5x', null],
+    ['x..5%', null],
+    ['0%..x', null],
+  ])('suggests for the share %s: %s', (text, nearest) => {
+    expect(readWith(range(percentages), text)).toMatchObject([{ nearest }]);
+  });
+
+  it.each([
+    [durations, -5, 9, ' (from 0s to 9us)'],
+    [durations, 0, Infinity, ''],
+    [durations, 1, Infinity, ' (above 0)'],
+    [durations, 2, Infinity, ' (at least 2us)'],
+    [partsPerMillion, 0, 9, ''],
+  ])('names the bounds that restrict it (%#)', (quantity, min, max, text) => {
+    expect(single(quantity, [min, max]).expected).toBe(quantity.expected + text);
+  });
+
+  it.each([
+    [percentages, '100%', '100.01%'],
+    [partsPerMillion, '-100000ppm', '-100001ppm'],
+    [rates, '1000/s', '1000.01/s'],
+    [bandwidths, '1B/s', '0B/s'],
+    [bandwidths, '100GB/s', '101GB/s'],
+  ])('accepts the limit, but nothing beyond or around it (%#)', (quantity, limit, beyond) => {
+    expect(quantity.print(quantity.parse(limit) ?? NaN)).toBe(limit);
+    for (const text of [beyond, `x${limit}`, `${limit}x`])
+      expect(readWith(single(quantity), text)).toMatchObject([{ found: text, nearest: null }]);
+  });
 });

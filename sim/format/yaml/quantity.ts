@@ -194,7 +194,7 @@ function rangeWithUnit(quantity: Quantity, bounds: Range, text: string): string 
   if (cut < 0) return withUnit(quantity, bounds, text);
   const last = text.slice(cut + 2);
   // In `50..200ms`, the first number takes the unit of the second.
-  const unit = /^[\d.]*(\D.*)$/.exec(last)?.[1] ?? quantity.unit;
+  const unit = /^[\d.]*([^\d.].*)$/.exec(last)?.[1] ?? quantity.unit;
   const completed = [text.slice(0, cut), last]
     .map((end) => (/^[\d.]+$/.test(end) ? (quantity.suggest?.(end) ?? `${end}${unit}`) : end))
     .join('..');
