@@ -129,3 +129,19 @@ describe('the streams of a seed', () => {
     expect(Math.abs(greater.filter(Boolean).length - 200)).toBeLessThan(60);
   });
 });
+
+it('rejects an empty or inexact range, and a negative weight', () => {
+  const stream = new Stream('1');
+  for (const [min, max] of [
+    [1, 0],
+    [0, 2 ** 54],
+    [0.5, 2 ** 30],
+  ] as const)
+    expect(() => stream.int(min, max)).toThrow(`between ${min} and ${max}`);
+  expect(() =>
+    stream.weighted([
+      ['a', 2],
+      ['b', -1],
+    ]),
+  ).toThrow('non-negative');
+});

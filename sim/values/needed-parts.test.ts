@@ -46,3 +46,21 @@ it('descends into objects, down to their smallest distinguishable parts', () => 
   };
   expect(neededParts(state, safely)).toEqual([['jobs', 'a', 'owner']]);
 });
+
+it('treats null and instances as single parts, and tries at most 2,000 states', () => {
+  const state = {
+    b: null,
+    a: new (class {
+      x = 1;
+    })(),
+    long: { x: 1, y: 2 },
+  };
+  const needed = [['a'], ['b'], ['long', 'y']];
+  expect(neededParts(state, (tried) => needed.every((path) => partAt(tried, path) !== undefined))).toEqual(
+    needed,
+  );
+  expect(partAt(state, ['b', 'x'])).toBeUndefined();
+  let tries = 0;
+  neededParts(Array(32).fill(Array(32).fill(0)), () => (tries += 1) < 0);
+  expect(tries).toBe(2000);
+});

@@ -72,3 +72,13 @@ describe('portable JSON', () => {
     expect(() => fromPortable(nested)).toThrow('nested too deeply');
   });
 });
+
+it.each([1, 'x1', '1x'])('rejects a bigint with the digits %j', (of) => {
+  expect(() => fromPortable({ $: 'bigint', of })).toThrow('not a known marker');
+});
+
+it('encodes 500 levels, and a field that is named toJSON', () => {
+  const nested = (depth: number): unknown => (depth === 0 ? 0 : { toJSON: nested(depth - 1) });
+  expect(JSON.stringify(toPortable(nested(500)))).toBe(JSON.stringify(nested(500)));
+  expect(() => toPortable(nested(501))).toThrow('too deeply');
+});

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../index.ts';
 import { formatFaultCounts } from '../../../reports/text/fault-count.ts';
-import { formatFault } from './fault.ts';
 import { nodesOfFault } from '../../index.ts';
+import type { Fault } from '../../index.ts';
+import { formatFault, formatFired } from './fault.ts';
 
 const link = { from: 'a', to: 'b' };
 
@@ -90,4 +90,29 @@ describe('the summary of fault counts', () => {
     ]);
     expect(formatFaultCounts({})).toEqual([]);
   });
+});
+
+it.each([
+  [{ signal: 'SIGKILL', stays: 'down' }, 'send SIGKILL to a', ', which stays down', ', which stays down'],
+  [
+    { signal: 'SIGKILL', stays: 'down', for: 1000 },
+    'send SIGKILL to a',
+    ', back after 1 ms',
+    ', back after 1 ms',
+  ],
+  [
+    { when: { on: 'save', of: 'change', n: 113 } },
+    'crash a',
+    ' right after its 113th change to a file from then on',
+    '',
+  ],
+  [
+    { when: { on: 'send', n: 1, phase: 'commit', statement: 'x' } },
+    'crash a',
+    ' at its next COMMIT "x"',
+    ' at a COMMIT "x"',
+  ],
+] as const)('describes a crash with %j as planned and as injected', (fields, start, planned, fired) => {
+  const fault = { kind: 'crash', node: 'a', ...fields } as const;
+  expect([formatFault(fault), formatFired(fault)]).toEqual([start + planned, start + fired]);
 });

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import type { PropertyFamily } from '../property/property.ts';
+import type { Violation } from '../property/violation.ts';
+import type { ScriptTypes } from '../testing/scripted-process.ts';
+import { runScripted, specOf } from '../testing/scripted-run.ts';
+import { replayTrace } from './replay.ts';
+import { footerOf } from './trace-format.ts';
+import type { TraceHeader } from './trace-format.ts';
+
+function failingWith(details: object) {
+  const family: PropertyFamily<ScriptTypes> = {
+    name: 'p',
+    properties: [{ id: 'p', sentence: '', requirements: [], kind: 'always' }],
+    monitor: (_view, report) => ({
+      onEnd: () => report.violate('p', { node: null, message: '', expected: '', seen: '', ...details }),
+    }),
+  };
+  return { families: [family] };
+}
+
+it.each<keyof Violation>(['cause', 'remedy', 'pattern', 'protects', 'since'])(
+  'compares the %s of a violation only if the trace has it',
+  (field) => {
+    const divergence = (recorded: object, now: object) => {
+      const { events, result } = runScripted(failingWith(recorded));
+      const trace = {
+        header: {} as TraceHeader,
+        headerDigest: '',
+        footer: footerOf(result, ''),
+        events: { count: events.length, at: (at: number) => events[at] },
+      };
+      return replayTrace(trace, () => specOf(failingWith(now))).divergence;
+    };
+    expect(divergence({ [field]: 1 }, { [field]: 1 })).toBeNull();
+    expect(divergence({}, { [field]: 1 })).toBeNull();
+    expect(divergence({ [field]: 1 }, { [field]: 2 })?.seen).toContain(`"${field}":2`);
+    expect(divergence({ [field]: 1 }, {})?.seen).not.toContain(field);
+  },
+);
