@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DuplicateTracker } from './duplicate-tracker.ts';
 import type { LinkRecord } from './link-record.ts';
+import { linkWith } from './testing/link-with.ts';
 
 /** The tracker's verdict on `messages` messages of a link with that rate, of which the last `doubled` arrive twice. */
 function verdict(rate: number, messages: number, doubled: number): string | null {
@@ -36,3 +37,44 @@ describe('the check of the duplication rate', () => {
     ]);
   });
 });
+
+it.each([
+  [0, 2, 'each once'],
+  [0.5, 4, 'each twice at most'],
+])('at a rate of %d, allows %i deliveries of two simultaneous messages', (duplicate, allowed, text) => {
+  const [tracker, link] = [new DuplicateTracker(), linkWith([0, { duplicate }])];
+  tracker.onSend(link, 7, -1);
+  link.duplicate = 0;
+  // The sample lasts for twice the longest delay and 100 ms.
+  for (const now of [7, 100_046]) tracker.onSend(link, now, -1);
+  for (let i = 0; i < allowed; i += 1) expect(tracker.onDeliver(link, 7)).toBeNull();
+  expect(tracker.onDeliver(link, 8)).toBeNull();
+  expect(tracker.onDeliver(link, 7)?.expected).toBe(`2 of 7 µs, ${text}`);
+  tracker.onSend(link, 100_047, -1);
+  expect(link.sample.sentAt).toBe(100_047);
+});
+
+it.each<[Partial<LinkRecord>, Partial<LinkRecord['sample']>, number, number]>([
+  [{}, {}, 4, 14],
+  [{}, {}, 5, 13],
+  [{ cutAt: 5 }, {}, 4, 13],
+  [{ cloggedAt: 5 }, {}, 4, 13],
+  [{ cut: true }, {}, 4, 13],
+  [{ clogged: true }, {}, 4, 13],
+  [{}, { sends: 2 }, 4, 13],
+  [{}, { seen: 0 }, 4, 13],
+  [{}, { rate: 0 }, 4, 13],
+])(
+  'counts only a single, undisturbed message towards the rate: %j %j %i',
+  (condition, sample, stoppedAt, counted) => {
+    const tracker = new DuplicateTracker();
+    const sampled = (changes = {}) =>
+      Object.assign(linkWith(), { sample: { sentAt: 5, until: 6, sends: 1, seen: 1, rate: 1, ...changes } });
+    for (let i = 1; i <= 13; i += 1) expect(tracker.onSend(sampled(), 9, -1) === null).toBe(i < 13);
+    tracker.onSend(Object.assign(sampled(sample), condition), 9, stoppedAt);
+    expect(tracker.checkRate()).toMatchObject({
+      expected: `about ${counted} of ${counted} messages twice`,
+      seen: '0',
+    });
+  },
+);

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { Fault } from '../plan/fault-plan.ts';
 import { FaultTracker } from './fault-tracker.ts';
+import { HEALTHY } from './testing/link-with.ts';
 
 const faultTracker = (): FaultTracker =>
   new FaultTracker(
@@ -29,4 +31,59 @@ describe('the fault tracker', () => {
     faults.inject(inTheMiddle, 200);
     expect(faults.expectedCondition(2, 0, 203).cut).toBe(true);
   });
+});
+
+it.each<[Fault[], string]>([
+  [[{ kind: 'isolate', node: 'a' }], 'ab ba'],
+  [[{ kind: 'isolate', node: 'a', clients: true }], 'ab ac ba ca'],
+  [[{ kind: 'partition', groups: [['a'], ['b']] }], 'ab ba'],
+  [[{ kind: 'partition', groups: [['a'], ['b', 'c']], oneWay: true }], 'ba ca'],
+  [[{ kind: 'cut', link: { from: 'a', to: 'b' } }], 'ab'],
+  [[{ kind: 'clog', link: { from: 'a', to: 'b' }, for: 9 }], 'ab'],
+  [
+    [
+      { kind: 'lossy', target: 'a', loss: 1 },
+      { kind: 'heal', target: 'b' },
+    ],
+    'ac ca',
+  ],
+  [
+    [
+      { kind: 'heal', target: 'b' },
+      { kind: 'duplicate', target: 'a', rate: 1 },
+    ],
+    'ab ac ba ca',
+  ],
+  [
+    [
+      { kind: 'slow', target: 'a', latency: [1, 2] },
+      { kind: 'heal', target: 'all' },
+    ],
+    '',
+  ],
+])('expects %j to affect the links "%s" if c is a client', (faults, expected) => {
+  const tracker = new FaultTracker(
+    (node) => 'abc'.charAt(node),
+    (node) => node < 2,
+  );
+  const passing: Fault = { kind: 'diskFull', node: 'a' };
+  for (const fault of [...faults, passing]) tracker.inject(fault, 0);
+  tracker.end(passing);
+  const affected = ['ab', 'ac', 'ba', 'bc', 'ca', 'cb'].filter(([from = '', to = '']) =>
+    Object.values(tracker.expectedCondition('abc'.indexOf(from), 'abc'.indexOf(to), 1)).some(Boolean),
+  );
+  expect(affected.join(' ')).toBe(expected);
+});
+
+it('combines the highest latencies, and finds a fault that has outlived its duration', () => {
+  const tracker = faultTracker();
+  const brief: Fault = { kind: 'slow', target: 'a', latency: [5, 6], for: 10 };
+  tracker.inject({ kind: 'slow', target: 'a', latency: [1, 9] }, 0);
+  tracker.inject(brief, 100);
+  expect(tracker.expectedCondition(0, 1, 100)).toEqual({ ...HEALTHY, latency: [5, 9] });
+  expect([tracker.findOverdue(110), tracker.findOverdue(111), tracker.isFlapping]).toEqual([
+    null,
+    brief,
+    false,
+  ]);
 });

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { SECOND, always, defineSystem, run } from '../index.ts';
-import type { RequestWithResponse, Process, ProcessTypes } from '../index.ts';
+import type { Process, ProcessTypes, RequestWithResponse } from '../index.ts';
+import { manualWorld } from '../testing/manual-world.ts';
+import { ResponseLog } from './responses.ts';
 
 interface Doubler extends ProcessTypes {
   readonly State: { readonly isOn: true };
@@ -70,4 +72,17 @@ it('a violation is reported even if the invariant throws when there are no respo
   const { violation } = run(system.build({ ...system.generate(1), plan: { faults: [], requests } }));
   expect(violation?.property).toBe('the-greatest-response-is-10');
   expect(violation?.evidence).toHaveLength(1);
+});
+
+it('pairs only the requests of the plan with their first response', () => {
+  const { view } = manualWorld({ now: 1 });
+  const log = new ResponseLog(view);
+  const hooks = log.hooks(() => undefined);
+  for (const [id, origin] of [-1, -1, 0].entries()) hooks.onRequest?.(1, id, `body ${id}`, origin, 0);
+  view.now = 5;
+  for (const origin of [0, -1, -1]) hooks.onRespond?.(0, 0, origin, origin);
+  expect([log.all, log.unanswered]).toEqual([
+    [{ node: 'b', request: 'body 0', response: -1, askedAt: 1, answeredAt: 5 }],
+    ['body 1'],
+  ]);
 });

@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
-import type { Process, ProcessTypes } from '../process/process.ts';
 import { always } from '../invariants/always.ts';
-import { defineSystem } from '../system/define-system.ts';
+import type { Process, ProcessTypes } from '../process/process.ts';
+import type { Violation } from '../property/violation.ts';
 import type { RunFindings } from '../results/system-run.ts';
+import { defineSystem } from '../system/define-system.ts';
+import { payloadOf } from '../testing/scripted-process.ts';
+import { runScripted } from '../testing/scripted-run.ts';
 import { createWorld } from '../world/run.ts';
 import { clientObserver } from './client-observer.ts';
+import { ANY_CLIENT } from './client-waits.ts';
 import type { ClientTerms } from './client-waits.ts';
 
 /** A process that responds to each request with its body, or not at all. */
@@ -60,4 +64,35 @@ describe('the client observer', () => {
       counts: { unserved: { asked: 2, unserved: 1 } },
     });
   });
+});
+
+it.each([
+  [1, ['slow-recovery']],
+  [0, undefined],
+])('warns of an outage after a fault only if a client was served before (%i)', (served, kinds) => {
+  const requests = [served, 0].map((n) => ({ at: 5, node: 'a', body: payloadOf('', n) }));
+  const observer = clientObserver({ requests }, ANY_CLIENT, false);
+  const { result } = runScripted({
+    requests,
+    chaos: 20 * SECOND,
+    faults: [[6, { kind: 'pause', node: 'b', for: 1 }]],
+    spec: { watch: observer.watches },
+    script: {
+      input: (input, out) =>
+        input.kind === 'request' && input.body.n === 1 && out.respond(input.id, input.body),
+    },
+  });
+  const { findings, counts } = observer.findings(result);
+  expect([findings?.map(({ kind }) => kind), counts?.recovery?.fault]).toEqual([kinds, 'pause b']);
+  // After a violation, pending requests do not count as unserved.
+  expect(Object.keys(observer.findings({ ...result, violation: {} as Violation }).counts ?? {})).toEqual([
+    'outage',
+  ]);
+  expect(clientObserver({ requests }, ANY_CLIENT, true).findings(result)).toEqual({});
+});
+
+it('watches unplanned requests only in single runs', () => {
+  expect(
+    [true, false].map((whole) => clientObserver({ requests: [] }, undefined, whole).watches.length),
+  ).toEqual([1, 0]);
 });

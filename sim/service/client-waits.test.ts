@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientWait } from '../index.ts';
-import { joined, outagesIn, waitedIn } from './client-waits.ts';
+import { manualWorld } from '../testing/manual-world.ts';
+import { ANY_CLIENT, ClientWaits, joined, outagesIn, waitedIn } from './client-waits.ts';
 
 const [ANN, BOB] = [0, 1];
 const asked = (client: number, from: number, until: number, isServed = until < Infinity): ClientWait => {
@@ -59,5 +60,53 @@ describe('the total waiting time', () => {
       { from: 1, until: 4 },
       { from: 5, until: 7 },
     ]);
+  });
+});
+
+describe('the recording of waits', () => {
+  it("takes a client's first message as a request, and the next one that it receives as the response", () => {
+    const { view } = manualWorld({ now: 1, events: 5 });
+    const waits = new ClientWaits(view, ANY_CLIENT, false);
+    for (const node of [0, 2, 2, 3, 4]) waits.onSend?.(node);
+    view.now = 7;
+    for (const node of [0, 2]) waits.onDeliver?.(1, node);
+    waits.onStop(3);
+    expect(waits.all).toMatchObject([
+      { client: 2, from: 1, until: 7, after: 4, isServed: true },
+      { client: 4, until: Infinity, isServed: false },
+    ]);
+  });
+
+  it('counts only planned requests that a running client has really sent', () => {
+    const { view } = manualWorld({ now: 9 });
+    const waits = new ClientWaits(
+      view,
+      {
+        asks: (body) => body as string | null,
+        isServed: (body) => body as boolean | null,
+        runsAfter: (note) => note as boolean | undefined,
+      },
+      true,
+    );
+    waits.onRequest(0, 1, 'refused', -1, 3);
+    waits.onRequest(0, 2, 'not sent', -1, 3);
+    waits.onRequest(0, 3, 'forwarded', 0, 3);
+    waits.onRequest(0, 4, null, -1, 3);
+    waits.onRequest(1, 5, 'lost', -1, 3);
+    waits.onNote?.(1, false);
+    waits.onRequest(1, 6, 'exited', -1, 3);
+    expect(waits.all).toHaveLength(2);
+    waits.onNote?.(1, true);
+    waits.onRequest(1, 7, 'pending', -1, 3);
+    waits.onNote?.(1, undefined);
+    waits.onRespond(0, 1, false, -1);
+    waits.onRespond(0, 2, null, -1);
+    waits.onRespond(0, 4, true, -1);
+    waits.onRespond(1, 7, true, 0);
+    expect(waits.all).toMatchObject([
+      { what: 'refused', from: 3, until: 9 },
+      { what: 'pending', until: Infinity },
+    ]);
+    expect([waits.servedFrom, waits.onSend]).toEqual([Infinity, undefined]);
   });
 });

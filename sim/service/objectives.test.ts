@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { LONGEST_DURATION } from '../clock/duration.ts';
 import { SECOND, defineSystem, run } from '../index.ts';
 import type { Process, StatedObjectives, SystemInput, TimedFault, Violation } from '../index.ts';
-import { parseShare, readObjectives } from './objectives.ts';
+import { objectivesOf, parseShare, readObjectives } from './objectives.ts';
 
 interface Desk {
   readonly State: null;
@@ -239,4 +240,23 @@ it('counts a request that is open at the end as failed only once it has waited f
   const fails = (second: number) => violationIn({ served: '100%' }, [1, second], isolated, 0) !== null;
 
   expect([49, 51].map(fails)).toEqual([true, false]);
+});
+
+it.each([
+  ['served', [0, 1, ' 100 % '], [-0.1, 1.1, '101%', null]],
+  ['p50', [1, LONGEST_DURATION, '1  min'], [0, 1.5, LONGEST_DURATION + 1, null]],
+])('accepts %s only within its limits', (key, valid, invalid) => {
+  for (const value of valid) expect(readObjectives({ [key]: value })).toHaveProperty(key);
+  for (const value of invalid)
+    expect(readObjectives({ [key]: value })).toContain(
+      key === 'served' ? 'must be a share' : 'must be a duration',
+    );
+  expect(readObjectives(null)).toContain('must be an object');
+});
+
+it("overrides the system's objectives, and keeps the selected ones", () => {
+  expect(objectivesOf({ p50: 1, p99: 2 }, { p50: 3 }, ['objective-p50', 'objective-p95'])).toStrictEqual({
+    p50: 3,
+  });
+  expect(objectivesOf({ p50: 1 }, {}, [])).toBeUndefined();
 });

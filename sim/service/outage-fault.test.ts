@@ -49,3 +49,22 @@ it('a warning describes the worst of the outages that outlasted their faults by 
     { text: 'an outage went on for 23 s after the last fault had ended: crash db at 0:05', times: 2 },
   ]);
 });
+
+it.each<[Parameters<typeof before>[0], string, number]>([
+  [{ a: [1, 10], b: [10.5, 30] }, 'b', 0],
+  [{ a: [1, 10], b: [11, 30] }, 'a', 1],
+  [{ a: [1, 11], b: [11.5, 30] }, 'a', 0.5],
+  [{ a: [1, 12], b: [2, 12] }, 'b', 18],
+  [{ a: [1, 30], b: [9, 10], c: [25, 30] }, 'a', 0],
+  [{ a: [1, 15], b: [20, 25] }, 'a', 5],
+])('of the faults %j, an outage follows %s', (faults, ...expected) => {
+  expect(before(faults)).toEqual(expected);
+});
+
+it('a silent connection gets no warning about a slow recovery', () => {
+  expect(
+    slowRecoveries([
+      { from: 0, length: 60 * SECOND, fault: { name: 'blackhole db', at: 0, outlastedBy: 60 * SECOND } },
+    ]),
+  ).toEqual([]);
+});

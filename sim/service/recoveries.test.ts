@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
 import type { ClientWait } from '../results/client-wait.ts';
-import { recoveriesOf } from './recoveries.ts';
+import { recoveriesOf, slowestOf, waitsDuring } from './recoveries.ts';
 
 type Seconds = readonly [from: number, until: number];
 
@@ -58,4 +58,25 @@ describe('the recovery time', () => {
     const waits = [wait([1, Infinity], false), wait([2, 3]), wait([50, 51])];
     expect(recoveries(waits, [10, 20])).toEqual([['f0', 1, true]]);
   });
+});
+
+it('a recovery ends exactly at the next fault, and belongs to the later of two that end together', () => {
+  expect(recoveries([wait([11, 25])], [10, 20], [15, 20], [25, 30])).toEqual([['f1', 5, true]]);
+  expect(recoveries([wait([10, 10.5])], [10, 10])).toEqual([['f0', 0.5, true]]);
+  expect(recoveries([wait([9, 11])], [10, 10])).toEqual([['f0', 1, true]]);
+  expect(recoveries([refused(21), wait([30, 31])], [10, 20])).toEqual([['f0', 1, true]]);
+  expect(recoveries([wait([11, 200])], [10, 20], [150, 160])).toEqual([['f0', 80, false]]);
+  const lengths = [1, 3, 2].map((length) => ({ fault: '', at: 0, from: 0, length, isComplete: true }));
+  expect(slowestOf(lengths)?.length).toBe(3);
+});
+
+it('an overtaken request waits for a recovery only if it ends within it', () => {
+  const during = [wait([1, 20]), wait([2, 30]), wait([5, 10])];
+  expect(
+    waitsDuring(
+      [...during, wait([1, 21]), wait([2, 3]), refused(6), wait([20, 21])],
+      10 * SECOND,
+      20 * SECOND,
+    ),
+  ).toEqual(during);
 });

@@ -58,3 +58,24 @@ describe('the service level', () => {
     expect(level?.outages).toEqual({ times: 3, longest: first, all: [first, ...others] });
   });
 });
+
+it('lists the clients in order, and finds the one with the highest share beyond the p99 latency', () => {
+  const level = levelOf([
+    wait(BOB, 0, 1),
+    wait(BOB, 5, 9),
+    ...Array.from({ length: 98 }, () => wait(ANN, 0, 1)),
+  ]);
+  expect(level).toMatchObject({
+    clients: [{ client: 'ann' }, { client: 'bob' }],
+    slowest: { took: 9 },
+    worst: { clients: ['bob'], within: 1, late: 0.5, lateOfOthers: 0 },
+  });
+});
+
+it('relates the longest outage and the recovery to a fault', () => {
+  expect(
+    serviceOf([wait(ANN, 0, SECOND), wait(ANN, 2 * SECOND, 3 * SECOND)], 9 * SECOND, String, [
+      { name: 'cut', from: 2 * SECOND, until: 4 * SECOND },
+    ]),
+  ).toMatchObject({ outages: { longest: { fault: { name: 'cut' } } }, recovery: { length: SECOND } });
+});

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Script } from '../../testing/scripted-process.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
-import { specOf, runScripted } from '../../testing/scripted-run.ts';
+import type { Script } from '../../testing/scripted-process.ts';
+import { runScripted, specOf } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';
 import { createWorld, run } from '../run.ts';
 import { defaultEventsPerSecond } from './storm-watch.ts';
@@ -143,3 +143,54 @@ describe('no-storm', () => {
     expect(() => createWorld(specOf({ eventsPerSecond: 0 }))).toThrow('span.eventsPerSecond');
   });
 });
+
+it('lists the three most frequent activities, or says that there were none', () => {
+  const requests = Array.from({ length: 9 }, () => ({ at: 1, node: 'a', body: payloadOf('') }));
+  const stormOf = (script: Script, setup = {}) =>
+    runScripted({ requests, script, eventsPerSecond: 10, ...setup }).result.violation;
+  expect(stormOf({})).toMatchObject({
+    message: 'Event storm: 10 events within 1 µs.',
+    seen: 'of the last 1 events, within 0 µs: no activity of any node',
+  });
+  const storm = stormOf(
+    { input: (_input, out) => [0, 1, 1, 2, 2, 2, 3].map((to) => out.send(to, payloadOf('ping'))) },
+    { members: ['a', 'b', 'c', 'd'] },
+  );
+  expect(storm?.seen.split(': ')[1]).toBe(
+    'a sends c ping (3 times), a sends b ping (2 times), a sends a ping (1 times)',
+  );
+  expect(
+    stormOf({}, { chaos: 2 * SECOND, requests: requests.map((each) => ({ ...each, at: SECOND })) }),
+  ).toBeNull();
+});
+
+it.each([
+  [9, {}, 'Timer loop: timer now of a'],
+  [10, {}, 'Event storm'],
+  [0, { a: {} }, 'Event storm'],
+])(
+  'blames a timer that sends %i messages only if it is a tenth of the events of a pure process (%#)',
+  (sends, programs, message) => {
+    const script: Script = {
+      timers: ['now'],
+      start: (_self, out) => out.setTimer(0, 0, 0),
+      input({ kind }, out) {
+        if (kind !== 'timer') return;
+        for (let n = 0; n < sends; n += 1) out.send(0, payloadOf('ping'));
+        out.setTimer(0, 0, 0);
+      },
+    };
+    const { violation } = run(
+      specOf({
+        members: ['a'],
+        script,
+        programs,
+        network: { latency: [0, 0] },
+        eventsPerSecond: 7501,
+        system: { propertyServedBy: String },
+      }),
+    );
+    expect(violation?.message).toContain(message);
+    expect(violation?.protects).toBe(sends === 10 ? 'ping' : 'now');
+  },
+);

@@ -86,3 +86,31 @@ it('rejects a limit that the system cannot measure, and a run that is too long t
   expect(rejectedPath(specOf({ stall: 1 }))).toBe('span.stall');
   expect(rejectedPath(specOf({ chaos: 2 ** 52, recovery: 2 ** 52 }))).toBe('span');
 });
+
+const when = { on: 'send', n: 1, phase: 'commit' };
+const [kill, reset] = [
+  { kind: 'crash', signal: 'SIGKILL', when },
+  { kind: 'isolate', only: 'connection', when },
+];
+
+it.each([
+  [kill, null],
+  [reset, null],
+  [{ kind: 'isolate', only: 'dns' }, null],
+  [{ ...kill, stays: 'down' }, '.stays'],
+  [{ ...kill, signal: 'SIGTERM' }, '.when.phase'],
+  [{ ...kill, when: { ...when, phase: 'x' } }, '.when.phase'],
+  [{ kind: 'isolate', when }, '.when.phase'],
+  [{ ...reset, for: 1 }, '.for'],
+  [{ ...reset, when: { on: 'save', n: 1 } }, '.when'],
+  [{ kind: 'suspend', for: 1 }, ''],
+  [{ kind: 'cut', link: null }, '.link'],
+  [{ kind: 'heal', target: 'x' }, '.target'],
+])('checks the combination of fields in %j', (fault, field) => {
+  const path = 'plan.faults[0].fault';
+  expect(rejectedPath(specWith(path, { node: 'a', ...fault }))).toBe(field === null ? null : path + field);
+});
+
+it('rejects an order of events if any node is a program', () => {
+  expect(rejectedPath(specOf({ programs: { b: {} }, spec: { order: [] } }))).toBe('order');
+});
