@@ -39,3 +39,28 @@ it('the search reports no decisive event if every continuation of the run fails'
   expect(search.isCertain).toBe(true);
   expect(search.curve).toEqual([{ after: 0, runs: 30, failed: 30 }]);
 });
+
+it('spends 30 runs on each bisection, and 100 on each side of the decisive event', () => {
+  const search = searched(8, (after) => Number(after >= 3));
+  expect(search.curve.map(({ after, runs, failed }) => `${after}: ${failed}/${runs}`)).toEqual([
+    '0: 0/30',
+    '2: 0/100',
+    '3: 100/100',
+    '4: 30/30',
+  ]);
+  expect(() => search.tell(true)).toThrow('already complete');
+  expect(searched(2, () => 0).curve.map(({ runs }) => runs)).toEqual([30, 100]);
+  expect(searched(8, () => 1, 29)).toMatchObject({ isCertain: false, runsAfterNext: 29 });
+});
+
+it.each([
+  [[27], null],
+  [[26], 4],
+  [[15, 23], 2],
+  [[15, 22], 6],
+  [[0, 15], 2],
+])('after %j failures in 30 runs each, continues at %s', (counts, next) => {
+  const search = new DecisiveEventSearch(8);
+  for (const failed of counts) for (let run = 0; run < 30; run += 1) search.tell(run < failed);
+  expect(search.next).toBe(next);
+});

@@ -1,13 +1,15 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { BranchedRun } from '../branch/branched-run.ts';
 import { MILLISECOND, SECOND } from '../clock/micros.ts';
+import type { SystemInput } from '../input/system-input.ts';
+import { always } from '../invariants/always.ts';
 import type { TimedFault } from '../plan/fault-plan.ts';
 import type { Process, ProcessTypes } from '../process/process.ts';
 import { ANY_CLIENT } from '../service/client-waits.ts';
-import { always } from '../invariants/always.ts';
 import { defineSystem } from '../system/define-system.ts';
-import type { SystemInput } from '../input/system-input.ts';
+import { specOf } from '../testing/scripted-run.ts';
 import { createWorld } from '../world/run.ts';
+import type { TrialSearch } from './experiments.ts';
 import { Explainer } from './explainer.ts';
 import { TrialWatch } from './trial-watch.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
@@ -175,3 +177,80 @@ it.each([
     expect([next.value, made]).toEqual([isDisturbed, runs]);
   },
 );
+
+describe('with given outages', () => {
+  const planned = specOf({
+    faults: [
+      [5, { kind: 'crash', node: 'a' }],
+      [6, { kind: 'restart', node: 'a' }],
+    ],
+    requests: [0, 1].map((at) => ({ at, node: 'a', body: 0 })),
+  });
+  const explainerOf = (input = planned) =>
+    new Explainer({ input, variations: [] }, { ...ANY_CLIENT, asks: () => null });
+
+  /** Returns the outcome of a run that first serves a client at 1 µs, and then has an outage in each millisecond. */
+  const withOutages = (lengths: number[]) => ({
+    end: 1e4,
+    strikes: new Map(),
+    waits: [1, ...lengths].map((length, at) => ({
+      client: 0,
+      what: '',
+      after: 0,
+      from: 1000 * at,
+      until: 1000 * at + length,
+      isServed: true,
+    })),
+  });
+
+  /** Answers each trial with the next list of outages, and all further ones with the last. */
+  function answer<R>(search: TrialSearch<R>, ...outages: number[][]) {
+    const trials: Trial[] = [];
+    let next = search.next();
+    while (next.done !== true)
+      next = search.next(withOutages(outages[trials.push(next.value) - 1] ?? outages.at(-1) ?? []));
+    return { trials, result: next.value };
+  }
+
+  it.each([
+    [
+      [19, 100, 20],
+      [100, 20],
+    ],
+    [
+      [50, 60, 70, 80, 90, 99],
+      [99, 90, 80, 70, 60],
+    ],
+  ])('explains at most five of %j, down to a fifth of the longest', (lengths, chosen) => {
+    const explainer = explainerOf();
+    const { trials } = answer(explainer.search(), lengths, [1]);
+    expect([...explainer.causes.keys()].map(({ from, until }) => until - from)).toEqual(chosen);
+    // Repairs, and requests before the first response, are no causes.
+    expect(trials.slice(1, 4).map(({ branch }) => branch)).toMatchObject(
+      [1, 2, 3].map((n) => ({ seed: `calm ${n}`, kept: { faults: new Set([1]), requests: new Set([0]) } })),
+    );
+  });
+
+  it.each([
+    [planned, { times: 2, of: 3 }],
+    [specOf({}), { times: 0, of: 0 }],
+  ])('blames no fault for a long outage that most runs have (%#)', (input, again) => {
+    const explainer = explainerOf(input);
+    answer(explainer.search(), [3000], [1999], [2000]);
+    expect([...explainer.causes.values()]).toMatchObject([{ because: 'no-fault', again }]);
+  });
+
+  it.each([
+    [[10], [10], true, 1],
+    [[55, 90], [10], true, 4],
+    [[56, 90], [10], false, 4],
+    [[50], [90], false, 2],
+  ])(
+    'decides quickly whether faults matter if the same seed waits %j without them, and others %j',
+    (without, calm, matter, runs) => {
+      const { result, trials } = answer(explainerOf().look(withOutages([100, 90])), without, calm);
+      expect([result, trials.length]).toEqual([matter, runs]);
+      expect(answer(explainerOf(specOf({})).look(withOutages([100])))).toEqual({ result: false, trials: [] });
+    },
+  );
+});

@@ -1,7 +1,7 @@
-import { inspect } from 'node:util';
 import fc from 'fast-check';
+import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
-import { DigestCache } from './digest.ts';
+import { DigestCache, DigestMap } from './digest.ts';
 
 it('gives equal values one digest, and different values different ones, in both of its words', () => {
   const { value } = fc.letrec((tie) => ({
@@ -57,4 +57,11 @@ it('refuses a value whose content it cannot see', () => {
   expect(() => new DigestCache().of(new WeakMap())).toThrow('contains a WeakMap');
   expect(() => new DigestCache().of(closures)).toThrow('contains a closure');
   expect(() => new DigestCache().of([closures[0], closures[0]])).not.toThrow();
+});
+
+it('finds a value by both words of its digest', () => {
+  const map = new DigestMap();
+  const values = [0, 1, 2, 3].map((n) => map.add({ low: n & 1, high: n >> 1, next: null }));
+  for (const value of values) expect(map.get(value.low, value.high)).toBe(value);
+  expect(map.get(0, 2)).toBeNull();
 });

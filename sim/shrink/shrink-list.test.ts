@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fewerItems, lastItems } from './shrink-list.ts';
+import { farFewerItems, fewerItems, lastItems, oneOrTwoItems } from './shrink-list.ts';
 import { shrinkFully } from './testing/shrink-fully.ts';
 
 const pass = fewerItems<readonly number[], string, number>({
@@ -97,4 +97,18 @@ it('lastItems reduces a list to its last items in a few attempts if they suffice
   expect(needing(4)).toEqual([[35, 36, 37, 38, 39], 4]);
   // Suffixes of half the list or more are left to other passes.
   expect(needing(14)).toEqual([list, 6]);
+});
+
+it.each([
+  [fewerItems, 'abcde', ',ab,cde,abc,ade,bcde,abcd,abce,abde,acde'],
+  [farFewerItems, 'aaaaaaaaaaa', ',aaaaa,aaaaaa,aaaaaaaa,aaaaaaaaa,aaaaaaaaaa'],
+  [lastItems, 'abcdefghij', 'j,ij,hij'],
+  [oneOrTwoItems, 'ab', ''],
+  [oneOrTwoItems, 'abcdef', 'f,e,d,c,b,ef,df,cf,bf,de,ce,be,cd,bd,bc'],
+])('tries sublists in the documented order (%#)', (pass, whole, sublists) => {
+  const letters = {
+    read: (text: string) => text.split(''),
+    write: (_text: string, items: readonly string[]) => items.join(''),
+  };
+  expect(shrinkFully(whole, pass(letters), (text) => text === whole || null).tried.join()).toBe(sublists);
 });

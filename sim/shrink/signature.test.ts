@@ -57,3 +57,25 @@ it('shrinking requires the same cause apart from numbers, while campaigns group 
   expect(signatureOf(failed())).not.toBe(behind);
   expect(signatureOf({ ...failed(), cause: 'ctrl1 has committed 7 of 9' })).toBe(signatureOf(failed()));
 });
+
+it.each([
+  ['the 2nd of 1,208.25 at -3, x-4', 'the # of # at #, x-#'],
+  ['5ms 5 seconds', '# s # seconds'],
+  ['[a, b] {c, d}', '[…] {…}'],
+  ['n1, n2 and n3 or n4', 'n# or n#'],
+  ['k9zzzz-wxyz xy12zzz', '# #'],
+  ['abcdef12 deadbeef', '# deadbeef'],
+  ['abAbAbAbcAbc abAbAbcAbcAbc', '# abAbAbcAbcAbc'],
+  ['abcAbcAbcAbc-Abc abcAbcAbcAbcAbc', '# abcAbcAbcAbcAbc'],
+  ['Tue 1, Wed 2, Thu 3, Thursday 4', '#, #, #, #'],
+  ['Bad escaped character in JSON at position 12', 'no JSON'],
+])('masks the variable parts of "%s"', (message, masked) => {
+  expect(of(message, 's3node12', 'p')).toBe(`p | s3node | ${masked}`);
+});
+
+it('ignores the node if there is evidence or a pattern, to which a cause is added', () => {
+  const violation = { property: 'p', node: 'a', message: 'm', cause: 'c' };
+  expect(
+    [{}, { evidence: [] }, { pattern: 'x' }].map((more) => signatureOf(withCause({ ...violation, ...more }))),
+  ).toEqual(['p | a | m c', 'p | all | m c', 'p | all | x c']);
+});

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, TimedFault } from '../plan/fault-plan.ts';
-import { simplerFaults } from './simpler-fault.ts';
 import { rounderTimes, smallerNumbers } from '../plan/simpler-number.ts';
+import { simplerFaults } from './simpler-fault.ts';
 
 const END = 100_000_000;
 const time = fc.integer({ min: 1, max: 60_000_000 });
@@ -139,4 +139,16 @@ describe('simpler numbers', () => {
     expect([...smallerNumbers(9, 1)]).toEqual([1, 5, 7, 8]);
     expect([...smallerNumbers(1, 1)]).toEqual([]);
   });
+});
+
+it('simplifies a signal, and leaves the message of a phase trigger alone', () => {
+  const crash = { kind: 'crash', node: 'a', signal: 'SIGKILL' } as const;
+  const simpler = (fields: object) =>
+    [...simplerFaults({ at: 0, fault: { ...crash, ...fields } }, 1)].map(({ fault }) => fault);
+  for (const fields of [
+    { stays: 'down' },
+    { signal: 'SIGTERM' },
+    { when: { on: 'send', n: 1, phase: 'commit', message: 'data' } },
+  ])
+    expect(simpler(fields)).toEqual([crash]);
 });

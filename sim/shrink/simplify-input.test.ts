@@ -44,3 +44,62 @@ it('finds a single fault that fails only with another seed, and later than the w
     plan: { faults: [{ fault: { node: 'node2' } }] },
   });
 });
+
+/** Returns every candidate with the original seed, if all of them pass. Each is written as `faults | requests | span`. */
+function candidatesOf(
+  faults: [at: number, length?: number][],
+  times: number[],
+  span: SystemInput['span'],
+  atMicros = Infinity,
+) {
+  const plan = {
+    faults: faults.map(([at, length]) => ({
+      at,
+      fault: { kind: 'crash' as const, node: 'server', ...(length && { for: length }) },
+    })),
+    requests: times.map((at) => ({ at, node: 'server', body: 0 })),
+  };
+  const shrinker = inputShrinker({
+    candidate: { ...candidate, plan, span },
+    failure: { ...failure, atMicros },
+  });
+  return [...shrinker.upcoming()]
+    .filter(({ seed }) => seed === 1)
+    .map((each) =>
+      [
+        each.plan.faults.map(({ at, fault }) => ('for' in fault ? `${at}+${fault.for}` : at)),
+        each.plan.requests.map(({ at }) => at),
+        Object.values(each.span),
+      ].join(' | '),
+    );
+}
+
+it.each([
+  [4, '4 | 4 | 5,0'],
+  [11, '4,5 | 4,5,11 | 10,2'],
+  [20, ' | 4,5,11 | 10,10'],
+])('first cuts the run off after a failure at %i µs', (at, first) => {
+  expect(candidatesOf([[4], [5]], [4, 5, 11], { chaos: 10, recovery: 10 }, at)[0]).toBe(first);
+});
+
+it('removes all, half and a quarter of each gap, but no less than 100 ms', () => {
+  const shorter = candidatesOf([[410_000, 50_000]], [10_000], { chaos: 609_000, recovery: 0 }).filter(
+    (each) => /\| [1-5]\d{5},0$/.test(each),
+  );
+  expect(shorter).toEqual([
+    '410000+1000 | 10000 | 410000,0',
+    '10000+50000 | 10000 | 209000,0',
+    '210000+50000 | 10000 | 409000,0',
+    '310000+50000 | 10000 | 509000,0',
+  ]);
+});
+
+it('finally rounds times, keeping the plan sorted, and rounds the phases up', () => {
+  expect(candidatesOf([[9]], [11, 12], { chaos: 1_250_000, recovery: 0 }).slice(-5)).toEqual([
+    '10 | 11,12 | 1250000,0',
+    '9 | 10,12 | 1250000,0',
+    '9 | 10,11 | 1250000,0',
+    '9 | 11,12 | 2000000,0',
+    '9 | 11,12 | 1300000,0',
+  ]);
+});

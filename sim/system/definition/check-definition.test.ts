@@ -44,3 +44,22 @@ it.each([
   expect(define({ [part]: valid })).not.toThrow();
   expect(define({ [part]: invalid })).toThrow(`defineSystem: ${message}`);
 });
+
+const headline = { title: 't', property: 'all-is-well' };
+
+it.each([
+  [{ nodes: null }, 'nodes must'],
+  [{ properties: {} }, 'properties must'],
+  [{ properties: [null] }, 'must be created'],
+  [{ properties: [{ ...fine, properties: 1 }] }, 'states no property'],
+  [{ z: 1, y: 1 }, "no part 'y'"],
+  [{ headlines: [null] }, 'must have a title'],
+  [{ headlines: [{ ...headline, measure: 1 }] }, 'must have strings'],
+  [{ headlines: [{ ...headline, related: 1 }] }, 'as related'],
+])('explains a part of the wrong type (%#)', (parts, message) => {
+  expect(define(parts)).toThrow(message);
+});
+
+it('accepts a machine that is not named after a node', () => {
+  expect(define({ nodes: { a: on('host') } })).not.toThrow();
+});

@@ -8,6 +8,8 @@ import type {
   SystemDefinition,
   SystemInput,
 } from '../../index.ts';
+import { specOf } from '../../testing/scripted-run.ts';
+import { CustomInputs } from './custom-inputs.ts';
 
 interface Sum extends ProcessTypes {
   readonly State: number;
@@ -163,6 +165,44 @@ describe('the candidates of a custom shrinker', () => {
     expect(() => simplerOf({ faults: [] })).toThrow('simplify must return a list of simpler inputs');
     expect(() => simplerOf([{ network: { loss: 2 } }])).toThrow(
       'simplify returns network.latency: must be a list',
+    );
+  });
+});
+
+describe('the validation of custom results', () => {
+  const input = specOf({ chaos: 9 });
+  const custom = (functions: object) => new CustomInputs(functions, () => input.system);
+  const withBody = (body: unknown) => ({ requests: [{ at: 0, node: 'a', body }] });
+
+  it.each([
+    [null, 'must return parts'],
+    [1, 'must return parts'],
+    [{ settings: {} }, "returns 'settings'"],
+    [{ requests: [{ at: 0, node: 'a' }] }, 'must have the body'],
+    [{ requests: [{}, null] }, 'requests as a list'],
+  ])('rejects %j', (parts, message) => {
+    expect(() => custom({ generate: () => parts }).applyGenerator(input)).toThrow(message);
+  });
+
+  it('accepts an unchanged duration and new settings, but no text as a list', () => {
+    expect(
+      custom({ generate: () => ({ chaos: 9, settings: { n: 2 } }) }).applyGenerator({
+        ...input,
+        settings: { n: 1 },
+      }).settings,
+    ).toEqual({ n: 2 });
+    expect(() => [...custom({ simplify: () => 'text' }).simpler(input)]).toThrow('must return a list');
+  });
+
+  it.each([
+    [null, {}],
+    [{}, null],
+    [{}, 1],
+    [1, {}],
+  ])('shows the difference between %j and %j', (first, second) => {
+    const bodies = [first, second];
+    expect(() => custom({ generate: () => withBody(bodies.shift()) }).applyGenerator(input)).toThrow(
+      `: requests[0].body is ${JSON.stringify(first)}, then ${JSON.stringify(second)};`,
     );
   });
 });

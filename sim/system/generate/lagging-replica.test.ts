@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
+import type { FaultOption } from '../../input/drawn-faults.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
+import { withExtremeDraws } from '../../testing/extreme-draws.ts';
 import { laggingReplicaFaults } from './lagging-replica.ts';
 import type { LagChoices } from './lagging-replica.ts';
+import { timeSpansOf } from './testing/time-spans.ts';
 
 const SEEDS = 400;
 const CHOICES: LagChoices = { replicas: ['a', 'b', 'c'], faults: FAULT_KINDS, chaos: 60 * SECOND };
@@ -64,4 +67,40 @@ describe('a lagging replica', () => {
   it('needs three replicas', () => {
     expect(plansOf({ replicas: ['a', 'b'] })).toEqual([]);
   });
+});
+
+// The period is a quarter of the run with the smallest draws, and an eighth with the largest.
+it.each<['min' | 'max', FaultOption[], number, string]>([
+  [
+    'min',
+    ['pause'],
+    1000,
+    'pause c 0+250, pause b 0+1, pause b 126+1, pause b 252+1, pause b 378+1, pause b 504+1, pause b 630+1',
+  ],
+  [
+    'max',
+    ['pause'],
+    6400,
+    'pause a 1600+4800, pause b 2000+800, pause c 2000+800, pause b 4000+800, pause c 4000+800',
+  ],
+  [
+    'max',
+    ['clog', 'crash'],
+    6400,
+    'clog ba 1600+4700, clog ca 1600+4700, crash b 2000+100, crash c 2000+100, crash b 3300+100, crash c 3300+100, crash b 4600+100, crash c 4600+100',
+  ],
+  [
+    'max',
+    ['slow', 'isolate'],
+    6400,
+    'slow a 1600+2400, isolate b 2000+800, isolate c 2000+800, isolate b 4000+800, isolate c 4000+800',
+  ],
+  ['min', ['pause'], 999, ''],
+  ['min', ['slow'], 1000, ''],
+  ['min', ['crash'], 1000, ''],
+])('with %s draws, times the faults %j of a run of %i ms', (end, faults, chaos, spans) => {
+  const drawn = withExtremeDraws(end, [0.25], () =>
+    laggingReplicaFaults(1, { replicas: ['a', 'b', 'c'], faults, chaos: 1000 * chaos }),
+  );
+  expect(timeSpansOf(drawn ?? []).join(', ')).toBe(spans);
 });

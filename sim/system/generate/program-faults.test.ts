@@ -3,7 +3,10 @@ import { SECOND } from '../../clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
 import type { ProgramProfile } from '../../index.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
+import { Stream } from '../../random/stream.ts';
+import { withExtremeDraws } from '../../testing/extreme-draws.ts';
 import { generateInput } from './generate-input.ts';
+import { durationForPrograms, lateCallbacks, triggerForPrograms } from './program-faults.ts';
 
 const NODES = ['server', 'ann', 'bob'];
 
@@ -85,4 +88,36 @@ it('programs get requests for a while after the last fault, but pure processes d
   expect(times.length).toBeGreaterThanOrEqual(5);
   expect(Math.max(...times)).toBeLessThan(65);
   expect(late(null)).toEqual([]);
+});
+
+it.each([
+  ['min', [1], 1000],
+  ['min', [1e6], 300_000],
+  ['max', [1e6], 950_000],
+  ['max', [1e9], 30e6],
+  ['max', [], 8e6],
+] as const)('with %s draws and the timeouts %j, a fault lasts %i µs', (end, delays, duration) => {
+  expect(
+    withExtremeDraws(end, [0.5], () => durationForPrograms(new Stream(''), { delays, syncing: [] })),
+  ).toBe(duration);
+});
+
+it.each([
+  [{ syncing: ['a'] }, [0.3], { on: 'saved', n: 5 }],
+  [{ changing: ['a'] }, [0.3, 0.4], { on: 'save', of: 'change', n: 8 }],
+  [{ syncing: ['a'], changing: ['a'] }, [], { on: 'send', n: 10, message: 'data' }],
+  [{}, [0.4], undefined],
+  [{ silent: ['a'] }, [], undefined],
+])('a trigger fits the profile %j', (profile, chances, when) => {
+  expect(
+    withExtremeDraws('max', chances, () =>
+      triggerForPrograms(new Stream(''), 'a', { delays: [], syncing: [], ...profile }),
+    ),
+  ).toEqual({ when });
+});
+
+it('late callbacks begin within the chaos phase, and take at most half a second', () => {
+  expect(withExtremeDraws('max', [], () => lateCallbacks(new Stream(''), ['a'], 9000))).toEqual(
+    Array(40).fill({ at: 8000, fault: { kind: 'pause', node: 'a', for: 500_000 } }),
+  );
 });

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import type { Calibration } from '../../input/calibration.ts';
+import { withExtremeDraws } from '../../testing/extreme-draws.ts';
+import { specOf } from '../../testing/scripted-run.ts';
+import type { ConfiguredSystem } from '../definition/configured-system.ts';
 import { afterStartup, asService, maxBurst } from './service-input.ts';
 
 const INPUT = {
@@ -39,3 +43,26 @@ it('delays the plan until the service is ready, and injects no faults if it neve
   expect(after(true).span).toEqual({ ...INPUT.span, chaos: 60 * SECOND + 100 });
   expect(after(false).plan).toEqual({ faults: [], requests: [{ at: 102 }] });
 });
+
+// A burst of n requests is followed by a pause of 2 n service times and up to 5 s.
+it.each([
+  ['min', 802, { 0: 2, 401: 1, 602: 1, 802: 2 }, 0],
+  ['max', 6000, { 25: 4, 6025: 4 }, 5000],
+  ['max', 6001, { 25: 4, 6000: 12, 6026: 4 }, 5000],
+] as const)(
+  'with %s draws, sends bursts for %i ms and for half of the recovery',
+  (end, chaos, bursts, diskLatency) => {
+    const system: Partial<ConfiguredSystem> = { names: ['a'], requests: { a: [0] } };
+    const { plan, profile } = withExtremeDraws(end, [], () =>
+      asService(
+        specOf({ chaos: 1000 * chaos, recovery: 802_000 }),
+        system as ConfiguredSystem,
+        { serviceTime: 100_000 } as Calibration,
+      ),
+    );
+    expect(plan.requests.map(({ at }) => at / 1000)).toEqual(
+      Object.entries(bursts).flatMap(([at, size]) => Array<number>(size).fill(Number(at))),
+    );
+    expect(profile.disk.latency).toEqual([0, diskLatency]);
+  },
+);
