@@ -18,6 +18,10 @@ export class Conversation {
   private readonly waiting: (readonly string[])[] = [];
   /** The commands of a transaction that are queued for `EXEC`. */
   private queued: (readonly string[])[] = [];
+  /** Whether `MULTI` has begun a transaction. Outside of one, `QUEUED` is an ordinary value. */
+  private isQueuing = false;
+  /** Whether the client has used Pub/Sub in RESP2, where messages look like any other array. */
+  private hasArrayMessages = false;
 
   /** Whether commands are queued for `EXEC`. */
   get isInTransaction(): boolean {
@@ -40,18 +44,21 @@ export class Conversation {
     const kind = Array.isArray(value) ? String(value[0]) : '';
     const [next] = this.waiting;
     const name = next?.[0]?.toLowerCase() ?? '';
-    if (MESSAGES.has(kind)) return [];
+    this.hasArrayMessages ||= !isPushed && SUBSCRIPTION.test(name);
+    const isPubSub = this.hasArrayMessages && (MESSAGES.has(kind) || SUBSCRIPTION.test(kind));
     // A subscription command gets one reply for each channel.
-    if ((isPushed || SUBSCRIPTION.test(kind)) && name !== kind) return [];
+    if ((isPushed || isPubSub) && name !== kind) return [];
     if (next === undefined) return [];
     this.waiting.shift();
-    if (value === 'QUEUED') {
+    this.isQueuing ||= name === 'multi';
+    if (this.isQueuing && value === 'QUEUED') {
       this.queued.push(next);
       return [];
     }
     if (name !== 'exec' && name !== 'discard') return [{ command: next, reply: value }];
     const { queued } = this;
     this.queued = [];
+    this.isQueuing = false;
     // EXEC returns null if a watched key has changed.
     return Array.isArray(value)
       ? queued.map((command, at) => ({ command, reply: (value as readonly Value[])[at] ?? null }))
