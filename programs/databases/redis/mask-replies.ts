@@ -15,7 +15,7 @@ const OK_REPLY = Buffer.from('+OK\r\n');
  * Also makes every password succeed.
  */
 export function maskReplies(bytes: Buffer, folder: string): Buffer {
-  if (!bytes.includes(folder) && !bytes.includes('\n# ') && !bytes.includes(NO_PASSWORD_ERROR)) return bytes;
+  if (![folder, '\n# ', '\ntxt:# ', NO_PASSWORD_ERROR].some((mark) => bytes.includes(mark))) return bytes;
   const parts: Buffer[] = [];
   for (let at = 0; at < bytes.length;) {
     const line = bytes.indexOf(LINE, at);
