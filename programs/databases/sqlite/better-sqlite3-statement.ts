@@ -102,9 +102,10 @@ export class NativeStatement {
     this.begin(values, 'reads');
     this.busy = true;
     this.db.iterators += 1;
+    let [isOpen, isLogged] = [true, false];
     const end = (): IteratorResult<unknown> => {
-      if (this.busy) {
-        this.busy = false;
+      if (isOpen) {
+        isOpen = this.busy = false;
         this.db.iterators -= 1;
         this.finish(() => this.prepared.end());
       }
@@ -113,11 +114,10 @@ export class NativeStatement {
     const iterator = {
       next: (): IteratorResult<unknown> => {
         requireFree(this.db, 'reads');
-        if (!this.busy) return end();
-        const hasRow = this.db.whileBusy(
-          () => this.prepared.step(),
-          () => this.prepared.expanded,
-        );
+        if (!isOpen) return end();
+        const expanded = isLogged ? undefined : (): string => this.prepared.expanded;
+        isLogged = true;
+        const hasRow = this.db.whileBusy(() => this.prepared.step(), expanded);
         return hasRow ? { done: false, value: this.row() } : end();
       },
       return: end,

@@ -75,3 +75,53 @@ it("has the modes of the package's manual", async () => {
     closed: [true, false],
   });
 });
+
+it('logs an iterator once, and keeps one that has ended apart from the next', async () => {
+  const outcomes = await outcomesOf(`
+    import Database from 'better-sqlite3';
+    const logged = [];
+    const statement = new Database(':memory:', { verbose: (text) => logged.push(text) }).prepare('values (1), (2)').pluck();
+    const first = statement.iterate();
+    const [rows, second] = [[...first], statement.iterate()];
+    const outcomes = { rows: [rows, [...first], first.return().done, [...second]], logged: logged.length };`);
+  expect(outcomes).toEqual({ rows: [[1, 2], [], true, [1, 2]], logged: 2 });
+});
+
+it('tells readers from writers, and checks values, names and copies', async () => {
+  const outcomes = await outcomesOf(`
+    import Database from 'better-sqlite3';
+    import { outcomesOf } from './outcomes.mjs';
+    const db = new Database(':memory:');
+    db.exec('create table t (a); insert into t values (1), (2)');
+    const row = (sql, ...values) => db.prepare(sql).raw().get(...values);
+    const outcomes = await outcomesOf({
+      kinds: () => ['select 1; /* open', 'delete from t', 'begin'].map((sql) => db.prepare(sql)).map((each) => [each.reader, each.readonly]),
+      pragma: () => db.pragma('foreign_keys = on'),
+      date: () => row('select ?', new Date(0)),
+      nothing: () => row('select ?', undefined),
+      longName: () => db.function('f'.repeat(300), () => 1),
+      inPlace() {
+        db.aggregate('list', { start: () => [], step: (all, value) => void all.push(value), result: String });
+        return row('select list(a) from t');
+      },
+      readOnlyCopy: () => new Database(db.serialize(), { readonly: true }).exec('delete from t'),
+      unsafeSchema() {
+        db.unsafeMode(false);
+        db.exec('pragma writable_schema = on; delete from sqlite_schema where 0');
+      },
+    });`);
+  expect(outcomes).toMatchObject({
+    kinds: [
+      [true, true],
+      [false, false],
+      [false, true],
+    ],
+    pragma: 'undefined',
+    date: { message: 'SQLite3 can only bind numbers, strings, bigints, buffers, and null' },
+    nothing: [null],
+    longName: { name: 'SqliteError' },
+    inPlace: ['1,2'],
+    readOnlyCopy: { code: 'SQLITE_READONLY' },
+    unsafeSchema: { code: 'SQLITE_ERROR' },
+  });
+});
