@@ -64,3 +64,35 @@ it('shortens arbitrary text without throwing', () => {
     { seed: 1 },
   );
 });
+
+const LONG = 'x'.repeat(80);
+
+it.each([
+  [`select 1 from a order by ${LONG} limit 1`, 'select 1 from a limit 1'],
+  [
+    `select * from a join items as it on ${LONG} left join c on y join d dd on z`,
+    'select * from a join items as it left join c join d dd',
+  ],
+  [`with a as (select ((1)) from ${LONG} returning b) table a`, 'with a as (…) table a'],
+  [`insert into a(${LONG}) values ('it''s', (1))`, "insert into a values ('it''s', (1))"],
+  [`select ${LONG}, ' from ' from "a1", "B" where (c`, 'select … from a1, "B" where (c'],
+  [`select ${LONG}`, `select ${'x'.repeat(46)}…${'x'.repeat(26)}`],
+  [' select\n  "a" ', 'select "a"'],
+])('shortens %j', (statement, short) => {
+  expect(shortenStatements([statement])).toBe(short);
+});
+
+it.each([
+  [1, 80],
+  [2, 39],
+  [4, 30],
+])('shortens each of %i statements only as far as needed for %i characters', (count, length) => {
+  const shortened = (statement: string) =>
+    shortenStatements(Array.from({ length: count }, () => statement)).split('; ')[0];
+  const [quoted, plain] = ['select "a" from ', 'select a from '].map((start) => start.padEnd(length, 'x'));
+  expect([quoted, `${quoted}x`, `${plain} returning b`].map(shortened)).toEqual([
+    quoted,
+    plain.slice(0, -1),
+    plain,
+  ]);
+});

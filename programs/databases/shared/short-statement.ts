@@ -47,7 +47,7 @@ function shortenStatement(statement: string, maxLength: number): string {
   return `${left.slice(0, maxLength - end - 1)}…${left.slice(-end).replace(/^\S* /, ' ')}`;
 }
 
-const VALUE = /'(?:[^']|'')*'/;
+const VALUE = /(?:'[^']*')+/;
 
 /** Removes unnecessary quotes from identifiers, which some packages add to all of them. */
 function unquoteIdentifiers(line: string): string {

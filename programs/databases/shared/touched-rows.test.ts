@@ -32,9 +32,46 @@ it.each([
   ['update delayed set n = 1', [], ['delayed']],
   ['rename table orders to old', [], ['orders']],
   ['create unique index concurrently if not exists one on orders (item)', [], ['orders']],
+  ['merge into only app.orders', [], ['app.orders']],
+  [
+    'drop table if exists old; alter table orders; truncate table items; truncate jobs',
+    [],
+    ['old', 'orders', 'items', 'jobs'],
+  ],
+  ['create index on orders (id)', [], ['orders']],
+  [
+    'copy orders(id)from stdin; copy items (id, n) to stdout; copy jobs from stdin',
+    ['items'],
+    ['orders', 'jobs'],
+  ],
+  ['select 1 from only orders for no key update nowait', ['orders'], []],
+  [
+    "update orders set total=1, note = 'x' where id=-12 and total = 2 and note = 'y'",
+    [],
+    ['orders where id = -12'],
+  ],
+  ['select 1 from orders where a = 1 + b and c = 1.5 and d = 2*e and id = 34', ['orders where id = 34'], []],
+  [
+    "insert into orders(a,b,c,d)values(f(1, 2),1 + 2,-34,'it''s')",
+    [],
+    ["orders where c = -34 and d = 'it''s'"],
+  ],
+  [
+    'insert into orders (id, total) values (1, 2) on conflict do update set total = 3',
+    [],
+    ['orders where id = 1'],
+  ],
+  ['insert into orders (id, n) values (1, (select 1 from items))', ['items'], ['orders where id = 1']],
+  ['insert into orders (id) values (1) , (2)', [], ['orders']],
+  ['insert into orders (id) values (1) returning id, n', [], ['orders where id = 1']],
+  ['insert into orders (id, n) values (1', [], ['orders where id = 1']],
+  ['delete from orders where id = 1; delete from items where id = 2', [], ['orders', 'items']],
+  ['select count(*) filter (where n = 1) from orders where id = 2', ['orders'], []],
   ['commit', [], []],
 ])('finds the rows that %s reads and changes', (statement, reads, changes) => {
   expect(touchedBy(statement).rows).toEqual({ reads, changes });
+  const spaced = statement.replace(/'[^']*'| /g, (part) => (part === ' ' ? ' \n ' : part));
+  expect(touchedBy(spaced).rows).toEqual({ reads, changes });
 });
 
 it('touchedBy does not throw on text that is not SQL', () => {
@@ -61,4 +98,8 @@ it('touchedBy does not throw on text that is not SQL', () => {
     }),
     { seed: 1 },
   );
+});
+
+it('accepts a literal of many megabytes', () => {
+  expect(touchedBy(`update files set data = '${'x'.repeat(9e6)}'`).rows.changes).toEqual(['files']);
 });

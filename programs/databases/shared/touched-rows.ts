@@ -36,7 +36,7 @@ const EQUAL = /(?<![\w.])(?:(\w+)\.)?(\w+)\s*=\s*('\d+'|-?\d+)(?![\w.]|\s*[-+*/|
 export function touchedBy(statement: string): TouchedData {
   const texts: string[] = [];
   const text = statement
-    .replace(/'(?:[^']|'')*'/g, (value) => `'${texts.push(value) - 1}'`)
+    .replace(/(?:'[^']*')+/g, (value) => `'${texts.push(value) - 1}'`)
     .toLowerCase()
     .replaceAll('"', '')
     .replace(MODIFIERS, '$1')
