@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createServerFolder } from './server-folder.ts';
@@ -30,4 +30,22 @@ it('gives the reason for each folder if none will do', () => {
   expect(() => createServerFolder('server-', null, [spaced, '/no/such'])).toThrow(
     `${spaced} has special characters; /no/such cannot be used (ENOENT). Set TMPDIR`,
   );
+});
+
+it('accepts a parent of up to forty bytes', () => {
+  const parents = foldersNamed('x'.repeat(28), 'x'.repeat(27));
+  expect(dirname(createServerFolder('server-', null, parents))).toHaveLength(40);
+});
+
+it('applies the permissions of the owner and the group to the server user', () => {
+  const parents = foldersNamed('owner', 'group', 'all');
+  chmodSync(parents[0], 0o700);
+  chmodSync(parents[1], 0o710);
+  const { uid, gid } = statSync(parents[0] ?? '');
+  const users = [
+    { uid, gid },
+    { uid: uid + 1, gid },
+    { uid: uid + 1, gid: gid + 1 },
+  ];
+  expect(users.map((user) => dirname(createServerFolder('server-', user, parents)))).toEqual(parents);
 });

@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeMessage, encodeStartupMessage } from '../postgres/messages.ts';
-import { formatConversation, formatStatement, statementAction, lockWaitAction } from './statement-action.ts';
+import {
+  formatConversation,
+  formatStatement,
+  isRejected,
+  statementAction,
+  lockWaitAction,
+} from './statement-action.ts';
 import { beginsTransaction, endsTransaction } from '../postgres/statements.ts';
 import type { StatementAction } from './statement-action.ts';
 
@@ -84,4 +90,62 @@ it('detects where a transaction begins and ends', () => {
   ];
   expect([...begin, ...end, ...others].filter(beginsTransaction)).toEqual(begin);
   expect([...begin, ...end, ...others].filter(endsTransaction)).toEqual(end);
+});
+
+it.each([
+  ['X', 'a disconnect'],
+  ['PS', 'a statement to prepare'],
+  ['RSZ', 'a login confirmation'],
+  ['SD', 'the rest of a response'],
+  ['ZS', 'the rest of a response'],
+  ['dd', 'rows to copy'],
+  ['f', 'rows to copy'],
+  ['Hdc', 'the rest of a response'],
+  ['dcZ', 'the rest of a response'],
+  ['cZ', 'the rest of a response'],
+  ['P?S', null],
+  ['Z?Z', null],
+  ['', null],
+])('formats empty messages of the types %j as %s', (kinds, text) => {
+  expect(said(...Array.from(kinds, (kind) => [kind, ''] as const))).toBe(text);
+});
+
+it.each([
+  ['Q\0\0\0\x0bselect', 'the start of select'],
+  ['P\0\0\0\x40name\0select', 'the start of select'],
+  ['Q\0\0\0\x0aselect more', null],
+  ['Q\0\0\0\x40?select', null],
+  ['Q\0\0\0\x40select\0x', null],
+  ['xQ\0\0\0\x40select', null],
+  ['\0\0\0\x08\x04\xd2\x16\x2fx', null],
+  ['\0\0\0\x08\x04\xd2\x16\x30', null],
+  ['\0\0\0\x09\0\x03\0\0\0', null],
+])('formats the partial or initial bytes %j as %s', (bytes, text) => {
+  expect(formatConversation(Buffer.from(bytes, 'latin1'))).toBe(text);
+});
+
+it('names the rows of a statement unless it ends its transaction, and the text of a prepared one', () => {
+  const did = { kind: 'statement', reads: [], changes: ['a'], result: 'DELETE 1' };
+  const statement = 'delete from a where id = 1';
+  expect(statementAction(statement, 'DELETE 1')).toStrictEqual({
+    did,
+    reads: [],
+    changes: ['a where id = 1'],
+  });
+  const ends = { transaction: 2, then: 'ends' } as const;
+  expect(statementAction(statement, 'DELETE 1', ends)).toStrictEqual({
+    did: { ...did, ...ends },
+    of: 'transaction 2',
+  });
+  expect(formatStatement(statementAction(statement, 'DELETE 1', { isPrepared: true }).did)).toBe(
+    `executes ${statement}: DELETE 1`,
+  );
+  expect(statementAction(statement, '1 row: DELETE 0').changes).toHaveLength(1);
+  const result = 'the error "no"';
+  expect([{ ...did, result }, did, { kind: 'write', result }, { result }].map(isRejected)).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
 });

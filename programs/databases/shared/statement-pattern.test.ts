@@ -24,3 +24,17 @@ it('a pattern ignores values, spacing and letter case, but not the table', () =>
     { seed: 1 },
   );
 });
+
+it('keeps the digest of a script, and at most sixty characters', () => {
+  const digest = 'a1'.repeat(20);
+  expect(
+    [`EVALSHA ${digest} 1`, `get x${digest} ${digest}x`, " get  'a b' ", `${'x'.repeat(59)} y`].map(
+      statementPattern,
+    ),
+  ).toEqual([`evalsha ${digest} ?`, 'get ? ?', 'get ?', 'x'.repeat(59)]);
+});
+
+it('a statement matches its pattern even if that ends within a digest', () => {
+  const statement = `${'x'.repeat(30)} ${'a1'.repeat(20)}`;
+  expect(matchesPattern(statement, statementPattern(statement))).toBe(true);
+});

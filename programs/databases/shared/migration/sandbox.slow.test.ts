@@ -1,12 +1,13 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { openGateway } from './gateway.ts';
 import { Sandbox } from './sandbox.ts';
 
@@ -135,3 +136,45 @@ it.runIf(process.getuid?.() === 0)('rejects connections from other users', () =>
     expect([await read(0), await read(65_534)]).toEqual(['gateway', '']);
   }),
 );
+
+it('reports how a command has ended, with the end of its output', () =>
+  inSandbox(async (sandbox) => {
+    expect(await run(sandbox, ['sh', '-c', 'printf %05000d 7; exit 3'])).toEqual({
+      failure: 'exit code 3',
+      exitCode: 3,
+      wasIdle: false,
+      output: '7'.padStart(4000, '0'),
+    });
+    const controller = new AbortController();
+    const launch = {
+      argv: ['sh', '-c', 'echo up; exec sleep 600'],
+      cwd: root,
+      env: process.env,
+      timeoutMs: 30_000,
+    };
+    expect(
+      await sandbox.run({ ...launch, signal: controller.signal, onOutput: () => controller.abort() }),
+    ).toEqual({ failure: 'killed by SIGKILL', exitCode: null, wasIdle: false, output: 'up' });
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    expect(
+      await sandbox.run({ ...launch, maxIdleMs: () => 0, onOutput: () => vi.advanceTimersByTime(1000) }),
+    ).toEqual({ failure: null, exitCode: null, wasIdle: true, output: 'up' });
+  }));
+
+it('shares the routes and the flags of ports with the library', () =>
+  inSandbox(async (sandbox) => {
+    // These are the offsets in `clock/migration-process.c`.
+    const [file, flags, routes] = [join(sandbox.folder, 'shared'), 244, 244 + 65_536];
+    const bytes = await readFile(file);
+    bytes.set([1, 2, 4, 5], flags + 80);
+    writeFileSync(file, bytes);
+    expect(sandbox.ports()).toEqual({ listening: [80, 81, 83], refused: [82] });
+    sandbox.routeTests(new Map([[81, 1234]]));
+    const routed = await readFile(file);
+    expect([sandbox.ports(), routed.readUInt16LE(routes + 162), routed.length]).toEqual([
+      { listening: [], refused: [] },
+      1234,
+      routes + 131_072,
+    ]);
+  }));

@@ -51,6 +51,45 @@ it.each<[tool: string, files: string, expected: string, contents?: Record<string
     'afterMigrate.sql R__b.sql R__a.sql U2__b.sql V10__d.sql old/V2__b.sql V2_1__c.sql V1__a.sql V2.10__c.sql afterClean.sql',
     'V1__a.sql old/V2__b.sql V2_1__c.sql V2.10__c.sql V10__d.sql R__a.sql R__b.sql afterMigrate.sql',
   ],
+  [
+    'Flyway with callbacks',
+    'V10.1__a.sql V10.sql V10.0.1.sql afterMigrate__xy.sql afterMigrateApplied.sql afterMigrateApplied__xy.sql beforeMigrate.sql x/beforeMigrate__xy.sql beforeEachUndo.sql',
+    'beforeMigrate.sql x/beforeMigrate__xy.sql V10.sql V10.0.1.sql V10.1__a.sql afterMigrateApplied__xy.sql afterMigrateApplied.sql afterMigrate__xy.sql',
+  ],
+  [
+    'Flyway with repeatable migrations',
+    'V1__a.sql R__10.sql R__9.sql a/R__aB.sql b/R__a_c.sql',
+    'V1__a.sql R__10.sql R__9.sql b/R__a_c.sql a/R__aB.sql',
+  ],
+  [
+    'no tool, with names like those of tools',
+    'aV1__a.sql b.sql b.sql.bak c.sql/d.sql changelog.xml.md config.toml',
+    'aV1__a.sql b.sql c.sql/d.sql',
+  ],
+  [
+    'no tool, with code that is no migration',
+    '1.sql 1.d.ts 2.test.js 3.json util2.js migrations/2.sql z.sql',
+    '1.sql migrations/2.sql z.sql',
+  ],
+  [
+    'rollback files beside their counterparts',
+    '1_do.sql 1_UNDO.sql 2.sql 2_rollback.sql 3/migration.sql 3/down.sql 4/rollbacks/a.sql countdown/5.sql',
+    '1_do.sql 2.sql 3/migration.sql countdown/5.sql',
+  ],
+  ['golang-migrate', '1_ab.up.sql 11_ab.up.sql x/1_ab.up.sql', '1_ab.up.sql 11_ab.up.sql x/1_ab.up.sql'],
+  [
+    'Prisma with similar names',
+    'migration_lock.toml 1_a-b/migration.sql 1_a/migration.sql',
+    '1_a/migration.sql 1_a-b/migration.sql',
+  ],
+  ['Drizzle with a rollback', '0_a.sql 0_a.down.sql', '0_a.sql', journal('0_a')],
+  ['Supabase without a seed', 'config.toml migrations/1.sql tests/a.sql', 'migrations/1.sql'],
+  [
+    'Sqitch with several tags',
+    'deploy/a.sql deploy/a@v2.sql deploy/a@v3.sql',
+    'deploy/a@v2.sql deploy/a@v3.sql deploy/a.sql',
+    { 'sqitch.plan': '  +  a\n@v1\n@v2\n# b\n+a\n@v3\na' },
+  ],
   ['Flyway with a baseline', 'V1__a.sql V2__b.sql B2.0__all.sql V3__c.sql', 'B2.0__all.sql V3__c.sql'],
   [
     'Prisma',
@@ -80,6 +119,31 @@ it('runs several schema paths in the given order, and finds a Sqitch plan in the
 });
 
 it.each<[files: string, message: string, culprit: string, contents?: Record<string, string | Buffer>]>([
+  ...[
+    'xV2__a',
+    'xR__a',
+    'xafterClean',
+    'xbeforeMigrate',
+    'xafterMigrate',
+    'xafterMigrateApplied',
+    'V2.sql',
+    'beforeMigrate.sql',
+    'afterMigrate.sql',
+    'afterMigrateApplied.sql',
+  ].map((name) => [`V1__a.sql ${name}.sql`, 'is not named as one', `${name}.sql`]),
+  ...['x/V1.2__ab.kt', 'Migration20ab.php', '20_ab/index.mts'].map((name) => [
+    `a.sql ${name}`,
+    'is code',
+    name,
+  ]),
+  ...['a/b/migration.sql', 'a/migration.sql.sql', 'a/slow-down.sql'].map((name) => [
+    `migration_lock.toml ${name}`,
+    'Prisma runs only',
+    name,
+  ]),
+  ['0012_ab.up.sql 12_cd.up.sql', 'has the same version', '12_cd.up.sql'],
+  ['a.sql changelog-main.yml', 'Liquibase', 'changelog-main.yml'],
+  ['deploy/items.sql deploy/users.sql', 'no such file', 'deploy/users@v1.sql', PLAN],
   ['1_items.ts', 'this folder has no .sql file', '.'],
   ['1_a.sql 2_b.cjs', 'the migration 2_b.cjs is code', '2_b.cjs'],
   ['1_a.sql 00002_b.go', 'is code', '00002_b.go'],
@@ -105,6 +169,8 @@ it.each<[files: string, message: string, culprit: string, contents?: Record<stri
 
 it.each([
   ['-- migrate:up', '-- migrate:down'],
+  ['  --migrate:  up', '  --migrate:  down'],
+  ['---- up  migration', '---- down  migration'],
   ['-- +goose Up', '-- +goose Down'],
   ['-- Up Migration', '-- Down Migration'],
 ])(
@@ -133,4 +199,43 @@ it("honors a file's statement-breakpoint, NO TRANSACTION and client_encoding dir
     { isTransactional: false },
     { encoding: 'WIN1251' },
   ]);
+});
+
+it.each<[files: string, path: string, expected: boolean, contents?: Record<string, string>]>([
+  ['1.sql', '1.sql', false],
+  ['1.sql a1.sql', '.', false],
+  ['V1__a.sql', '.', true],
+  ['migration_lock.toml a/migration.sql', '.', true],
+  ['config.toml migrations/a.sql', '.', true],
+  ['a.sql', '.', true, journal('a')],
+  ['deploy/1.sql', '.', false, { 'sqitch.plan': '1' }],
+  ['deploy/1.sql', 'deploy', true],
+  ['other/1.sql', 'other', true, PLAN],
+  ['', '.', false, { '1.sql': '  -- migrate:up transaction:false' }],
+  ['', '.', false, { '1.sql': '-- migrate:up transaction:  false' }],
+  ['', '.', false, { '1.sql': '-- +migrate Up notransaction' }],
+  ['', '.', true, { '1.sql': 'select 1; -- no transaction' }],
+])(
+  'decides whether the files "%s" at %s run in a transaction (case %#)',
+  (files, path, expected, contents) => {
+    write(files, contents);
+    expect(schemaFiles([join(folder, path)])[0].isTransactional).toBe(expected);
+  },
+);
+
+it('leaves the decoding to the server only if a file is not UTF-8 and declares another encoding', () => {
+  const declaring = (name: string) => `SET client_encoding = '${name}';\n'é' -- migrate:down\n`;
+  write('', {
+    '1.sql': declaring('LATIN1'),
+    '2.sql': Buffer.from(declaring('UTF8'), 'latin1'),
+    '3.sql': Buffer.from(`-- ${declaring('LATIN1')}`, 'latin1'),
+    '4.sql': Buffer.from(`${declaring('WIN1251')}\x80\r\r\n`, 'latin1'),
+  });
+  expect(schemaFiles([folder]).map(({ up, encoding }) => [up, encoding])).toEqual([
+    [declaring('LATIN1'), undefined],
+    [declaring('UTF8'), undefined],
+    [`-- ${declaring('LATIN1')}`, undefined],
+    [`${declaring('WIN1251')}\x80\n\n`, 'WIN1251'],
+  ]);
+  expect(() => order('none')).toThrow('there is no such file');
 });

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { isPostgresJson, readMariadbRows, refillStatements } from './refill.ts';
+
+it('refills PostgreSQL tables from both formats of rows', () => {
+  const tables = {
+    a: JSON.stringify({ text: [{ x: "it's \\", y: null }, { y: '2' }] }),
+    b: '[{"x":1}]',
+    c: '[]',
+  };
+  expect(Object.values(tables).map(isPostgresJson)).toEqual([false, true, false]);
+  expect(refillStatements({ kind: 'postgres', tables }, ['a', 'b', 'missing'])).toEqual([
+    'set session_replication_role = replica',
+    'delete from only a',
+    `insert into a ("x", "y") overriding system value values (E'it''s \\\\', null), (null, E'2')`,
+    'delete from only b',
+    `insert into b ("x") overriding system value select "x" from json_populate_recordset(null::b, E'[{"x":1}]')`,
+    'delete from only missing',
+  ]);
+});
+
+it('reads the bytes of MariaDB as hexadecimal digits, and refills every value in that form', async () => {
+  const columns = ['bit', 'blob', 'float', 'text'].map((type) => ({ name: type, type }));
+  const text = await readMariadbRows(
+    (statement) => {
+      expect(statement).toBe(
+        'select hex(cast(`bit` as binary)) as c0, hex(cast(`blob` as binary)) as c1, cast(cast(`float` as double) as char) as c2, cast(`text` as char) as c3 from `a`',
+      );
+      return Promise.resolve([{ c0: '0F', c1: null, c2: '1', c3: null }]);
+    },
+    'a',
+    columns,
+  );
+  expect(refillStatements({ kind: 'mariadb', tables: { a: text, b: '[]' } })).toEqual([
+    'set foreign_key_checks = 0',
+    'delete from `a`',
+    "insert into `a` (`bit`, `blob`, `float`, `text`) values (x'0f', null, _utf8mb4 x'31', null)",
+    'delete from `b`',
+  ]);
+});
