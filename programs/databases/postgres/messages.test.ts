@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MessageReader, encodeMessage, parseStartupPacket, encodeStartupMessage } from './messages.ts';
+import { REQUEST, startupPacket } from './testing/wire-messages.ts';
 
 const message = fc.record({
   kind: fc.constantFrom('Q', 'P', 'D', 'Z'),
@@ -49,3 +50,19 @@ it('reads the settings of a client', () => {
     rest,
   });
 });
+
+it.each([
+  [startupPacket(REQUEST.cancel, 7), { kind: 'cancel', session: 7 }],
+  [startupPacket(REQUEST.tls, 7), { kind: 'tls' }],
+  [startupPacket(REQUEST.gssapi), { kind: 'gssapi' }],
+  [startupPacket(0x2_0000), { kind: 'unknown' }],
+  [Buffer.from('\0\0\0\x07\0\x03\0\0'), { kind: 'unknown' }],
+  [Buffer.from('\0\0\0\x0d\0\x03\0\x02a\0b\0c'), { kind: 'start', settings: { a: 'b' } }],
+  [encodeStartupMessage({ a: 'x'.repeat(9988) }), { kind: 'start', settings: { a: 'x'.repeat(9988) } }],
+  [encodeStartupMessage({ a: 'x'.repeat(9989) }), { kind: 'unknown' }],
+])(
+  'reads startup packets of version 3 with 8 to 10,000 bytes, and special requests (case %#)',
+  (bytes, packet) => {
+    expect(parseStartupPacket(bytes)?.packet).toEqual(packet);
+  },
+);

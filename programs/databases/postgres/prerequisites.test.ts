@@ -17,6 +17,20 @@ it.each([
   ["select 'grant a to b', $$grant c to d$$, E'\\' grant e to f'; /* grant g to h */ -- grant i to j", ''],
   ["copy a from stdin;\nit's grant a to b\n\\.\ngrant all on a to after", 'after'],
   ['update a set role = admin', ''],
+  [
+    'create role MADE; create role "Made"; grant all on a to made, "Made", install, allowed, "group"',
+    'install allowed group',
+  ],
+  ['create policy p on a to one; alter user two password null', 'one two'],
+  ['alter user mapping for a server b; alter table a alter role type text, alter user type text', ''],
+  [
+    'select 1 as "grant", a to b; select owner to a; select authorization b; select role c; select grant d',
+    '',
+  ],
+  [
+    'create schema s create view v as select a similar to b grant all on v to c granted by d; set role to none; grant all on a to',
+    'c d',
+  ],
 ])('finds the roles that must exist before the SQL %j can run', (sql, roles) => {
   expect(of(sql)).toMatchObject({ roles: roles.split(' ').filter(Boolean), owners: [] });
 });
@@ -37,6 +51,8 @@ it.each([
   ['create index concurrently on a (x)', false],
   ["alter type mood add value 'ok'", false],
   ['begin; select 1; commit;', false],
+  ['\\connect shop', false],
+  ['select 1; -- \\connect shop', true],
 ])('detects whether %j can run in a transaction', (sql, expected) => {
   expect(allowsTransaction(sql)).toBe(expected);
 });
@@ -67,4 +83,17 @@ it('finds the same roles after any comment or string, and accepts arbitrary text
     }),
     { seed: 1, numRuns: 500 },
   );
+});
+
+it('finds the owners of schemas and sessions, and passes over the built-in databases', () => {
+  const owners =
+    'create schema s authorization a; set session authorization b; set session authorization default; alter table t owner to c, add x int;';
+  const databases = ['postgres', 'template1', 'postgres_postgres'].map(
+    (name) => `alter database ${name} reset all;`,
+  );
+  expect(of(owners + databases.join(''))).toEqual({
+    roles: ['a', 'b', 'c'],
+    owners: ['a', 'b', 'c'],
+    database: 'postgres_postgres',
+  });
 });
