@@ -59,3 +59,10 @@ it.each([
     await expect(run).rejects.toHaveProperty('cause', expect.any(ConfigurationError));
   },
 );
+
+it('loads proxies without properties of their own, and reports a missing configuration', async () => {
+  const [balancer, pool] = [haproxy({ config: './testing/haproxy.cfg' }), pgbouncer({ to: 'db' })];
+  expect([await balancer.load(), await pool.load()]).toEqual([expect.stringMatching(/^[\da-f]{16}$/), '']);
+  expect([balancer.properties?.(), pool.properties?.()]).toEqual([[], []]);
+  await expect(haproxy({ config: './none.cfg' }).load()).rejects.toThrow('there is no such file');
+});

@@ -20,3 +20,11 @@ it('finds the statements of a dump, each with its line', () => {
     { text: 'select 2', line: 9 },
   ]);
 });
+
+it.each([
+  ['select "a;\\";", \'b;c\';; --', ['select "a;\\";", \'b;c\'']],
+  ['/*!999999\\- x */ /*M!1 a */;', ['/*M!1 a */']],
+  ['select delimiter x; delimiter  // ignored\na//b', ['select delimiter x', 'a', 'b']],
+])('splits %j', (sql, texts) => {
+  expect(statementsIn(sql).map(({ text }) => text)).toEqual(texts);
+});

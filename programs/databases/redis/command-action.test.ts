@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { formatExchange, commandAction, formatValue } from './command-action.ts';
 import { CommandTable } from './commands.ts';
 import { Conversation } from './conversation.ts';
-import { encodeCommand } from './protocol.ts';
+import { ErrorReply, encodeCommand } from './protocol.ts';
 
 it('formats commands and replies for the trace', () => {
   const asked = Buffer.concat([
@@ -58,7 +58,28 @@ const commands = new CommandTable([
     [],
     [range(['RO'], ['keyword', 'STREAMS', 'startfrom', 1], -1, 2)],
   ],
+  [
+    'pairs',
+    -3,
+    [],
+    0,
+    0,
+    0,
+    [],
+    [],
+    [
+      [
+        'flags',
+        ['RO'],
+        'begin_search',
+        ['spec', ['index', 1]],
+        'find_keys',
+        ['spec', ['keynumidx', 1, 'firstkey', 2, 'keystep', 2]],
+      ],
+    ],
+  ],
   // These entries have the format of Redis 6.
+  ['echo', 2, [], 0, 0, 0, []],
   ['mset', -3, ['write'], 1, -1, 2, []],
   ['mget', -2, ['readonly'], 1, -1, 1, []],
   ['blpop', -3, ['write'], 1, -2, 1, []],
@@ -77,6 +98,8 @@ it.each([
   ['SMOVE a b c', [], ['a', 'b']],
   ['XREAD COUNT 1', [], []],
   ['PING', [], []],
+  ['ECHO a', [], []],
+  ['PAIRS x 2 a 1 b 2 c', ['a', 'b'], []],
 ])('finds the keys that %s reads and changes', (command, reads, changes) => {
   expect(commandAction({ command: command.split(' '), reply: 'OK' }, commands)).toMatchObject({
     reads,
@@ -103,5 +126,25 @@ it('matches each command with its reply, including those of a transaction', () =
     'MULTI: OK',
     'INCR a: 1',
     'INCR b: 2',
+  ]);
+});
+
+it('formats only whole commands, and quotes empty arguments', () => {
+  const texts = ['*2\r\n$3\r\nGET\r\n$0\r\n\r\n', '*0\r\n', '+OK\r\n', '*1\r\n+PING\r\n*', '*x\r\n'];
+  expect(texts.map((text) => formatExchange(Buffer.from(text), 'server'))).toEqual([
+    'GET ""',
+    null,
+    null,
+    null,
+    null,
+  ]);
+});
+
+it('names a key once, and as changed only if the command has succeeded', () => {
+  const did = (name: string, reply: unknown) => commandAction({ command: [name, 'a'], reply }, commands).did;
+  expect([did('GET', 1), did('INCR', 1), did('INCR', new ErrorReply('no'))]).toMatchObject([
+    { reads: ['a'], changes: [] },
+    { reads: [], changes: ['a'] },
+    { changes: [] },
   ]);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CommandReader, ErrorReply, ValueReader, encodeCommand } from './protocol.ts';
+import { CommandReader, ErrorReply, ValueReader, encodeCommand, textIn } from './protocol.ts';
 
 it.each([
   ['+OK', 'OK'],
@@ -46,4 +46,8 @@ it('reads encoded and inline commands, wherever the stream is split', () => {
       ['PING'],
     ]);
   }
+});
+
+it('has a text only for scalars', () => {
+  expect(['a', 1, null, undefined, ['a']].map(textIn)).toEqual(['a', '1', '', '', '']);
 });

@@ -1,7 +1,12 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
+import { Launcher } from '../shared/server/launcher.ts';
+import type { ServerDefinition } from '../shared/server/server-nodes.ts';
+import { MockProgram } from '../shared/testing/mock-program.ts';
+import { CommandTable } from './commands.ts';
 import { redis } from './redis.ts';
+import { isFollowed, replicatedNodes } from './replication.ts';
 import { redisSentinel } from './sentinel.ts';
 
 it('replicates to a read-only replica, which the Sentinels promote when the primary crashes', () =>
@@ -24,3 +29,33 @@ it('replicates to a read-only replica, which the Sentinels promote when the prim
     expect(await command('cache', 'ROLE')).toContain('slave');
     expect(await command('cache', 'GET', 'counter')).toBe('2');
   }));
+
+it.each([
+  [false, 'no', 'SYNC'],
+  ['always', 'yes', 'psync'],
+])(
+  'with appendOnly %s, sets appendonly to %s, and traces a client until it sends %s',
+  async (appendOnly, setting, sync) => {
+    const create = vi.spyOn(Launcher.prototype, 'createServer').mockResolvedValue({ start: vi.fn() });
+    onTestFinished(() => create.mockRestore());
+    const node = new MockProgram();
+    const definition = Reflect.get(
+      replicatedNodes({ appendOnly, state: {}, commands: new CommandTable(null) }),
+      'definition',
+    ) as ServerDefinition;
+    const protocol = await definition.start(await definition.create(node), node);
+    const tap = protocol.tap?.();
+    for (const commands of ['async', 'synced', `PING\n${sync}`, 'PING']) {
+      tap?.fromClient(Buffer.from(`${commands}\n`));
+      tap?.fromServer(Buffer.from('+OK\r\n'));
+    }
+    expect(create.mock.calls[0][1]['redis.conf']).toContain(`appendonly ${setting}`);
+    expect([node.actions.length, protocol.state]).toEqual([2, {}]);
+  },
+);
+
+it('finds out whether any node follows a server', () => {
+  const { kernel } = new MockProgram();
+  kernel.out['peer'] = (at: number) => ({ process: at === 1 ? { follows: 'db' } : {} });
+  expect(kernel.nodes.map((name) => isFollowed({ name, kernel }))).toEqual([true, false, false]);
+});

@@ -73,3 +73,29 @@ it('shares a WAL index among programs until its last user is gone', () => {
   a.program.hasTerminated = true;
   expect(index.map(c, 0, 4, false)).toBe(0);
 });
+
+it('does not raise a lock by unlocking, and ignores its own locks and those of terminated readers', () => {
+  const [locks, index, a, b] = [new FileLocks(), new SharedIndex(), connection(), connection()];
+  locks.unlock(a, LOCK.shared);
+  expect([locks.lock(b, LOCK.exclusive), locks.lock(b, LOCK.shared), locks.isReserved]).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  const [READ, WRITE] = [2 | 4, 2 | 8];
+  expect([index.lock(a, 0, 1, READ), index.lock(b, 0, 1, READ), index.lock(b, 0, 1, WRITE)]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  a.program.hasTerminated = true;
+  expect([index.lock(b, 0, 1, WRITE), index.lock(b, 0, 1, WRITE)]).toEqual([true, true]);
+});
+
+it("keeps a program's copy of a WAL index while another of its connections uses it", () => {
+  const [index, a] = [new SharedIndex(), connection()];
+  const second = { ...a };
+  const [at] = [a, second, connection()].map((each) => index.map(each, 0, 4, true));
+  index.unmap(a);
+  expect([index.map(second, 0, 4, false), a.library.calls.free.mock.calls]).toEqual([at, []]);
+});

@@ -4,17 +4,21 @@ import { expect, it } from 'vitest';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
 
-const USER = fileURLToPath(new URL('testing/use-node-sqlite.mjs', import.meta.url));
+const pathOf = (name: string): string => fileURLToPath(new URL(`testing/${name}`, import.meta.url));
 
-/** The file holds the same program's results in Node 24.24. */
-const IN_NODE = fileURLToPath(new URL('testing/node-sqlite.json', import.meta.url));
-
-it('behaves like node:sqlite in Node', async () => {
+// Each JSON file holds the results of its program in that version of Node.
+it.each([
+  ['24.24', 'use-node-sqlite.mjs', 'node-sqlite.json'],
+  ['24.16', 'node-sqlite-options.mjs', 'node-sqlite-options.json'],
+])('behaves like node:sqlite in Node %s for %s', async (_version, user, inNode) => {
   let outcomes: unknown;
   await simulate(1, async (world) => {
-    await world.start('user', program(USER, { state: (module: { outcomes: object }) => module.outcomes }));
+    await world.start(
+      'user',
+      program(pathOf(user), { state: (module: { outcomes: object }) => module.outcomes }),
+    );
     await world.until(() => world.state('user') !== undefined);
     outcomes = world.state('user');
   });
-  expect(outcomes).toEqual(JSON.parse(readFileSync(IN_NODE, 'utf8')));
+  expect(outcomes).toEqual(JSON.parse(readFileSync(pathOf(inNode), 'utf8')));
 });

@@ -20,6 +20,9 @@ export class MockServer {
   respond: (command: Document) => Document | null = () => ({ ok: 1 });
 
   readonly rounds = {
+    due: null,
+    requested: [],
+    run: (): void => undefined,
     ports: new Set([PORT]),
     connect: (): MockConnection => {
       this.connections += 1;
@@ -36,6 +39,9 @@ export class MockServer {
       connection.isClosed = true;
     },
   };
+
+  readonly set = (): void => undefined;
+  readonly end = (): void => undefined;
 
   start({ now }: { readonly now: number }): void {
     this.now = now;
