@@ -194,3 +194,35 @@ it('checks invariants before a waiting session can undo a commit, and restarts t
   await machine.crash();
   expect(restart).toHaveBeenCalledOnce();
 });
+
+it('serves the pipelined requests behind a statement that has slept or was canceled', async () => {
+  const ann = await started().logIn();
+  await ann.query('select 1 from pg_sleep(1)', 'select 2', 'select pg_sleep(9)', 'select 3');
+  expect(await ann.received(SECOND)).toEqual(['1 row: 1', '1 row: 2']);
+  await ann.cancel();
+  expect(await ann.received()).toEqual([CANCELED, '1 row: 3']);
+});
+
+it('completes the statement of a client that has left, and notices idle sessions that the server ends', async () => {
+  const { program, data, logIn } = started();
+  const [ann, bob, eve] = [
+    await logIn(),
+    await logIn({ options: '-c synchronous_commit=off' }),
+    await logIn({ application_name: 'eve' }),
+  ];
+  expect(data.server?.usesAsyncCommit).toBe(true);
+  await ann.query('select pg_advisory_lock(1); create table t as select 7 from pg_sleep(1)');
+  ann.socket.destroy();
+  await bob.query('select 1 from pg_advisory_lock(1)', 'table t');
+  expect(await bob.received(SECOND)).toEqual(['1 row: 1', '1 row: 7']);
+  await bob.query(
+    "select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'eve'",
+    'set idle_in_transaction_session_timeout = 500',
+    'begin',
+  );
+  expect([await eve.received(), await bob.received(SECOND)]).toEqual([
+    [TERMINATED],
+    [expect.stringContaining('idle-in-transaction')],
+  ]);
+  expect([eve.socket.state, bob.socket.state, program.delays]).toEqual(['ended', 'ended', []]);
+});

@@ -450,7 +450,7 @@ export class DatabaseMachine {
     });
   }
 
-  /** Wakes a session whose timer is due, by sending it SIGALRM. */
+  /** Wakes a session whose timer is due, by sending it SIGALRM, and serves the requests behind its statement. */
   private async wake({ session, backend }: SessionProcess): Promise<void> {
     const machine = this.data.server?.machine;
     // A slow statement has arrived, so its session must not time out as idle.
@@ -462,9 +462,10 @@ export class DatabaseMachine {
     machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');
     await this.waitUntilIdle(backend);
     if (session.waitsSince !== null || backend.isClosed) await this.awaitAndForwardResponse(session);
+    await this.serve(session);
   }
 
-  /** Cancels a session's statement if it is slow or blocked. */
+  /** Cancels a session's statement if it is slow or blocked, and serves the requests behind it. */
   private async cancel(pid: number): Promise<void> {
     const session = this.sessions.find((other) => other.backend?.pid === pid);
     if (session === undefined) return;
@@ -472,6 +473,7 @@ export class DatabaseMachine {
     this.data.server?.machine.signal(pid, 'SIGINT', 'SIGCONT');
     while (!session.hasResponse) await session.backend?.waitForData(50);
     await this.awaitAndForwardResponse(session);
+    await this.serve(session);
   }
 
   /**
