@@ -11,6 +11,8 @@ it.each<[object, string, (options: never) => unknown]>([
   [{ to: 'db', mode: 'query' }, 'mode must be', pgbouncer],
   [{ to: 'db', settings: { listen_port: 1 } }, 'sets listen_port itself', pgbouncer],
   [{ to: 'db', settings: { a: '1\nb=2' } }, 'must be one line', pgbouncer],
+  [{ to: 'db', settings: { 'a\nb': 1 } }, 'must be one line', pgbouncer],
+  [{ monitor: 'a', downAfter: '0.5ms' }, 'must be a duration', redisSentinel],
   [{ lag: '1s' }, 'an option of a standby', standbySettings],
   [{ replicaOf: 1 }, 'name of a node', standbySettings],
   [{ replicaOf: 'db', schema: 'a.sql' }, 'an option of the primary', standbySettings],

@@ -33,7 +33,9 @@ it.each([
       'sql/4.sql': 'fourth',
     });
     const job = migration('sql', { env: { DATABASE_URL: 'postgres://db' } });
-    expect(await job.load(() => root, { files: (file) => (released.test(file) ? file : null) })).not.toBe('');
+    expect(await job.load(() => root, { files: (file) => (released.test(file) ? file : null) })).toMatch(
+      /^\W?[\da-f]{16}$/,
+    );
     const verbs: string[] = [];
     const accept = (socket: Socket) =>
       socket

@@ -109,3 +109,31 @@ it('hides TLS and passwords from the server, and its random challenges from the 
     true,
   ]);
 });
+
+it('passes on truncated packets and the later parts of a long command as they are', () => {
+  const conversation = new Conversation(() => 1);
+  for (const bytes of [packets(0, '\x01'), packets(1, 'x')])
+    expect(conversation.fromClient(bytes).passed).toEqual(bytes);
+  conversation.isLoggedIn = true;
+  for (const bytes of [
+    packets(1, '\x11a\0\x01b', '\x03a'),
+    packets(0, '\x17\0\0\0'),
+    packets(0, '\x0e\x08'.padEnd(32)),
+  ])
+    expect([conversation.fromClient(bytes), conversation.isLoggedIn, conversation.statement]).toEqual([
+      { passed: bytes },
+      true,
+      null,
+    ]);
+});
+
+it('traces the text of a statement only if it was prepared', () => {
+  const conversation = new Conversation(() => 1);
+  conversation.isLoggedIn = true;
+  const texts: unknown[] = [];
+  for (const command of ['\x16do 1', '\x17\0\0\0\0', '\x19\0\0\0\0', '\x03do 2']) {
+    conversation.fromClient(packets(0, command));
+    conversation.fromServer(okPacket(), (action) => texts.push(action().did.prepared));
+  }
+  expect(texts).toEqual(['do 1', undefined]);
+});

@@ -11,6 +11,7 @@ it.each([
   ['select a from b', packets(0, '\x03 select `a` from b')],
   ['to prepare: select ?', packets(0, '\x16select ?')],
   ['a prepared statement', packets(0, '\x17\x07\0\0\0\0\x01\0\0\0')],
+  ['do mysql_native_password\0', packets(0, '\x03do mysql_native_password\0')],
   ['a disconnect', packets(0, '\x01')],
   ['OK', okPacket()],
   ['OK for 1 row', okPacket(1)],

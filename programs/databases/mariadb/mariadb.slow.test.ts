@@ -148,6 +148,7 @@ it('names a repeated SQL error in the report of a failure', async () => {
 it('has a test server whose snapshots restore every kind of value', async () => {
   await db.load();
   const server = (await (db as typeof db & HasTestServer).testServer()) as TestServer;
+  expect(Object.keys((await server.snapshot())().tables)).toEqual(['accounts', 'transfers']);
   const gateway = createServer((client) => server.accept(client)).listen(0, '127.0.0.1');
   await once(gateway, 'listening');
   const socket = connectReally((gateway.address() as AddressInfo).port, '127.0.0.1');
@@ -168,12 +169,16 @@ it('has a test server whose snapshots restore every kind of value', async () => 
     { id: '2', name: null, flags: null, ratio: null },
   ]);
   expect(contents.schema.match(/(?<=CREATE TABLE )\S+/g)).toEqual(['`accounts`', '`it``s`', '`transfers`']);
+  expect([await snapshot(), server.isInTransaction]).toEqual([contents, false]);
   await query('do 1');
   expect(await snapshot()).toBe(contents);
   await query('delete from `it``s`');
   expect((await snapshot()).tables).toEqual({ ...contents.tables, 'it`s': '[]' });
   for (const statement of refillStatements(contents)) expect(await query(statement)).toBeTypeOf('number');
   expect(await snapshot()).toEqual(contents);
+  await query('drop database bank');
+  for (let attempt = 0; attempt < 2; attempt += 1)
+    await expect(snapshot()).rejects.toThrow('Unknown database');
 });
 
 it.each([{}, { database: '' }])('refuses the options %j', (options) => {

@@ -57,3 +57,18 @@ it('rewrites a login packet that consists of arbitrary bytes without throwing', 
     { seed: 1 },
   );
 });
+
+it.each([
+  ['has no database', '\0', 'ann\0\0method\0'],
+  ['ends within its user', '\x08', 'ann'],
+  ['ends within its database', '\x08', 'ann\0\0dev'],
+])('leaves a login unchanged that %s', (_name, flags, rest) => {
+  const body = Buffer.from(flags.padEnd(32, '\0') + rest);
+  expect(withDatabase(body, 'shop')).toEqual(body);
+});
+
+it('names the method of a login only with that capability, and finds no user in a truncated one', () => {
+  const body = encodeLogin('ann', 0).subarray(4);
+  expect(body.toString('utf8', 32)).toBe('ann\0\0');
+  expect(withoutPassword(body.subarray(0, -2), false)).toEqual({ user: '', body: body.subarray(0, -2) });
+});

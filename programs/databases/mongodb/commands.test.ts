@@ -23,6 +23,10 @@ it.each([
   [response({ ok: 1, value: { id: 1 } }), '1 document: {"id":1}'],
   [response({ ok: 1, n: 1 }), 'ok for 1 document'],
   [response({ ok: 1 }), 'ok'],
+  [response({ ok: 1, writeConcernError: { code: 64, errmsg: 'late' } }), 'the error 64: late'],
+  [encodeCommand({}), ''],
+  [Buffer.of(4, 0, 0, 0), null],
+  [response({ ok: 1 }).fill(99, 0, 1), null],
   [Buffer.from('GET / HTTP/1.1\r\nhost: docs\r\n\r\n'), null],
 ])(
   'formats MongoDB commands, results and errors for the trace, and ignores other protocols (case %#)',
@@ -63,6 +67,9 @@ it('counts a write as a change only if it has changed a document', () => {
     reads: ['items'],
     changes: [],
   });
+  expect(commandAction({ findAndModify: 'a' }, { ok: 1, value: { text: 'the error' } })?.changes).toEqual([
+    'a',
+  ]);
   expect(commandAction({ hello: 1 }, { ok: 1 })).toBeNull();
 });
 
@@ -87,4 +94,8 @@ it.each([
   bytes.writeInt32LE(bytes.length);
   bytes.writeInt32LE(operation, 12);
   expect([parseMessage(bytes)?.body, expectsResponse(bytes)]).toEqual([body, hasResponse]);
+});
+
+it('takes at least a header from a stream, whatever length that states', () => {
+  expect(new MessageReader().frames(Buffer.alloc(32)).map(({ length }) => length)).toEqual([16, 16]);
 });

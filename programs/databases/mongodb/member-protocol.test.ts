@@ -47,6 +47,12 @@ it('checks an invariant when a write begins and ends, and notes each new result'
     cursor: { batchSize: 4 },
     $db: 'shop',
   });
+  expect(server.commands[1]).toEqual({
+    listCollections: 1,
+    filter: { name: 'items' },
+    nameOnly: true,
+    $db: 'shop',
+  });
   request({ find: 'items' });
   respond();
   expect(await round()).toEqual([]);

@@ -11,6 +11,7 @@ it.each([
     { idle: 86_400 * SECOND, userTimeout: 3600 * SECOND },
   ],
   ['tcp_keepalives_idle = default; tcp_keepalives_count = 0', { idle: 7200 * SECOND, count: 9 }],
+  ['tcp_keepalives_count = 99999999999', { count: 2 ** 31 }],
   ['show tcp_keepalives_idle', {}],
 ])('applies %s', (text, changed) => {
   const before = { idle: 1, interval: 1, count: 1, userTimeout: 1 };

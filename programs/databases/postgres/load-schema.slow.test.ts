@@ -1,12 +1,9 @@
 import { expect, it } from 'vitest';
 import { loadSchema } from './load-schema.ts';
-import { Template } from './template.ts';
+import { emptyTemplate } from './testing/empty-template.ts';
 
 it('executes a file without psql, and reports the line of an error', async () => {
-  const template = await Template.of(
-    { schema: [], migrate: null, watched: { state: null, invariants: {} } },
-    '',
-  );
+  const template = await emptyTemplate();
   const server = await template.start('postgres', 'postgres');
   const load = (text: string): Promise<void> =>
     loadSchema({ file: 'shop.sql', text, up: text }, { ...server.schemaDatabase(), programs: '/nowhere' });

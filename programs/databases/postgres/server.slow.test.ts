@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest';
 import { signal } from '../shared/real-process.ts';
 import { notificationsIn } from './statements.ts';
-import { Template } from './template.ts';
+import { emptyTemplate } from './testing/empty-template.ts';
 
 it('marks a listening session as signalled only once, however late the real scheduler runs it', async () => {
-  const template = await Template.of(
-    { schema: [], migrate: null, watched: { state: null, invariants: {} } },
-    '',
-  );
+  const template = await emptyTemplate();
   const server = await template.start('shop', 'shop');
   try {
     const { machine } = server;

@@ -6,6 +6,8 @@ it.each([
   ["a -- b;\n /* c; */ d 'e'';f' E'g\\';h' i /* j", ['a d i']],
   ['\\connect db;\na', ['a']],
   ['do $body$ a; b $body$; c $$ d $$ e', ['a', 'b', 'do', 'c e']],
+  ["a E'bc\\d' e 'f", ['a e']],
+  ['a "b""cd" /* ef */ E\'g', ['a b"cd']],
   ['create f as $$ g', ['g', 'create f as']],
   ['copy a from stdin;\nb;\n\\.\nc', ['copy a from stdin', 'c']],
   [

@@ -1,11 +1,9 @@
+import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { Template } from './template.ts';
+import { emptyServer, emptyTemplate } from './testing/empty-template.ts';
 
 it('gives each run its own copy of every database, including rarely used ones', async () => {
-  const template = await Template.of(
-    { schema: [], migrate: null, watched: { state: null, invariants: {} } },
-    '',
-  );
+  const template = await emptyTemplate();
   for (let run = 1; run <= 2; run += 1) {
     const server = await template.start('shop', 'shop');
     try {
@@ -20,3 +18,27 @@ it('gives each run its own copy of every database, including rarely used ones', 
     }
   }
 });
+
+it.each([
+  ['shop', 'shop', false],
+  ['template1', 'postgres', true],
+])(
+  'for a first client of %s, copies only the needed files of the database %s',
+  async (first, database, isUnnamed) => {
+    const server = await emptyServer(first);
+    const copied = readdirSync(`${server.folder}/base`, { withFileTypes: true }).filter((entry) =>
+      entry.isDirectory(),
+    );
+    expect(
+      copied.map(({ name }) =>
+        readdirSync(`${server.folder}/base/${name}`).filter((file) => /_vm|_fsm/.test(file)),
+      ),
+    ).toEqual([[]]);
+    expect([server.database, server.usesAsyncCommit, await server.provideDatabase('other')]).toEqual([
+      database,
+      false,
+      isUnnamed,
+    ]);
+    expect(await server.query("select now() = '2026-01-01 12:00'")).toBe('t');
+  },
+);

@@ -7,6 +7,7 @@ it('explains how to install a server if there is none', () => {
 });
 
 it('explains what to do on unsupported platforms', () => {
+  expect(() => findRedisServer({ platform: 'linux', arch: 'ia32' })).toThrow('this is linux on ia32');
   const machine = { platform: 'darwin', arch: 'arm64' };
   expect(() => findRedisServer(machine)).toThrow(
     /needs Linux on x64 or arm64.* darwin on arm64\. .*docker run/,

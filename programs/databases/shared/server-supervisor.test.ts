@@ -1,3 +1,4 @@
+import type { ChildProcess } from 'node:child_process';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { keepEventLoopAlive } from '../../runtime/real-work.ts';
 import { MACHINE_CLOCK } from './clock/machine-clock.generated.ts';
@@ -54,4 +55,17 @@ it('refuses a server that has written or started without its libraries', async (
   ]);
   await vi.advanceTimersByTimeAsync(500);
   expect([await results, vi.getTimerCount()]).toEqual([[false, true, false, false, true], 0]);
+});
+
+it('ends every server at once if its shell has failed', async () => {
+  const [supervisor, ended] = [await afterOneServer(false), vi.fn()];
+  supervisor.start('before', ended);
+  expect(ended).not.toHaveBeenCalled();
+  (Reflect.get(supervisor, 'shell') as ChildProcess).emit('error', new Error('no shell'));
+  supervisor.start('after', ended);
+  expect([ended.mock.calls.length, supervisor.hasEnded('after'), supervisor.outputOf('after')]).toEqual([
+    2,
+    true,
+    ['no shell'],
+  ]);
 });

@@ -104,6 +104,7 @@ it('tells readers from writers, and checks values, names and copies', async () =
         db.aggregate('list', { start: () => [], step: (all, value) => void all.push(value), result: String });
         return row('select list(a) from t');
       },
+      safeId: () => db.prepare('insert into t values (3)').safeIntegers().run().lastInsertRowid,
       readOnlyCopy: () => new Database(db.serialize(), { readonly: true }).exec('delete from t'),
       unsafeSchema() {
         db.unsafeMode(false);
@@ -121,6 +122,7 @@ it('tells readers from writers, and checks values, names and copies', async () =
     nothing: [null],
     longName: { name: 'SqliteError' },
     inPlace: ['1,2'],
+    safeId: '3n',
     readOnlyCopy: { code: 'SQLITE_READONLY' },
     unsafeSchema: { code: 'SQLITE_ERROR' },
   });

@@ -35,3 +35,16 @@ it('reports only to a tap that observes SQLite', () => {
   const tap = { sqliteOpened: vi.fn() };
   expect([null, {}, tap].map(sqliteTapOf)).toEqual([null, null, tap]);
 });
+
+it('ends an iterator for good, without disturbing a later one, and refuses a closed statement', () =>
+  simulate(1, () => {
+    const statement = new StatementSync(new Connection(':memory:', 6, Error), 'values (1), (2)', {
+      returnArrays: true,
+    });
+    const [stale, rows] = [statement.iterate(), statement.iterate()];
+    rows.next();
+    stale.return?.();
+    expect([[...rows], rows.next().done]).toEqual([[[2]], true]);
+    statement.close();
+    expect(() => statement.get()).toThrow('statement has been finalized');
+  }));

@@ -126,3 +126,12 @@ it('is promoted only with a majority, and first replays what it has acknowledged
       ['promoted in place of db, without its last 7 bytes of WAL'],
     ]);
   }));
+
+it('stops following, and is not promoted, once another standby has been', () =>
+  simulate(1, async (world) => {
+    const { primary, cluster, promotedAfter } = await started(world, { failoverAfter: SECOND }, null);
+    await world.sleep('700ms');
+    cluster.promoted = 'other';
+    await world.sleep('5s');
+    expect([promotedAfter, primary.acknowledged]).toEqual([[], [0, 0]]);
+  }));

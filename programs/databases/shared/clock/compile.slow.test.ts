@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { chmodSync, readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryProject } from '../../../testing/temporary-project.ts';
 import { PROCESSORS, compileLibrary, compilerFor, sourceDigest } from './compile.ts';
 import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';
@@ -41,3 +42,11 @@ it.each(MADE.filter(hasSameCompiler))(
     expect(compileLibrary(name, processor).equals(made)).toBe(true);
   },
 );
+
+it('finds the version of a compiler only if it is installed', () => {
+  const folder = temporaryProject({ 'x86_64-linux-gnu-gcc': '#!/bin/sh\necho gcc 1; echo Copyright' });
+  chmodSync(`${folder}/x86_64-linux-gnu-gcc`, 0o755);
+  vi.stubEnv('PATH', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(PROCESSORS.map(compilerFor)).toEqual(['gcc 1', null]);
+});

@@ -37,6 +37,7 @@ export const outcomes = await outcomesOf({
   'wrong functions': () =>
     each(
       () => db.function('f', 1),
+      () => (db.function('big', () => 2n ** 64n), row(db, 'select big()')),
       () => db.aggregate('f', { step }),
       () => db.aggregate('f', { start: 0 }),
       () => outcomeOf(() => db.function('f'.repeat(300), step)).code,
