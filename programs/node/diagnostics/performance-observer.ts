@@ -70,11 +70,13 @@ export class PerformanceObserver {
     this.types = new Set(entryTypes ?? [...this.types, type ?? '']);
     observers.add(this);
     measureRequests(this.types);
-    if (buffered) for (const each of bufferedEntries.get()) this.enqueueEntry(each);
+    if (!buffered) return;
+    for (const each of bufferedEntries.get()) if (each.entryType === type) this.enqueueEntry(each);
   }
 
   disconnect(): void {
     this.isSingle = null;
+    this.types = new Set();
     entryObservers.get().delete(this);
     this.entries = [];
   }

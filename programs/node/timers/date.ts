@@ -72,17 +72,16 @@ function expectMeasure(given: readonly unknown[]): void {
           Object.entries(from).map(([key, value]) => [key, key === 'detail' ? null : known(value)]),
         )
       : undefined;
-  const checked = options === undefined ? given.slice(0, 1) : [name, options, ...others];
+  const checked = options === undefined ? given.slice(0, 1) : [name, options, ...others.map(known)];
   Reflect.apply(Reflect.get(real.performance, 'measure') as Call, real.performance, checked);
   real.performance.clearMeasures(name as string);
 }
 
-function measure(...given: [name: string, from?: string | EntryOptions, to?: string]): Entry {
+function measure(...given: [name: string, from?: string | EntryOptions | null, to?: string]): Entry {
   expectMeasure(given);
-  const [name, from = {}, to] = given;
-  const named = typeof from === 'string' ? { start: from } : {};
-  const options: EntryOptions =
-    typeof from === 'object' ? from : { ...named, ...(to === undefined ? {} : { end: to }) };
+  const [name, from, to] = given;
+  const named = typeof from === 'string' ? { start: from } : from;
+  const options: EntryOptions = { ...named, ...(to === undefined ? {} : { end: to }) };
   const { start, duration, detail = null } = options;
   const until =
     start === undefined || duration === undefined ? (options.end ?? elapsed()) : timeOf(start) + duration;
