@@ -90,6 +90,7 @@ function ownExitCode(): PropertyDescriptor {
       current = normalizeExitCode(code);
     },
     enumerable: true,
+    configurable: false,
   };
 }
 
