@@ -376,11 +376,19 @@ function attachIpcChannel(child: RunningProgram, port: MessagePort, serialise: S
     Object.assign(own, { connected: false });
     own.emit('disconnect');
   });
+  // Messages wait here for a listener: in the port's queue, they would hold back its `close` event.
+  const pending: unknown[] = [];
+  const deliver = (...messages: unknown[]): void => {
+    pending.push(...messages);
+    while (pending.length > 0 && own.listenerCount('message') > 0)
+      own.emit('message', pending.shift(), undefined);
+  };
   // The channel keeps the child alive once it has a listener.
   own.on('newListener', (name) => {
-    if (name === 'message' && port.listenerCount('message') === 0)
-      port.on('message', (message) => own.emit('message', message, undefined));
+    if (name !== 'message' && name !== 'disconnect') return;
+    if (port.listenerCount('message') === 0) port.on('message', deliver);
     if (name === 'disconnect') port.ref();
+    else if (pending.length > 0) process.nextTick(deliver);
   });
 }
 
