@@ -9,6 +9,8 @@ import type { ClusterWorkerState } from './cluster-worker-state.ts';
 
 type Messenger = SimulatedProcess & {
   readonly connected?: boolean;
+  /** Set in a worker that disconnects or exits on request. */
+  exitsAfterDisconnect?: boolean;
   send?(...given: unknown[]): boolean;
   disconnect?(): void;
 };
@@ -49,7 +51,7 @@ class Worker extends EventEmitter {
   kill(signal?: string): void {
     if ('kill' in this.process && this.process instanceof EventEmitter && 'spawnargs' in this.process)
       this.process.kill(signal);
-    else program().process.exit(0);
+    else Object.assign(program().process, { exitsAfterDisconnect: true }).exit(0);
   }
 
   destroy(signal?: string): void {
@@ -68,7 +70,7 @@ class Worker extends EventEmitter {
 
 /** Closes the current worker's servers, and then its IPC channel to the primary. */
 function disconnectWorker(): void {
-  const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
+  const own = program().process as Messenger;
   own.exitsAfterDisconnect = true;
   const { servers } = currentClusterWorker() ?? { servers: new Set<never>() };
   let left = servers.size;
@@ -132,6 +134,8 @@ class Primary extends EventEmitter {
     child.on('message', (message) => this.emit('message', worker, message, undefined));
     child.once('spawn', () => this.emitOnWorkerAndCluster(worker, 'online'));
     child.once('disconnect', () => {
+      if ((child.child.process as Messenger).exitsAfterDisconnect === true)
+        worker.exitedAfterDisconnect = true;
       if (worker.isDead()) this.forget(worker);
       this.emitOnWorkerAndCluster(worker, 'disconnect');
     });
@@ -170,7 +174,7 @@ class Primary extends EventEmitter {
 
 /** Creates the `node:cluster` module as a worker process sees it. */
 function workerClusterModule({ id }: ClusterWorkerState): object {
-  const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
+  const own = program().process as Messenger;
   const worker = new Worker(id, own);
   own.once('disconnect', () => {
     worker.emit('disconnect');
