@@ -241,11 +241,10 @@ export function positionOf(given: unknown): number | null {
 
 /** Validates the arguments of `fs.write` and returns the part of the buffer to write. */
 export function partToWrite(buffer: Uint8Array, given: readonly unknown[]): BufferRange {
-  const [first] = given;
-  const [offset, length, position] =
-    typeof first === 'object' && first !== null
-      ? [(first as RangeOptions).offset, (first as RangeOptions).length, (first as RangeOptions).position]
-      : given;
+  const [first, second, third] = given;
+  // As in Node, a null offset counts as empty options, so the arguments after it are ignored.
+  const { offset, length, position }: RangeOptions =
+    typeof first === 'object' ? (first ?? {}) : { offset: first, length: second, position: third };
   const from = offset ?? 0;
   expectInteger('offset', from, 0);
   const size = typeof length === 'number' ? length : buffer.byteLength - from;
