@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { streams } from '../../../sim/index.ts';
 import type { Disk as StoredDisk, HostOutbox, ProcessTypes } from '../../../sim/index.ts';
 import { Kernel } from '../../runtime/kernel.ts';
@@ -7,6 +7,10 @@ import { hostFor } from '../machines/host.ts';
 import { Disk } from './disk.ts';
 import { Files } from './files.ts';
 import type { DiskImage } from './journal.ts';
+import { afterPowerLoss, damage } from './power-loss.ts';
+import { imageOf, volumeWith, writing } from './testing/volumes.ts';
+import { bytesAt } from './volume.ts';
+import type { FileInode, Volume } from './volume.ts';
 
 const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
 
@@ -163,5 +167,60 @@ describe('after a power loss', () => {
     write(restarted, 'data/log', 'one');
     expect(contentOf(restarted, 'data/log')).toBe('one');
     expect(restarted.entriesOf('data').map(([name, { kind }]) => [name, kind])).toEqual([['log', 'file']]);
+  });
+});
+
+describe('the possible states of a file', () => {
+  const randoms = () => Array.from({ length: 100 }, (_, seed) => streams(seed).stream('disk'));
+  const textOf = (volume: Volume, node: number): string =>
+    String(bytesAt(volume.nodes.get(node) as FileInode));
+  const cut = (size: number) => ({ kind: 'truncate', node: 2, size }) as const;
+  const synced = (node: number, upTo: number) => ({ kind: 'synced', node, upTo }) as const;
+
+  it.each([
+    [
+      [cut(513), cut(512)],
+      ['....', '...', '..'],
+    ],
+    [
+      [cut(513), cut(512), synced(2, 11)],
+      ['...', '..'],
+    ],
+    [[cut(513), cut(512), synced(2, 12), synced(2, 11)], ['..']],
+    [
+      [cut(513), synced(1, 11)],
+      ['....', '...'],
+    ],
+    [[writing(2, 511, 'abc')], ['....', '.a..', '..bc', '.abc']],
+  ])('around a sector boundary follow from the journal %j', (changes, states) => {
+    const image = imageOf(volumeWith({ a: '.'.repeat(514) }), changes);
+    const found = randoms().map((random) => textOf(afterPowerLoss(image, random), 2).slice(510));
+    expect(new Set(found)).toEqual(new Set(states));
+  });
+
+  it('include its name once its new folder has been synced', () => {
+    const image = imageOf(volumeWith({ a: '' }), [
+      { kind: 'link', folder: 1, name: 'new', node: 3, creates: { kind: 'folder', mode: 0 } },
+      { kind: 'link', folder: 3, name: 'b', node: 2 },
+      synced(3, 12),
+    ]);
+    expect(new Set(randoms().map((random) => afterPowerLoss(image, random).linkCountOf(2)))).toEqual(
+      new Set([2]),
+    );
+  });
+
+  it.each([
+    [0, 'Xbc'],
+    [1, 'abX'],
+  ])('after damage differ only within the file, at either end of the random ranges (%i)', (end, text) => {
+    const random = streams(1).stream('disk');
+    vi.spyOn(random, 'pick').mockImplementation((files) => files[0]);
+    vi.spyOn(random, 'int').mockImplementation((...range) =>
+      range[1] === 255 ? 'X'.charCodeAt(0) : Number(range[end]),
+    );
+    const volume = volumeWith({ empty: '', a: 'abc' });
+    damage(volume, random);
+    expect(textOf(volume, 3)).toBe(text);
+    expect(() => damage(volumeWith({ empty: '' }), random)).not.toThrow();
   });
 });
