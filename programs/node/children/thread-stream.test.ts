@@ -10,6 +10,14 @@ it.each([
       'close ready,destroyed,closed,writableEnded,writableFinished',
     ],
   ],
+  [
+    "{ stream.end(); stream.end(); stream.write('more'); }",
+    [
+      'error ready,writableEnded the worker is ending',
+      'finish ready,destroyed,writableEnded,writableFinished',
+      'close ready,destroyed,closed,writableEnded,writableFinished',
+    ],
+  ],
   ["stream.write('fail')", ['error ready,destroyed failed', 'close ready,destroyed,closed']],
   [
     "stream.write('exit')",
@@ -29,7 +37,7 @@ it.each([
       });`,
     'app.js': `
       const stream = new (require('thread-stream'))({ filename: require.resolve('./transport.js') });
-      const FLAGS = ['ready', 'writable', 'destroyed', 'closed', 'writableEnded', 'writableFinished', 'writableNeedDrain'];
+      const FLAGS = ['ready', 'writable', 'destroyed', 'closed', 'writableEnded', 'writableFinished', 'writableNeedDrain', 'writableObjectMode'];
       const log = (name, value) => console.log([name, FLAGS.filter((flag) => stream[flag]), value?.message].join(' ').trim());
       for (const name of ['ready', 'line', 'finish', 'error', 'close']) stream.once(name, (value) => log(name, value));
       log(stream.write('hello'));
@@ -47,4 +55,18 @@ it.each([
     'the worker has exited false',
     'the worker has exited',
   ]);
+});
+
+it.each([
+  ['', []],
+  ['stream.end();', ['last words']],
+])('writes the remaining lines after an exit only if the stream was ended: %s', async (end, lines) => {
+  const folder = temporaryProject({
+    'package.json': {},
+    'transport.js': 'module.exports = () => process.stdout',
+    'app.js': `
+      const stream = new (require('thread-stream'))({ filename: 'file://' + require.resolve('./transport.js') });
+      stream.write('last words'); ${end} process.exit();`,
+  });
+  expect(await logsOf(join(folder, 'app.js'))).toEqual(lines);
 });

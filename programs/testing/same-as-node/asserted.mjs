@@ -17,3 +17,19 @@ printFailure(() => strict(0));
 printFailure(() => assert.ok());
 printFailure(() => assert(0, 'its own words'));
 console.log(assert.ok === assert, assert.strict === other, strict.equal === assert.strictEqual);
+printFailure(() => {
+  assert(text === `\`) and ${text}` /* a ) here */ || text === "it's \\ )" || text === 'b\\ )');
+});
+printFailure(() => assert(/ab\)[\]/)]c/.test(text) || { a: [text.length / 2] }.b / 2, null));
+printFailure(() => assert(text));
+printFailure(() => {
+  assert.ok(
+    // A ) in a comment.
+    text === 'b',
+  );
+});
+try {
+  assert(0);
+} catch ({ actual, expected, operator }) {
+  console.log(actual, expected, operator);
+}

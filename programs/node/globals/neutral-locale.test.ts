@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { locale } from '../../os/locale/current-locale.ts';
+import { DEFAULT_LOCALE } from '../../os/locale/locale.ts';
+import { LocaleDate } from './locale-functions.ts';
+import { useNeutralLocale } from './neutral-locale.ts';
+
+const state = (): unknown[] => [locale(), Date, new Date(0).constructor];
+
+it('lasts until its last user has ended', () => {
+  const original = Date;
+  const [endFirst, endSecond] = [useNeutralLocale(), useNeutralLocale()];
+  endFirst();
+  const between = state();
+  endSecond();
+  expect([between, state()]).toEqual([
+    [DEFAULT_LOCALE, LocaleDate, LocaleDate],
+    [null, original, original],
+  ]);
+  const local = new Date(2026, 0, 2).getTime();
+  expect([new LocaleDate(2026, 0, 2).getTime(), LocaleDate.parse('2026-01-02T00:00')]).toEqual([
+    local,
+    local,
+  ]);
+});
+
+it('leaves a `Date` in place that fake timers have installed meanwhile', () => {
+  const [original, fake] = [Date, new Proxy(Date, {})];
+  const end = useNeutralLocale();
+  globalThis.Date = fake;
+  end();
+  const left = Date;
+  globalThis.Date = original;
+  expect(left).toBe(fake);
+});
