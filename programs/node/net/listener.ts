@@ -50,7 +50,7 @@ function listenHostError(host: string, port: number): Error | null {
 
 /** The port in the arguments of `listen`. */
 function portOf([first]: readonly unknown[]): number {
-  if (typeof first === 'object' && first !== null && 'port' in first) return Number(first.port);
+  if (typeof first === 'object' && first !== null && 'port' in first) return Number(first.port ?? 0);
   return typeof first === 'number' || typeof first === 'string' ? Number(first) : 0;
 }
 
