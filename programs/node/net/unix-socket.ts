@@ -50,19 +50,17 @@ export function createSocketFile(
   if (path.startsWith('\0')) return null;
   const { files } = program();
   const { readableAll = false, writableAll = false } = access;
-  const { umask } = files;
+  // Node applies these permissions afterwards, regardless of the umask.
+  const added = (readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0);
+  const mode = (PERMISSIONS & ~files.umask) | added | S_IFSOCK;
   try {
-    // Node applies these permissions afterwards, regardless of the umask.
-    files.umask &= ~((readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0));
-    files.close(files.openFile(path, O_CREAT | O_EXCL | O_WRONLY, PERMISSIONS | S_IFSOCK));
+    files.close(files.openFile(path, O_CREAT | O_EXCL | O_WRONLY, mode));
     return null;
   } catch (error) {
     // A stale socket file from an earlier start blocks the path, as on a real machine.
     return (error as NodeJS.ErrnoException).code === 'EEXIST'
       ? listenError('EADDRINUSE', -98, 'address already in use', path)
       : listenError('EACCES', -13, 'permission denied', path);
-  } finally {
-    files.umask = umask;
   }
 }
 

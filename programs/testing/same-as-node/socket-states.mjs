@@ -241,7 +241,7 @@ await printEach(
 
 const folder = fs.mkdtempSync(`${tmpdir()}/sockets-`);
 process.chdir(folder);
-process.umask(0);
+process.umask(0o077);
 fs.writeFileSync('file', '');
 await printEach(
   'path',
