@@ -1,0 +1,65 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { Receiver } from './receiver.ts';
+
+const TEXT = 'abcdef';
+const steps = fc.array(
+  fc.oneof(fc.constantFrom('fin', 'pause', 'resume'), {
+    weight: 2,
+    arbitrary: fc.tuple(fc.nat(5), fc.integer({ min: 1, max: 4 })),
+  }),
+  { minLength: 15 },
+);
+
+it('delivers the gapless start of the stream and then its end, unless it is paused', () => {
+  fc.assert(
+    fc.property(steps, (all) => {
+      const receiver = new Receiver();
+      const chunks: string[] = [];
+      receiver.reader = { received: (data) => chunks.push(String(data)) > 0, ended: () => chunks.push('.') };
+      const arrived = Array.from({ length: TEXT.length + 1 }, () => false);
+      let [hasFin, isPaused, read] = [false, false, ''];
+      for (const step of all) {
+        if (step === 'fin') {
+          receiver.acceptFin(TEXT.length);
+          hasFin = true;
+        } else if (typeof step === 'string') {
+          receiver[step]();
+          isPaused = step === 'pause';
+        } else {
+          const [from, to] = [step[0], Math.min(step[0] + step[1], TEXT.length)];
+          receiver.accept(from, TEXT.slice(from, to));
+          arrived.fill(true, from, to);
+        }
+        const next = arrived.indexOf(false);
+        if (!isPaused) read = hasFin && next === TEXT.length ? `${TEXT}.` : TEXT.slice(0, next);
+        expect([
+          chunks.join(''),
+          receiver.nextSequence,
+          receiver.isInOrder(next),
+          receiver.isInOrder(next + 1),
+        ]).toEqual([read, next, !hasFin && !arrived.includes(true, next), false]);
+      }
+      expect(chunks).not.toContain('');
+    }),
+    { seed: 1, numRuns: 60 },
+  );
+});
+
+it.each([
+  [32_767, { window: 32_768, accepted: 32_768, announcesRoom: false }],
+  [32_768, { window: 32_767, accepted: 32_769, announcesRoom: true }],
+  [2 ** 22 - 1, { window: 0, accepted: 2 ** 22, announcesRoom: true }],
+  [2 ** 22, { window: 0, accepted: 2 ** 22, announcesRoom: true }],
+])('handles one more byte after %i unread ones: %j', (unread, expected) => {
+  const receiver = new Receiver();
+  expect(receiver.resume()).toBe(false);
+  receiver.pause();
+  receiver.accept(0, 'x'.repeat(unread));
+  receiver.accept(unread, 'x');
+  expect({
+    window: receiver.window,
+    accepted: receiver.nextSequence,
+    announcesRoom: receiver.resume(),
+  }).toEqual(expected);
+});
