@@ -74,3 +74,57 @@ it('delivers a multicast datagram to the members of its group, and to its own ma
       'sender one 127.0.0.1',
     ]);
   }));
+
+it('doubles the size of each buffer within the limits of Linux', () =>
+  simulate(1, async (world) => {
+    const handle = new UdpHandle();
+    handle.bind('0.0.0.0', 0);
+    const sizes = [0, 1, 5000, 0, 2 ** 30].map((size) =>
+      [true, false].map((isReceived) => handle.bufferSize(size, isReceived, {})),
+    );
+    expect(sizes).toEqual([
+      [212_992, 212_992],
+      [2304, 4608],
+      [10_000, 10_000],
+      [10_000, 10_000],
+      [2 ** 23, 2 ** 23],
+    ]);
+    await world.sleep(1);
+  }));
+
+it('binds to the family of the group that it joins, and frees its port when it is closed', () =>
+  simulate(1, async (world) => {
+    for (const [group, address, family, from] of [
+      [GROUP, '0.0.0.0', 'IPv4', '127.0.0.1'],
+      ['ff02::1', '::', 'IPv6', '::1'],
+    ] as const) {
+      const [handle, own] = [new UdpHandle(), { port: 0 }];
+      const senders: string[] = [];
+      handle.onmessage = (_size, _handle, _data, sender) => senders.push(sender.address);
+      expect([handle.addSourceSpecificMembership(from, group), handle.getsockname(own), own]).toMatchObject([
+        0,
+        0,
+        { address, family },
+      ]);
+      handle.setMulticastLoopback(1);
+      for (const to of [group, '10.9.9.9']) handle.send6(null, [], 0, own.port, to);
+      await world.sleep(1);
+      expect(senders).toEqual([from]);
+      expect([
+        handle.setMulticastTTL(-2),
+        handle.addMembership('::ff'),
+        handle.addMembership(group, 'name'),
+        handle.dropMembership('name'),
+      ]).toEqual([EINVAL, EINVAL, EINVAL, EINVAL]);
+      expect([from, group].map((each) => handle.dropSourceSpecificMembership(from, each))).toEqual([
+        EINVAL,
+        0,
+      ]);
+      for (const name of ['recvStart', 'unref', 'ref'] as const) {
+        handle[name]();
+        expect(handle.hasRef()).toBe(name !== 'unref');
+      }
+      handle.close();
+      expect(new UdpHandle().bind6(address, own.port)).toBe(0);
+    }
+  }));

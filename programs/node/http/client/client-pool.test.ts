@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import { simulate } from '../../../script/simulate.ts';
+import { inlineProgram } from '../../../testing/inline-program.ts';
+import { setTimeout } from '../../timers/timers.ts';
 import { Server } from '../../net/net.ts';
 import type { Socket } from '../../net/socket.ts';
 import { fetch } from '../fetch.ts';
@@ -33,3 +35,45 @@ it.each([
   });
   expect(idleTimes).toEqual(seconds === 0 ? [0, 0] : [seconds]);
 });
+
+it('reuses the connection that became idle last, needs no DNS for it, and forgets those that have closed', () =>
+  simulate(1, async (world) => {
+    const sockets: Socket[] = [];
+    const serve = (socket: Socket) => {
+      const number = sockets.push(socket);
+      socket.on('data', (data) => {
+        if (String(data).endsWith('\n'))
+          setTimeout(
+            () => socket.write(`HTTP/1.1 200 OK\r\ncontent-length: 1\r\n\r\n${number}`),
+            100 * number,
+          );
+      });
+    };
+    await world.start(
+      'api',
+      inlineProgram(() => ({
+        server: new Server(serve).listen(80),
+        close: (number: number) => void sockets[number - 1]?.end(),
+      })),
+    );
+    const get = () =>
+      fetch('http://api').then(
+        (response) => response.text(),
+        ({ cause }: Error) => String(cause),
+      );
+    await Promise.all([get(), get(), get()]);
+    await world.inject({ kind: 'isolate', node: 'test', only: 'dns', for: 9 * SECOND });
+    for (const [closed, expected] of [
+      [1, '3'],
+      [3, '2'],
+      [2, 'Error: getaddrinfo EAI_AGAIN api'],
+    ]) {
+      await world.call('api', 'close', closed);
+      await world.sleep(100);
+      expect(await get()).toBe(expected);
+    }
+    expect(await (await fetch('http://10.0.0.2')).text()).toBe('4');
+    await expect(fetch('http://10.0.0.2:81')).rejects.toMatchObject({
+      cause: { code: 'ECONNREFUSED', port: 81 },
+    });
+  }));

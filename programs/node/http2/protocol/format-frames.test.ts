@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { programLabels } from '../../../runtime/labels/labels.ts';
+import { formatFrames } from './format-frames.ts';
 import { END_HEADERS, FRAME, PREFACE, encodeFrame } from './frames.ts';
 import { encodeFields } from './header-block.ts';
 
@@ -35,4 +36,28 @@ it('describes HTTP/2 traffic readably in reports', () => {
     wordsOf(headers({ ':status': '200' }), headers({ 'grpc-status': '5', 'grpc-message': 'no order' })),
   ).toBe('200 OK, gRPC status 5 no order');
   expect(wordsOf(Buffer.from('\0\0\0\u0005hello'))).toBe('9 bytes "…hello"');
+});
+
+const data = (text: string, more = {}): Buffer =>
+  encodeFrame({ type: FRAME.data, flags: 0, stream: 1, payload: Buffer.from(text), ...more });
+const zeros = (type: number, length: number): Buffer => frame(type, Buffer.alloc(length));
+
+it.each<[string | null, ...Buffer[]]>([
+  ['a ping, a window update', zeros(FRAME.ping, 8), zeros(FRAME.windowUpdate, 4), zeros(FRAME.ping, 8)],
+  ['a stream reset, a disconnect', zeros(FRAME.reset, 4), zeros(FRAME.goaway, 8)],
+  ['the end of a message', data('')],
+  ['compressed headers', frame(FRAME.headers, Buffer.of(0xbe))],
+  ['CONNECT, 299, gRPC status 0', headers({ ':method': 'CONNECT', ':status': '299', 'grpc-status': '0' })],
+  ['plain text', data('plain text', { flags: 0x2f, stream: 2 ** 24 - 1 })],
+  ['1 bytes', data('\0\0\0\0\u0001\0')],
+  [null],
+  [null, data('a'), zeros(99, 0)],
+  [null, data('a', { flags: 0x30 })],
+  [null, data('a', { stream: 2 ** 24 })],
+  [null, zeros(FRAME.data, 16_385)],
+  [null, zeros(FRAME.goaway, 7)],
+  [null, zeros(FRAME.settings, 7)],
+  [null, zeros(FRAME.ping, 7)],
+])('summarizes the frames of case %# as %j', (summary, ...frames) => {
+  expect(formatFrames(Buffer.concat(frames))).toBe(summary);
 });

@@ -32,3 +32,21 @@ it('reads arbitrary bytes without throwing', () => {
     { seed: 1 },
   );
 });
+
+it('sets the given flags on the first frame of a header block, and END_HEADERS on the last', () => {
+  expect(headerFrames(1, 1, Buffer.alloc(2 * MAX_BYTES), MAX_BYTES)).toMatchObject([
+    { type: 1, flags: 1 },
+    { type: 9, flags: 4 },
+  ]);
+});
+
+it.each([
+  [126, '7e'],
+  [127, '7f00'],
+  [254, '7f7f'],
+  [255, '7f8001'],
+])('encodes the string length %i as in RFC 7541', (length, prefix) => {
+  const sent = [{ name: '', value: 'a'.repeat(length), isSensitive: false }];
+  expect(encodeFields(sent).toString('hex')).toBe(`0000${prefix}${'61'.repeat(length)}`);
+  expect(new HeaderDecoder().decode(encodeFields(sent))).toEqual(sent);
+});
