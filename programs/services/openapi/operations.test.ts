@@ -101,10 +101,12 @@ it('follows a reference into another file, and locates an error there', () => {
   );
 });
 
+const load = (document: object) =>
+  loadOpenApi(written(JSON.stringify({ openapi: '3.2.0', ...document }), 'small.json'));
+
 /** Calls the mock of a document that has the given fields. */
 function respond(line: string, document: object) {
-  const { routes } = loadOpenApi(written(JSON.stringify({ openapi: '3.2.0', ...document }), 'small.json'));
-  return routeCaller(routes, { calls: [] }).call(line);
+  return routeCaller(load(document).routes, { calls: [] }).call(line);
 }
 
 const returning = (media: object, headers = {}) => ({
@@ -205,4 +207,171 @@ it('keeps the operations beside the reference of a path item', () => {
   const paths = { '/a': { $ref: '#/components/pathItems/a', put: returning({ example: { by: 'put' } }) } };
   const bodies = ['GET /a', 'PUT /a'].map((line) => respond(line, { paths, components }).body);
   expect(bodies).toEqual([{ by: 'get' }, { by: 'put' }]);
+});
+
+const ONE_PATH = { paths: { '/a': { get: {} } } };
+const withServer = (url: string) => ({
+  ...ONE_PATH,
+  servers: [{ url, variables: { name: { default: 'own' }, open: { default: '<yours>' } } }],
+});
+
+it.each([
+  ['https://api.test:8443/v1//', ['api.test:8443'], '/v1'],
+  ['//{name}-eu.api.test/{name}', ['*-eu.api.test'], '/own'],
+  ['https://{name}', ['own'], ''],
+  ['https://{open}', [], ''],
+  ['https:///v1', [], '/v1'],
+  ['v1.2/api.json', [], '/v1.2/api.json'],
+  ['v1.beta2', [], '/v1.beta2'],
+])('reads the server %s', (url, hosts, base) => {
+  const api = load(withServer(url));
+  expect([api.hosts, Object.keys(api.routes)]).toEqual([hosts, [`GET ${base}/a`]]);
+});
+
+it('takes the servers of an operation, or else those of its path, or else those of the file', () => {
+  const item = { servers: [{ url: '/path' }], get: {}, put: { servers: [{ url: '/own' }] }, 'x-note': 1 };
+  const { routes } = load({
+    servers: [{ url: '/file' }],
+    paths: { ...ONE_PATH.paths, '/b': item, 'x-note': 1 },
+  });
+  expect(Object.keys(routes)).toEqual(['GET /file/a', 'GET /path/b', 'PUT /own/b']);
+});
+
+it.each<[object, string]>([
+  ...['api.test/v1', 'localhost:80', 'https://a b', 'https://<yours>', 'https://a:0'].map(
+    (url): [object, string] => [withServer(url), 'url must be an address'],
+  ),
+  ...['4.3', '30'].map((openapi): [object, string] => [{ openapi }, 'must be a version from 3.0 on']),
+  ...['2000', '1200'].map((status): [object, string] => [
+    { paths: { '/a': { get: { responses: { [status]: {} } } } } },
+    `and not '${status}'`,
+  ]),
+  [{ openapi: undefined }, 'this is not an OpenAPI file'],
+  [{ openapi: 3 }, 'the file has no operation'],
+  [{ paths: { '/a': { additionalOperations: { 'A B': {} } } } }, "'A B' is not an HTTP method"],
+])('rejects the document %j', (document, message) => {
+  expect(() => load(document)).toThrow(message);
+});
+
+/** An operation whose responses have their own names as bodies. */
+const withStatuses = (statuses: readonly string[], suffix = '') => ({
+  responses: Object.fromEntries(
+    statuses.map((name) => [name, { content: { 'text/plain': { example: name + suffix } } }]),
+  ),
+});
+
+it.each([
+  [['102', '302', '2XX', 'x-note'], 200, '2XX'],
+  [['103', '3xx', 'default'], 300, '3xx'],
+  [['404', 'default'], 200, 'default'],
+  [['404'], 404, '404'],
+])('picks the most successful of the responses %j', (statuses, status, body) => {
+  expect(respond('GET /a', { paths: { '/a': { get: withStatuses(statuses) } } })).toMatchObject({
+    status,
+    body,
+  });
+});
+
+it.each([
+  [
+    ['404', '429', '503', '5xx', 'default'],
+    [undefined, '429', '5xx', '503'],
+  ],
+  [['default'], [undefined, undefined, 'default', 'default']],
+])('takes its errors from the first operation with the responses %j', (statuses, bodies) => {
+  const { refusal } = load({
+    paths: { '/a': { get: withStatuses(statuses), put: withStatuses(statuses, ' again') } },
+  });
+  expect([404, 429, 500, 503].map((status) => refusal(status)?.body)).toEqual(bodies);
+});
+
+it('finds an idempotency key only among the header parameters', () => {
+  const parameters = [
+    { in: 'query', name: 'idempotency' },
+    { in: 'header', name: 'Trace' },
+  ];
+  const { keyHeader } = load({
+    paths: {
+      '/a': { parameters, put: {}, post: { parameters: [{ in: 'header', name: 'Idempotency-Key' }] } },
+    },
+  });
+  expect(['POST', 'PUT', 'GET'].map((method) => keyHeader(method, '/a'))).toEqual([
+    'idempotency-key',
+    null,
+    null,
+  ]);
+});
+
+it('sends the scalar examples of headers, except those of the transport', () => {
+  const next = '</b>; rel="next"';
+  const kept = { 'x-link': next, links: next, 'x-connection': 'a', connections: 'b' };
+  const examples = {
+    ...kept,
+    Link: next,
+    Connection: 'close',
+    text: ' a ',
+    number: 1,
+    flag: false,
+    list: [1],
+  };
+  const headers = Object.fromEntries(Object.entries(examples).map(([name, example]) => [name, { example }]));
+  expect(
+    respond('GET /a', { paths: { '/a': { get: { responses: { 200: { headers } } } } } }).headers,
+  ).toEqual({ ...kept, text: 'a', number: '1', flag: 'false' });
+});
+
+it.each([
+  ['*/*', '{"a":[],"next":1}', 'application/json', { a: [], next: null }],
+  ['application/hal+json', '12', 'application/hal+json', '12'],
+  ['application/json', 'text', 'application/json', 'text'],
+  ['text/html', 'text', 'text/csv', 'first'],
+])('prefers %s with the example %s only if it is JSON', (type, example, sentType, body) => {
+  const content = { 'text/csv': { example: 'first' }, [type]: { example } };
+  expect(respond('GET /a', { paths: { '/a': { get: { responses: { 200: { content } } } } } })).toEqual({
+    status: 200,
+    headers: { 'content-type': sentType },
+    body,
+  });
+});
+
+const UUID = '123e4567-e89b-42d3-a456-42661417400f';
+
+it.each<[string, object, unknown, object]>([
+  ['POST /a', { id: 70, size: 3 }, null, { id: 1, size: 3 }],
+  ['POST /a', { id: UUID }, {}, { id: '123e4567-e89b-42d3-a456-000000000001' }],
+  ['POST /a', { id: `x${UUID}` }, {}, { id: `x${UUID}1` }],
+  ['POST /a', { id: `${UUID}x` }, {}, { id: `${UUID}x1` }],
+  ['POST /a', { id: null }, {}, { id: null }],
+  ['POST /a', { id: 'a' }, { id: '5' }, { id: '5' }],
+  ['POST /a', { a: 1, b: 1, c: 1, d: 1 }, { a: '25', b: '2x', c: 'x2', d: [2] }, { a: 25, b: 1, c: 1, d: 1 }],
+  ['POST /a/5', { id: 70 }, { id: 6 }, { id: 5 }],
+  ['GET /a/5/b', { id: 70, key: 'a' }, {}, { id: 70, key: '5' }],
+])('fits the response to %s with the example %j to the body %j', (line, example, body, expected) => {
+  const item = { get: returning({ example }), post: returning({ example }) };
+  const { call, state } = routeCaller(
+    load({ paths: { '/a': item, '/a/{key}': item, '/a/{key}/b': item } }).routes,
+    { calls: [] },
+  );
+  expect(call(line, JSON.stringify(body), { 'content-type': 'application/json' }).body).toEqual(expected);
+  expect(state.calls).toHaveLength(line.startsWith('GET') ? 0 : 1);
+});
+
+const OWN = { $ref: '#/components/schemas/Own' };
+
+it.each<[string, object, object, unknown]>([
+  ['3.1.0', { maxLength: 3 }, { type: 'string', maxLength: 2 }, 'te'],
+  ['3.1.0', { maxLength: 1 }, { type: 'string', maxLength: 2 }, 't'],
+  ['3.1.0', { multipleOf: 6 }, { type: 'integer', multipleOf: 3 }, 6],
+  ['3.1.0', { title: 'a' }, { enum: ['b'] }, 'b'],
+  ['3.1.0', { required: ['a'] }, { properties: { a: {}, b: {} } }, { a: null }],
+  ['3.1.0', { properties: { a: { const: 1 } } }, { properties: { a: { const: 2 } } }, { a: 1 }],
+  ['3.1.0', {}, { items: OWN }, []],
+  ['3.1.0', {}, { items: { allOf: [OWN] } }, []],
+  ['3.1.0', {}, { items: { oneOf: [OWN] } }, []],
+  ['3.1.0', {}, { items: {} }, [null]],
+  ['3.0.0', { example: 1 }, { example: 2 }, 1],
+  ['3', { const: 1 }, { example: 2 }, 2],
+])('combines in OpenAPI %s the keywords %j with a reference to %j', (openapi, keywords, Own, value) => {
+  const paths = { '/a': { get: returning({ schema: { prefixItems: [{ ...OWN, ...keywords }] } }) } };
+  expect(respond('GET /a', { openapi, paths, components: { schemas: { Own } } }).body).toEqual([value]);
 });

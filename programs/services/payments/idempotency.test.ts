@@ -41,3 +41,20 @@ it('forgets a key after its lifetime', () => {
     expect(ids).toEqual([1, 1, 2]);
   });
 });
+
+it('accepts keys of up to 255 characters, for a day', () => {
+  expect([255, 256].map((length) => STRIPE_KEYS.refuse('k'.repeat(length))?.status)).toEqual([
+    undefined,
+    400,
+  ]);
+  expect(STRIPE_KEYS.lifetime).toBe(1440 * MINUTE);
+});
+
+it.each([
+  [undefined, false],
+  ['amount_too_large', false],
+  ['charge_already_captured', true],
+])('stores an error with the code %s: %s', (code, isStored) => {
+  const bytes = Buffer.from(JSON.stringify({ error: { code } }));
+  expect(STRIPE_KEYS.isStored({ status: 400, headers: {}, bytes })).toBe(isStored);
+});

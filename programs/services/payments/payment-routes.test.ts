@@ -180,22 +180,20 @@ it('takes a payment through a decline, a hold, a partial capture and two refunds
     ['charges/ch_3/capture', '', 'charge_invalid_parameter'],
     ['refunds', 'charge=ch_3', 'charge_not_refundable'],
   ];
-  expect(steps.map(([path, form]) => [path, form, step(path, form)])).toEqual(steps);
+  expect(steps.map(([path = '', form]) => [path, form, step(path, form)])).toEqual(steps);
   expect(state.paymentIntents[0]?.metadata).toEqual({ a: '1', c: '2' });
   expect(state.charges.map(({ amount_captured }) => amount_captured)).toEqual([0, 300, 0]);
   expect(get('refunds?charge=ch_2').body).toMatchObject({ data: [{ amount: 299 }, { amount: 1 }] });
 });
 
-it.each([
+it.each<[string, number, string | undefined]>([
   ['charges/none', 404, 'resource_missing'],
   ['charges/search', 404, undefined],
   ['charges?limit=x', 400, 'parameter_invalid_integer'],
   ['charges?starting_after=a&ending_before=b', 400, 'parameters_exclusive'],
-  ...['created[eq]=1', 'created=x', 'expand=customer', 'expand[]=a.b.c.d.e'].map((query) => [
-    `charges?${query}`,
-    400,
-    'parameter_invalid',
-  ]),
+  ...['created[eq]=1', 'created=x', 'expand=customer', 'expand[]=a.b.c.d.e'].map(
+    (query): [string, number, string] => [`charges?${query}`, 400, 'parameter_invalid'],
+  ),
 ])('rejects a GET of %s', (path, ...expected) => {
   const { status, body } = payments().get(path);
   expect([status, (body as { error: { code?: string } }).error.code]).toEqual(expected);
@@ -208,4 +206,95 @@ it.each([
   const keys = Array.from({ length: 50 + more }, (_, at) => `metadata[k${at}]=1`).join('&');
   const forms = [keys, `metadata[${'k'.repeat(40 + more)}]=1`, `metadata[k]=${'v'.repeat(500 + more)}`];
   expect(forms.map((form) => payments().post('customers', form).status)).toEqual([status, status, status]);
+});
+
+it('returns whole objects, and sends them in its events', () => {
+  const mock = Object.assign(payments(), { now: 5999 });
+  const common = { created: 5, metadata: { a: '1' } };
+  const terms = { ...common, amount: 500, currency: 'usd', customer: 'cus_1', description: 'Tea' };
+  const customer = {
+    ...common,
+    id: 'cus_1',
+    object: 'customer',
+    email: 'a@b',
+    name: null,
+    default_source: null,
+  };
+  expect(mock.post('customers', 'email=a@b&metadata[a]=1').body).toEqual(customer);
+  expect(mock.webhooks).toEqual([
+    { id: 'evt_1', type: 'customer.created', object: 'event', created: 5, data: { object: customer } },
+  ]);
+  mock.post('payment_intents', `${PRICE}&payment_method=visa&customer=cus_1&description=Tea&metadata[a]=1`);
+  expect(mock.post('payment_intents/pi_1/confirm', 'expand[]=latest_charge').body).toEqual({
+    ...terms,
+    id: 'pi_1',
+    object: 'payment_intent',
+    status: 'succeeded',
+    client_secret: 'pi_1_secret',
+    capture_method: 'automatic',
+    payment_method: 'visa',
+    amount_received: 500,
+    last_payment_error: null,
+    next_action: null,
+    latest_charge: {
+      ...terms,
+      id: 'ch_1',
+      object: 'charge',
+      status: 'succeeded',
+      paid: true,
+      payment_intent: 'pi_1',
+      captured: true,
+      amount_captured: 500,
+      amount_refunded: 0,
+      refunded: false,
+    },
+  });
+});
+
+it.each<[string, object, object]>([
+  ['charges', { amount: 99_999_999, capture: false }, { amount: 99_999_999, captured: false }],
+  ['charges', { amount: 1e9, currency: 'idr' }, { amount_captured: 1e9 }],
+  ['charges', { description: {}, metadata: { a: 1 } }, { description: null, metadata: { a: '1' } }],
+  ['charges', { customer: 'cus_1', source: '' }, { error: { code: 'missing' } }],
+  [
+    'charges',
+    { customer: 'cus_1', expand: ['customer.customer.customer.customer'] },
+    { customer: { id: 'cus_1' } },
+  ],
+  [
+    'charges',
+    { source: 'threeDSecureRequired' },
+    { error: { code: 'authentication_required', charge: 'ch_1' } },
+  ],
+  ['payment_intents', { payment_method: '' }, { error: { code: 'parameter_missing' } }],
+  ['payment_intents', { return_url: 'a', off_session: false }, { next_action: { type: 'redirect_to_url' } }],
+  [
+    'payment_intents',
+    { error_on_requires_action: true },
+    { error: { payment_intent: { payment_method: null } } },
+  ],
+])('handles a POST to %s with the JSON parameters %j', (path, parameters, expected) => {
+  const { call, post } = payments();
+  post('customers');
+  const card =
+    path === 'charges' ? { source: 'visa' } : { confirm: true, payment_method: 'threeDSecureRequired' };
+  const body = JSON.stringify({ amount: 500, currency: 'usd', ...card, ...parameters });
+  expect(call(`POST /v1/${path}`, body, { 'content-type': 'application/json' }).body).toMatchObject(expected);
+});
+
+it.each(['customer.data', 'data.fees'])('does not simulate the expansion of %s', (path) => {
+  expect(() => payments().get(`charges?expand[]=${path}`)).toThrow(`expand: ${path}`);
+});
+
+it.each([
+  ['', 10],
+  ['limit=0', 1],
+  ['limit=101', 100],
+  ['created[lt]=3', 3],
+  ['customer=cus_1&payment_intent=pi_1', 0],
+])('limits the list for the query %j to %i charges', (query, length) => {
+  const mock = payments();
+  mock.post('customers');
+  for (mock.now = 0; mock.now <= 100_000; mock.now += 1000) mock.post('charges', `${CHARGE}&customer=cus_1`);
+  expect(mock.get(`charges?${query}`).body).toHaveProperty('data.length', length);
 });

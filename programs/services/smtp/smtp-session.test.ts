@@ -85,3 +85,38 @@ it('responds to any input with well-formed replies, whatever its chunks', () => 
     { seed: 1 },
   );
 });
+
+const FEATURES = '250-mail\r\n250-PIPELINING\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250-ENHANCEDSTATUSCODES\r\n';
+
+it('offers AUTH after STARTTLS, and forgets what preceded it', () => {
+  const session = new SmtpSession('mail', false);
+  const dialogue = [
+    ['', '502'],
+    [' helo a', '250 mail'],
+    ['EHLO a', `${FEATURES}250 STARTTLS`],
+    ['AUTH XPLAIN', '504'],
+    ['AUTH PLAINS', '504'],
+    ['auth  login', `334 ${btoa('Username:')}`],
+    ['YW5u', `334 ${btoa('Password:')}`],
+    ['YQ==', '235'],
+    ['MAIL MAIL FROM:<a>', '501'],
+    ['MAIL  FROM: <a>', '250'],
+    ['RCPT RCPT TO:<a>', '501'],
+    ['STARTTLS now', '501'],
+    ['STARTTLS \r\nNOOP', '220'],
+    ['STARTTLS', '503'],
+    ['AUTH PLAIN !', '501 5.5.2'],
+    ['AUTH PLAIN *', '501 5.7.0'],
+    ['AUTH PLAIN YQ==', '235'],
+    ['EHLO a', `${FEATURES}250 AUTH PLAIN LOGIN XOAUTH2`],
+    ['NOOP', '250'],
+    ['VRFY a', '252'],
+    ['QUIT', '221'],
+  ] as const;
+  const replies = dialogue.map(([line, { length }]) => {
+    session.receive(Buffer.from(`${line}\r\n`));
+    const action = session.next();
+    return [line, action?.kind === 'reply' && action.text.slice(0, length)];
+  });
+  expect(replies).toEqual(dialogue);
+});

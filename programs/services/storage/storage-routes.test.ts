@@ -214,3 +214,68 @@ it('has only short texts in its state, and restores other contents as zeros', ()
     contents.map((_, at) => restored.call(`GET /b/${at}?response-content-type=text/plain`).body),
   ).toEqual([contents[0], '\0'.repeat(1001), '\0']);
 });
+
+it('joins the parts of an upload, and derives its ETag from their digests', () => {
+  const { call, outcome, state } = storage();
+  const md5 = (bytes: Buffer) => createHash('md5').update(bytes).digest();
+  const parts = [Buffer.alloc(5 * 2 ** 20), Buffer.from('x')];
+  call('POST /b/a?uploads');
+  const list = parts.map((part, at) => {
+    const { headers } = call(`PUT /b/a?uploadId=upload1&partNumber=${9999 + at}`, part);
+    return `<PartNumber>${9999 + at}</PartNumber><ETag>${headers['etag']}</ETag>`;
+  });
+  expect(outcome('POST /b/a?uploadId=upload1', list.join(''))).toBe(200);
+  expect(state.objects['b/a']).toEqual({
+    size: 5 * 2 ** 20 + 1,
+    etag: `"${md5(Buffer.concat(parts.map(md5))).toString('hex')}-2"`,
+  });
+});
+
+const UPLOAD = '/b/a?uploadId=upload1';
+const FIRST_PART = '<PartNumber>1</PartNumber>';
+
+it.each<[string, string, Record<string, string>, string | number]>([
+  [`PUT ${UPLOAD}&partNumber=1.5`, '', {}, 'InvalidArgument'],
+  [`PUT ${UPLOAD}&partNumber=1`, '', { 'content-md5': 'AAAA' }, 'InvalidDigest'],
+  [`PUT ${UPLOAD}&partNumber=1`, '', { 'x-amz-copy-source': 'b/a' }, 'NotImplemented'],
+  [`POST ${UPLOAD}`, FIRST_PART, {}, 'MalformedXML'],
+  [`POST ${UPLOAD}`, `${FIRST_PART}<ETag>*</ETag>`, {}, 'InvalidPart'],
+  [`POST ${UPLOAD}`, `${FIRST_PART}<ETag>${ETAG}</ETag>`, { 'if-none-match': '*' }, 'PreconditionFailed'],
+  [`DELETE ${UPLOAD}`, '', {}, 204],
+  ['DELETE /b/other?uploadId=upload1', '', {}, 'NoSuchUpload'],
+  ['POST /b?delete', '<Key>a</Key>', { 'content-md5': 'AAAA' }, 'InvalidDigest'],
+  ['GET /b?list-type=2&max-keys=x', '', {}, 'InvalidArgument'],
+  ['GET /b/a?response-a:b=1', '', {}, 'InvalidArgument'],
+  ['GET /b/a?prefixes', '', {}, 'NotImplemented'],
+  ['GET /b/a?no-prefix', '', {}, 'NotImplemented'],
+  ['GET /b/a', '', { range: 'kilobytes=5-' }, 200],
+  ['GET /b/a?X-Amz-Date=20251231T235950Z&X-Amz-Expires=10.5', '', {}, 200],
+  ['PUT /', '', {}, 'NotImplemented'],
+  ['PUT /b', '', {}, 200],
+  [`PUT /b/${'k'.repeat(1024)}`, '', {}, 200],
+])('responds during an upload to request %#', (line, body, headers, expected) => {
+  const { outcome, call } = storage();
+  call('POST /b/a?uploads');
+  call(`PUT ${UPLOAD}&partNumber=1`, 'x');
+  expect(outcome(line, body, headers)).toBe(expected);
+});
+
+it('does not simulate versions', () => {
+  const { call } = storage();
+  expect(() => call('POST /b?delete', '<VersionId>1</VersionId>')).toThrow('VersionId');
+  expect(() => call('PUT /b/c', '', { 'x-amz-copy-source': 'b/a?versionId=1' })).toThrow('versionId');
+});
+
+it.each([
+  [false, ['a']],
+  [true, []],
+])('lists the deleted keys unless it is quiet (%s)', (isQuiet, keys) => {
+  const { body } = storage().call('POST /b?delete', `<Quiet>${isQuiet}</Quiet><Key>a</Key>`);
+  expect(textsOf(String(body), 'Key')).toEqual(keys);
+});
+
+it('recognizes a chunked body by its decoded length', () => {
+  const { call, state } = storage();
+  call('PUT /b/a', '1\r\ny\r\n0\r\n\r\n1\r\nz', { 'x-amz-decoded-content-length': '1' });
+  expect(state.objects['b/a']?.text).toBe('y');
+});
