@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { Stream } from '../random/stream.ts';
+import { withExtremeDraws } from '../testing/extreme-draws.ts';
 import { SmallSpace, nameOfMove, subjectOf } from './testing/small-space.ts';
 import type { NodeParts } from './testing/small-space.ts';
 import { Walk } from './walks.ts';
@@ -67,4 +68,16 @@ it('ends after 200 steps, unless it draws a crash', () => {
   };
   expect(walked([sender, loop, {}], [FIRST_OUTCOME]).split(',')).toHaveLength(200);
   expect(walked([sender, loop, {}], [])).toBe('b x !1');
+});
+
+it('may leave out every kind of external event except for starts', () => {
+  const space = new SmallSpace(
+    subjectOf([{ ...upToTwo, autostart: false, requests: ['x'], mayCrash: true }]),
+  );
+  const moves = withExtremeDraws('min', [], () => {
+    const walk = new Walk(space, new Stream(''));
+    walk.run();
+    return walk.moves;
+  });
+  expect(moves.map(nameOfMove)).toEqual(['start a']);
 });

@@ -54,6 +54,7 @@ const crashOfB: ScriptedRun = { faults: [[12, { kind: 'crash', node: 'b' }]] };
 
 it.each<[Objectives, Call[], string | null, ScriptedRun?]>([
   [{ p99: 10 }, [FIRST, [10, 10]], null],
+  [{ p99: 10 }, [FIRST, [20, 1], [50, 50]], '61: at most 2 of 3; missed: requests of c, sent at 50'],
   [{ p99: 10 }, [FIRST, [1, 11]], '12: at most 1 of 2; missed: requests of b, sent at 1'],
   [{ p50: 10 }, [FIRST, [20, 50]], null],
   [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Monitor } from '../../property/property.ts';
-import { Hooks } from './hooks.ts';
 import type { StateParts } from '../spec/system.ts';
+import { Hooks } from './hooks.ts';
 
 interface Pair {
   readonly left: number;
@@ -144,4 +144,33 @@ describe("a monitor's onDeliver", () => {
     expect(heardBy()).toEqual(KINDS.map((kind) => `1→2 ${kind} of 3`));
     expect(() => heardBy(['votes'])).toThrow('unknown kind: votes');
   });
+});
+
+it.each([
+  'step',
+  'durable',
+  'send',
+  'lost',
+  'saving',
+  'deliver',
+  'request',
+  'respond',
+  'note',
+  'timerSet',
+  'timerClear',
+  'timer',
+  'armed',
+  'faultSkipped',
+  'start',
+  'stop',
+  'fault',
+  'conditions',
+  'end',
+] as const)('notifies each monitor of %s once, in the order of attachment', (event) => {
+  const hooks = new Hooks(['ping']);
+  const called: number[] = [];
+  for (const n of [1, 2])
+    hooks.attach({ [`on${event.charAt(0).toUpperCase()}${event.slice(1)}`]: () => called.push(n) });
+  Reflect.apply(hooks[event], hooks, [0, 0, 0, 0, 0]);
+  expect(called).toEqual([1, 2]);
 });
