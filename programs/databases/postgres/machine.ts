@@ -189,9 +189,7 @@ export class DatabaseMachine {
       // 4. A primary ships the log flushed so far, and a promoted standby checks its inherited invariants.
       await this.role?.afterRound(this.data.server);
       // 5. Commits that are still unflushed get a later task that flushes them.
-      await this.asyncCommits.scheduleFlush((task) => {
-        this.enqueue(task);
-      });
+      await this.asyncCommits.scheduleFlush((task) => this.enqueue(task));
       // 6. The next timer is known only now, when every session is idle or blocked.
       this.setAlarm();
     });
