@@ -18,7 +18,7 @@ const codeOf = ({ code, message }) => code?.replace('SSL/TLS', 'SSLV3') ?? messa
 const summaryOf = (socket) => [
   socket.getProtocol(),
   socket.isSessionReused(),
-  socket.getPeerCertificate().bits,
+  fieldsOf(socket.getPeerCertificate(), 'bits issuerCertificate'),
   fieldsOf(socket, 'authorized authorizationError servername alpnProtocol'),
 ];
 const serverWith = (options) => tls.createServer({ ...ec, ca: rsa.cert, noDelay: true, ...options });
@@ -255,6 +255,7 @@ await printEach(
 
 await printResults({
   positional: () => text(tls.connect(address.port, address.host, TRUST).end('a')),
+  lateWrite: (socket = connect()) => once(socket, 'secureConnect').then(() => text(socket.end('a'))),
   endAtOnce: () => text(connect().end()),
   large: async () => (await text(connect().end(Buffer.alloc(300_000)))).length,
   ownBuffer: () =>
