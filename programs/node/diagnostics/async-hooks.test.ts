@@ -18,7 +18,7 @@ it('runs the main module with async id 1, and does not destroy an interval that 
 it("hides a child's resources and channel messages from its parent", async () => {
   const logs = await logsOfCode(`
     require('async_hooks').createHook({ init: (id, type) => /^Own/.test(type) && console.log(type) }).enable();
-    require('diagnostics_channel').subscribe('child_process', () => console.log('spawned'));
+    require('diagnostics_channel').subscribe('child_process', (message) => console.log(message.process.spawnargs[2] ? 'spawned' : 'foreign'));
     const start = (name, code) =>
       \`new (require('async_hooks').AsyncResource)('\${name}'); require('child_process').spawn('node', ['-e', \${JSON.stringify(code)}])\`;
     eval(start('OwnParent', start('OwnChild', '')));`);

@@ -14,9 +14,9 @@ it('shows project files with ordinary modes until they are removed, but not in a
       console.log(...['.', '/'].map((path) => fs.readdirSync(path).includes('data')), ...fs.readdirSync('data'));
       console.log(...['data', 'data/a.txt'].map((path) => fs.statSync(path).mode.toString(8)));
       fs.unlinkSync('data/a.txt');
-      console.log(...fs.readdirSync('data'));`,
+      console.log(...fs.readdirSync('data'), fs.readFileSync('data/b.txt', 'utf8'));`,
   });
-  expect(await logsOf(join(folder, 'app.js'))).toEqual(['false true a.txt b.txt', '40755 100644', 'b.txt']);
+  expect(await logsOf(join(folder, 'app.js'))).toEqual(['false true a.txt b.txt', '40755 100644', 'b.txt b']);
 });
 
 it.each(['runs', 'is killed'])('writes unsynced data back within 30 s if the program %s', async (fate) => {
