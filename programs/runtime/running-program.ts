@@ -189,7 +189,8 @@ export class RunningProgram {
 
   /** Handles an uncaught exception or unhandled rejection. */
   fail(error: unknown, promise: unknown = null): void {
-    const isAlreadyHandled = promise === null && this.handledError?.error === error;
+    const isAlreadyHandled =
+      promise === null && this.handledError !== null && this.handledError.error === error;
     this.handledError = null;
     if (!isAlreadyHandled) this.termination.fail(this.process, error, promise);
   }
