@@ -25,3 +25,14 @@ it('treats `throw undefined` as an uncaught exception, as Node does', async () =
   const code = "process.on('uncaughtException', console.log); setTimeout(() => { throw undefined; });";
   expect(await run('main.cjs', code)).toEqual(['undefined uncaughtException', 'exit']);
 });
+
+it('passes on a rejection whose reason has no prototype, as Node does', async () => {
+  const code =
+    "process.on('uncaughtException', ({ message }) => console.log(message.split('reason ')[1])); Promise.reject(Object.create(null));";
+  expect(await run('main.cjs', code)).toEqual(['"[object Object]".', 'exit']);
+});
+
+it('crashes with an uncaught value that has no prototype', async () => {
+  const file = join(temporaryProject({ 'main.cjs': 'throw Object.create(null);' }), 'main.cjs');
+  expect(await logsOf(file, { restart: '5s' })).toEqual(['Uncaught [Object: null prototype] {}']);
+});

@@ -279,16 +279,25 @@ export class Termination {
 
 /** The error that handlers get for a rejection with a non-error reason. */
 function unhandledRejectionError(reason: unknown): Error {
-  const reasonText =
-    typeof reason === 'object' && reason !== null ? `#<${reason.constructor.name}>` : String(reason);
+  const isInstance = typeof reason === 'object' && typeof reason?.constructor === 'function';
+  const reasonText = isInstance ? `#<${reason.constructor.name}>` : textOf(reason);
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise which ' +
     `was not handled with .catch(). The promise rejected with the reason "${reasonText}".`;
   return Object.assign(new Error(message), { code: 'ERR_UNHANDLED_REJECTION' });
 }
 
+/** Converts a thrown value to text, even an object without a prototype. */
+function textOf(value: unknown): string {
+  try {
+    return String(value);
+  } catch {
+    return Object.prototype.toString.call(value);
+  }
+}
+
 function summarizeError(error: unknown): EndNote['error'] {
-  const [message = ''] = String(error).split('\n', 1);
+  const [message = ''] = textOf(error).split('\n', 1);
   const place =
     error instanceof Error ? currentProgramOrNull()?.sourceLocations?.firstOwnLocation(error) : null;
   return { message, place: place ?? null };
