@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { SECOND, defineSystem, faultKey } from '../../sim/index.ts';
-import type { DefinedSystem } from '../../sim/index.ts';
+import { MILLISECOND, SECOND, always, defineSystem, faultKey } from '../../sim/index.ts';
+import type { DefinedSystem, Process, ProcessTypes } from '../../sim/index.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
 import { loadPrograms } from './load-programs.ts';
 import { httpClient } from './program.ts';
+import { calibrate } from './calibration.ts';
 
 /** A server that responds with 503 for 7 s, and then takes 300 ms for each request. */
 function slowService(isSerial: boolean): DefinedSystem {
@@ -100,4 +101,83 @@ it('calibration does not count a program as ready while the server that it conne
   const { attempts } = await observedRun(system);
   expect(attempts?.[0]?.failures).toEqual([]);
   expect(attempts?.[0]?.succeeded).toBeGreaterThan(0);
+});
+
+/** A server as a function from the time of a request, in milliseconds, to its latency and its response. */
+type Server = (ms: number) => readonly [latency: number, response: object];
+
+const [OK, FAILED, REFUSED] = [{ status: 200 }, { status: 503 }, { error: 'ECONNREFUSED' }];
+const readyAt =
+  (start: number, latency = 0, before: object = REFUSED): Server =>
+  (ms) =>
+    ms < start ? [0, before] : [latency, OK];
+
+/** Calibrates a pure client that models its servers, and returns the URLs that it was asked for. */
+async function calibrated(
+  servers: Record<string, Server>,
+  urls = Object.keys(servers).map((name) => `http://${name}`),
+) {
+  const probes: string[] = [];
+  const pending: { id: number; due: number; response: object }[] = [];
+  const ann: Process<ProcessTypes> = {
+    timers: ['respond'],
+    start: (_self, _disk, _incarnation, now) => now,
+    step(startedAt, input, now, out) {
+      if (input.kind === 'request') {
+        const { url } = input.body as { url: string };
+        const [latency, response] = servers[new URL(url).host]?.((now - Number(startedAt)) / MILLISECOND) ?? [
+          0,
+          FAILED,
+        ];
+        probes.push(url);
+        pending.push({ id: input.id, due: now + latency * MILLISECOND, response });
+      }
+      pending.sort((a, b) => a.due - b.due);
+      for (const { id, response } of pending.splice(0, pending.filter(({ due }) => due <= now).length))
+        out.respond(id, response);
+      if (pending[0] !== undefined) out.setTimer(0, pending[0].due - now, pending[0].due - now);
+      return startedAt;
+    },
+  };
+  const system = defineSystem({ nodes: { ann }, faults: [], properties: [always('it runs', () => true)] });
+  const plan = { faults: [], requests: urls.map((url) => ({ at: 0, node: 'ann', body: { url } })) };
+  const baseline = { delays: [10, 9], syncing: ['db'], silent: ['ann', 'db'] };
+  const result = await calibrate(
+    { ...system, generate: (seed) => ({ ...system.generate(seed), plan }) },
+    baseline,
+  );
+  return { ...result, probes };
+}
+
+// The start is 125 % of the time of the first response, rounded up to 100 ms.
+it.each<[string, Record<string, Server>, [start: number, serviceTime: number, probes: number]]>([
+  ['is ready at once', { a: readyAt(0, 20) }, [0, 20, 13]],
+  ['is ready at the second probe', { a: readyAt(50) }, [200, 0, 13]],
+  ['is probed less often after 5 s', { a: readyAt(5050, 20) }, [6900, 20, 64]],
+  ['serves requests concurrently', { a: readyAt(0, 350) }, [500, 100, 19]],
+  ['is slow only at first', { a: (ms) => [ms < 50 ? 90 : 20, OK] }, [0, 20, 13]],
+  ['serves one request', { a: (ms) => [30, ms < 50 ? OK : REFUSED] }, [0, 30, 62]],
+  ['serves two requests', { a: (ms) => [350, ms < 150 ? OK : FAILED] }, [500, 350, 62]],
+  ['only fails', { a: (ms) => [0, ms < 950 ? REFUSED : FAILED] }, [1300, 10, 74]],
+  ['has two servers', { a: readyAt(0, 40), b: readyAt(950, 20, FAILED) }, [1300, 40, 34]],
+  [
+    'has a server that never starts',
+    { a: readyAt(0, 40), b: readyAt(950), c: readyAt(Infinity) },
+    [1300, 40, 214],
+  ],
+])('measures a service that %s', async (_name, servers, expected) => {
+  const { start, serviceTime, probes } = await calibrated(servers);
+  expect([start / MILLISECOND, Math.round(serviceTime / MILLISECOND), probes.length]).toEqual(expected);
+});
+
+it('probes each kind of request before it repeats one, skips links, and merges the profiles', async () => {
+  const [one, two] = ['http://a/1', 'http://a/2'];
+  const { probes, habits, starts } = await calibrated({ a: readyAt(0) }, [one, one, '{next}', two]);
+  expect(probes.slice(0, 5)).toEqual([one, two, one, one, two]);
+  expect({ starts, ...habits }).toMatchObject({
+    starts: true,
+    delays: [9, 10],
+    syncing: ['db'],
+    silent: ['ann'],
+  });
 });

@@ -4,6 +4,8 @@ import type { ServiceChoices, SystemInput } from '../../../sim/index.ts';
 import { hasPowerOutages, serviceFaults } from '../../../sim/input/drawn-faults.ts';
 import type { StatedFaults } from '../../../sim/input/drawn-faults.ts';
 import { withPowerOutage } from './power-outage.ts';
+import { generatedFaults, isolationAt, rangeOf } from '../testing/service-inputs.ts';
+import type { ServiceChanges } from '../testing/service-inputs.ts';
 
 const CHAOS = 10 * SECOND;
 
@@ -46,4 +48,29 @@ it.each<[string, readonly string[], StatedFaults]>([
 
 it('every run has one if it is the only kind of fault', () => {
   expect(outages(['a', 'b'], ['powerOutage'], [])).toHaveLength(60);
+});
+
+it.each<[ServiceChanges, number]>([
+  [{ general: [] }, 10],
+  [{ kinds: [] }, 10],
+  [{ calibration: { starts: false } }, 0],
+  [{ chaos: 3 * SECOND }, 10],
+  [{ chaos: 3 * SECOND - 1 }, 0],
+])('a service with %j has one in %d of 60 runs', (changes, count) => {
+  expect(generatedFaults(withPowerOutage, changes)).toHaveLength(count);
+});
+
+it('a sixth of the seeds that are texts have one', () => {
+  expect(generatedFaults(withPowerOutage, { prefix: 'seed', seeds: 600 }).length / 600).toBeCloseTo(1 / 6, 1);
+});
+
+it('it comes after 30 % to 90 % of the time in which the service is ready, and lasts up to 3 s', () => {
+  const faults = [isolationAt(0), isolationAt(12 * SECOND)];
+  const crashes = generatedFaults(withPowerOutage, { kinds: [], general: [], seeds: 400, faults }).flatMap(
+    (run) => run.slice(1, -1),
+  );
+  expect([rangeOf(crashes, 'at'), rangeOf(crashes, 'for')]).toEqual([
+    [5000, 11_000],
+    [100, 3000],
+  ]);
 });
