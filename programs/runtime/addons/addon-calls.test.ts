@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 import { program } from '../program.ts';
+import { wrapAddon } from './addon-calls.ts';
+import { withSimulatedFiles } from './sharp.ts';
 
 /** Runs a program whose package `name` has an addon. A mock of `bindings` loads that, and it runs outside the simulation. */
 async function withAddon(name: string, addon: string, code: string): Promise<unknown> {
@@ -15,7 +17,7 @@ async function withAddon(name: string, addon: string, code: string): Promise<unk
   });
   let result: unknown;
   await simulate(1, async (world) => {
-    await world.start('app', program(join(folder, 'app.js')));
+    await world.start('app', program(join(folder, 'app.js'), { addons: ['own'] }));
     result = await world.call('app', 'run');
   });
   return result;
@@ -101,3 +103,70 @@ it('gives sharp the files of the simulated disk', async () => {
     `jpeg jpeg png webp gif tiff tiff heif heif${' input'.repeat(7)}`,
   ]);
 });
+
+it.each([
+  [{ fileOut: 'a.dzi' }, 'tiles or a vips file as output'],
+  [{ input: { textFontfile: 'a' } }, 'a font file'],
+  [{ withIccProfile: 'p3/cmyk' }, 'an ICC profile in a file'],
+])('refuses the options %j of sharp', async (options, what) => {
+  await expect(simulate(1, () => Promise.resolve(withSimulatedFiles([options])))).rejects.toThrow(
+    `sharp with ${what}`,
+  );
+});
+
+it('writes no file for an error of sharp, or for its metadata', () =>
+  simulate(1, async (world) => {
+    const results: unknown[] = [];
+    const [, done] = withSimulatedFiles([{ fileOut: 'a' }, (...all: unknown[]) => results.push(all)]) as [
+      unknown,
+      (...all: unknown[]) => void,
+    ];
+    done('error', 1, 2);
+    done(null, 1);
+    await world.sleep(1);
+    expect(results).toEqual([['error'], [null, 1, undefined]]);
+    expect(withSimulatedFiles([{ formatOut: 'dz' }])[0]).toEqual({ formatOut: 'dz', fileOut: '' });
+  }));
+
+it('runs an allowed addon that is a single function', async () => {
+  const code = 'const start = performance.now(); return [await addon(), performance.now() > start];';
+  expect(await withAddon('own', 'async () => 1', code)).toEqual([1, true]);
+});
+
+it("leaves an addon's constants alone, wraps a class once, and passes calls from outside a run through", () => {
+  class Job {
+    run = 1;
+    start(): Promise<number> {
+      return Promise.resolve(this.run);
+    }
+  }
+  const constants = { none: null, missing: undefined, size: 1, bytes: Buffer.of(1) };
+  for (const value of [null, 1, constants]) expect(wrapAddon(value, 'a', 'a', {})).toStrictEqual(value);
+  const [first, second] = [1, 2].map(
+    () => wrapAddon(Job, 'a', 'a', {}) && Reflect.get(Job.prototype, 'start'),
+  );
+  expect(second).toBe(first);
+  expect(new Job().constructor).toBe(Job);
+  return expect(new Job().start()).resolves.toBe(1);
+});
+
+it('treats a call with a callback as synchronous if it returns a value, and repeats an undefined error from the cache', () =>
+  simulate(1, async () => {
+    let calls = 0;
+    const real = {
+      subscribe: (_listener: unknown) => String((calls += 1)),
+      hash: (done: (...all: unknown[]) => void) =>
+        queueMicrotask(() => done(undefined, String((calls += 1)))),
+    };
+    const addon = wrapAddon(real, 'a', 'callbacks', {
+      subscribe: { isExpensive: true },
+      hash: { isExpensive: true },
+    }) as typeof real;
+    const hash = () => new Promise((resolve) => addon.hash((...all) => resolve(all)));
+    expect([addon.subscribe(hash), addon.subscribe(hash), await hash(), await hash()]).toEqual([
+      '1',
+      '2',
+      [undefined, '3'],
+      [undefined, '3'],
+    ]);
+  }));

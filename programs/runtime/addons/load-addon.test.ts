@@ -14,7 +14,13 @@ const root = mkdtempSync(join(tmpdir(), 'lockstep-addons-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 const FILES = {
-  'package.json': '{}',
+  'package.json': '{ "name": "shop" }',
+  'own.node': '',
+  'finds.js': "require('bindings')({});",
+  'writes.js': "require('fs').writeFileSync('allowed.node', ''); require('./allowed.node');",
+  'node_modules/indirect/index.js': "require('indirect-linux-x64');",
+  'node_modules/indirect-linux-x64/index.js': "require('./a.node');",
+  'node_modules/indirect-linux-x64/a.node': '',
   'app.js': 'require(process.argv[2]);',
   'catches.js': "for (const name of ['gallery', 'bufferutil']) try { require(name); } catch {}",
   'node_modules/gallery/index.js': "require('images');",
@@ -50,10 +56,14 @@ it.each([
   ['host', 'the native addon serial (imported by host < app.js)'],
   ['prebuilt', 'the native addon prebuilt (imported by app.js)'],
   ['@prisma/client', 'add engineType = "client" to the generator block'],
+  ['./own.node', 'the native addon own.node (imported by app.js)'],
+  ['./finds.js', 'the native addon shop (imported by finds.js)'],
+  ['./writes.js', 'The file is not part of the project.'],
+  ['indirect', 'the native addon indirect (imported by app.js)'],
 ])(
   'refuses to load the native addon of the package %s, with a message that explains it',
   async (name, message) => {
-    const app = program(join(root, 'app.js'), { args: [name] });
+    const app = program(join(root, 'app.js'), { args: [name], addons: ['allowed.node'] });
     await expect(simulate(1, (world) => world.start('app', app))).rejects.toThrow(message);
   },
 );
@@ -87,4 +97,13 @@ it("requests the binary package for the real machine's platform", () => {
   );
   expect(toHostSpecifier('@img/sharp-linux-x64/sharp.node', mac)).toBe('@img/sharp-darwin-arm64/sharp.node');
   expect(toHostSpecifier('./lib-linux-x64-gnu', mac)).toBe('./lib-linux-x64-gnu');
+});
+
+it.each([
+  ['a-linux-x64-gnu', 'linux', false, 'a-linux-arm64-gnu'],
+  ['a-linux-x64-gnu', 'win32', false, 'a-win32-arm64-msvc'],
+  ['a-linux-x64-gnux', 'win32', false, 'a-linux-x64-gnux'],
+  ['@img/sharp-libvips-linux-x64', 'linux', true, '@img/sharp-libvips-linuxmusl-arm64'],
+])('names the C library of %s on %s (musl: %s)', (specifier, platform, isMusl, expected) => {
+  expect(toHostSpecifier(specifier, { platform, arch: 'arm64', isMusl })).toBe(expected);
 });

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
-import { cacheKeyOf, withCache } from './pure-calls.ts';
+import { cacheKeyOf, cacheResult, cachedResult, withCache } from './pure-calls.ts';
 
 it('computes a result once, and gives each caller a copy', () => {
   const compute = vi.fn((password: string) => Buffer.from(password));
@@ -40,4 +40,20 @@ it('gives different arguments different keys', () => {
     }),
     { seed: 1, numRuns: 500 },
   );
+});
+
+it('accepts each kind of plain data as an argument, but no nested object', () => {
+  expect(cacheKeyOf('test', [true, null, undefined, [1], Object.create(null)])).not.toBeNull();
+  expect(cacheKeyOf('test', [{ a: {} }])).toBeNull();
+});
+
+it('keeps only booleans and results of up to 1 kB, and only the last 10,000', () => {
+  const kept = [false, 'a'.repeat(1024), 'a'.repeat(1025), [1], 1].map((result, at) => {
+    cacheResult(`kind ${at}`, result);
+    return cachedResult(`kind ${at}`) === result;
+  });
+  expect(kept).toEqual([true, true, false, false, false]);
+  for (let at = 0; at <= 10_000; at += 1) cacheResult(`entry ${at}`, true);
+  cacheResult(null, true);
+  expect(['entry 0', 'entry 1'].map(cachedResult)).toEqual([undefined, true]);
 });

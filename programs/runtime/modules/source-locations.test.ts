@@ -1,9 +1,14 @@
 import { join } from 'node:path';
+import { compileFunction } from 'node:vm';
 import { expect, it } from 'vitest';
-import { defineSystem } from '../../../sim/index.ts';
+import { LocatedError, defineSystem } from '../../../sim/index.ts';
 import { observedRun } from '../../testing/observed-run.ts';
 import { program } from '../program.ts';
 import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import { formatOrigin, recordOrigin } from '../origins.ts';
+import { ProjectLayout } from './project-layout.ts';
+import { ProjectModules } from './project-modules.ts';
+import { SourceLocations } from './source-locations.ts';
 
 it('maps a logged stack trace to source lines and columns, without paths of the real machine', async () => {
   const folder = temporaryProject({
@@ -49,4 +54,59 @@ it('reports the file of a syntax error in a package', async () => {
     defineSystem({ nodes: { app: program(join(folder, 'main.cjs')) }, objectives: { outage: '1s' } }),
   );
   expect(violation?.seen).toBe('it threw at node_modules/widgets/button.scss:2');
+});
+
+/** The locations of a project with one file of its own, one of a package, and one that the program has written. */
+function threeModules() {
+  const root = temporaryProject({ 'package.json': {}, 'a.js': '// own', 'node_modules/p.js': '' });
+  const modules = new ProjectModules(new ProjectLayout(root, false), new Map());
+  for (const name of ['a.js', 'node_modules/p.js']) modules.compileFile(modules.add(join(root, name)));
+  modules.compileText('/tmp/new.js', '');
+  return { root, locations: new SourceLocations(modules, root) };
+}
+
+const errorAt = (...frames: string[]): Error =>
+  Object.assign(new Error('e'), { stack: ['Error: e', ...frames].join('\n    at ') });
+
+it("keeps only the program's frames of a stack", () => {
+  const { root, locations } = threeModules();
+  expect(locations.machineLocation('/tmp/new.js', 1, 2)).toBe('file:///tmp/new.js:1:2');
+  const error = errorAt(
+    '/a.js:0:1',
+    '/other.js:1:1',
+    'file:///other.js:1:1',
+    'f (/node_modules/p.js:1:1)',
+    'async /a.js:12:34',
+  );
+  const own = (folder: string) =>
+    errorAt(`f (${folder}node_modules/p.js:1:1)`, `async ${folder}a.js:12:34`).stack;
+  expect(locations.firstOwnLocation(error)).toBe('a.js:12:34');
+  expect(locations.mapLoggedStacks(`${error.stack} {`)).toBe(`${own('')} {`);
+  const foreign = errorAt('/other.js:1:1');
+  for (const each of [error, foreign, null]) locations.restore(each);
+  expect([error.stack, foreign.stack]).toEqual([own(`${root}/`), errorAt('/other.js:1:1').stack]);
+});
+
+it('locates an error by four frames at most, with the source of the first if that is a real file', () => {
+  const { locations } = threeModules();
+  const [deep, generated] = [
+    errorAt('f (/a.js:1:1)', ...[2, 3, 4, 5].map((line) => `/a.js:${line}:1`)),
+    errorAt('/tmp/new.js:1:1'),
+  ];
+  const chain = 'f (a.js:1:1), called by a.js:2:1, called by a.js:3:1, called by a.js:4:1';
+  expect(locations.withLocation(deep, 'hint')).toEqual(new LocatedError(chain, deep, 'hint', '// own'));
+  expect(locations.withLocation(generated)).toEqual(
+    new LocatedError('tmp/new.js:1:1', generated, undefined, undefined),
+  );
+  for (const other of [null, errorAt()]) expect(locations.withLocation(other)).toBe(other);
+});
+
+it.each([
+  ['/a.js', ' (a.js:1:1)'],
+  ['/node_modules/p.js', ' (p.js:1:1)'],
+  ['/other.js', ''],
+])('names the origin of a resource from %s', (filename, expected) => {
+  const [owner, resource] = [{ sourceLocations: threeModules().locations } as never, {}];
+  compileFunction('record()', ['record'], { filename }).call(null, () => recordOrigin(owner, resource));
+  expect([formatOrigin(owner, resource), formatOrigin(owner, {})]).toEqual([expected, '']);
 });

@@ -7,6 +7,8 @@ import { simulate } from '../../script/simulate.ts';
 import { ProgramError } from '../program-error.ts';
 import { program } from '../program.ts';
 import { resolveStart } from './start-command.ts';
+import { temporaryProject } from '../../testing/temporary-project.ts';
+import { programCode } from './program-code.ts';
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-start-')));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -126,3 +128,81 @@ it('starts a script with its preloads, variables and arguments, and replaces a p
       cwd: '/app',
     });
   }));
+
+/** A project with configuration files, and a dependency whose only command has its name. */
+const configuredProject = (): string =>
+  temporaryProject({
+    'package.json': `\uFEFF${JSON.stringify({ scripts: { go: 'node a' }, nodemonConfig: { exec: 'node a manifest' }, devDependencies: { '@x/tool': '1' } })}`,
+    'other.json': { exec: 'node a file', sourceRoot: 'lib', entryFile: 'index' },
+    'node_modules/@x/tool/package.json': { bin: '../../../a.js' },
+    'lib/package.json': {},
+    'broken/package.json': '{',
+    'a.js.sh': 'echo "#! node"',
+    'a.js': '',
+    'lib/index.js': '',
+    'lib/tool.js': '',
+    'src/main.ts': '',
+  });
+
+it('passes on the arguments, variables and env files of each wrapper', () => {
+  const cwd = configuredProject();
+  const expected = {
+    'export A=1 B=2=3; env C= node a --d=4': 'a.js --d=4 A=1 B=2=3 C=',
+    'npm run-script go -s x': 'a.js x',
+    'npm run go -- -w': 'a.js -w',
+    'npm run go my-w --directory': 'a.js my-w',
+    'yarn go -w': 'a.js -w',
+    'npm exec -- tool x': 'a.js x',
+    'yarn tool x': 'a.js x',
+    './node_modules/.bin/tsx a': 'a.js',
+    './a.js *.txt # comment': 'a.js *.txt',
+    'tsc > log; node lib/tool 2> log;': 'lib/tool.js',
+    'node a x2>log': 'a.js x2',
+    'node a ${constructor-x} ${HOST:-y}': 'a.js x api',
+    'dotenvx run --quiet -- node a': 'a.js .env?',
+    'node --env-file-if-exists=x --env-file=y=z -- a': 'a.js y=z! x?',
+    nodemon: 'a.js manifest',
+    'nodemon -q --ignore x --config other.json': 'a.js file',
+    'cd lib; nodemon --env-file x': 'lib/index.js x!',
+    'cd lib; nodemon tool': 'lib/tool.js',
+    'nest start --watch api --env-file x': 'src/main.ts x!',
+    'nest start -c other.json': 'lib/index.js',
+    'nest start --sourceRoot lib --entryFile tool -- --env-file x': 'lib/tool.js --env-file x',
+  };
+  const outcomes = Object.keys(expected).map((command) => {
+    const { file, args, env, envFiles } = resolveStart(command, cwd, { HOST: 'api' });
+    const variables = Object.entries(env).flatMap(([name, value]) =>
+      name.startsWith('npm') ? [] : `${name}=${value}`,
+    );
+    const files = envFiles.map(({ path, isOptional }) => path + (isOptional ? '?' : '!'));
+    return [command, [relative(cwd, file), ...args, ...variables, ...files].join(' ')];
+  });
+  expect(Object.fromEntries(outcomes)).toEqual(expected);
+});
+
+it('explains why a command starts nothing', () => {
+  const cwd = configuredProject();
+  for (const [command, message] of Object.entries({
+    'npm run tool': "no script 'tool'",
+    'cd lib; yarn none': 'Its scripts: none',
+    'cd broken; npm start': /^(?!cannot start).*JSON/,
+    'A=1': 'it has no command',
+    'node --watch': 'it names no file',
+    'node --loader my-tsconfig-paths a': 'the option --loader my-tsconfig-paths of node',
+    'nest build': "'nest build' starts no service",
+    './a.js.sh': 'is neither',
+    './none.js': 'is neither',
+    'node none': 'build the project first',
+    'tsc -b && node none': "run 'tsc -b' first",
+  }))
+    expect(() => resolveStart(command, cwd)).toThrow(message);
+});
+
+it('drops an optional env file only if neither the project nor the option `files` has it', async () => {
+  const code = await programCode(
+    'dotenv -e none -e .env -e given node --env-file needed .',
+    { files: { given: '' } },
+    root,
+  );
+  expect(code.command?.envFiles).toEqual(['.env', 'given', 'needed']);
+});

@@ -25,3 +25,22 @@ it.each([
     `${DECLARATIONS} export type Alias = ${type}; class A { @field a: ${name} | null; b: Array<1>; c: ${name}; }`;
   expect(inlineTypeAliases(source('Alias'), 'ts', isStrict)).toBe(source(kind.padEnd(5)));
 });
+
+it.each([
+  'type T = string; class A { a: T }',
+  'type T = string; class A { @d a: T } const missingValue;',
+  'type T = a.Array; class A { @d a: T; b: a.T }',
+  ...['[!1]', '[null]', '[f()]', 'f()'].map(
+    (value) => `const L = ${value}, [b] = L; type T = (typeof L)[0]; class A { @d a: T }`,
+  ),
+  'const L = [1]; type T = (typeof a.L)[0]; class A { @d a: T }',
+])('leaves a file alone if it has no decorator, an error, or no alias of a known kind: %s', (source) => {
+  expect(inlineTypeAliases(source, 'ts', false)).toBe(source);
+});
+
+it('keeps the lines of nested references', () => {
+  const source = (type: string) => `type List<T> = T[]; class A { @d a: ${type} }`;
+  expect(inlineTypeAliases(source('{ a: List<1> } | List<{\nb: List<1> }>'), 'ts', false)).toBe(
+    source(`{ a: []      } | ${'\n[]'.padEnd(20)}`),
+  );
+});
