@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { program } from './program.ts';
+import { pathOf } from './program-options.ts';
+import { folderInStack, program } from './program.ts';
 
 it.each([
   { addons: 're2' },
@@ -13,4 +14,12 @@ it.each([
   { machine: '' },
 ])('refuses the option %j', (options) => {
   expect(() => program('app.js', options as never)).toThrow(`program: ${Object.keys(options)[0]} must`);
+});
+
+it('finds files from the folder of the caller, whether they are named by a path or by a URL', () => {
+  const folders = ['f (/a b/c.js:10:20)', 'file:///a%20b/c.js:1:2', '<anonymous>'].map((frame) =>
+    folderInStack({ stack: `Error\n at program\n at ${frame}` } as Error),
+  );
+  expect(folders).toEqual(['/a b', '/a b', undefined]);
+  expect(['../c', 'file:///c'].map((path) => pathOf(path, '/a'))).toEqual(['/c', '/c']);
 });

@@ -6,6 +6,8 @@ import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import { program } from '../runtime/program.ts';
 import type { ScriptWorld } from './script-world.ts';
 import { simulate } from './simulate.ts';
+import { inlineProgram } from '../testing/inline-program.ts';
+import { ProgramError } from '../runtime/program-error.ts';
 
 const echo = (): ProgramProcess => program('../testing/echo-server.ts');
 const ADDRESS = 'http://server:8080/a';
@@ -169,4 +171,61 @@ describe('a script fails', () => {
     expect(await failure((world) => world.crash('a'))).toMatch(/there is no node "a"; available: test\n/);
     expect(await failure((world) => world.call('a', 'b'))).toMatch(/there is no node 'a'; available: test\n/);
   });
+});
+
+const idle = (): ProgramProcess => inlineProgram(() => ({ hang: () => new Promise(() => {}) }));
+
+it('rejects actions that cannot be performed', async () => {
+  await expect(simulate(1, (world) => world.sleep(1), { timeout: 'soon' as never })).rejects.toThrow(
+    "timeout: 'soon' is not",
+  );
+  await simulate(1, async (world) => {
+    await world.start('a', idle());
+    await expect(world.start('a', idle())).rejects.toThrow("a node named 'a' already exists");
+    await expect(world.upgrade('a')).rejects.toThrow('a has one version');
+    await expect(world.sleep('soon' as never)).rejects.toThrow("'soon' is not a duration");
+    await expect(simulate(1, () => world.sleep(1))).rejects.toThrow('a script cannot simulate another one');
+    for (const [error, message] of [
+      ['e', 'e'],
+      [new Error('e'), 'e'],
+      [new ProgramError('e', { file: 'f', line: 1 }), 'f:1: e'],
+    ] as const)
+      await expect(
+        world.start('b', { ...idle(), load: () => Promise.reject(error as Error) }),
+      ).rejects.toHaveProperty('message', message);
+    await world.crash('a');
+    await expect(world.call('a', 'hang')).rejects.toThrow('a is down, and hang cannot be called');
+  });
+});
+
+it('ends only the calls of a node that goes down', () =>
+  simulate(1, async (world) => {
+    const errors: string[] = [];
+    for (const name of ['a', 'b']) await world.start(name, idle());
+    for (const name of ['a', 'b'])
+      world.call(name, 'hang').catch((error: Error) => errors.push(error.message));
+    await expect(world.call('b', 'other')).rejects.toThrow('no function');
+    await world.partition(['a'], ['b']);
+    await world.restart('a');
+    expect(errors).toEqual(['a: hang: the node went down before it responded']);
+    expect(world.state('a')).toStrictEqual({});
+  }));
+
+it('polls a condition every 10 ms until its timeout, and keeps its last error', () =>
+  simulate(1, async (world) => {
+    let polls = 0;
+    await expect(
+      world.until(() => Promise.reject(new Error(String((polls += 1)))), '50ms'),
+    ).rejects.toMatchObject({
+      message: 'the condition did not become true within 50ms',
+      cause: new Error('6'),
+    });
+    await world.sleep(5);
+    expect(world.now).toBe(55_000);
+  }));
+
+it('fails if the machine of the script goes down', async () => {
+  expect(await failure((world) => world.crash('test'))).toContain(
+    'violates the-machine-of-the-script-runs-on',
+  );
 });

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
 import { program } from '../program.ts';
 
 /** Each case changes a built-in object, and reports whether the change is visible. */
@@ -11,6 +11,7 @@ const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>
   prototype: ['Array.prototype.added = 1', '[].added'],
   defined: ["Object.defineProperty(String.prototype, 'added', { get: () => 1 })", "''.added"],
   replaced: ['Number.isSafeInteger = () => 1', "Number.isSafeInteger('a')"],
+  several: ['Object.defineProperties(Map.prototype, { added: { value: 1 } })', 'new Map().added'],
   assigned: ['Object.assign(BigInt.prototype, { added: 1 })', '1n.added'],
   function: ['Function.prototype.added = 1', '(() => {}).added'],
   intl: ['Intl.NumberFormat.added = 1', 'Intl.NumberFormat.added'],
@@ -77,3 +78,14 @@ it.each([
     expect([left, 'implicit' in globalThis, Number.isSafeInteger]).toEqual([[], false, isSafeInteger]);
   },
 );
+
+it('defines fixed properties, and rejects invalid descriptors, as Node does', async () => {
+  const code = `
+    console.log(Reflect.defineProperty(Number, 'NaN', { value: NaN }), delete Object.defineProperty({}, 'a', {}).a);
+    for (const invalid of [null, 1]) try { Object.defineProperty(Number, 'a', invalid); } catch ({ name }) { console.log(name); }`;
+  expect(await logsOf(join(temporaryProject({ 'main.cjs': code }), 'main.cjs'))).toEqual([
+    'true false',
+    'TypeError',
+    'TypeError',
+  ]);
+});

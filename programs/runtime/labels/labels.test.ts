@@ -67,6 +67,11 @@ it.each([
   ['a WebSocket message "Hello"', data('\x81\x85\x37\xfa\x21\x3d\x7f\x9f\x4d\x51\x58')],
   ['4 bytes "…He"', data('\x81\x05He')],
   ['4 bytes "…He"', data('\x82\x02He')],
+  [`a WebSocket message "${'a'.repeat(80)}…"`, data(`\x81\x7d${'a'.repeat(125)}`)],
+  [`128 bytes "…~${'a'.repeat(78)}…"`, data(`\x81\x7e${'a'.repeat(126)}`)],
+  ['a WebSocket message ""', data('\x81\x80mask')],
+  ['the rest of a message', data('x GET / HTTP/1.1 200 OK')],
+  ['PUT / total 5 12', data('PUT / HTTP/1.1\r\n\r\n total 5\r\n12\r\n')],
   ['work(1)', { call: 'work', with: [1] }],
   ['404 (GET /) gone', { url: '/', method: 'GET', status: 404, body: 'gone' }],
   [undefined, 5],
@@ -84,10 +89,11 @@ it('labels requests and timers', () => {
     'calls f()',
     undefined,
   ]);
-  expect(['SIGTERM', 'hold', 'release', 'wake'].map((name) => programLabels.timer?.(name))).toEqual([
+  expect(['SIGTERM', 'hold', 'release', 'reset', 'wake'].map((name) => programLabels.timer?.(name))).toEqual([
     'receives SIGTERM',
     'is kept down',
     'may start again',
+    'loses a connection',
     'resumes after a wait',
   ]);
 });

@@ -25,3 +25,18 @@ it('shows a JSON log line as its level, message and error', () => {
 it("strips a logger's colour codes from a line", () => {
   expect(readableLine('\u{1b}[31merror\u{1b}[39m: the store is gone')).toBe('error: the store is gone');
 });
+
+it.each([
+  [{ level: 'WARN', msg: 'gone', err: 'gone' }, 'warn: gone'],
+  [{ level: 60, msg: 'a: b failed: gone', error: { message: 'gone' } }, 'fatal: a: b failed: gone'],
+  [{ level: 10, msg: 'gone again', err: 'gone' }, 'trace: gone again: gone'],
+  [{ level: 30, msg: 1 }, '{"level":30,"msg":1}'],
+  [{ msg: 'a' }, '{"msg":"a"}'],
+])('shows the entry %j as %s', (entry, expected) => {
+  expect(readableLine(JSON.stringify(entry))).toBe(expected);
+});
+
+it('does not split a text that only quotes JSON', () => {
+  const text = `got ${pino}\n${usual}`;
+  expect(splitLogEntries(text, 'warn')).toEqual([['warn', text]]);
+});

@@ -17,3 +17,19 @@ it.each([
     expect(shortenContent(text)).toBe(expected);
   },
 );
+
+const x = (length: number): string => 'x'.repeat(length);
+
+it.each([
+  [`[ "${x(75)}"]`, `[ "${x(75)}"]`],
+  [` [ "${x(24)}", null,${' '.repeat(60)}1]`, `["${x(24)}",null,1]`],
+  [`"[${x(90)}"`, `"[${x(78)}…`],
+  [`{"${x(66)}": [{"a": [1, 2, 3]}]}`, `{"${x(66)}":[{"a":…}]}`],
+  [`{"${x(67)}": [{"a": [1, 2, 3]}]}`, `{"${x(67)}":[…]}`],
+  [`{"a":[1,2,3],"b":[${'0,'.repeat(49)}0]}`, '{"a":[1,2,3],"b":[0,0,0,"… 47 more"]}'],
+])(
+  'cuts the deepest levels and then long arrays, only as far as 80 characters require: %s',
+  (text, expected) => {
+    expect(shortenContent(text)).toBe(expected);
+  },
+);

@@ -8,6 +8,7 @@ import { httpClient } from '../program.ts';
 import type { HttpClientOptions } from '../program.ts';
 import { CookieJar } from './cookie-jar.ts';
 import type { HttpRequest, HttpResponse } from './request-types.ts';
+import { HttpSession } from './http-session.ts';
 
 const SERVER = `
   let logins = 0;
@@ -111,5 +112,39 @@ describe('CookieJar', () => {
     );
     const property = fc.property(fc.array(part), (parts) => sentTo('http://bank/', parts.join(';')) === '');
     expect(fc.check(property, { seed: 1 }).counterexample).toBeNull();
+  });
+});
+
+describe('HttpSession', () => {
+  const login = { url: '/login' };
+
+  it('adds its headers without a login, and no token that the login did not return', async () => {
+    const echo = ({ headers }: HttpRequest) =>
+      Promise.resolve({ status: 200, body: headers ?? { token: 1 } });
+    const sent = async (options: HttpClientOptions) =>
+      (await new HttpSession(options, null).send({ url: '/', headers: { a: 'own' } }, echo)).body;
+    expect([await sent({ headers: { a: '1', b: '2' } }), await sent({ login })]).toEqual([
+      { a: 'own', b: '2' },
+      { a: 'own' },
+    ]);
+    for (const headers of ['a', { a: '1', b: 2 }])
+      expect(() => httpClient({ headers } as never)).toThrow('headers must map');
+  });
+
+  it('repeats a failed login, but does not discard a newer one for a late 401', async () => {
+    const client = new HttpSession({ login }, null);
+    let logins = 0;
+    const get = (respond: () => number | Promise<number>) =>
+      client.send({ url: '/' }, async (request) => {
+        if (request === login) return { status: (logins += 1) === 1 ? 400 : 399, body: '' };
+        return { status: await respond(), body: '' };
+      });
+    await expect(get(() => 200)).rejects.toThrow('the login at /login got status 400');
+    await get(async () => {
+      for (const status of [401, 200]) await get(() => status);
+      return 401;
+    });
+    await get(() => 200);
+    expect(logins).toBe(3);
   });
 });
