@@ -157,3 +157,29 @@ it('shares nine lines among the goroutines of stuck programs, or gives them to t
   ).toEqual([8, 9, undefined]);
   expect(clues('programs-restart')).not.toHaveProperty('blocked');
 });
+
+it('stops following a request at a cycle, and at a program that has ended or is down', () => {
+  const { world, ann, bob, clues } = system();
+  ann.connect(bob, { awaitsResponse: true });
+  bob.connect(ann, { awaitsResponse: true });
+  expect(clues()['waits for']).toHaveLength(2);
+  bob.hasTerminated = true;
+  expect(clues()['waits for']).toHaveLength(1);
+  world.states.length = 0;
+  expect(clues()).toEqual({});
+});
+
+it('describes a wait for a database by its statement, and ignores lost sessions and the locks of other databases', () => {
+  const { world, ann, bob, db, clues } = system();
+  ann.query(db, 'select 1');
+  ann.connect(db, { awaitsResponse: true });
+  world.at(1);
+  ann.query(db, 'select 2');
+  ann.kernel.ports.established.pop();
+  expect(clues()['waits for']).toEqual(['perhaps data: ann sent select 1 to db 1 s ago']);
+  world.at(30);
+  expect(clues()['waits for']?.[0]).toMatch(/^nothing that can end/);
+  ann.query(bob, 'begin');
+  ann.query(db, 'select 3', { activity: 'waits for a lock' });
+  expect(clues()['waits for']).toEqual(['a lock in db: ann is blocked in select 3']);
+});

@@ -3,6 +3,8 @@ import { defineSystem, register } from '../../sim/index.ts';
 import type { Process, ProcessTypes } from '../../sim/index.ts';
 import { runProgram } from '../testing/run-program.ts';
 import { linearizable } from './linearizable.ts';
+import { ANN, BOB } from './testing/mock-program.ts';
+import { MockWorld } from './testing/mock-world.ts';
 
 interface Teller extends ProcessTypes {
   readonly State: number;
@@ -38,4 +40,22 @@ it('a violation names the events of the last operations that cannot be linearize
   const { result } = await runProgram(system, 1);
   // The events after the node's start are the last write and the read.
   expect(result.violation).toMatchObject({ event: 11, evidence: [8, 9, 10, 11] });
+});
+
+it.each([
+  ['has failed', false, 1, '1'],
+  ['was pending when its node stopped', true, 1, undefined],
+  ['had another value', true, 2, '2'],
+])('a read after a write that %s', (_name, stops, output, seen) => {
+  const world = new MockWorld(linearizable(register));
+  world.note(ANN, { kind: 'operation', id: 1, input: { kind: 'write', value: 1 } });
+  world.note(BOB, { kind: 'operation', id: 1, input: { kind: 'read' } }, { kind: 'other', id: 1 });
+  if (stops) world.emit('onStop', ANN);
+  world.note(ANN, { kind: 'operation-failed', id: 1 }, { kind: 'operation-ok', id: 1 });
+  world.note(BOB, { kind: 'operation-ok', id: 1, output });
+  expect([world.exercised, world.violation?.seen, world.violation?.evidence]).toEqual([
+    1,
+    seen,
+    seen && [2, world.view.events],
+  ]);
 });

@@ -3,6 +3,9 @@ import { always, defineSystem } from '../../sim/index.ts';
 import { httpClient, program } from '../runtime/program.ts';
 import { runSystem } from '../runtime/run-system.ts';
 import { programWith } from '../testing/observed-run.ts';
+import { isServed, responseKind, responseProperties } from './responses.ts';
+import { ANN, BOB } from './testing/mock-program.ts';
+import { MockWorld } from './testing/mock-world.ts';
 
 it('responses are counted by their status or error code', async () => {
   const host = (name: string): object => ({ url: `http://${name}` });
@@ -51,5 +54,37 @@ it.each([
       faults: [],
     });
     expect(Object.keys((await runSystem(system, 1)).measures).sort()).toEqual(kinds);
+  },
+);
+
+it.each([
+  [null, 'a value', true],
+  [1, 'a value', true],
+  [{ status: 499 }, '499', true],
+  [{ status: 500 }, '500', false],
+  [{ error: 'other side closed' }, 'a closed connection', false],
+  [{ error: 'EOF in HEADER' }, 'an error', false],
+  [{ error: "no answer has had 'id' yet" }, 'not made', null],
+])('the response %j counts as %s', (response, kind, served) => {
+  expect([responseKind(response), isServed(response)]).toEqual([kind, served]);
+});
+
+it.each<[field: string, request: object, response: unknown, exercised: number[], origin?: number]>([
+  ['id', { url: '/' }, { body: { id: 1 } }, [1, 1]],
+  ['id', { url: '/' }, { body: { id: 1 } }, [0, 0], ANN],
+  ['id', { url: '/', as: 'order' }, { body: { id: 1 } }, [1, 1]],
+  ['bob.order', { url: '/', as: 'order' }, { body: 'text' }, [1, 1]],
+  ['bob.0', { url: '/', as: 'order' }, { body: 'text' }, [1, 0]],
+  ['id', { call: 'f' }, { body: { id: 1 } }, [1, 0]],
+  ['id', { url: '/' }, { error: 'e' }, [0, 0]],
+  ['id', { url: '/' }, null, [1, 0]],
+  ['id', { url: '/' }, 1, [1, 0]],
+])(
+  "only the workload's responses count, and provide {%s} for %j with %j",
+  (field, request, response, expected, origin) => {
+    const families = responseProperties([null, { url: `/{${field}}` }]);
+    expect(
+      families.map((family) => new MockWorld(family).request(BOB, request, origin)(response).exercised),
+    ).toEqual(expected);
   },
 );

@@ -4,6 +4,8 @@ import { loadPrograms } from '../runtime/load-programs.ts';
 import { httpClient, program } from '../runtime/program.ts';
 import { runToEnd } from '../runtime/settle.ts';
 import { serverErrors } from './server-errors.ts';
+import { ANN, BOB } from './testing/mock-program.ts';
+import { MockWorld } from './testing/mock-world.ts';
 
 it('responses with a status of 500 or more are reported as needing attention', async () => {
   const server = program('../testing/failing-server.ts');
@@ -36,4 +38,24 @@ it('responses with a status of 500 or more are reported as needing attention', a
   expect(await remarkOf('/503', '/500')).toBe(
     'GET http://server/503 returned status 503; 2 responses in this run had a 5xx status',
   );
+});
+
+it('a mistake in the setup explains later server errors, with its cause and a hint', () => {
+  const world = new MockWorld(serverErrors());
+  const text =
+    '  at f\nfetch { failed at once {\n  note: [cause]: no\n  [cause]: ECONNREFUSED 127.0.0.1:81 {\n}';
+  world.note(
+    BOB,
+    { kind: 'log', level: 'error', text },
+    { kind: 'log', level: 'warn', text: 'other' },
+    { kind: 'other', level: 'error' },
+  );
+  world.request(BOB, {}, ANN)({ status: 500 });
+  for (const status of [500, 501]) world.exchange(BOB, {}, { status, method: 'GET', url: '/?http://ann' });
+  expect(world.findings().findings).toMatchObject([
+    {
+      text: 'GET /?http://ann returned status 500; 2 responses in this run had a 5xx status; it had logged: fetch { failed at once, caused by ECONNREFUSED 127.0.0.1:81',
+      remedy: expect.stringContaining('http://NAME:81') as unknown,
+    },
+  ]);
 });

@@ -3,6 +3,9 @@ import { MINUTE, SECOND, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, SystemParts } from '../../sim/index.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
+import { blackholeFamilies, excusesLiveness } from './silent-connections.ts';
+import { ANN, BOB, DB } from './testing/mock-program.ts';
+import { MockWorld } from './testing/mock-world.ts';
 
 const HUB = `(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7000);`;
 
@@ -131,3 +134,70 @@ describe('a silent connection', () => {
     );
   });
 });
+
+/** A world in which the second of two connections from ann to db goes silent at second 2. */
+function silenced(isNamed: boolean) {
+  const world = new MockWorld(blackholeFamilies(isNamed)[0]);
+  const [ann, bob, db] = [ANN, BOB, DB].map((node) => world.start(node));
+  ann.connect(db, { awaitsResponse: true });
+  const end = ann.connect(db);
+  expect(excusesLiveness(world.worldView)).toBe(false);
+  world.at(2).note(ANN, { kind: 'blackhole', client: ANN, server: DB, connection: end.id, address: 'db:80' });
+  return { world, ann, bob, db, end };
+}
+
+it.each([
+  [false, true, 'it still had it open 10 min later'],
+  [true, false, 'it still waited for it to close 10 min later'],
+  [true, true, undefined],
+])(
+  'counts a connection as given up once it is both half-closed (%s) and replaced (%s)',
+  (isEnding, isReplaced, seen) => {
+    const { world, ann, bob, db, end } = silenced(true);
+    Object.assign(end, { isEnding });
+    db.connect(ann);
+    ann.connect(isReplaced ? db : bob);
+    expect(world.end().violation?.seen).toBe(seen);
+  },
+);
+
+it.each([
+  [false, 4999, 602],
+  [false, 5000, 152],
+  [true, 5000, 602],
+])(
+  'shortens the wait of a busy run unless the fault is named (%s, %d events)',
+  (isNamed, events, seconds) => {
+    const { world } = silenced(isNamed);
+    world.monitors[0].overtime?.(0);
+    world.view.events += events;
+    expect([world.end().view.now, world.exercised]).toEqual([seconds * SECOND, Number(isNamed)]);
+  },
+);
+
+it.each([
+  [true, 9, []],
+  [true, 10, ['liveness']],
+  [false, 9, ['liveness', 'objective-outage']],
+])(
+  'if the fault is named (%s) and the connection closes just after second %d, excuses %j',
+  (isNamed, seconds, expected) => {
+    const { world, ann } = silenced(isNamed);
+    world.at(seconds);
+    ann.kernel.ports.established.pop();
+    world.end();
+    const kinds = {
+      liveness: 'eventually',
+      'survives-blackhole': 'eventually',
+      'objective-outage': 'always',
+      safety: 'always',
+    };
+    const excused = Object.entries(kinds).filter(([id, kind]) =>
+      world.monitors[0].excuses?.({ id, kind }, {}),
+    );
+    expect([excused.map(([id]) => id), excusesLiveness(world.worldView)]).toEqual([
+      expected,
+      expected.length > 0,
+    ]);
+  },
+);

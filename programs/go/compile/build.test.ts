@@ -96,3 +96,17 @@ it('a stack trace has the names that the files have on disk', () => {
     'os/file_linux.go:7 bolt/bolt_arm64.go:1 app/my_.go:2',
   );
 });
+
+it.each([
+  ['', 0o644, /it cannot be started: .*EACCES/],
+  ['exit 3', 0o755, /`go env` fails:\n3$/],
+  ['echo " broken" >&2; exit 3', 0o755, /`go env` fails:\nbroken$/],
+  ['', 0o755, /this is an unknown version/],
+])(
+  'explains the failure of a `go` command with the script %j and the mode %d',
+  async (script, mode, message) => {
+    const folder = temporaryProject({ go: `#!/bin/sh\n${script}` });
+    chmodSync(join(folder, 'go'), mode);
+    await expect(buildGoPackage(folder, { PATH: folder })).rejects.toThrow(message);
+  },
+);

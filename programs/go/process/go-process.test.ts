@@ -187,3 +187,47 @@ it.each([
 ])('refuses the line %j', async (line, cause) => {
   await expect(notesOf([{ lockstep: 'owning', id: 1 }, line])).rejects.toThrow(cause);
 });
+
+/** Makes a watched pipe readable. */
+function causeEvent(runtime: MockRuntime, call: (name: string, args: string) => number): void {
+  call('linux.call', '[59 {} NONBLOCK] 0');
+  for (const descriptor of [3, 4]) runtime.call('linux.watch', descriptor, 1);
+  call('linux.call', "[64 4 'x'] 0");
+}
+
+it.each([
+  [new RangeError('Maximum call stack size exceeded'), 'a recursion of thousands of calls in Go'],
+  [new RangeError('other'), 'no-crash: other'],
+  [new Error('call stack'), 'no-crash: call stack'],
+])('explains only a stack overflow as a deep recursion: %s', async (error, message) => {
+  const run = inProcess((runtime, call) => {
+    runtime.onEvent = () => {
+      throw error;
+    };
+    causeEvent(runtime, call);
+  });
+  await expect(run).rejects.toThrow(message);
+});
+
+it('never resumes Go after its instance has been released', async () => {
+  const { result } = await inProcess((runtime, call) => {
+    let resumptions = 0;
+    runtime.onEvent = runtime.onInspection = () => {
+      if ((resumptions += 1) === 1) call('linux.call', '[63 3 bulk:1] 0');
+      runtime.process.release();
+    };
+    causeEvent(runtime, call);
+    call('linux.call', "[64 4 'x'] 0");
+    runtime.running.goroutines();
+    return resumptions;
+  });
+  expect(result).toBe(1);
+});
+
+it('records the delays of its timers in milliseconds', async () => {
+  const { result } = await inProcess((runtime) => {
+    runtime.call('process.timerSet', 2.6e6);
+    return [...runtime.running.timerLists.delays];
+  });
+  expect(result).toEqual([3]);
+});

@@ -76,3 +76,19 @@ it.each([
   if (releases) pool._idle.push({ client: pool._clients[1] });
   expect(world.end().violation?.id).toBe(id);
 });
+
+it('reports a transaction that is certainly leaked before one whose statement may be in flight', () => {
+  const { world, ann, query } = system();
+  query('begin');
+  ann.kernel.ports.established[0].awaitsResponse = true;
+  query('begin', { error: 'second' });
+  expect(world.end().violation?.seen).toMatch(/second$/);
+});
+
+it('forgets a leak whose session and program have ended', () => {
+  const { world, ann, query } = system(3600);
+  ann.pool(query('begin'), query());
+  world.at(200).start(BOB).query(world.start(DB), 'select 1');
+  ann.hasTerminated = true;
+  expect(world.end().violation).toBeNull();
+});

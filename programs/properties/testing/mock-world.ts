@@ -146,6 +146,7 @@ export class MockWorld {
       exercise: (_id, times = 1) => void (this.exercised += times),
       violate: (id, detail) => void (this.violation ??= { id, at: this.view.now / SECOND, ...detail }),
       undecided: (_id, cause) => void this.undecided.push(cause),
+      share: () => {},
       neverStarts: (node) => void this.neverStarted.add(node),
       wakeAt: (at) => void this.queue.push({ at, run: () => this.emit('onWake') }),
       probe: (node, request) => {

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { assertionsHold, sometimes } from './assertions.ts';
+import { ANN } from './testing/mock-program.ts';
+import { MockWorld } from './testing/mock-world.ts';
+
+it.each([
+  [{}, '', ''],
+  [{ place: 'a.go:1', details: [1] }, ' (a.go:1)', ' [1]'],
+])('reports a false assertion with %j', (fields, place, details) => {
+  const world = new MockWorld(assertionsHold).note(
+    ANN,
+    { kind: 'sometimes', holds: false },
+    { kind: 'always', sentence: 'it', holds: false, ...fields },
+  );
+  expect(world.violation).toMatchObject({
+    message: `Assertion failed: it${place}`,
+    seen: `the assertion is false${details}`,
+  });
+});
+
+it('counts only the true occurrences of its own sentence', () => {
+  const notes = [{}, { kind: 'always' }, { holds: false }, { sentence: 'other' }].map((change) => ({
+    kind: 'sometimes',
+    sentence: 'it',
+    holds: true,
+    ...change,
+  }));
+  expect(new MockWorld(sometimes('it')).note(ANN, ...notes).exercised).toBe(1);
+});
