@@ -90,10 +90,10 @@ it("keeps only the program's frames of a stack", () => {
 it('locates an error by four frames at most, with the source of the first if that is a real file', () => {
   const { locations } = threeModules();
   const [deep, generated] = [
-    errorAt('f (/a.js:1:1)', ...[2, 3, 4, 5].map((line) => `/a.js:${line}:1`)),
+    errorAt('f (/a.js:10:20)', ...[2, 3, 4, 5].map((line) => `/a.js:${line}:1`)),
     errorAt('/tmp/new.js:1:1'),
   ];
-  const chain = 'f (a.js:1:1), called by a.js:2:1, called by a.js:3:1, called by a.js:4:1';
+  const chain = 'f (a.js:10:20), called by a.js:2:1, called by a.js:3:1, called by a.js:4:1';
   expect(locations.withLocation(deep, 'hint')).toEqual(new LocatedError(chain, deep, 'hint', '// own'));
   expect(locations.withLocation(generated)).toEqual(
     new LocatedError('tmp/new.js:1:1', generated, undefined, undefined),
