@@ -64,3 +64,7 @@ it('round-trips values that are timestamps', () => {
     '{at: 2500000}',
   ]);
 });
+
+it('notices the removal of a key that every object inherits', () => {
+  expect(shown([new Map([['constructor', 1]]), new Map()])).toEqual(['{constructor: 1}', '{}']);
+});

@@ -136,7 +136,7 @@ export class StateHistory {
     fields: Readonly<Record<string, unknown>>,
     depth: number,
   ): void {
-    for (const [name, child] of branch.children) if (!(name in fields)) this.end(child, event);
+    for (const [name, child] of branch.children) if (!Object.hasOwn(fields, name)) this.end(child, event);
     for (const name of Object.keys(fields)) this.put(childOf(branch, name), event, fields[name], depth);
   }
 
