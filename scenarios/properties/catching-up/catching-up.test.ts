@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { progressWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
-import { context, noop, profile } from '../testing/builders.ts';
+import { follower, context, noop, profile } from '../testing/builders.ts';
 import { commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
 import { catchingUp } from './catching-up.ts';
+import { patched } from '../../testing/patch.ts';
+import { SILENT, imageOf, partial, testCases } from '../testing/checker-cases.ts';
 
 const within = progressWithin(context);
 
@@ -72,3 +74,36 @@ describe('the property catches-up', () => {
     expect(b.exercised.size).toBe(0);
   });
 });
+
+testCases(
+  'compares two samples of a member that lags',
+  { 'ctrl1.state.commit': 3, 'ctrl3.state.commit': 3, later: {}, fault: { kind: 'diskFull', node: 'ctrl3' } },
+  (s, bench) => {
+    const monitor = bench.monitor(catchingUp(s.context));
+    bench.runUntil(within, () => monitor.onWake?.());
+    Object.assign(bench.world.nodes, patched(bench.world.nodes, s.later));
+    bench.connectivity.onConditions();
+    monitor.onFault?.(partial(s.fault), false);
+    bench.runUntil(2 * within, () => monitor.onWake?.());
+  },
+  [
+    [`no progress for ${within} µs`, {}, { fault: { kind: 'pause', node: 'ctrl1' } }],
+    [
+      SILENT,
+      { 'fault.node': 'ctrl1' },
+      { 'fault.node': 'ctrl2' },
+      { 'ctrl2.paused': true, later: { '1.paused': false } },
+      { 'ctrl2.state': { cluster: 0, raft: follower(1, imageOf(1)) } },
+      ...[
+        { '1.state.commit': 2 },
+        { '1.ppm': 501 },
+        { '0.savingSince': within },
+        { '1.savingSince': within },
+        { '0.state.role.kind': 'follower' },
+        { '0.state.durable.term': 3 },
+        { '1.state.durable.removed': true },
+        { '0.state.configuration.members.1.incarnation': 9, '1.state.durable.incarnation': 9 },
+      ].map((later) => ({ later })),
+    ],
+  ],
+);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent } from '../../../core/controller/index.ts';
 import type { Member } from '../../../core/raft/index.ts';
-import { asLeader } from '../testing/builders.ts';
+import { voters, asLeader } from '../testing/builders.ts';
 import { ControllerFixture } from '../testing/controllers.ts';
 import { clusterEventsFamily } from './cluster-events.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 
 type Details = Partial<Pick<ClusterEvent, 'index' | 'peers' | 'leader'>>;
 
@@ -181,3 +182,47 @@ describe('the property events-are-changes (S0.6)', () => {
     expect(again.violated).toEqual(['events-are-changes']);
   });
 });
+
+const MEMBERS_EVENT = { eventType: 'members.changed', index: 1, peers: voters(3).toReversed() };
+const GAINED_EVENT = { eventType: 'leadership.gained' };
+
+testCases(
+  "matches the events after a leader's start with the expected ones",
+  { 'ctrl1.state': { raft: LEADING, settled: 0 }, events: [GAINED_EVENT, MEMBERS_EVENT], delay: 0 },
+  (s, bench) => {
+    const monitor = bench.monitor(clusterEventsFamily());
+    monitor.onStep?.(0, undefined, s.ctrl1.state, null);
+    for (const event of s.events) {
+      monitor.onNote?.(0, partial({ kind: 'cluster-event', event }));
+      bench.world.events += s.delay;
+    }
+    bench.world.node(0).state = undefined;
+    monitor.onEnd?.();
+  },
+  [
+    [SILENT, {}, { 'events.2': { eventType: 'state.has_leader', leader: 0 } }],
+    [
+      'contradicts',
+      { 'events.2': { eventType: 'state.has_leader' } },
+      { 'events.2': { eventType: 'state.is_leaderless', leader: 0 } },
+    ],
+    [
+      [
+        'Expected members.changed at 1: 0 1 2; seen members.changed at',
+        'membership-events: ctrl1 does not report',
+      ],
+      { 'events.1.index': 2 },
+      { 'events.1.peers': [] },
+    ],
+    [
+      ['0 1 2, leadership.gained; seen leadership.lost [', 'leadership-events: ctrl1 does not report'],
+      { 'events.0.eventType': 'leadership.lost' },
+    ],
+    [['does not report', 'Expected no event'], { delay: 1 }],
+    [['Expected no event', 'again in term 2'], { 'events.2': GAINED_EVENT }],
+    [
+      ['Expected members.changed at 1: 0 1 2; seen members.changed at 0: 0 1 2', 'Expected no event'],
+      { 'events.2': { ...MEMBERS_EVENT, index: 0 } },
+    ],
+  ],
+);

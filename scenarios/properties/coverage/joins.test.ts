@@ -4,6 +4,7 @@ import { STEPS } from '../join-validation/join-progress.ts';
 import type { JoinStep } from '../join-validation/join-progress.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { joinCoverage } from './joins.ts';
+import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
 
 const LEADER = 0;
 const TARGET = 3;
@@ -110,3 +111,43 @@ describe('the interruption of a join', () => {
     expect(idle.exercised.size).toBe(0);
   });
 });
+
+testCases(
+  'attributes a crash to the current step of its own join',
+  {
+    sent: { kind: 'join-check', layer: 'network' },
+    note: { kind: 'join-audit', node: 0, layer: 'consistency', outcome: 'passed' },
+    notedBy: 1,
+    stopped: 0,
+  },
+  (s, bench) => {
+    const monitor = bench.monitor(joinCoverage());
+    for (const sent of [s.sent, s.sent]) monitor.onSend?.(1, 0, partial(sent));
+    monitor.onNote?.(1, partial({ kind: 'join-audit', node: 0, layer: 'state', outcome: 'passed' }));
+    monitor.onNote?.(s.notedBy, partial(s.note));
+    monitor.onConditions?.();
+    for (const node of [2, s.stopped, s.stopped]) monitor.onStop?.(node, null);
+  },
+  [
+    ['at-reservation', {}, { stopped: 1 }],
+    [
+      'at-consistency',
+      { notedBy: 2 },
+      { 'note.node': 2 },
+      { 'note.layer': 'network' },
+      { 'note.kind': 'evicted' },
+      { 'note.kind': 'join-ended', 'note.node': 2 },
+    ],
+    [
+      SILENT,
+      { stopped: 2 },
+      { isolated: [0] },
+      { 'sent.layer': 'state' },
+      { 'sent.kind': 'join-bind' },
+      { 'note.outcome': 'TIMEOUT' },
+      { 'note.kind': 'join-ended' },
+      { 'note.kind': 'join-given-up' },
+      { 'note.kind': 'leadership-lost' },
+    ],
+  ],
+);

@@ -3,6 +3,7 @@ import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { context, follower, withLeaderRole, asLeader, options, preparedDisk } from '../testing/builders.ts';
 import type { MemberState } from '../cluster.ts';
 import { transferCoverage } from './transfers.ts';
+import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
 
 const state = (b: MonitorFixture, node: number): MemberState => b.world.node(node).state as MemberState;
 const hands = (
@@ -74,3 +75,42 @@ describe('the coverage property transfer-interrupted', () => {
     expect(seen(begun().pass(options.electionTimeout).stop(0))).toBe(1);
   });
 });
+
+testCases(
+  'counts a crash only while the transfer is in progress',
+  {
+    'ctrl1.state.role.transfer.target': 1,
+    note: { kind: 'evicted', term: 3, target: 3 },
+    notedBy: 2,
+    stopped: 1,
+    at: 200_000,
+  },
+  (s, bench) => {
+    const monitor = bench.monitor(transferCoverage(s.context));
+    monitor.onNote?.(0, partial({ kind: 'transfer-started', target: 1, term: 2 }));
+    monitor.onNote?.(s.notedBy, partial(s.note));
+    bench.world.now = s.at;
+    for (const node of [2, s.stopped, s.stopped]) monitor.onStop?.(node, null);
+  },
+  [
+    [
+      'transfer-interrupted',
+      {},
+      { stopped: 0, 'ctrl1.state': undefined },
+      { 'note.kind': 'transfer-started' },
+      { note: { kind: 'leadership-gained', term: 2 } },
+      { 'ctrl1.state.role.kind': 'follower', 'ctrl1.state.durable.term': 3 },
+    ],
+    [
+      SILENT,
+      { stopped: 2 },
+      { isolated: [1] },
+      { 'ctrl1.state': undefined, at: 200_001 },
+      { 'note.kind': 'transfer-started', notedBy: 0 },
+      { 'note.kind': 'leadership-gained' },
+      { 'ctrl1.state.durable.term': 3 },
+      { 'ctrl1.state.role.kind': 'candidate' },
+      { 'ctrl1.state.role.transfer.target': 2 },
+    ],
+  ],
+);

@@ -6,6 +6,8 @@ import { generateRun } from '../../generate/generate-run.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { prepare } from '../../system/prepare.ts';
+import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import { ApiOutages } from './api-outages.ts';
 
 function generate(faults: readonly string[]): ReturnType<typeof generateRun> {
   const text = [
@@ -68,3 +70,44 @@ describe('an outage of the API (S2.1)', () => {
     expect(ended.map(({ outcome }) => outcome)).toEqual(['TIMEOUT', 'repeated']);
   });
 });
+
+const sentAt = (at: number, join = 7, layer = 'network') => ({ at, join, finding: { layer } });
+
+testCases(
+  'accepts a network check if any response left outside the outage from 5 to 15 µs',
+  {
+    before: [] as object[],
+    during: [sentAt(14)],
+    audit: { join: 7, node: 3, layer: 'network', outcome: 'passed' },
+  },
+  (s, { world, report }) => {
+    const outages = new ApiOutages(world, report);
+    for (const response of s.before) outages.onResponseSent(3, 0, partial(response));
+    world.now = 5;
+    for (const duration of [10, 1]) outages.onOutage(s.audit.node, duration);
+    for (const response of s.during) {
+      world.now = response.at;
+      outages.onResponseSent(3, 0, partial(response));
+    }
+    outages.onAudit(0, partial(s.audit));
+  },
+  [
+    [
+      'passed [3]',
+      {},
+      { before: [sentAt(0, 6)] },
+      { 'during.1': sentAt(14) },
+      { 'during.1': sentAt(15, 6) },
+      { 'during.1': sentAt(15, 7, 'state') },
+    ],
+    ['passed []', { 'audit.node': 0 }],
+    [
+      SILENT,
+      { before: [sentAt(0)] },
+      { 'during.1': sentAt(15) },
+      { 'audit.join': 8 },
+      { 'audit.layer': 'state' },
+      { 'audit.outcome': 'UNREACHABLE' },
+    ],
+  ],
+);

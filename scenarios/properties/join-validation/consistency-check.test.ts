@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { blankJoinDurable } from '../../../core/controller/index.ts';
 import { INCARNATION, JoinFixture, LEADER, NEWCOMER } from './testing/join-fixture.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import { ConsistencyCheck } from './consistency-check.ts';
 
 const fixture = (): JoinFixture => new JoinFixture();
 const REFUSED = { outcome: 'refused', remedy: 'Wait.' } as const;
@@ -66,3 +68,41 @@ describe('the property join-rejects-misfits (S2.3, S2.8)', () => {
     ]);
   });
 });
+
+const JOB = 'ctrl1.state.membership.joining.leading.job';
+const BOOTSTRAP = 'ctrl4.durable.membership.founding';
+
+testCases(
+  'judges only the response to the current consistency check',
+  {
+    'ctrl1.state': { raft: LEADING, fixed: {}, cluster: 1 },
+    [JOB]: { join: 7, step: 'consistency', params: { node: 3, address: 'a' } },
+    [BOOTSTRAP]: { decided: null, promised: { round: 1 } },
+    from: 3,
+    response: { join: 7, finding: { layer: 'consistency', clusterInView: 0 } },
+    audit: { join: 7, node: 3, layer: 'consistency', outcome: 'passed' },
+  },
+  (s, { world, report }) => {
+    const check = new ConsistencyCheck(world, report);
+    check.onResponseSent(s.from, partial(s.response));
+    check.onResponseDelivered(0, s.from, partial(s.response));
+    check.onAudit(0, partial(s.audit));
+  },
+  [
+    ['about to bootstrap', {}],
+    [
+      SILENT,
+      { [`${BOOTSTRAP}.decided`]: {} },
+      { [`${BOOTSTRAP}.promised.round`]: 0 },
+      { 'ctrl1.state': undefined },
+      { 'response.finding.layer': 'state' },
+      { [`${JOB}.join`]: 8 },
+      { [`${JOB}.step`]: 'state' },
+      { [`${JOB}.params.node`]: 2 },
+      { 'audit.join': 8 },
+      { 'audit.node': 2 },
+      { 'audit.layer': 'state' },
+      { from: 0, 'audit.node': 0, [`${JOB}.params.node`]: 0 },
+    ],
+  ],
+);

@@ -4,6 +4,8 @@ import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
 import type { ClusterContext } from '../cluster.ts';
 import { oneCluster } from './one-cluster.ts';
+import { follower, preparedDisk } from '../testing/builders.ts';
+import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
 
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
@@ -198,3 +200,69 @@ describe('the property forms (S0.2, S0.4, S0.5)', () => {
     ).toBeUndefined();
   });
 });
+
+const seeded = (node: number) => ({
+  raft: follower(node, preparedDisk(node, 4)),
+  cluster: 1,
+  fixed: { settings: { discovery: { seeds: [0], services: [] } } },
+});
+const stray = { 'ctrl4.state.cluster': 0 };
+
+// Four retries and the elections take 8.1 s. `clusters` lists the clusters to which ctrl4 has belonged.
+testCases(
+  'expects a cluster of all nodes by the deadline',
+  {
+    now: 3_000,
+    'ctrl1.state': seeded(0),
+    'ctrl2.state': seeded(1),
+    'ctrl3.state': seeded(2),
+    'ctrl4.state': seeded(3),
+    clusters: [1],
+    settings: { bootstrapExpect: 4, retry: { max: 1_000_000 } },
+    service: undefined,
+  },
+  (s, bench) => {
+    const monitor = bench.monitor(oneCluster(s.context, partial(s.settings)));
+    bench.world.node(4).state = s.service;
+    for (const [at, cluster] of s.clusters.entries())
+      monitor.onStep?.(
+        3,
+        partial({ raft: {}, cluster: s.clusters[at - 1] }),
+        partial({ raft: {}, cluster }),
+        null,
+      );
+    monitor.onConditions?.();
+    bench.runUntil(60_000_000, () => monitor.onWake?.());
+    monitor.onWake?.();
+  },
+  [
+    [
+      'foundedMs = 3;',
+      {},
+      { ...stray, clusters: [1, 0] },
+      { ...stray, 'ctrl4.state.raft.durable.removed': true },
+      { ...stray, isolated: [3] },
+      { ...stray, 'context.options.leaderLeaseTimeout': 1 },
+      { ...stray, 'ctrl4.state.fixed.settings.discovery.seeds': [] },
+    ],
+    [['foundedMs', 'at 8103000: forms'], stray, { ...stray, clusters: [0, 1] }],
+    [
+      ['foundedMs', 'at 18103000: forms'],
+      { ...stray, service: { service: {}, lying: null, truthSince: 3_001 } },
+    ],
+    [
+      ['foundedMs', 'µs. Expected a member of the cluster; seen bound, and not'],
+      { 'ctrl4.state.raft.configuration.members': [], 'settings.bootstrapExpect': 5 },
+    ],
+    [
+      ['blank nodes [1,2,3]', 'µs. Expected a member of the cluster; seen a blank node'],
+      { ...stray, clusters: [], 'context.options.leaderLeaseTimeout': 1 },
+    ],
+    ['5 controllers, and there are 4', { ...stray, clusters: [], 'settings.bootstrapExpect': 5 }],
+    [
+      SILENT,
+      { ...stray, 'settings.bootstrapExpect': 0 },
+      { clusters: [], 'ctrl4.state.fixed.settings.discovery.seeds': [] },
+    ],
+  ],
+);

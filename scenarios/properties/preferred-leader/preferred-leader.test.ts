@@ -2,6 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { ControllerFixture, documented } from '../testing/controllers.ts';
 import { preferredLeader } from './preferred-leader.ts';
+import { patched } from '../../testing/patch.ts';
+import { follower } from '../testing/builders.ts';
+import { LEADING, SILENT, imageOf, partial, testCases } from '../testing/checker-cases.ts';
 
 const SECOND = 1_000_000;
 
@@ -85,3 +88,64 @@ describe('the property preferred-leads', () => {
     expect(fixture([]).passAsLeader(0, 60 * SECOND).violated).toEqual([]);
   });
 });
+
+const PREFERENCE = {
+  now: SECOND,
+  'ctrl1.state': { raft: { ...LEADING, commit: 4 }, fixed: { settings: { preferredLeader: false } } },
+  'ctrl2.state': { raft: follower(1, imageOf(1)), fixed: { settings: { preferredLeader: true } } },
+};
+const DELAY = 600_000;
+
+// The bound is the delay, two election timeouts and 5 s. The leader takes another step after 1 s.
+testCases(
+  'reports a missing transfer at its deadline',
+  { ...PREFERENCE, step: {}, note: 'evicted' },
+  (s, bench) => {
+    const monitor = bench.monitor(
+      preferredLeader(s.context, partial({ preference: { preferredLeaderDelay: DELAY } })),
+    );
+    for (const node of [1, 0]) monitor.onStep?.(node, undefined, partial(bench.world.state(node)), null);
+    bench.runUntil(2 * SECOND, () => monitor.onWake?.());
+    monitor.onStep?.(0, s.ctrl1.state, patched(s.ctrl1.state, s.step), null);
+    monitor.onNote?.(0, partial({ kind: s.note, to: 1 }));
+    bench.runUntil(20 * SECOND, () => {
+      if (bench.lines.length === 0) monitor.onWake?.();
+    });
+  },
+  [
+    ['at 7000000: preferred-leads: ctrl1 has led for 6000000 µs', {}],
+    ['at 8000000:', { step: { 'raft.durable.term': 3 } }],
+    ['within 6600000 µs', { note: 'preferred-handover' }],
+    [
+      SILENT,
+      { step: { 'raft.role.kind': 'follower' } },
+      { isolated: [1] },
+      { 'context.profile.network.loss': 0.01 },
+      { 'context.options.electionTimeout': 1 },
+      { 'ctrl2.state.raft.durable.log.length': 2 },
+      { 'ctrl2.state.raft.durable.incarnation': 9 },
+      { 'ctrl1.state.raft.configuration.members.1.suffrage': 'learner' },
+      { 'ctrl1.state.raft.configuration.members': [] },
+    ],
+  ],
+);
+
+testCases(
+  'doubles the wait up to 64 delays, and forgets it after more than 128',
+  { ...PREFERENCE, waits: [1, 2, 4, 8, 16, 32, 64, 64] },
+  (s, bench) => {
+    const monitor = bench.monitor(
+      preferredLeader(s.context, partial({ preference: { preferredLeaderDelay: DELAY } })),
+    );
+    for (const node of [1, 0]) monitor.onStep?.(node, undefined, partial(bench.world.state(node)), null);
+    for (const wait of s.waits) {
+      bench.world.now += wait * DELAY;
+      monitor.onNote?.(0, { kind: 'preferred-handover', to: 1 });
+    }
+  },
+  [
+    [SILENT, {}, { waits: [1, 129, 2] }],
+    ['after its last attempt', { 'waits.7': 63 }, { waits: [1, 128, 2] }],
+    ['after leading for only', { waits: [0.5] }, { waits: [1], 'ctrl1.state.raft.role.kind': 'follower' }],
+  ],
+);

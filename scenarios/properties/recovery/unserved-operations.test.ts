@@ -3,6 +3,7 @@ import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { context } from '../testing/builders.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
 import { UnservedOperations } from './unserved-operations.ts';
+import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
 
 const CLIENT = 3;
 const MEMBERS = 3;
@@ -164,3 +165,66 @@ describe('a client whose operation times out', () => {
     expect(books.answer(DUE + CLIENT_TIMEOUT, id, timedOut).owed).toEqual([refusal]);
   });
 });
+
+const queueFull = { 'outcome.reason': 'OVERLOADED', took: 1_100_000 };
+const unanswered = { answered: 8, took: 1_500_000 };
+const keptAway = {
+  balancer: {
+    fixed: { servers: [0], settings: { mode: 'tcp', rise: 1 } },
+    backends: [{ health: 0 }],
+    connections: [{ client: 3, server: 0 }],
+  },
+};
+
+// An attempt and its backoff take 360 ms, a round of attempts takes 500 ms, and a client gives up within 1.5 s.
+testCases(
+  'applies each exemption up to its limit',
+  {
+    now: 5,
+    op: 'cas',
+    lostAt: 0,
+    stopped: 0,
+    took: 3_959_999,
+    answered: 7,
+    outcome: { status: 'failed', reason: 'TIMEOUT' },
+    balancer: undefined,
+  },
+  (s, { world, lines }) => {
+    const unserved = new UnservedOperations(s.context, world, 5);
+    world.node(4).state = s.balancer;
+    unserved.onRequest(3, 7, s.op);
+    unserved.onMessageLost(s.lostAt);
+    unserved.onStop(s.stopped);
+    world.now += s.took;
+    unserved.onOutcome(3, s.answered, partial(s.outcome));
+    lines.push(...unserved.outstanding());
+  },
+  [
+    [
+      'ended failed (TIMEOUT)',
+      {},
+      { took: 1 },
+      { op: 'get' },
+      { op: 'put' },
+      { lostAt: 3, took: 3_960_000 },
+      { 'context.clientTimeout': 500_000 },
+      { 'context.drawnTimeouts': true },
+    ],
+    ['(OVERLOADED)', queueFull, { ...queueFull, lostAt: 3 }],
+    ['more clients write', { 'outcome.reason': 'STALE_SEQUENCE' }],
+    ['never got a response', unanswered],
+    [
+      SILENT,
+      { now: 4 },
+      { op: 'transfer' },
+      { stopped: 3 },
+      { lostAt: 3 },
+      { 'context.clientTimeout': 499_999 },
+      { ...queueFull, now: 9, took: 1_099_999 },
+      { ...unanswered, took: 1_499_999 },
+      keptAway,
+      { ...unanswered, ...keptAway },
+      { 'outcome.reason': 'STALE_SEQUENCE', 'context.drawnTimeouts': true },
+    ],
+  ],
+);

@@ -3,6 +3,10 @@ import type { StatusAudit } from '../../../core/controller/index.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-fixture.ts';
+import { patched } from '../../testing/patch.ts';
+import { put } from '../testing/builders.ts';
+import { LEADING, SILENT, testCases } from '../testing/checker-cases.ts';
+import { StatusAudits } from './audit.ts';
 
 describe('the property status-audit', () => {
   const audit = (node: number, before: StatusAudit['before'], after: StatusAudit['after']): StatusAudit => {
@@ -41,3 +45,53 @@ describe('the property status-audit', () => {
     expect(fixture.violated).toEqual([]);
   });
 });
+
+const COMMAND = { kind: 'status', node: 0, incarnation: 1, online: true, cause: 'sync', evidenceAge: 5 };
+const APPLIED = patched(LEADING, {
+  'durable.log.entries.1': put(2, 1, 1),
+  'durable.log.entries.2': { kind: 'command', command: COMMAND },
+  replica: {
+    applied: 4,
+    machine: {
+      status: [COMMAND],
+      audited: 1,
+      audit: [{}, { ...COMMAND, before: 'unknown', after: 'online' }],
+    },
+  },
+});
+const AUDIT = 'after.replica.machine.audit.1';
+const misdated = { [`${AUDIT}.evidenceAge`]: 6 };
+
+testCases(
+  'compares only the new audit records with the applied commands',
+  { node: 1, before: LEADING, after: APPLIED },
+  (s, { world, report }) => new StatusAudits(world, report).onApply(s.node, s.before, s.after),
+  [
+    [
+      SILENT,
+      {},
+      { 'after.replica.machine.audited': 3 },
+      { 'before.replica.machine.audited': 2 },
+      { ...misdated, 'before.replica.applied': 4 },
+      { ...misdated, 'before.replica.applied': 0 },
+    ],
+    [
+      'sync, 6 µs [0]',
+      misdated,
+      { ...misdated, 'before.replica.machine.status.0': { incarnation: 9, online: true } },
+    ],
+    ['repair, 5 µs []', { node: 0, [`${AUDIT}.cause`]: 'repair' }],
+    [
+      'seen online → online',
+      {
+        ...misdated,
+        before: APPLIED,
+        'before.replica.applied': 1,
+        'before.replica.machine.audited': 0,
+        [`${AUDIT}.before`]: 'online',
+      },
+    ],
+    ['seen unknown → online', { 'before.replica.machine.status.0': { incarnation: 1, online: false } }],
+    ['Expected records unknown; seen records online', { 'after.replica.machine.audited': 0 }],
+  ],
+);

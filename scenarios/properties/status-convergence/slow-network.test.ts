@@ -11,6 +11,11 @@ import {
   records,
   withNetwork,
 } from './testing/status-fixture.ts';
+import type { Patch } from '../../testing/patch.ts';
+import { context } from '../testing/builders.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import type { Bench } from '../testing/checker-cases.ts';
+import { SlowNetwork } from './slow-network.ts';
 
 describe('the property nobody-offline-when-slow', () => {
   const slow = withNetwork({ latency: [500_000, 1_500_000] });
@@ -145,3 +150,85 @@ describe('the property nobody-offline-when-calm', () => {
     expect(after.violated).toContain('nobody-offline-when-calm');
   });
 });
+
+const LATENCY = 'context.profile.network.latency.1';
+const STATUS = 'ctrl2.state.status';
+const NETWORK = {
+  context,
+  'ctrl1.state': { raft: LEADING },
+  'ctrl2.state': { raft: LEADING, status: { view: null, leaderReport: null, peers: [{ online: true }] } },
+  'context.profile.disk.latency.1': 10_000,
+  heartbeat: { baseTimeout: 2_000_000, interval: 250_000, dynamicAdjustment: true },
+  truth: { online: true, since: 0 },
+  memberFrom: 0,
+  warmPairs: 12,
+  heldUntil: 0,
+  loss: 0,
+};
+const UNHEALTHY = [
+  { 'context.profile.network.loss': 0.01 },
+  { 'context.profile.network.bandwidth': 1 },
+  { 'context.profile.disk.latency.1': 10_001 },
+  { 'ctrl4.up': false },
+  { 'ctrl4.paused': true },
+  { 'ctrl4.ppm': 501 },
+  { isolated: [3] },
+  { loss: 0.01 },
+  { 'ctrl2.state': undefined },
+];
+const seenOnline = { [`${STATUS}.peers.2.online`]: true };
+const reportedAs = (online: boolean): Patch => ({
+  [`${STATUS}.leaderReport.view.online`]: [true, true, online],
+});
+
+/** Checks what ctrl2 knows of ctrl3 twice a second, until the first violation. */
+function poll(s: typeof NETWORK, { world, report, lines }: Bench): void {
+  const truth = {
+    of: (_: number, id: number) => (id === 2 ? s.truth : undefined),
+    knowsAsMember: (id: number) => id === 2 && world.now >= s.memberFrom,
+  };
+  const network = new SlowNetwork(s.context, partial(s), world, report, partial(truth));
+  world.holdUp(2, 3, s.heldUntil);
+  world.setOneWay(2, 3, { ...world.link(2, 3), loss: s.loss });
+  for (; world.now < 25_000_000 && lines.length === 0; world.now += 500_000) {
+    network.refresh();
+    network.updateWarmPairs(s.warmPairs);
+    network.checkPeriodically(1);
+  }
+}
+
+testCases('applies nobody-offline-when-slow within its limits', { ...NETWORK, [LATENCY]: 200_001 }, poll, [
+  [
+    'at 10000000: nobody-offline-when-slow',
+    {},
+    { [LATENCY]: 1_500_000 },
+    reportedAs(true),
+    { ...seenOnline, ...reportedAs(false) },
+    { ...seenOnline, 'ctrl2.state.raft.replica.machine.status.2.online': false },
+  ],
+  ['at 11000000:', { heldUntil: 200_002 }],
+  [
+    SILENT,
+    ...UNHEALTHY,
+    seenOnline,
+    { [LATENCY]: 1_500_001 },
+    { warmPairs: 11 },
+    { 'heartbeat.baseTimeout': 1_999_999 },
+    { 'heartbeat.interval': 250_001 },
+    { 'heartbeat.dynamicAdjustment': false },
+    {
+      ...seenOnline,
+      'ctrl2.state.raft.replica.machine.status.2.online': false,
+      'ctrl1.state.raft.role.kind': 'follower',
+    },
+  ],
+]);
+
+// Two intervals, a round trip, four saves and the drift take 990 ms.
+testCases('applies nobody-offline-when-calm within its limits', { ...NETWORK, [LATENCY]: 200_000 }, poll, [
+  ['at 10000000: nobody-offline-when-calm', {}, { 'heartbeat.baseTimeout': 990_001 }, reportedAs(true)],
+  ['seen online, listed offline [2]', { ...seenOnline, ...reportedAs(false) }],
+  ['at 11000000:', { heldUntil: 200_001 }, { 'truth.since': 1 }],
+  ['at 20000000:', { ...reportedAs(true), memberFrom: 10_000_001 }],
+  [SILENT, ...UNHEALTHY, seenOnline, { 'heartbeat.baseTimeout': 990_000 }, { 'truth.online': false }],
+]);

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { startedControllers, records } from './testing/status-fixture.ts';
+import { LEADING, SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import { ActiveSync } from './sync.ts';
 
 describe('the property active-sync', () => {
   const differs = (): ControllerFixture => {
@@ -47,3 +49,44 @@ describe('the property active-sync', () => {
     expect(fixture.violated).toEqual([]);
   });
 });
+
+const AGREED = 'state.raft.replica.machine.status.2';
+
+testCases(
+  'expects one request for each difference that has evidence',
+  {
+    state: {
+      raft: LEADING,
+      status: { view: null, peers: [undefined, undefined, { incarnation: 3, online: true, provenAt: 0 }] },
+    },
+    earlier: { kind: 'hello', nodes: [2] },
+    resetBefore: 0,
+    resetAfter: 0,
+  },
+  (s, { world, report }) => {
+    const sync = new ActiveSync(world, report);
+    sync.onSend(1, 0, partial(s.earlier));
+    sync.reset(s.resetBefore);
+    sync.onStep(1, partial(s.state));
+    sync.reset(s.resetAfter);
+    world.events += 1;
+    sync.checkOverdue();
+  },
+  [
+    [
+      'active-sync',
+      {},
+      { 'earlier.kind': 'sync-request', resetBefore: 1 },
+      { [AGREED]: { incarnation: 9, online: true } },
+      { [AGREED]: { incarnation: 3, online: false } },
+    ],
+    [
+      SILENT,
+      { 'earlier.kind': 'sync-request' },
+      { resetAfter: 1 },
+      { 'state.raft.leader': 1 },
+      { 'state.status.view': {} },
+      { 'state.status.peers.2.provenAt': -1 },
+    ],
+  ],
+);

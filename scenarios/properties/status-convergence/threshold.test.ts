@@ -6,6 +6,8 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
 import { documented } from '../testing/controllers.ts';
 import { MS, SECOND, startedControllers, heartbeat } from './testing/status-fixture.ts';
+import { Bench, SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import { DynamicThreshold } from './threshold.ts';
 
 /** The base timeout plus twice the initial average delay. */
 const TIMEOUT = 2 * SECOND + 2 * 125 * MS;
@@ -93,4 +95,71 @@ describe('the property dynamic-threshold', () => {
     expect(patient.violated).toEqual([]);
     expect(patient.exercised.get('dynamic-threshold')).toBe(1);
   });
+});
+
+const PEER = { incarnation: 3, online: true, delay: 110_000, awaitedAt: 5 };
+const unsampled = 'an average of 125000 µs';
+const inView = { 'after.view.online.2': false, 'after.peers.2.online': true, at: 250_004 };
+
+// A delay of 5 ms moves the average from 125 ms to 110 ms. The base timeout is 0.
+testCases(
+  'recomputes the average and the timeout of a peer',
+  {
+    now: 10_003,
+    settings: { baseTimeout: 0, interval: 6_000, dynamicAdjustment: true },
+    beats: false,
+    message: { incarnation: 3, echo: 1, latest: 1, held: 2 },
+    known: { peers: [undefined, undefined, PEER] },
+    before: { peers: [undefined, undefined, PEER] },
+    after: { peers: [undefined, undefined, { ...PEER, online: false }] },
+    at: 220_001,
+  },
+  (s, { world, report }) => {
+    const threshold = new DynamicThreshold(partial(s.settings), world, report);
+    if (s.beats) threshold.onHeartbeatTimer(1);
+    threshold.onDeliver(1, 2, partial(s.message), partial(s.known));
+    threshold.checkAverage(1, 2, partial(s.before));
+    threshold.onDeliver(1, 2, partial({ ...s.message, echo: -1, held: -1 }), partial(s.before));
+    world.now = s.at;
+    threshold.checkTimeouts(1, partial(s.before), partial(s.after), true);
+    threshold.checkLeaderView(1, partial(s.after));
+  },
+  [
+    [
+      SILENT,
+      {},
+      { at: 220_003 },
+      { 'known.peers': [] },
+      { now: 12_000, 'message.held': 1_999 },
+      { 'settings.dynamicAdjustment': false, at: 1 },
+      { at: 0, 'before.peers.2.online': false },
+      { at: 0, 'after.peers.2.incarnation': 9 },
+      { at: 0, 'message.incarnation': 9, 'known.peers': [] },
+      { 'before.peers.2': { incarnation: 9 } },
+      { 'before.peers': [] },
+      { ...inView, 'message.echo': 0 },
+    ],
+    ['offline after 220000 µs', { at: 220_000 }, { at: 220_004 }],
+    [unsampled, { now: 12_001, at: 250_001 }, { now: 12_001, beats: true, at: 250_001 }],
+    [
+      'seen after 249999 µs',
+      { ...inView, 'message.echo': -1 },
+      { ...inView, 'after.peers.2.incarnation': 9 },
+    ],
+  ],
+);
+
+it('counts an average as warm from its 32nd sample until the peer is forgotten', () => {
+  const { world, report } = new Bench();
+  const threshold = new DynamicThreshold(partial({ interval: 1 }), world, report);
+  const status = { peers: [PEER] };
+  const warmAfter = (node: number, samples: number) => {
+    for (let at = 0; at < samples; at += 1)
+      threshold.onDeliver(node, 0, partial({ incarnation: 3, latest: 0, held: 0 }), partial(status));
+    return threshold.warmPairs;
+  };
+  expect([warmAfter(1, 31), warmAfter(1, 1), warmAfter(2, 40)]).toEqual([0, 1, 2]);
+  threshold.checkTimeouts(1, partial(status), partial({ peers: [] }), true);
+  threshold.onStart(2);
+  expect([threshold.warmPairs, warmAfter(2, 32)]).toEqual([0, 1]);
 });

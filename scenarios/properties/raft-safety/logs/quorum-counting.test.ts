@@ -6,6 +6,8 @@ import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import { configure, context, withLeaderRole, peer, put, voters, withImage } from '../../testing/builders.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../../testing/election.ts';
 import { raftSafety } from '../raft-safety.ts';
+import { patched } from '../../../testing/patch.ts';
+import { LEADING, SILENT, testCases } from '../../testing/checker-cases.ts';
 
 type Known = Readonly<Record<number, ReturnType<typeof peer>>>;
 
@@ -129,3 +131,48 @@ describe('the property counts-only-members, for reads', () => {
     }
   });
 });
+
+const enlarged = { 'after.configuration': { index: 4, members: voters(4) } };
+
+testCases(
+  'recounts a commit, a quorum contact and a read',
+  {
+    before: patched(LEADING, { 'role.reads': [{ round: 5 }] }),
+    after: patched(LEADING, {
+      commit: 3,
+      'role.quorumSentAt': 0,
+      'role.progress.1': peer(2, 3, { ackedRound: 5, ackedSentAt: 0 }),
+    }),
+  },
+  (s, { checkers: { counting } }) => {
+    counting.checkCommit(0, s.before, s.after);
+    counting.checkContact(0, s.after);
+    counting.checkReads(0, s.before, s.after);
+  },
+  [
+    [SILENT, {}],
+    [
+      ['seen 0: 4, 1: nothing, 2: 2 [', 'quorum contact', 'serves a read'],
+      { 'after.role.progress.1': undefined },
+    ],
+    [
+      ['commits', 'quorum contact', 'serves a read'],
+      { 'after.role.progress.1.incarnation': 9 },
+      { ...enlarged, 'after.role.progress.1': peer(2, 2, { ackedRound: 4 }) },
+    ],
+    [
+      ['seen 0: 4, 2: 2 [', 'quorum contact', 'serves a read'],
+      {
+        'after.configuration.members.1.suffrage': 'learner',
+        'before.configuration.members.1.suffrage': 'learner',
+      },
+    ],
+    ['commits', { 'after.durable.log.length': 1 }],
+    ['quorum contact', enlarged],
+    [
+      ['commits', 'quorum contact'],
+      { ...enlarged, 'after.configuration.index': 3 },
+      { ...enlarged, 'before.configuration.index': 4 },
+    ],
+  ],
+);

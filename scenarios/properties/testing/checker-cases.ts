@@ -1,0 +1,131 @@
+import { expect, it } from 'vitest';
+import type { Micros } from '../../../sim/index.ts';
+import { patched } from '../../testing/patch.ts';
+import type { Patch } from '../../testing/patch.ts';
+import type { ClusterFamily, ClusterMonitor, Image, Reporter } from '../cluster.ts';
+import { Connectivity } from '../connectivity.ts';
+import { Checkers } from '../raft-safety/checkers.ts';
+import { asLeader, context, follower, noop, preparedDisk, withEntries } from './builders.ts';
+import { FakeWorld } from './fake-world.ts';
+
+/** The outcome of a case in which a checker reports nothing. */
+export const SILENT: readonly string[] = [];
+
+/** Returns the disk of one of three voters in term 2. Its entries 1 to 4 have the terms 1, 1, 2 and 2. */
+export const imageOf = (node: number): Image => withEntries(preparedDisk(node), noop(1), noop(2), noop(2));
+
+/** The state of ctrl1: a leader in round 5 without a lease, which has committed entry 1, and whose peers match up to entry 2. */
+export const LEADING = asLeader(follower(0, imageOf(0)), [0, 2, 2], { firstIndex: 3, round: 5 });
+
+/** The duration of a lease with the tests' settings. */
+export const LEASE = LEADING.fixed.lease;
+
+/** Passes off an object that has only the fields that a checker reads as a whole message, state or collaborator. */
+export const partial = (fields: unknown): never => fields as never;
+
+/** The part of a situation that describes the world. */
+const WORLD = {
+  context,
+  now: 0,
+  ctrl1: { state: LEADING, durable: LEADING.durable },
+  ctrl2: { state: follower(1, imageOf(1)), durable: imageOf(1) },
+  ctrl3: { state: follower(2, imageOf(2)), durable: imageOf(2) },
+  ctrl4: {},
+  /** The members whose links to all other members are cut. */
+  isolated: [] as number[],
+};
+
+/** A world of four running members and a load balancer, with a reporter that writes one line for each violation or measure. */
+export class Bench {
+  readonly world = new FakeWorld(4, ['balancer']);
+  readonly lines: string[] = [];
+  readonly connectivity: Connectivity;
+  readonly checkers: Checkers;
+  private readonly wakes: Micros[] = [];
+  readonly report: Reporter = {
+    exercise: () => undefined,
+    violate: (property, { message, expected, seen, others = [] }) =>
+      this.log(`${property}: ${message} Expected ${expected}; seen ${seen} [${others.join()}]`),
+    measure: (name, value) => this.log(`${name} = ${value};`),
+    share: (name, right, n) => this.log(`${name} = ${right}/${n};`),
+    wakeAt: (at) => {
+      this.wakes.push(Math.max(at, this.world.now));
+    },
+  };
+
+  /** Creates the world, whose conditions have held since time 0. */
+  constructor(situation = WORLD) {
+    const { world } = this;
+    this.checkers = new Checkers(situation.context, world, this.report);
+    for (const [node, fields] of [
+      situation.ctrl1,
+      situation.ctrl2,
+      situation.ctrl3,
+      situation.ctrl4,
+    ].entries()) {
+      Object.assign(world.node(node), { up: true }, fields);
+      this.checkers.safety.images[node] = world.node(node).durable;
+    }
+    for (const node of situation.isolated) world.setLinks(node, { cut: true });
+    this.connectivity = Connectivity.of(situation.context, world);
+    this.connectivity.onConditions();
+    this.checkers.trust.onConditions();
+    world.now = situation.now;
+  }
+
+  /** Creates a family's monitor. Each hit of a coverage property also gets a line. */
+  monitor(family: ClusterFamily): ClusterMonitor {
+    const exercise = (property: string): void => {
+      if (family.properties.some(({ id, kind }) => id === property && kind === 'sometimes'))
+        this.log(property);
+    };
+    return family.monitor(this.world, { ...this.report, exercise }, new Set());
+  }
+
+  /** Fills the committed log from a member's log. */
+  commit(index: number, state = LEADING): void {
+    const { committed, reference } = this.checkers;
+    committed.begin(state.durable.snapshot);
+    reference.begin(state.durable.snapshot);
+    committed.onCommit(0, 1, index, state);
+    for (const [at, entry] of state.durable.log.entries.slice(0, index - 1).entries())
+      reference.apply(at + 2, entry);
+  }
+
+  /** Advances time, and calls `wake` at each time that the checker has requested. */
+  runUntil(until: Micros, wake: () => void): void {
+    for (let next = Math.min(...this.wakes); next <= until; next = Math.min(...this.wakes)) {
+      this.wakes.splice(this.wakes.indexOf(next), 1);
+      this.world.now = next;
+      wake();
+    }
+    this.world.now = until;
+  }
+
+  private log(line: string): void {
+    this.lines.push(`at ${this.world.now}: ${line}`);
+  }
+}
+
+/**
+ * Tests what a checker reports in variations of one situation, which extends {@link WORLD}. Each case is a part of
+ * each reported line, followed by the variations that each have this outcome.
+ */
+export function testCases<S extends object>(
+  title: string,
+  situation: S,
+  run: (situation: Omit<typeof WORLD, keyof S> & S, bench: Bench) => void,
+  cases: readonly (readonly [string | readonly string[], ...Patch[]])[],
+): void {
+  it(title, () => {
+    for (const [outcome, ...variations] of cases) {
+      const expected = [outcome].flat().map((part): unknown => expect.stringContaining(part));
+      for (const variation of variations) {
+        const varied = patched(WORLD as typeof WORLD & S, situation as Patch, variation);
+        const bench = new Bench(varied);
+        run(varied, bench);
+        expect.soft(bench.lines, JSON.stringify(variation)).toEqual(expected);
+      }
+    }
+  });
+}
