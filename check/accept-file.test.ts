@@ -38,8 +38,24 @@ it.each([
   ['accept: all', 'accept must be a list of strings'],
   ['accept:\n  - crash (Error: x)', 'put quotes around'],
   ['prefix: api', 'prefix must be a path'],
+  ['prefix: api/v2', 'prefix must be a path'],
+  ['prefix: /api/', 'prefix must be a path'],
+  ['prefix: [/api]', 'prefix must be a path'],
+  ['requireComplete: 1', 'must be true or false'],
+  ['ignore: [a, 1]', 'ignore must be a list of strings'],
   ['- a', 'it must be a map'],
   ['accept: [', 'Flow sequence'],
 ])('refuses %j', (text, message) => {
   expect(() => readAcceptFile('check.yaml', temporaryProject({ 'check.yaml': text }))).toThrow(message);
+});
+
+const read = (text: string) => readAcceptFile('check.yaml', temporaryProject({ 'check.yaml': text }));
+
+it('reads every setting', () => {
+  expect(read('{ accept: [a], ignore: [b], prefix: /api/v2.1, requireComplete: true }')).toEqual({
+    accept: ['a'],
+    ignore: ['b'],
+    prefix: '/api/v2.1',
+    requiresComplete: true,
+  });
 });

@@ -72,3 +72,43 @@ it('refuses another version and a truncated file, and never crashes on a damaged
   );
   fc.assert(property, { seed: 1, numRuns: 100 });
 });
+
+/** Reads a recording of one state and one request, in which a part is replaced. */
+function readEdited(part: string, replacement: string): TestRecording {
+  writeTestRecording(path, recordingOf([stateOf({ a: '[]' }), null]));
+  writeFileSync(path, readFileSync(path, 'utf8').replace(part, replacement));
+  return readTestRecording(path);
+}
+
+it.each([
+  ['"version":2', '"version":1'],
+  ['\n', '\n \n'],
+])('reads a recording in which %j is %j', (part, replacement) => {
+  expect(readEdited(part, replacement)).toEqual(recordingOf([stateOf({ a: '[]' }), null]));
+});
+
+it.each([
+  [undefined, ['format', 'command', 'notes']],
+  [2, ['state', 'db', 'kind', 'database', 'schema', 'tables', 'sequences']],
+  [3, ['request', 'time', 'method', 'path', 'headers', 'body', 'response', 'status']],
+])('names line %s if one of %j is null', (line, fields) => {
+  const message = line === undefined ? 'it is not a recording of tests' : 'the recording is damaged';
+  for (const field of fields)
+    expect(() => readEdited(`"${field}":`, `"${field}":null,"other":`), field).toThrow(
+      expect.objectContaining({ message, position: { file: path, line } }),
+    );
+});
+
+it.each([
+  ['"before":0', '"before":1'],
+  ['"before":0', '"before":"length"'],
+  ['"after":null', '"after":1'],
+  ['"sequences":{}', '"sequences":1'],
+])('refuses a recording in which %s is %s', (part, replacement) => {
+  expect(() => readEdited(part, replacement)).toThrow('the recording is damaged');
+});
+
+it('stores each state and an unchanged schema once', () => {
+  writeTestRecording(path, recordingOf(['1', '2', '3'].map((a) => stateOf({ a }))));
+  expect(readFileSync(path, 'utf8').match(/state|schema/g)).toEqual(['state', 'schema', 'state', 'state']);
+});

@@ -1,4 +1,6 @@
 import { pbkdf2, pbkdf2Sync } from 'node:crypto';
+import { stat } from 'node:fs';
+import { access } from 'node:fs/promises';
 import { Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { contexts, newContext } from './context.ts';
@@ -47,4 +49,48 @@ it('counts a write to a socket until the reply', async () => {
   expect(await isIdle()).toBe(false);
   work.received(socket);
   expect(await isIdle()).toBe(true);
+});
+
+it.each<[string, (next: () => void) => unknown]>([
+  ['immediates', (next) => setImmediate(next)],
+  ['file operations with callbacks', (next) => stat('.', next)],
+  ['file operations with promises', (next) => access('.').then(next)],
+])('counts a chain of %s until it has ended', async (_, begin) => {
+  const { inCopy, isIdle } = track();
+  let isWanted = true;
+  const ended = new Promise<void>((resolve) => {
+    const next = (): unknown => (isWanted ? begin(next) : resolve());
+    inCopy(next);
+  });
+  const meanwhile = await isIdle();
+  isWanted = false;
+  await ended;
+  expect([meanwhile, await isIdle()]).toEqual([false, true]);
+});
+
+it('awaits a reply on any socket that is still open', () => {
+  const { work } = track();
+  const [open, closed] = [new Socket(), new Socket().destroy()];
+  for (const socket of [open, closed]) work.sent(socket);
+  expect(work.awaitsReply).toBe(true);
+  work.received(open);
+  expect(work.awaitsReply).toBe(false);
+});
+
+it('tracks until its last user has stopped', async () => {
+  const { work, inCopy, isIdle } = track();
+  work.start();
+  inCopy(() => work.sent(new Socket()));
+  work.stop();
+  expect(await isIdle()).toBe(false);
+  work.stop();
+  inCopy(() => work.sent(new Socket()));
+  expect(await isIdle()).toBe(true);
+});
+
+it('forgets the work of requests before the oldest one in progress', async () => {
+  const { work, inCopy } = track();
+  const timer = inCopy(() => setTimeout(() => undefined, HOUR_MS));
+  onTestFinished(() => clearTimeout(timer));
+  expect(await work.isIdle({ requests: [1], since: 2, withinMs: 2 * HOUR_MS })).toBe(true);
 });

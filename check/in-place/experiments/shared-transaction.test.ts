@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { PostgresError } from '../databases/postgres/postgres-session.ts';
 import { SharedTransaction } from './shared-transaction.ts';
 
 const connectionTo = (kind: string) => ({ opener: { kind }, transaction: { owner: null } });
@@ -32,4 +33,27 @@ it('rules out a second connection, and a transaction that has been replaced', ()
   );
   connection.transaction = { owner: null };
   expect(shared.obstacleOf([], new Set())).toBe(NO_EFFECT);
+});
+
+it('takes only the error 25P02 as a sign of an aborted transaction', async () => {
+  const isAborted = (code: string) =>
+    new SharedTransaction({
+      borrow: () => Promise.reject(new PostgresError(Buffer.from(`C${code}\0Mfailed\0\0`))),
+    }).isAborted();
+  expect(await isAborted('25P02')).toBe(true);
+  await expect(isAborted('57P01')).rejects.toThrow('failed');
+});
+
+it.each([
+  [['begin'], true],
+  [['commit', 'begin'], true],
+  [['select 1', 'begin', 'commit'], false],
+  [['begin; commit'], false],
+])('knows whether a transaction that ends during %j has ended on its own: %s', (shapes, isOwnEnd) => {
+  const connection = connectionTo('postgres');
+  const shared = new SharedTransaction(connection);
+  const calls = shapes.map((shape) => ({ shape, ends: shape.endsWith('commit') ? 'commit' : undefined }));
+  expect(shared.hasEndedOnItsOwn(calls)).toBe(false);
+  connection.transaction = { owner: null };
+  expect(shared.hasEndedOnItsOwn(calls)).toBe(isOwnEnd);
 });

@@ -1,0 +1,32 @@
+import { parseEnv } from 'node:util';
+import { expect, it } from 'vitest';
+import { envFileText, secretsIn, withoutSecrets } from './secrets.ts';
+
+it('finds passwords in URLs, and values of at least 5 characters whose names suggest a secret', () => {
+  const variables = {
+    A_KEY: '1234',
+    B_KEY: '12345',
+    REGION: 'north',
+    MONGO: 'mongodb+srv://ann:p@ssword@host/a',
+    HINT: 'like redis://ann:example@host',
+  };
+  expect(secretsIn(variables)).toEqual(['12345', 'p@ssword']);
+});
+
+it.each(['postgres', 'postgresql', 'mysql', 'mysql2', 'mariadb', 'redis', 'rediss', 'smtp', 'smtps'])(
+  'replaces a secret password in a URL of %s, and moves other secrets to the local file',
+  (scheme) => {
+    const open = { PUBLIC: `${scheme}://hunter:open@db`, REGION: 'eu' };
+    const localEnv = { API: `https://ann:hunter@api/${scheme}://`, QUERY: `${scheme}://db?key=hunter` };
+    const variables = { ...open, ...localEnv, OWN: `${scheme}://hunter:hunter@db` };
+    expect(withoutSecrets(variables, ['other', 'hunter'])).toEqual({
+      env: { ...open, OWN: `${scheme}://hunter:app@db` },
+      localEnv,
+    });
+  },
+);
+
+it('writes an env file that Node reads back', () => {
+  const variables = { A: ' a # b', B: "it's # b", C: "`it's` # c", D: 'two\nlines', E: 'a\'`"b' };
+  expect(parseEnv(envFileText(variables))).toEqual(variables);
+});
