@@ -41,3 +41,16 @@ describe('the failures of a campaign', () => {
     expect(list.all().at(-1)?.seed).toBe(10_000);
   });
 });
+
+it.each([
+  [998, 1],
+  [999, undefined],
+])('merges failures that were only counted, beside %i other kinds', (length, ofNewKind) => {
+  const [list, next] = [new FailureList(), new FailureList()];
+  for (let n = 0; n < length; n++) list.add(failure(n, '', `p${String.fromCodePoint(0x4e00 + n)}`));
+  list.add(failure(1, '', 'old'));
+  for (const property of ['old', 'old', 'old', 'new']) next.add(failure(2, '', property));
+  list.append({ ...next.state(), kept: next.all().slice(0, 1) }, (each) => each);
+  const ofKind = (id: string) => list.kinds().find(({ property }) => property === id)?.failures;
+  expect([list.count, list.of('old'), ofKind('old'), ofKind('new')]).toEqual([length + 5, 4, 4, ofNewKind]);
+});

@@ -47,3 +47,15 @@ it('combines the requests that never succeeded over all runs, provided that each
   tally.add({ attempts: [{ kind: 'requests', tried: 1, succeeded: 1, failures: [] }] });
   expect(describeNeverSucceeded(tally.evidence)).toEqual([]);
 });
+
+it.each([
+  ['sold', ' (sold)'],
+  ['{}', ''],
+  ['409', ''],
+])('names two reasons, and the first body %j only if it adds something', (first, detail) => {
+  const failures = ['409', '404', '500'].map((reason) => ({ reason, first, times: 1 }));
+  const alike = [...'abc'].map((what) => ({ what, tried: 3, succeeded: 0, failures }));
+  expect(inVain([{ kind: 'requests', tried: 10, succeeded: 1, failures, alike }])).toEqual(
+    alike.map(({ what }) => `${what} never succeeded: 1 × 409${detail}, 1 × 404`),
+  );
+});

@@ -76,3 +76,65 @@ describe('runs count as having tested nothing', () => {
     expect(counter.attempts?.failures[0]).toMatchObject({ reason: 'other reasons', times: 980 });
   });
 });
+
+describe('the explanation of why nothing was tested', () => {
+  const failed = (reason: string, first = reason) => ({ reason, first, times: 5 });
+  const ENDED = { ...program(2, 2), runs: 1, endedRuns: 1 };
+  const EXIT = 'app exited at each of 2 starts, last with: Error: no';
+
+  it('names three reasons, and hints at connections to the own address', () => {
+    const failures = [failed('a', 'detail'), failed('b', 'ECONNREFUSED 127.0.0.1'), failed('c'), failed('d')];
+    const all = [{ ...attempts('requests', 0, 20), failures }, attempts('connections', 0, 1)];
+    expect(nothingTested({ attempts: all, programs: [] })).toEqual([
+      'none of 20 requests succeeded: 5 × a (detail), 5 × b, 5 × c and 1 other reason',
+      expect.stringContaining('127.0.0.1 is the requesting node'),
+    ]);
+  });
+
+  it('blames a program that never started, whatever the attempts, and adds what else it logged', () => {
+    const neverStarted = { log: ['Uncaught Error: no', 'no', 'port in use'] };
+    const programs = [
+      { ...ENDED, neverStarted },
+      { ...ENDED, runs: 2 },
+    ];
+    const explain = (succeeded: number) =>
+      nothingTested({ attempts: [attempts('requests', succeeded, 2)], programs });
+    expect(explain(1)).toEqual([EXIT, 'app logged: port in use']);
+    expect(explain(0)).toEqual(['none of 2 requests succeeded: 2 × ECONNREFUSED', ...explain(1)]);
+  });
+
+  it.each([
+    ['500', 0, false, true],
+    ['1404', 0, false, true],
+    ['4040', 0, false, true],
+    ['404', 0, false, false],
+    ['500', 1, false, false],
+    ['500', 0, true, false],
+  ])(
+    'asks for a login after 401, %s and %i successes (logged in: %s): %s',
+    (other, succeeded, hasAuthenticated, asks) => {
+      const alike = [
+        { what: 'GET /open', succeeded: 1, failures: [failed('404')] },
+        { what: 'GET /a', succeeded, failures: [failed('401'), failed(other)] },
+        { what: 'GET /b', succeeded: 0, failures: [failed('401')] },
+      ];
+      const all = [attempts('connections', 1, 0), { ...attempts('requests', 1, 0), alike, hasAuthenticated }];
+      expect(nothingTested({ attempts: all, programs: [] })[0]).toBe(
+        asks ? 'every protected request got 401, such as GET /a' : undefined,
+      );
+    },
+  );
+
+  it('is not repeated by the remarks', () => {
+    const programs = [ENDED, { ...ENDED, node: 'job' }, { ...ENDED, node: 'db', runs: 2 }];
+    const repeated = [NOTHING_TESTED, 'unanswered', 'program-ended'].map((kind) => ({
+      kind,
+      text: 'app exits',
+    }));
+    const kept = [
+      { kind: 'program-ended', text: 'db exits' },
+      { kind: 'other', text: 'app warns' },
+    ];
+    expect(withoutRepeatedRemarks([...repeated, ...kept], { attempts: [], programs })).toEqual(kept);
+  });
+});

@@ -277,3 +277,35 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('a', numbered([[5, 'recovery', {}]]))).toEqual([]);
   });
 });
+
+it.each([
+  ['diskWipe', 'a', 2, [1, 2]],
+  ['diskCorrupt', 'a', 2, [1, 2]],
+  ['pause', 'a', 2, [1]],
+  ['diskWipe', 'b', 2, [1]],
+  ['diskWipe', 'a', 1, [1]],
+] as const)(
+  "adds the loss of a node's disk up to the violation: %s of %s, event %i",
+  (kind, node, event, chain) => {
+    const events = numbered([
+      [1, 'timer', { node: 'a' }],
+      [2, 'fault', fault({ kind, node, for: 1 })],
+      [3, 'timer', { node: 'a' }],
+    ]);
+    const violation = { ...sampleViolation, node: 'a', others: [], event, atMicros: event };
+    expect(causalChain(events, violation).map(({ n }) => n)).toEqual(chain);
+  },
+);
+
+it('counts a fault as active from its start until just before its end', () => {
+  const pause = fault({ kind: 'pause', node: 'b', for: 1 });
+  const events = numbered([
+    [1, 'fault', pause],
+    [2, 'fault', pause],
+    [2, 'timer', { node: 'a' }],
+    [3, 'timer', { node: 'a' }],
+    [4, 'fault', pause],
+  ]);
+  const violation = { ...sampleViolation, event: 5, evidence: [3, 4] };
+  expect(causalChain(events, violation).map(({ n }) => n)).toEqual([2, 3, 4]);
+});

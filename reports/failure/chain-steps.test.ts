@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
-import { chainSteps } from './chain-steps.ts';
+import { deliver, send, timer, traceOf } from '../testing/trace-events.ts';
+import type { Draft } from '../testing/trace-events.ts';
+import { chainSteps, weightOf } from './chain-steps.ts';
 
 const wordsOf = (...chain: TraceEvent[]): string[] =>
   chainSteps(chain, plainVocabulary).map(({ at, node, words }) => `${at} ${node ?? 'fault'} ${words}`);
@@ -89,3 +91,107 @@ it("keeps each sender's last write to the resources that a failed action uses", 
   const steps = chainSteps(chain, { ...plainVocabulary, hasFailed: (did) => did === 'failed' });
   expect(steps.filter(({ isEvidence }) => isEvidence).map(({ n }) => n)).toEqual([2, 3, 6]);
 });
+
+const VOCABULARY = {
+  ...plainVocabulary,
+  note: String,
+  action: String,
+  isRoutine: (data: unknown) => data === 'ack',
+  hasFailed: (did: unknown) => did === 'fails',
+};
+const [TICK, PING] = ['timer tick fires', 'receives ping from b'];
+const [WAITED, WRITES, ACK] = [
+  { since: 0 },
+  { did: 'writes', changes: ['f', 'g'] },
+  send('b', 'sent', 'ack'),
+];
+const ack = (...effects: object[]): Draft => ({ ...deliver('b', 'a', 0, ...effects), message: 'ack' });
+const saved = (node: string, ...effects: object[]): Draft => ({ e: 'durable', node, effects });
+
+/** The steps of some events that a timer of node z follows. */
+function stepsBeforeTimer(drafts: readonly Draft[], context: Parameters<typeof chainSteps>[2] = {}) {
+  return chainSteps(traceOf([...drafts, timer('z', { of: 'last' })]), VOCABULARY, context).slice(0, -1);
+}
+
+it.each<[string, Draft[], string[]]>([
+  ['routine traffic', [ack(), timer('a', ACK, { timer: 'tick' }), timer('a', WAITED), saved('a')], []],
+  ['routine messages with effects', [ack({ note: 'wins' }), ack(WRITES)], ['wins', 'writes']],
+  [
+    'timers that do more than routine',
+    [timer('a', ACK, send('b')), timer('a', ACK, { note: 'wins' })],
+    [TICK, `${TICK}; wins`],
+  ],
+  [
+    'effects after a wait',
+    [timer('a', WAITED, WRITES), timer('a', WAITED, { note: 'wins' }), timer('a', WAITED, { respond: 1 })],
+    ['writes', 'wins', TICK],
+  ],
+  [
+    'many notes',
+    [timer('a', ...['ack', 'one', 'two', 'three'].map((note) => ({ note })))],
+    [`${TICK}; one; two`],
+  ],
+  [
+    'the last step of a node',
+    [timer('a', ACK, send('b'), { down: 'a' }, { down: 'b' })],
+    [`${TICK}; sends ping to b; goes down`],
+  ],
+  [
+    'a loss at the waiting node',
+    [deliver('b', 'z', 0, send('c', 'lost'))],
+    [`${PING}; sends ping to c (lost)`],
+  ],
+  [
+    'a loss on the way to the waiting node',
+    [timer('a', send('c', 'lost'), send('z', 'lost'))],
+    [`${TICK}; sends ping to z (lost)`],
+  ],
+  ['a loss that no timer awaits', [timer('b', send('a', 'lost')), deliver('b', 'a', 0)], [TICK, PING]],
+  [
+    'a save without its start',
+    [saved('b', send('a'), send('a', 'sent', 'other')), deliver('b', 'a', 0)],
+    ['sends ping to a', PING],
+  ],
+  ["another node's save", [timer('a', { save: 1 }), saved('b', { note: 'wins' })], [TICK, 'wins']],
+  ['another save of the node', [timer('a', { save: 2 }), saved('a', { note: 'wins' })], [TICK, 'wins']],
+  [
+    'delays around one second',
+    [deliver('b', 'a', -999_999), deliver('b', 'a', -999_999)],
+    [PING, `${PING}, 1 s after it was sent`],
+  ],
+])('describes %s', (_, drafts, expected) => {
+  expect(stepsBeforeTimer(drafts).map(({ words }) => words)).toEqual(expected);
+});
+
+it.each([
+  [[], []],
+  [[WRITES], [`${PING}; writes`]],
+])('names a request in the step that serves it after a wait (first effects: %j)', (effects, first) => {
+  const drafts = [deliver('b', 'a', 0, ...effects), timer('a', WAITED, WRITES, { note: 'wins' })];
+  const steps = stepsBeforeTimer(drafts, { servedBy: () => traceOf(drafts)[0] });
+  expect(steps.map(({ words }) => words)).toEqual([...first, 'writes for b (ping); wins']);
+});
+
+it.each([false, true])(
+  'weighs evidence above needed steps, and those above actions (shrunk: %s)',
+  (isShrunk) => {
+    const weighted: [Draft, number][] = [
+      [ack(), 2],
+      [timer('a', { of: 'other' }), 0],
+      [timer('a', { of: 'other' }, { of: 'last' }), 2],
+      [{ e: 'request', node: 'a', from: null }, isShrunk ? 2 : 0],
+      [{ e: 'recovery' }, 2],
+      [timer('a', { note: 'wins' }), 1],
+      [timer('a', { reads: ['f', 'h'] }), 1],
+      [timer('a', WRITES), 3],
+      [timer('b', WRITES), 1],
+      [timer('a', { reads: ['f'] }), 0],
+      [timer('a', WAITED, { did: 'fails', reads: ['f', 'h'] }), 3],
+    ];
+    const steps = stepsBeforeTimer(
+      weighted.map(([draft]) => draft),
+      { isShrunk, witnesses: [{ event: 0, change: null }] },
+    );
+    expect(steps.map(weightOf)).toEqual(weighted.map(([, weight]) => weight));
+  },
+);

@@ -69,3 +69,34 @@ it('shows a fragmented message reassembled, at both its sender and its receiver'
   const arrived = { n: 2, t: 2, e: 'deliver', node: 'b', from: 'a', message: second };
   expect(events.enrich(arrived)).toEqual({ ...arrived, message: { part: 'GET /a' } });
 });
+
+it.each([
+  ['a', 2, '38 and 0', [2]],
+  ['a', 1, '3', []],
+  ['a', 4, '2', [4]],
+])('finds for node %s after %i steps the setters of %s, but not its start', (node, steps, seen, setters) => {
+  const violation = { node, others: [], expected: '', seen };
+  expect(after(STATES.slice(0, steps), words).eventsThatSetValuesOf(violation)).toEqual(setters);
+  expect(after(STATES, {}).eventsThatSetValuesOf(violation)).toEqual([]);
+});
+
+it('adds each new label to the next event once, in place of a state change', () => {
+  const events = after(STATES, { label: ({ last }: Log) => `at ${last}` });
+  const event = { n: 2, t: 2, e: 'timer' };
+  expect([events.enrich(event), events.enrich(event), events.stateChange(2)]).toStrictEqual([
+    { ...event, effects: [{ becomes: 'at 38' }] },
+    event,
+    null,
+  ]);
+});
+
+it.each([
+  [{ respond: 1, body: STATES[1] }, null],
+  [{ respond: 1, body: STATES[0] }, 'last becomes 38'],
+  [{ respond: 1, body: 38 }, 'last becomes 38'],
+  [{ body: STATES[1] }, 'last becomes 38'],
+])('omits a change that only stores a response: %j gives %j', (effect, change) => {
+  const events = after(STATES, words);
+  events.enrich({ n: 2, t: 2, e: 'timer', effects: [effect] });
+  expect(events.stateChange(2)).toBe(change);
+});

@@ -5,6 +5,7 @@ import { outcomes, schemaErrors, testCase, xmlRoot } from '../testing/junit-read
 import { sampleShrunk } from '../testing/sample-shrunk.ts';
 import { passedResult, sampleProperties, sampleViolation, violatedResult } from '../testing/sample.ts';
 import { campaignSuite } from './campaign-suite.ts';
+import { sampleCampaign } from '../testing/sample-campaign.ts';
 import { junitDocument } from './junit-document.ts';
 
 const rerun = ['--nodes', '3'];
@@ -121,4 +122,32 @@ describe('the JUnit suite of a campaign', () => {
     const properties = summary.properties.filter(({ id }) => id !== 'one-leader-per-term');
     expect(outcomes(xmlOf({ ...summary, properties }))).toMatchObject({ 'one-leader-per-term': 'failure' });
   });
+});
+
+it.each([
+  ['aA', ['Violated in 1 of 2 runs.', 'Seed 2']],
+  [
+    'ABCDEF',
+    [
+      'Violated in 6 of 6 runs, in 6 kinds of failure.',
+      ...[1, 2, 3, 4, 5].map((n) => `Seed ${n}`),
+      'And 1 more kind.',
+    ],
+  ],
+  [
+    'A'.repeat(23),
+    ['Violated in 23 of 23 runs.', 'Seed 1', expect.stringMatching(/^Also seeds 2, .* 21 and 2 more$/)],
+  ],
+])('describes at most 5 kinds of failure with 21 seeds each: %s', (runs, expected) => {
+  const text = testCase(xmlOf(sampleCampaign(runs)), 'other').children[0]?.text ?? '';
+  expect(text.match(/^\w.*|replay/gm)).toEqual(expected);
+  expect(text).toMatch(/^Violated/);
+});
+
+it.each([
+  [0, 9],
+  [2, 6],
+])('repeats a campaign of seeds 5..9 that made %i runs up to seed %i', (done, last) => {
+  const { properties } = campaignSuite({ ...sampleCampaign('.'), seeds: { from: 5, to: 9, done } }, []);
+  expect(properties).toContainEqual(['again', `npm run sim -- --seeds 5..${last}`]);
 });

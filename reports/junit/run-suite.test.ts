@@ -76,3 +76,19 @@ describe('the JUnit suite of a single run', () => {
     expect(outcomes(xml)).toMatchObject({ 'one-leader-per-term': 'failure' });
   });
 });
+
+it('records only the known facts of a run, and has each case once', () => {
+  const passed = runSuite({ ...passedReport, mutant: 'm' }, null);
+  const failed = runSuite({ ...violatedReport, rerun: null }, null);
+  expect([passed, failed].map(({ properties }) => Object.fromEntries(properties.slice(4)))).toStrictEqual([
+    { virtualSeconds: '330', mutant: 'm', again: passedReport.rerun },
+    { virtualSeconds: '83', trace: violatedReport.files.trace },
+  ]);
+  expect([passed.output, failed.output].map((text) => text.split(' ')[0])).toEqual(['PASSED', 'violated']);
+  expect(failed.cases).toHaveLength(passed.cases.length);
+  expect(JSON.stringify(failed.cases).match(/was not \w+|again/g)).toEqual([
+    'was not exercised',
+    'was not seen',
+    'was not exercised',
+  ]);
+});

@@ -92,6 +92,96 @@ it.each<[string, readonly Event[], readonly string[]]>([
     ],
     ['SIGTERM 2-2 0', 'SIGTERM 6-6 0'],
   ],
+  [
+    'a pause ends when its own node resumes or goes down',
+    [
+      inject(1, { kind: 'pause', node: 'a', for: 50 }),
+      inject(1, { kind: 'pause', node: 'b', for: 50 }),
+      inject(1, { kind: 'diskFull', node: 'b' }),
+      [2, 'timer', { node: 'b' }],
+      [3, 'resume', { node: 'b' }],
+      [4, 'timer', { effects: [down] }],
+    ],
+    ['pause 1-4 0', 'pause 1-3 1', 'full disk 1-100 1'],
+  ],
+  [
+    'a disk is healed only together with everything',
+    [
+      inject(1, { kind: 'diskFull', node: 'a' }),
+      inject(2, { kind: 'heal', target: 'a' }),
+      inject(3, { kind: 'heal', target: 'all' }),
+    ],
+    ['full disk 1-3 0'],
+  ],
+  [
+    'an unknown node has no lane',
+    [inject(1, { kind: 'cut', link: { from: 'z', to: 'a' } })],
+    ['cut link 1-100 0'],
+  ],
+  [
+    'a fault that the trace names as fired starts once',
+    [
+      inject(1, { kind: 'isolate', node: 'a', when }),
+      inject(1, { kind: 'isolate', node: 'b', when }),
+      ...[...'bba'].map((node, at): Event => [
+        5 + at,
+        'timer',
+        { effects: [{ fired: { kind: 'isolate', node, when } }] },
+      ]),
+    ],
+    ['isolation 5-100 1', 'isolation 7-100 0'],
+  ],
+  [
+    'a trigger starts the fault of its own kind and node, once',
+    [
+      inject(1, { kind: 'crash', node: 'b', when }),
+      inject(1, { kind: 'isolate', node: 'a', when }),
+      inject(1, { kind: 'isolate', node: 'b', when }),
+      [5, 'timer', { effects: [{ isolated: 'b' }, { isolated: 'b' }] }],
+    ],
+    ['isolation 5-100 1'],
+  ],
+  [
+    'a node that stops for its own reason disarms its faults',
+    [
+      inject(1, { kind: 'crash', node: 'a', when }),
+      [2, 'timer', { effects: [{ down: 'a', reason: 'bug' }] }],
+      [3, 'timer', { effects: [down] }],
+    ],
+    [],
+  ],
+  [
+    'a crash at a fixed time does not trigger an armed one',
+    [
+      inject(1, { kind: 'crash', node: 'a', when }),
+      inject(2, { kind: 'crash', node: 'a' }, down),
+      [3, 'drop', { node: 'a' }],
+    ],
+    ['crash 2-100 0'],
+  ],
+  [
+    'an armed signal waits for its own timer at its own node',
+    [
+      inject(1, { kind: 'crash', node: 'a', signal: 'SIGTERM', when }),
+      [2, 'timer', { node: 'b', timer: 'SIGTERM' }],
+      [3, 'timer', { node: 'a', timer: 'wake' }],
+    ],
+    [],
+  ],
+  [
+    'only a signal that kills at once lasts',
+    [
+      inject(1, { kind: 'crash', node: 'a', signal: 'SIGKILL' }),
+      inject(1, { kind: 'crash', node: 'a', signal: 'SIGTERM' }),
+      inject(1, { kind: 'crash', node: 'b', signal: 'SIGKILL' }),
+      ...[...'ab'].map((node, at): Event => [
+        1 + at,
+        'timer',
+        { node, effects: [{ note: { kind: 'end', signal: 'SIGKILL' } }, { note: 'other' }] },
+      ]),
+    ],
+    ['SIGKILL 1-100 0', 'SIGTERM 1-1 0', 'SIGKILL 1-1 1'],
+  ],
 ])('derives fault spans from a trace: %s', (_, events, expected) => {
   expect(spansOf(events)).toEqual(expected);
 });

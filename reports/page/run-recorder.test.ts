@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inject, timer, traceOf } from '../testing/trace-events.ts';
 import { RunRecorder } from './run-recorder.ts';
 
 it('marks the notes that the system selects, in the lane of the node that logged them', () => {
@@ -11,4 +12,23 @@ it('marks the notes that the system selects, in the lane of the node that logged
   expect(recorder.finish().head.marks).toEqual([
     { kind: 'warning', event: 2, at: 7, node: 1, description: 'is alone' },
   ]);
+});
+
+it('records the faults of a trace with their durations, and no states without a world', () => {
+  const recorder = new RunRecorder();
+  const crash = { kind: 'crash', node: 'b' } as const;
+  const events = traceOf([
+    timer('a'),
+    inject(crash),
+    inject({ ...crash, for: 5 }),
+    inject({ ...crash, for: 5, when: { on: 'save', n: 1 } }),
+    inject(crash, { note: 'x' }, { skipped: 'no effect' }),
+  ]);
+  for (const event of events) recorder.event({ ...event, n: event.n + 1 });
+  const { faults, nodes, statesUntil, marks, routine } = recorder.finish().head;
+  expect(faults).toMatchObject([null, 7, 3].map((until, at) => ({ from: at + 1, until, nodes: [1] })));
+  expect({ nodes, statesUntil, marks, routine }).toEqual({
+    nodes: ['a', 'b'].map((name) => ({ name, isMember: true })),
+    statesUntil: 0,
+  });
 });

@@ -68,3 +68,39 @@ it('round-trips values that are timestamps', () => {
 it('notices the removal of a key that every object inherits', () => {
   expect(shown([new Map([['constructor', 1]]), new Map()])).toEqual(['{constructor: 1}', '{}']);
 });
+
+it.each<[string, unknown, string]>([
+  ['a text of 400 characters', 'x'.repeat(400), 'x'.repeat(400)],
+  ['a longer text', 'x'.repeat(401), `${'x'.repeat(400)}…`],
+  ['a list of 40 characters', ['x'.repeat(40)], `[${'x'.repeat(40)}]`],
+  ['a longer list', ['x'.repeat(41)], `[${'x'.repeat(38)}…`],
+  ['deep lists', JSON.parse('['.repeat(12) + ']'.repeat(12)), `${'['.repeat(11)}…${']'.repeat(11)}`],
+  [
+    'values without JSON',
+    { f: String, view: new DataView(new ArrayBuffer(1)), n: NaN },
+    '{view: {}, n: NaN}',
+  ],
+])('shows %s within the limits', (_, state, text) => {
+  expect(shown([state])).toEqual([text]);
+});
+
+it('keeps nothing of a value that changes its type', () => {
+  expect(shown([{ a: 1 }, [2], 3, [], { b: 4 }, 3, []])).toEqual([
+    '{a: 1}',
+    '[2]',
+    '3',
+    '[]',
+    '{b: 4}',
+    '3',
+    '[]',
+  ]);
+});
+
+it('counts only changes, and at most 1,000 items of a list', () => {
+  const history = new StateHistory(new StringTable());
+  const counts = [1001, 1001, 999].map((length, event) => {
+    history.record(event, { list: new Uint8Array(length), absent: undefined });
+    return history.changes;
+  });
+  expect(counts).toEqual([1002, 1002, 1003]);
+});

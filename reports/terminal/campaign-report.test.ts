@@ -3,6 +3,8 @@ import { CampaignTally } from '../campaign/campaign-tally.ts';
 import { passedResult, sampleProperties, violatedResult } from '../testing/sample.ts';
 import { campaignReport, campaignVerdictLine } from './campaign-report.ts';
 import { campaignDocument } from '../json/campaign-document.ts';
+import { sampleCampaign } from '../testing/sample-campaign.ts';
+import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { plainPaint } from './paint.ts';
 
 function tallied(
@@ -100,5 +102,61 @@ describe('the verdict of a campaign in one line', () => {
     expect(campaignVerdictLine(none, plainPaint)).toBe(
       'INTERRUPTED  x: interrupted after 0 seeds, no results: no failure, 0 ms of virtual time',
     );
+  });
+});
+
+describe('the sections of the report', () => {
+  const linesOf = (summary: CampaignSummary, pattern: RegExp): string[] =>
+    campaignReport(summary, [], plainPaint)
+      .map((line) => line.trim().replace(/ +/g, ' '))
+      .filter((line) => pattern.test(line));
+
+  it('numbers the kinds of failure within each property, and names no missing file or sentence', () => {
+    expect(linesOf(sampleCampaign('aXba'), /in 4 runs|Bug|undefined|replay|report|also/)).toEqual([
+      'one-leader-per-term (kind 1 of 2): 2 failures in 4 runs',
+      '1 Bug a.',
+      '4 Bug a.',
+      'other: 1 failure in 4 runs',
+      '2 Bug X.',
+      'one-leader-per-term (kind 2 of 2): 1 failure in 4 runs',
+      '3 Bug b.',
+    ]);
+  });
+
+  it.each([
+    [17, ''],
+    [19, ' and 2 more'],
+  ])('names at most 17 of %i failing seeds', (runs, rest) => {
+    expect(linesOf(sampleCampaign('a'.repeat(runs)), /also/)).toEqual([
+      `also seeds 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17${rest}`,
+    ]);
+  });
+
+  it.each([
+    ['ended', [], ['All 3 target states were seen by seed 2.']],
+    ['ended', ['x'], ['Up to seed 2, of 3 target states 2 were seen.', 'not seen x']],
+    ['interrupted', ['x', 'y'], ['Up to seed 2, of 3 target states 1 was seen.', 'not seen yet x, y']],
+  ] as const)('describes a search for states that has %s without %j', (end, missing, expected) => {
+    const coverage = { wanted: 3, seen: 3 - missing.length, missing };
+    const summary = { ...sampleCampaign('..'), untilCovered: true, end, coverage };
+    expect(linesOf(summary, /target|not seen/)).toEqual(expected);
+    expect(campaignVerdictLine(summary, plainPaint)).toContain(
+      `, ${['all', 2, 1][missing.length]} of 3 seen`,
+    );
+    expect(linesOf({ ...summary, seeds: { from: 1, to: 2, done: 0 } }, /target/)).toEqual([]);
+  });
+
+  it.each([
+    ['ended', 'PASSED', '! log-truncated never 0 but required'],
+    ['broken-off', 'ABORTED', '– log-truncated never 0'],
+  ] as const)('marks a required state only at the end (%s)', (end, label, row) => {
+    const summary = { ...sampleCampaign('.', ['log-truncated']), verdict: 'passed' as const, end };
+    expect(linesOf(summary, /chaos|log-truncated/)).toEqual([expect.stringContaining(label), row]);
+  });
+
+  it('has no heading without rows', () => {
+    expect(
+      linesOf({ ...sampleCampaign('.'), verdict: 'vacuous', properties: [] }, /Property|Coverage|Required/),
+    ).toEqual([]);
   });
 });

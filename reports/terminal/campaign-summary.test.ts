@@ -4,6 +4,7 @@ import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { passedResult, sampleProperties, violatedResult } from '../testing/sample.ts';
 import { sampleShrunk } from '../testing/sample-shrunk.ts';
 import { campaignSummary } from './campaign-summary.ts';
+import { sampleCampaign } from '../testing/sample-campaign.ts';
 import { plainPaint } from './paint.ts';
 
 function summaryOf(violated: (seed: number) => boolean, required: readonly string[] = []): CampaignSummary {
@@ -107,5 +108,67 @@ describe('the summary of a campaign', () => {
     expect(linesOf({ ...summary, failures })).toContain(
       'one-leader-per-term  seed 3, shrunk to 1 fault of 27',
     );
+  });
+});
+
+describe('the facts of the summary', () => {
+  const found = (summary: CampaignSummary, pattern: RegExp): string[] =>
+    linesOf(summary).join(' ').replace(/\s+/g, ' ').match(pattern) ?? [];
+  const goal = (id: string, runs: number, required = true) => ({ id, kind: 'always', runs, required });
+
+  it.each([
+    ['abcd', []],
+    ['abcde', ['and 1 more kind']],
+  ])('names four kinds of failure among %s', (runs, rest) => {
+    const named = [...'abcd'].map((kind, at) => `seed ${at + 1} Bug ${kind}`);
+    expect(found(sampleCampaign(runs), /(?<=run: )seed \d Bug \w|and \S+ more kind/g)).toEqual([
+      ...named,
+      ...rest,
+    ]);
+  });
+
+  it.each([
+    ['abc', 'ended', ['goal-a', 'goal-b', 'goal-c']],
+    ['abcd', 'ended', ['goal-a', 'goal-b', 'goal-c', 'and 1 more']],
+    ['abcd', 'interrupted', []],
+  ] as const)('names three of the missed goals %s once the campaign has ended (%s)', (ids, end, expected) => {
+    const properties = [
+      goal('goal-x', 0, false),
+      goal('goal-y', 1),
+      ...[...ids].map((id) => goal(`goal-${id}`, 0)),
+    ];
+    expect(found({ ...sampleCampaign('.'), properties, end }, /goal-\w|and \d more/g)).toEqual(expected);
+  });
+
+  it('names required properties that fewer than 5 % of the runs exercised', () => {
+    const properties = [goal('goal-a', 1), goal('goal-b', 2), goal('goal-c', 1, false)];
+    expect(found({ ...sampleCampaign('.'.repeat(40)), properties }, /goal-\w in \d/g)).toEqual([
+      'goal-a in 1',
+    ]);
+  });
+
+  it.each<[string, Partial<CampaignSummary>, string[]]>([
+    ['..', {}, ['--seeds 3..4']],
+    ['', {}, []],
+    ['..', { end: 'interrupted' }, []],
+    ['.'.repeat(19), { verdict: 'vacuous' }, ['--seeds 20..38']],
+    ['.'.repeat(20), { verdict: 'vacuous' }, ['--seed 1']],
+    ['..', { verdict: 'vacuous', vacuous: ['nothing ran'] }, ['--seed 1']],
+    ['aab.', {}, ['--until-sure 1/4']],
+    ['aab.', { end: 'interrupted' }, []],
+    ['.a', { untilFailure: true }, []],
+  ])('suggests after the runs %j with %j: %j', (runs, fields, expected) => {
+    expect(
+      found({ ...sampleCampaign(runs), ...fields }, /(?<=(?:next|retest) npm run sim -- )\S+ \S+/g),
+    ).toEqual(expected);
+  });
+
+  it.each([
+    ['out-of-work', ['work limit']],
+    ['nothing-left', []],
+  ] as const)('names the limit of shrinking that ended as %s', (ending, expected) => {
+    const summary = sampleCampaign('a');
+    const failures = [{ ...summary.failures[0], shrunk: { ...sampleShrunk, ending } }];
+    expect(found({ ...summary, failures }, /\w+ limit/g)).toEqual(expected);
   });
 });

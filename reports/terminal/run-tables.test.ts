@@ -77,3 +77,23 @@ describe('the verdict in one line', () => {
     );
   });
 });
+
+const account = () => ({ sections: [], facts: { leader: [['a', 'b']], empty: [] } });
+const attempts = [
+  { kind: 'requests', tried: 1, succeeded: 0, failures: [{ reason: '500', first: '', times: 1 }] },
+];
+
+it.each<[object, RegExp, string[] | null]>([
+  [{ clientNodes: 2 }, /\d nodes, \d clients/g, ['3 nodes, 6 clients']],
+  [{ attempts }, /^vacuous(?= {2}chaos)/gim, ['VACUOUS', 'vacuous']],
+  [{ required: ['lease-sound', 'log-matching'] }, /also exercise.*/g, ['also exercise lease-sound']],
+  [{ account }, /a; b|All requests/g, null],
+  [{ account, isRoutine: true }, /a; b|empty/g, ['a; b']],
+  [{ account: () => ({ ...account(), clients: [] }) }, /All requests/g, ['All requests']],
+  [{ result: { ...passedReport.result, properties: [] } }, /times checked|seen/g, null],
+])('shows the optional parts of a report only where they apply (%#)', (fields, pattern, expected) => {
+  const report = { ...passedReport, ...fields };
+  expect(text([...runReport(report, plainPaint), verdictLine(report, plainPaint)]).match(pattern)).toEqual(
+    expected,
+  );
+});

@@ -3,6 +3,8 @@ import type { PropertyInfo, RunResult } from '../../../sim/index.ts';
 import { CampaignTally } from '../../campaign/campaign-tally.ts';
 import type { CampaignState } from '../../campaign/campaign-tally.ts';
 import { passedResult, sampleProperties, violatedResult } from '../../testing/sample.ts';
+import { sampleCampaign } from '../../testing/sample-campaign.ts';
+import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { campaignPage } from './campaign-page.ts';
 
 const HOSTILE = '</style><img src=x onerror="alert(1)">';
@@ -132,5 +134,43 @@ describe('a campaign with a headline that limits a measure', () => {
     const { histograms } = merged.summary(1);
     expect([...histograms.keys()]).toEqual(['checkedMs']);
     expect(histograms).toEqual(tallied([550, 560, 2_150]).summary(1).histograms);
+  });
+});
+
+describe('the sections of the page', () => {
+  const found = (summary: CampaignSummary, pattern: RegExp): string[] =>
+    campaignPage(summary, { properties: [], slowest: [], rerun: [], linkTo: String })
+      .replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
+      .match(pattern) ?? [];
+
+  it.each<[string[], Partial<CampaignSummary>, string[]]>([
+    [[], {}, ['✓ Passed']],
+    [['lease-sound'], { verdict: 'passed', end: 'interrupted' }, ['– Interrupted']],
+    [['lease-sound', 'log-matching'], {}, ['– Vacuous', 'Required, but never exercised: lease-sound']],
+    [[], { verdict: 'vacuous', vacuous: ['no reply'] }, ['– Vacuous', 'Nothing was tested: no reply']],
+  ])('explains the verdict if %j are required, with %j', (required, fields, expected) => {
+    const summary = { ...sampleCampaign('.', required), ...fields };
+    expect(found(summary, /(?<=<strong [^>]*>|<p class="not-exercised">)[^<]*/g)).toEqual(expected);
+  });
+
+  it('leaves out what is empty or unknown', () => {
+    const checklist = { rows: [], others: { held: 0, notExercised: 0 } };
+    expect(found({ ...sampleCampaign(''), checklist }, /Injected|<ul|>Seeds|>Failures|"charts"/g)).toEqual(
+      [],
+    );
+    expect(found({ ...sampleCampaign('.'), injected: null }, /Injected/g)).toEqual([]);
+  });
+
+  it('lists the first 50 seeds of each kind of failure', () => {
+    const seeds = Array.from({ length: 51 }, (_, at) => `seed ${at + 1}`);
+    expect(found(sampleCampaign(`a${'b'.repeat(52)}`), /(?<=<span>)seed \d+|and \d+ more/g)).toEqual([
+      ...seeds,
+      'and 2 more',
+    ]);
+  });
+
+  it('has cells for the first 5,000 seeds', () => {
+    const summary = { ...sampleCampaign('.'), seeds: { from: 1, to: 6000, done: 6000 } };
+    expect(found(summary, /first \S+ seeds|title="500\d"/g)).toEqual(['first 5,000 seeds', 'title="5000"']);
   });
 });

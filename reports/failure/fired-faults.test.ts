@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { formatFired } from '../../sim/format/text/fault.ts';
+import type { ArmableFault } from '../../sim/index.ts';
+import { inject, timer, traceOf } from '../testing/trace-events.ts';
+import { withFiredFaults } from './fired-faults.ts';
+
+const when = { on: 'send', n: 1, message: 'data' } as const;
+const CRASH = { kind: 'crash', node: 'a' } as const;
+const AT_COMMIT = { ...CRASH, when: { on: 'send', n: 1, phase: 'commit' } } as const;
+
+it.each<[ArmableFault, number | null]>([
+  [{ ...CRASH, when }, 4],
+  [{ ...CRASH, when, signal: 'SIGTERM' }, 5],
+  [AT_COMMIT, 6],
+  [{ ...CRASH, when, signal: 'SIGKILL' }, null],
+  [{ ...CRASH, when: { on: 'save', n: 1 }, signal: 'SIGTERM' }, null],
+  [{ ...CRASH, when: { ...when, message: 'vote' } }, null],
+  [{ kind: 'isolate', node: 'a', when }, null],
+  [CRASH, null],
+])('moves the step of %j to event %s', (fault, n) => {
+  const events = traceOf([
+    inject({ kind: 'heal', target: 'all' }),
+    timer('a', { down: 'a' }),
+    inject(fault),
+    { ...timer('b', { down: 'b' }, { fired: CRASH }), timer: 'SIGTERM' },
+    timer('a', { note: 'x' }, { down: 'a' }),
+    { ...timer('a'), timer: 'SIGTERM' },
+    timer('a', { note: 'x' }, { fired: AT_COMMIT }),
+  ]);
+  const armed = { n: 2, at: 2, node: null, words: 'armed' };
+  const ofNode = { ...armed, node: 'a' };
+  expect(withFiredFaults([armed, ofNode], events)).toEqual([
+    n === null ? armed : { n, at: n, node: null, words: formatFired(fault) },
+    ofNode,
+  ]);
+});

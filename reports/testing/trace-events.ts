@@ -1,0 +1,25 @@
+import type { Fault, TraceEvent } from '../../sim/index.ts';
+
+/** An event without its number. Its time is optional. */
+export type Draft = { readonly e: string } & Readonly<Record<string, unknown>>;
+
+/** Gives each event its position as its number and, by default, as its time. */
+export const traceOf = (drafts: readonly Draft[]): TraceEvent[] =>
+  drafts.map((draft, n) => ({ n, t: n, ...draft }));
+
+export const inject = (fault: Fault, ...effects: object[]): Draft => ({ e: 'fault', fault, effects });
+export const timer = (node: string, ...effects: object[]): Draft => ({
+  e: 'timer',
+  node,
+  timer: 'tick',
+  effects,
+});
+export const send = (to: string, fate = 'sent', message: unknown = 'ping'): object => ({
+  send: to,
+  message,
+  fate,
+});
+
+export function deliver(from: string, node: string, sentAt: number, ...effects: object[]): Draft {
+  return { e: 'deliver', node, from, sentAt, message: 'ping', effects };
+}
