@@ -1,5 +1,6 @@
 import { format } from 'node:util';
 import type { ProgramRecord, Version } from '../../sim/index.ts';
+import { thrownText } from '../../sim/values/thrown-text.ts';
 import { ExitError, currentProgramOrNull } from './current.ts';
 import type { ExitStatus } from '../os/processes/exit-status.ts';
 import type { Files } from '../os/disk/files.ts';
@@ -280,24 +281,15 @@ export class Termination {
 /** The error that handlers get for a rejection with a non-error reason. */
 function unhandledRejectionError(reason: unknown): Error {
   const isInstance = typeof reason === 'object' && typeof reason?.constructor === 'function';
-  const reasonText = isInstance ? `#<${reason.constructor.name}>` : textOf(reason);
+  const reasonText = isInstance ? `#<${reason.constructor.name}>` : thrownText(reason);
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise which ' +
     `was not handled with .catch(). The promise rejected with the reason "${reasonText}".`;
   return Object.assign(new Error(message), { code: 'ERR_UNHANDLED_REJECTION' });
 }
 
-/** Converts a thrown value to text, even an object without a prototype. */
-function textOf(value: unknown): string {
-  try {
-    return String(value);
-  } catch {
-    return Object.prototype.toString.call(value);
-  }
-}
-
 function summarizeError(error: unknown): EndNote['error'] {
-  const [message = ''] = textOf(error).split('\n', 1);
+  const [message = ''] = thrownText(error).split('\n', 1);
   const place =
     error instanceof Error ? currentProgramOrNull()?.sourceLocations?.firstOwnLocation(error) : null;
   return { message, place: place ?? null };

@@ -6,6 +6,7 @@ import type { WorldView } from '../property/world-view.ts';
 import { shareOf } from '../property/measure.ts';
 import type { Measure } from '../property/measure.ts';
 import { BUILT_IN, NO_CRASH, NO_STORM } from '../property/built-in.ts';
+import { thrownText } from '../values/thrown-text.ts';
 import { patternOfError } from '../property/message-pattern.ts';
 import type {
   Counter,
@@ -139,7 +140,7 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   /** Reports a violation of `no-crash` for an error that a process threw. */
   nodeCrashed(node: NodeIndex, error: unknown): void {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = error instanceof Error ? error.message : thrownText(error);
     const { places, remedy: hint, source } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
     this.recordViolation(NO_CRASH.id, {

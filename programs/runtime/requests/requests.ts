@@ -1,3 +1,4 @@
+import { thrownText } from '../../../sim/values/thrown-text.ts';
 import { program } from '../current.ts';
 import type { EarlierResponses } from './earlier-responses.ts';
 import { fetchWithCookies } from '../../node/http/fetch.ts';
@@ -189,7 +190,7 @@ function parseJsonOrText(text: string): unknown {
 }
 
 function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
+  if (!(error instanceof Error)) return thrownText(error);
   const { cause } = error;
   return cause instanceof Error ? cause.message : error.message;
 }
