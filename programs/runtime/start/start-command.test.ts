@@ -54,6 +54,8 @@ it.each([
   ['pnpm run nested "a b"', 'src/main.ts --fast a b'],
   ['node --max-old-space-size=512 --enable-source-maps . 2>&1 > log', 'dist/main.js'],
   ['cd dist; exec node main.js ${PORT:-3000} $HOST', 'dist/main.js 3000 api'],
+  ['export A=1 && export B=${A}2; A=3 node . $A $B', 'dist/main.js 1 12'],
+  ['export OUT=dist; cd $OUT && node main', 'dist/main.js'],
   ['env-cmd -f .env -- ts-node -r tsconfig-paths/register -P tsconfig.json src/main', 'src/main.ts'],
   ['nodemon --watch src --exec "node --loader ts-node/esm" src/main.ts', 'src/main.ts'],
   ['nest start -b swc --watch', 'src/main.ts'],

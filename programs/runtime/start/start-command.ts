@@ -54,12 +54,18 @@ export function resolveStart(
  */
 function resolveLine(line: string, extraArgs: readonly string[], outer: CommandContext): ResolvedCommand {
   let context = outer;
-  const commands = parseCommands(line, { ...outer.env, ...outer.outerEnv });
-  for (const argv of commands.slice(0, -1)) {
+  const expand = (): readonly (readonly string[])[] =>
+    parseCommands(line, { ...context.env, ...context.outerEnv });
+  let commands = expand();
+  for (let at = 0; at < commands.length - 1; at += 1) {
+    const argv = commands[at] ?? [];
     const [name, ...args] = argv;
     if (name === 'cd') context = { ...context, cwd: resolve(context.cwd, args[0] ?? '') };
-    else if (name === 'export') context = withAssignments(args, context).context;
-    else context = { ...context, skipped: [...context.skipped, argv.join(' ')] };
+    else if (name === 'export') {
+      context = withAssignments(args, context).context;
+      // The later commands see the new values.
+      commands = expand();
+    } else context = { ...context, skipped: [...context.skipped, argv.join(' ')] };
   }
   return resolveCommand([...(commands.at(-1) ?? []), ...extraArgs], context);
 }
