@@ -191,12 +191,13 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
   });
 
   it("is included in a run's report on request", async () => {
-    expect(await run('--scenario', 'swarm', '--seed', '13', '--explain', '--report')).toBe(0);
-    expect(sandbox.stdout).toMatch(/^PASSED[^]*\n\nEXPLAINED {2}1 of 1 wait[^]*isolate ctrl3 for 12.2 s/);
-    expect(readFileSync(join(sandbox.directory, 'reports/out/swarm-13/report.html'), 'utf8')).toContain(
+    const file = scenario(SHORT);
+    expect(await run('--scenario', file, '--seed', '13', '--explain', '--report')).toBe(0);
+    expect(sandbox.stdout).toMatch(/^PASSED[^]*\n\nEXPLAINED {2}1 of 1 wait[^]*crash ctrl1, back after 8 s/);
+    expect(readFileSync(join(sandbox.directory, 'reports/out/mine-13/report.html'), 'utf8')).toContain(
       'data-waits',
     );
-    expect(await run('--scenario', 'swarm', '--seed', '13', '--explain', '--json')).toBe(0);
+    expect(await run('--scenario', file, '--seed', '13', '--explain', '--json')).toBe(0);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({
       verdict: 'passed',
       explanation: { ending: 'complete' },
