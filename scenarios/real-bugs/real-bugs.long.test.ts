@@ -21,7 +21,7 @@ const breaks = rows.flatMap(({ properties, bugs, file }) =>
 describe('docs/real-bugs.md', () => {
   it('has a table row for each test file that reproduces a real bug, and a test file for each row', () => {
     const cases = readdirSync(folder).filter(
-      (name) => name.endsWith('.test.ts') && name !== 'real-bugs.slow.test.ts',
+      (name) => name.endsWith('.test.ts') && name !== 'real-bugs.long.test.ts',
     );
     expect(rows.map(({ file }) => `${file}.slow.test.ts`).sort()).toEqual(cases.sort());
   });
