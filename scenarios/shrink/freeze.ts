@@ -103,7 +103,11 @@ function frozenWorkload(
     visits: scenario.workload?.visits,
     attemptTimeout: exactRange(attemptTimeout),
     backoff,
-    patience: rangeUnlessDefault(patience, DEFAULTS.patience),
+    // A stated timeout stays even if it is the default, because most seeds raise an omitted one.
+    patience:
+      scenario.workload?.patience === undefined
+        ? rangeUnlessDefault(patience, DEFAULTS.patience)
+        : exactRange(patience),
     queue: rangeUnlessDefault(maxQueue, DEFAULTS.queue),
   });
 }
