@@ -59,3 +59,23 @@ it.each([
 ])('parses the YAML scalar %s as a Go value of type %s', (written, type, text) => {
   expect(goValueOf(parseDocument(`a: ${written}`).get('a', true))).toEqual({ type, text });
 });
+
+it('recognizes keywords and numbers only if they are the whole scalar', () => {
+  const typeOf = (written: string) => goValueOf(parseDocument(`a: ${written}`).get('a', true)).type;
+  const scalars = {
+    bool: ['on', 'no'],
+    nil: ['null'],
+    int: ['+12', '0b11', '0o17'],
+    float: ['.25', '-12.', '1e-10'],
+  };
+  for (const [type, all] of Object.entries(scalars))
+    for (const written of all)
+      expect([written, `z${written}`, `${written}z`].map(typeOf), written).toEqual([
+        type,
+        'string',
+        'string',
+      ]);
+  expect(['{}', '[]', '!!int 1_0'].map(typeOf)).toEqual(['map', 'list', 'int']);
+  expect(goValueOf(undefined).type).toBe('nil');
+  expect(['10', '01', '.25s'].map(goDuration)).toEqual([null, null, 25e7]);
+});

@@ -13,6 +13,9 @@ const KEYWORDS: readonly (readonly [type: GoValue['type'], text: string, written
   ['nil', '<nil>', /^(~|null|Null|NULL)?$/],
 ];
 
+/** The tag `!!int`, as the parser resolves it. */
+const INT_TAG = 'tag:yaml.org,2002:int';
+
 /** Returns the Go value of a YAML node. */
 export function goValueOf(node: unknown): GoValue {
   if (isMap(node)) return { type: 'map', text: 'a mapping' };
@@ -22,7 +25,7 @@ export function goValueOf(node: unknown): GoValue {
   const isPlain = type === undefined || type === 'PLAIN';
   // A string stays a string after its variables are expanded.
   const isReplaced = typeof value === 'string' && source !== undefined && value !== source;
-  if (typeof value === 'string' && (!isPlain || isReplaced || (tag !== undefined && tag !== '!!int')))
+  if (typeof value === 'string' && (!isPlain || isReplaced || (tag !== undefined && tag !== INT_TAG)))
     return { type: 'string', text: value };
   return plainValue(source ?? (typeof value === 'number' ? String(value) : ''));
 }
