@@ -3,6 +3,7 @@ import { BALANCER_PROFILES } from './balancer-settings.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
 import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
 import { simulatedChoices } from './testing/simulated-choices.ts';
+import { serverFor } from './balance.ts';
 
 describe("the load balancer's choice of a server (HAProxy's balance setting)", () => {
   const names = ['ctrl1', 'ctrl2', 'ctrl3'];
@@ -46,4 +47,25 @@ it('prints an HAProxy configuration without httpchk if the balancer only checks 
   expect(text).toContain('  balance source\n');
   expect(text).toMatch(/ check\n/);
   expect(text).not.toMatch(/httpchk|http-check|check-ssl/);
+});
+
+/** Returns the server for client 9, of two servers with this health. */
+function choiceOf(settings: object, health: number, connections: readonly object[] = []): number {
+  const fixed = { settings: { ...BALANCER_PROFILES.fast, ...settings } };
+  return serverFor({ fixed, backends: [{ health }, { health }], turn: 0, tag: 0, connections } as never, 9);
+}
+
+it.each([undefined, 'first', 'source', 'leastconn', 'random'])(
+  'chooses no server with balance %s if all are down',
+  (balance) => {
+    expect(choiceOf({ balance }, 0)).toBe(-1);
+  },
+);
+
+it("counts as load only other clients' connections, and in HTTP mode only those with a pending request", () => {
+  const choice = (mode: string, client: number, tag: number) =>
+    choiceOf({ balance: 'leastconn', mode }, 9, [{ server: 0, client, tag }]);
+  expect([choice('tcp', 8, 0), choice('tcp', 9, 1), choice('http', 8, 0), choice('http', 8, 1)]).toEqual([
+    1, 0, 0, 1,
+  ]);
 });

@@ -299,3 +299,39 @@ describe('a TCP-only health check', () => {
     expect(balancer.timers).toEqual(['check ctrl1 in 500 ms']);
   });
 });
+
+describe('a balancer with two clients', () => {
+  const read = (tag: number): Message => ({ kind: 'read', tag, query: { kind: 'get', key: 0 } });
+
+  function connected(): Standing {
+    const balancer = new Standing('tcp', { shutdownSessions: true });
+    for (const client of [CLIENT, OTHER]) balancer.from(client, read(1));
+    return balancer;
+  }
+
+  it('closes only the connections of the server that is marked down', () => {
+    const balancer = connected();
+    balancer.check(1);
+    expect(balancer.answer(1, 429)).toEqual([expect.stringMatching(`^→${OTHER} `)]);
+    expect(balancer.from(0, { kind: 'transferred', tag: 1 })).toEqual([
+      expect.stringMatching(`^→${CLIENT} `),
+    ]);
+  });
+
+  it('keeps a connection after a successful join', () => {
+    const balancer = connected();
+    expect(balancer.from(1, { kind: 'joined', tag: 2, outcome: { kind: 'joined' } } as Message)).toHaveLength(
+      1,
+    );
+    expect(balancer.from(OTHER, read(2))).toEqual([expect.stringMatching('^→1 ')]);
+  });
+
+  it('ignores timeouts and responses without a check, and messages between members', () => {
+    const balancer = connected();
+    expect([
+      balancer.step({ kind: 'timer', timer: 2 }),
+      balancer.from(0, { kind: 'connected', tag: 0 }),
+      balancer.from(0, { kind: 'timeout-now' } as Message),
+    ]).toEqual([[], [], []]);
+  });
+});

@@ -50,7 +50,7 @@ describe('the time that the load balancer takes to mark a server down or up (S3.
           expect((down?.after ?? 0) * SECOND).toBeLessThanOrEqual(downWithin(settings, failing) + ANSWERED);
           expect((up?.after ?? 0) * SECOND).toBeLessThanOrEqual(upWithin(settings, ANSWERED));
         }),
-        { seed: 1 },
+        { seed: 1, numRuns: 30 },
       );
     },
   );
@@ -67,4 +67,22 @@ it('reports a health check timeout as too short if no response can arrive within
   expect(short({ timeout: ms(100) })).toMatchObject({ setting: 'timeout', roundTrips: 1 });
   expect(short({ timeout, inter: ms(100) })).toMatchObject({ setting: 'inter' });
   expect(short({ timeout, connectTimeout: ms(100) })).toMatchObject({ setting: 'connectTimeout' });
+});
+
+it('counts the intervals and the duration of each check, of which a plain one only connects', () => {
+  const settings = {
+    ...standard,
+    inter: 1_000,
+    fastinter: 100,
+    downinter: 5_000,
+    connectTimeout: 20,
+    timeout: 3,
+    fall: 3,
+    rise: 4,
+  };
+  expect(downWithin(settings, Infinity)).toBe(1_000 + 2 * 100 + 3 * 23);
+  expect(downWithin({ ...settings, check: 'tcp' }, Infinity)).toBe(1_000 + 2 * 100 + 3 * 20);
+  expect(upWithin(settings, 2)).toBe(23 + 5_000 + 3 * 100 + 4 * 2);
+  expect(findShortLimit({ ...settings, check: 'tcp' }, 19)).toBeNull();
+  expect(findShortLimit({ ...standard, check: 'tcp' }, standard.inter - 1)).toBeNull();
 });

@@ -62,3 +62,20 @@ describe("the estimated size of a scenario's fault plan", () => {
     }
   });
 });
+
+it.each<[Partial<Scenario>, number, string]>([
+  [{ chaos: { every: [SECOND, 5 * SECOND] } }, 100_000 * 3, '100000 faults'],
+  [{ chaos: {} }, 100_000 * 22.5, '100000 faults'],
+  [{ chaos: { swarm: true } }, 100_000 * 0.45, '100000 faults'],
+  [{ workload: {} }, 500_000 / 5, '500000 operations'],
+  [{ workload: { rate: [1, 10], bursts: 0.5 } }, 500_000 / (5 + 5 * 4), '500000 operations'],
+  [{ workload: { bursts: 0 }, chaos: { swarm: true } }, 500_000 / 25, '500000 operations'],
+  [{ workload: { rate: [0, 0], idle: [2 * SECOND, 4 * SECOND] } }, 100_000 * (3 + 9), '100000 idle periods'],
+  [{ chaos: { swarm: true, every: [HOUR, HOUR] } }, 100_000 * (16 + 67.5), '100000 idle periods'],
+])('allows a run with %j for %d seconds', (settings, seconds, found) => {
+  const [scenario, longest] = [{ ...quiet, ...settings }, seconds * SECOND];
+  expect(checkPlanSize(scenario, longest)).toBeNull();
+  const excess = checkPlanSize(scenario, longest + 1);
+  expect(excess?.found).toMatch(`about ${found} in`);
+  expect(excess?.expected).toMatch(`a run of at most ${Math.floor(longest / HOUR)}h`);
+});

@@ -81,3 +81,25 @@ it("shows every finding of a run in the report's sections, in the JSON fields, a
     nonMembers: [{ status: 'removed', nodes: 1 }],
   });
 });
+
+it('gives the absences in the JSON fields in milliseconds', () => {
+  const down = { servers: ['ctrl1'], hasMajority: true };
+  expect(accountOf(nothing, {}).documents.facts).toStrictEqual({});
+  for (const kind of ['absences', 'paused', 'cutOff'])
+    expect(
+      accountOf(nothing, { down, [kind]: [{ server: 'ctrl1', times: 2, length: 5_000 }] }).documents.facts,
+    ).toStrictEqual({ down, [kind]: [{ server: 'ctrl1', times: 2, ms: 5 }] });
+});
+
+it('names three requests of a group, and marks its reason as the first if their hints differ', () => {
+  const refused = [...[1, 2, 3, 4].map((node) => refusal(node, 'X')), refusal(5, 'X', { remedy: 'Stop.' })];
+  const { summary, sections } = accountOf({ ...nothing, refused }, {});
+  expect(summary).toMatchObject([{ reason: 'first: found X' }]);
+  expect(sections[0]?.entries.map(([, { text }]) => text)).toEqual([
+    'join ctrl1, join ctrl2, join ctrl3 and 1 more: X',
+    'join ctrl5: X',
+  ]);
+  expect(textsOf({ nonMembers: [outsider('a')] })).toEqual([
+    'a runs, but is not a member: removed from the cluster',
+  ]);
+});

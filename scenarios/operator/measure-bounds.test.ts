@@ -3,6 +3,7 @@ import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { measureBounds } from './operator-watch.ts';
+import { patched } from '../testing/patch.ts';
 
 const generated = generateRun(openScenario('status-convergence'), 1);
 const held = [
@@ -28,3 +29,20 @@ describe('the bound on status convergence in the report (S1.6)', () => {
     expect(boundOf(other, [])).toEqual({ measure: 'statusConvergenceMs', bound: null, why });
   });
 });
+
+it.each([
+  [0, 'held', {}, 1],
+  [0, 'not-exercised', {}, null],
+  [0.01, 'not-exercised', {}, 0.999],
+  [0.9, 'held', {}, null],
+  [0.01, 'held', { controller: undefined }, null],
+] as const)(
+  'bounds the accuracy with a loss of %d, convergence %s and %o by %s',
+  (loss, status, change, bound) => {
+    const bounds = measureBounds(patched(generated, { 'profile.network.loss': loss }, change), [
+      { ...held[0], status },
+      { ...held[0], id: 'other' },
+    ]);
+    expect(bounds).toContainEqual({ measure: 'statusAccuracy', bound });
+  },
+);

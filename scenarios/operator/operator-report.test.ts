@@ -11,6 +11,7 @@ import { columns, wrapped } from '../../reports/terminal/columns.ts';
 import type { ReportText } from '../../sim/index.ts';
 import { plainPaint } from '../../reports/terminal/paint.ts';
 import { runReport } from '../../reports/terminal/run-tables.ts';
+import { patched } from '../testing/patch.ts';
 
 const layout = { paint: plainPaint, columns, wrapped };
 const operator: ReportText = (given, measures) => operatorReport(sampleOperator, measures, given);
@@ -83,4 +84,21 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(failureReport({ ...violatedReport, operator }, context, plainPaint)).toContain(heading);
     expect(runDocument({ ...passedReport, operator })).toEqual(runDocument(passedReport));
   });
+});
+
+it.each([
+  [{ 'bounds.0.bound': 2_241 }, /status convergence .* held/],
+  [{ 'bounds.1.bound': 8_990 / 9_000 }, /status accuracy .* held/],
+  [{ 'bounds.1.bound': null }, /status accuracy [^≥\n]* reported only/],
+  [
+    { 'moments.0.lists': [...'abcde'].map((name) => ({ observers: [name], rows: [] })) },
+    /seen from d\n.*\n {2}and 1 other list/,
+  ],
+  [{ 'moments.0.lists.0.rows.0.lastConnected': 0 }, /ctrl1 +0:00\.000000/],
+  [{ 'audit.shown.0.evidenceAge': 0 }, /observed +0.* old/],
+  [{ causes: { sync: 1, observed: 1 }, 'audit.total': 2 }, /2 changes \(observed 1, sync 1\)\n/],
+  [{ 'episodes.shown.0.ending': 'stopped' }, /the longest first[^]*\(node stopped\)/],
+  [{ 'episodes.shown.0.ending': 'removed' }, /\(node removed\)/],
+])('shows a view with %j', (change, expected) => {
+  expect(text(operatorReport(patched(sampleOperator, change), sampleMeasures, layout))).toMatch(expected);
 });

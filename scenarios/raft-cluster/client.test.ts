@@ -169,3 +169,58 @@ describe('a client (dissertation, 6.2 and 6.3)', () => {
     ]);
   });
 });
+
+describe('a client with a pending operation', () => {
+  const operated = (code: string, tag = 1) =>
+    from(0, { kind: 'operated', tag, outcome: { kind: 'refused', refusal: { code } } } as never);
+
+  function pending(operation: ClientOperation = { kind: 'operation', op: 'transfer', target: null }) {
+    const setup = standing(100);
+    setup.step(ask(1, operation), 50);
+    return setup;
+  }
+
+  it.each([
+    ['TIMEOUT', 'unknown'],
+    ['NO_LEADER', 'unknown'],
+    ['NOT_CAUGHT_UP', 'failed'],
+  ])("reports a controller's %s as %s, and ignores what follows", (reason, status) => {
+    const setup = pending();
+    expect(setup.step(operated(reason))).toEqual([
+      `respond 1 ${JSON.stringify({ kind: 'outcome', status, reason })}`,
+    ]);
+    const idle = setup.client();
+    for (const late of [
+      operated(reason),
+      from(0, { kind: 'balancer-refusal', tag: 1, reason: 'CLOSED' }),
+      from(0, { kind: 'transferred', tag: 1 }),
+      { kind: 'timer', timer: 0 } as const,
+    ]) {
+      expect(setup.step(late)).toEqual([]);
+      expect(setup.client()).toBe(idle);
+    }
+  });
+
+  it('ignores inputs that do not belong to it', () => {
+    for (const input of [
+      operated('TIMEOUT', 2),
+      from(0, { kind: 'session', tag: 1, session: 5 }),
+      from(0, { kind: 'connected', tag: 1 }),
+      { kind: 'request', id: 2, body: { kind: 'init' } } as const,
+    ])
+      expect(pending().step(input)).toEqual([]);
+  });
+
+  it('gives up exactly at its timeout', () => {
+    expect(pending(get).step({ kind: 'timer', timer: 0 }, 149)[0]).toMatch('→1');
+    expect(pending(get).step({ kind: 'timer', timer: 0 }, 150)[0]).toMatch('TIMEOUT');
+  });
+
+  it('follows a hint only to another known server', () => {
+    for (const leader of [0, 7]) {
+      const setup = pending();
+      expect(setup.step(from(0, notLeader(1, leader)))).toEqual(['timer 1 10..20']);
+      expect(setup.step(from(1, notLeader(1, 0)))[0]).toMatch('→0');
+    }
+  });
+});

@@ -52,3 +52,48 @@ describe("an operator's request to controllers (S0.3, S2.1)", () => {
     expect(plain.translate('operator', { kind: 'init', node: 'ctrl4' }, world)).toBeNull();
   });
 });
+
+it.each([
+  [{ kind: 'transfer' }, { op: 'transfer', target: null }, { verb: 'transfer-leadership', to: null }],
+  [
+    { kind: 'transfer', to: 'ctrl2' },
+    { op: 'transfer', target: 1 },
+    { verb: 'transfer-leadership', to: 1 },
+  ],
+  [{ kind: 'remove', node: 'ctrl2' }, { change: { kind: 'remove', id: 1 } }, { verb: 'remove', node: 1 }],
+  [
+    { kind: 'promote', node: 'ctrl2' },
+    { change: { kind: 'promote', id: 1 } },
+    { node: 1, suffrage: 'voter' },
+  ],
+  [
+    { kind: 'demote', node: 'ctrl2' },
+    { change: { kind: 'demote', id: 1 } },
+    { node: 1, suffrage: 'learner' },
+  ],
+])('translates %j for plain members and for controllers', (action, body, wish) => {
+  expect(plain.translate('operator', action, world)).toMatchObject({ body });
+  expect(controllers.translate('operator', action, world)).toMatchObject({ body: { verb: { wish } } });
+});
+
+it.each([
+  { kind: 'transfer', to: '@leader' },
+  { kind: 'remove', node: '@leader' },
+  { kind: 'apiDown', node: '@leader', for: 1 },
+  { kind: 'join', node: '@leader', via: 'ctrl1' },
+])('drops %j while there is no leader', (action) => {
+  expect([plain, controllers].map((system) => system.translate('operator', action, world))).toEqual([
+    null,
+    null,
+  ]);
+});
+
+it('sends actions through a client or the operator, and HTTP requests only to controllers', () => {
+  const receivers = (kind: string, system = controllers) =>
+    ['ctrl4', 'client1', 'nobody'].map((name) => system.translate(name, { kind }, world));
+  expect(receivers('transfer')).toMatchObject([{ node: OPERATOR }, { node: 4 }, { node: OPERATOR }]);
+  expect(receivers('http')).toMatchObject([{ node: 3 }, null, null]);
+  expect(receivers('http', plain)).toEqual([null, null, null]);
+  for (const kind of ['operation', 'lie'])
+    expect(receivers(kind)).toMatchObject([{ node: 3 }, { node: 4 }, null]);
+});

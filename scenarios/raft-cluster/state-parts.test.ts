@@ -7,6 +7,7 @@ import { prepare } from '../system/prepare.ts';
 import { run } from '../../sim/index.ts';
 import type { Monitor } from '../../sim/index.ts';
 import { stateParts } from './state-parts.ts';
+import { patched } from '../testing/patch.ts';
 
 type State = ClusterTypes['State'];
 
@@ -75,7 +76,9 @@ describe("the parts of a node's state that monitors can subscribe to", () => {
     const isOther = (was: readonly unknown[], is: readonly unknown[]): boolean =>
       was.length !== is.length || was.some((each, at) => each !== is[at]);
     const ofLeaders = steps.filter(([before]) => asController(before)?.raft.role.kind === 'leader');
-    for (const step of steps) expect(changedIn('raft', step)).toBe(isOther(ofRaft(step[0]), ofRaft(step[1])));
+    expect(
+      steps.filter((step) => changedIn('raft', step) !== isOther(ofRaft(step[0]), ofRaft(step[1]))),
+    ).toEqual([]);
     expect(ofLeaders.filter((step) => changedIn('contact', step))).toEqual(
       ofLeaders.filter(([before, after]) => quorumSentAt(before) !== quorumSentAt(after)),
     );
@@ -88,4 +91,42 @@ describe("the parts of a node's state that monitors can subscribe to", () => {
       expect(stateParts.changed(before, after)).toBe(before === after ? 0 : 1);
     }
   });
+});
+
+const LEADER = patched({} as State, {
+  'status.peers': [{ online: true }, undefined, { online: true }],
+  'membership.gossip': {},
+  'raft.role': { kind: 'leader', progress: [{}, undefined, {}] },
+});
+
+function partsAfter(path: string, value: unknown, before = LEADER): string {
+  const mask = stateParts.changed(before, patched(before, { [path]: value }));
+  return stateParts.names.filter((_, bit) => (mask & (1 << bit)) !== 0).join(' ');
+}
+
+it.each([
+  ['', 'raft.', 'heardAt role.progress.0.heardAt'],
+  ['raft', 'raft.', 'durable replica configuration leader'],
+  ['raft', 'raft.role.', 'proposals reads transfer leaseForfeited'],
+  ['raft decisions', 'raft.', 'commit'],
+  ['raft decisions contact progress', 'raft.role.', 'kind'],
+  ['contact', 'raft.role.', 'quorumSentAt'],
+  ['progress', 'raft.role.', 'round progress.length progress.1.heardAt'],
+  ['progress', 'raft.role.progress.2.', 'match next inflight mode incarnation membershipChange'],
+  ['status', 'status.', 'syncedAt peers.0.heardAt'],
+  ['status peers', 'status.peers.', 'length 1.online 2.online 2.isPreferred'],
+  ['membership', 'membership.', 'gossip.sequence'],
+  ['membership decisions', 'membership.', 'bootstrap'],
+  ['membership rumours', 'membership.', 'gossip.entries'],
+  ['cluster', '', 'cluster'],
+  ['saved', '', 'saved settled'],
+])('reports the parts "%s" for a change of a leader in %s{%s}', (parts, prefix, fields) => {
+  for (const field of fields.split(' ')) expect(partsAfter(prefix + field, 1), field).toBe(parts);
+});
+
+it("reports a peer's removal as progress, and a follower's commit as no decision", () => {
+  const follower = patched(LEADER, { 'raft.role.kind': 'follower' });
+  expect(partsAfter('raft.role.progress.0', undefined)).toBe('progress');
+  expect(partsAfter('raft.commit', 1, follower)).toBe('raft');
+  expect(partsAfter('raft.role.kind', 'leader', follower)).toBe('raft decisions contact progress');
 });

@@ -3,6 +3,12 @@ import { DEFAULTS } from '../file/defaults.ts';
 import { FakeWorld } from '../properties/testing/fake-world.ts';
 import { configure, follower, preparedDisk, voters, withEntries } from '../properties/testing/builders.ts';
 import { raftCluster } from './system.ts';
+import type { ClusterLayout } from './system.ts';
+import { createWorld } from '../../sim/index.ts';
+import { BALANCER_PROFILES } from '../balancer/balancer-settings.ts';
+import { prepare } from '../system/prepare.ts';
+import { CALM_RUN } from '../testing/fake-cluster.ts';
+import { asClient, asController } from './types.ts';
 
 const system = raftCluster({
   voters: 3,
@@ -48,5 +54,61 @@ describe('the role symbol @removed', () => {
     expect(system.resolve('@removed', wiped)).toEqual([]);
     wiped.node(2).durable = undefined;
     expect(system.resolve('@removed', wiped)).toEqual([]);
+  });
+});
+
+describe('the nodes of a cluster', () => {
+  const balancer = { ...BALANCER_PROFILES.fast, mode: 'tcp' } as const;
+  const discovery = { seeds: [[2]], services: ['dns', 'registry', 'dns'] } as const;
+
+  /** Starts three controllers, a spare and two clients. */
+  function started(layout: Partial<ClusterLayout>) {
+    const controller = { ...DEFAULTS.controller, preferredLeaders: 2 };
+    const cluster = raftCluster({
+      voters: 3,
+      spares: 1,
+      clients: 2,
+      options: DEFAULTS.raft,
+      client: CALM_RUN.clientSettings,
+      controller,
+      ...layout,
+    });
+    const plan = { faults: [{ at: 0, fault: { kind: 'start', node: 'ctrl4' } }], requests: [] } as const;
+    const running = createWorld({ ...prepare(CALM_RUN), system: cluster, plan, properties: [] });
+    while (running.view.now < 100_000 && running.step());
+    const states = cluster.nodes.map((_, node) => running.view.state(node));
+    return {
+      names: cluster.nodes
+        .filter(({ autostart }) => autostart)
+        .map(({ name }) => name)
+        .join(' '),
+      settings: states.flatMap((state) => asController(state)?.fixed.settings ?? []),
+      servers: states.flatMap((state) => asClient(state)?.fixed.servers.join('') ?? []),
+    };
+  }
+
+  it('find their seeds, the services and the balancer at their indices', () => {
+    const { names, settings, servers } = started({ balancer, discovery, through: 'balancer', foreign: true });
+    expect(names).toBe('ctrl1 ctrl2 ctrl3 client1 client2 operator balancer dns1 registry1 dns2 foreign');
+    expect(settings.map((each) => each.discovery.seeds.join(''))).toEqual(['2', '023', '013', '012']);
+    expect(settings[0]?.discovery.services).toEqual([8, 9, 10]);
+    expect(started({ discovery }).settings[0]?.discovery.services).toEqual([7, 8, 9]);
+    expect(servers).toEqual(['7', '7', '0123']);
+    for (const layout of [{ balancer }, { through: 'balancer' } as const])
+      expect(started(layout).servers).toEqual(['0123', '0123', '0123']);
+    expect(started({ staggered: true }).names).toBe('client1 client2 operator');
+  });
+
+  it('prefer the last voters as leaders, unless they have settings of their own', () => {
+    const { settings } = started({
+      learners: [3],
+      perNode: [{ node: 2, options: { maxInflight: 3 }, preferredLeader: false }],
+    });
+    expect(settings).toMatchObject([
+      { preferredLeader: false, joinAs: 'voter', raft: DEFAULTS.raft },
+      { preferredLeader: true },
+      { preferredLeader: false, raft: { maxInflight: 3 } },
+      { preferredLeader: false, joinAs: 'learner' },
+    ]);
   });
 });

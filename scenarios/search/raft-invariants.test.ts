@@ -138,6 +138,13 @@ it.each<[string, string | undefined, Patch]>([
     { '1.role.kind': 'leader', '1.durable.term': 3 },
   ],
   ['lease lasts', undefined, { '1.role.kind': 'leader', '2.durable.term': 3 }],
+  ['lease lasts', undefined, { '1.role.kind': 'leader', '1.durable.term': 3, '0.role.leaseForfeited': true }],
+  ['what its peers have', undefined, { '0.durable.log': compacted(4, 2) }],
+  [
+    'one change at a time',
+    'ctrl1 has appended a change at 3 before 2 is committed',
+    { ...CHANGE, '0.durable.log.entries.0': configure(2, voters(3)), '0.role.firstIndex': 1, '0.commit': 1 },
+  ],
 ])('the invariant "%s" sees: %s (case %#)', (sentence, seen, patch) => {
   const fixture = fixtureOf(sentence);
   const states = patched(CLUSTER, patch);
@@ -163,4 +170,13 @@ it.each([
   fixture.pass(delay);
   respond({ kind: 'answer', answer });
   expect([fixture.violated.length, fixture.exercised.size]).toEqual([violations, checked]);
+});
+
+it('lets a member cast one vote in a term that it has entered without voting', () => {
+  const fixture = fixtureOf('takes back');
+  const violations = [-1, 2, 0].map((vote) => {
+    fixture.release(1, patched(memberOf(1), { 'durable.term': 3, 'durable.vote': vote }));
+    return fixture.violated.length;
+  });
+  expect(violations).toEqual([0, 0, 1]);
 });

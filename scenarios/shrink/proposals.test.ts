@@ -183,3 +183,42 @@ describe('the shrinker proposes', () => {
     expect(costOf({ ...BASE, cluster: { nodes: [3, 3], spares: [1, 1] }, recovery: 5 * SECOND })).toBe(60);
   });
 });
+
+it('limits the settings that count members to the remaining voters, and renames their own settings', () => {
+  const own = { raft: { preferredLeader: true } };
+  const counting = (count: number) =>
+    ({
+      preferredLeaders: [count, count],
+      config: { discovery: { bootstrapExpect: [count, count] } },
+    }) as const;
+  const scenario: Scenario = {
+    ...BASE,
+    cluster: { nodes: [4, 4], spares: [1, 1], perNode: { ctrl3: own }, ...counting(2) },
+  };
+  expect(withMembers(scenario, [1, 2, 3]).cluster).toStrictEqual({
+    nodes: [3, 3],
+    perNode: { ctrl2: own },
+    ...counting(2),
+  });
+  expect(withMembers(scenario, [4, 0]).cluster).toStrictEqual({
+    nodes: [1, 1],
+    spares: [1, 1],
+    ...counting(1),
+  });
+});
+
+it('gives the actions of a removed client to the operator, and removes visits without clients', () => {
+  const sentBy = (...names: string[]) => [
+    crash(0),
+    ...names.map((by) => ({ at: 0, operator: { kind: 'transfer' } as const, by })),
+  ];
+  const tried = proposals(lessWork, { workload: { clients: [2, 2] }, faults: sentBy('client1', 'client2') });
+  expect(tried.map(({ faults }) => faults)).toEqual([
+    sentBy('operator', 'operator'),
+    sentBy('client1', 'operator'),
+    sentBy('operator', 'client1'),
+  ]);
+  expect(proposals(noWork, { workload: { visits: [1, 1] } }).map(({ workload }) => workload)).toEqual([
+    { clients: [0, 0] },
+  ]);
+});

@@ -39,8 +39,11 @@ const long: Scenario = {
 
 const BUDGET = 50_000;
 
-function search(fails: (candidate: Candidate) => boolean): { best: Scenario; tried: Candidate[] } {
-  const original = { candidate: { scenario: long, seed: 1 }, failure };
+function search(
+  fails: (candidate: Candidate) => boolean,
+  scenario = long,
+): { best: Scenario; tried: Candidate[] } {
+  const original = { candidate: { scenario, seed: 1 }, failure };
   const shrinker = new Shrinker(
     original,
     smallRuns(original, () => BUDGET),
@@ -85,10 +88,129 @@ describe('the very small runs that the shrinker draws from a failing run', () =>
     expect(found.duration?.[1]).toBeLessThan(100 * SECOND);
   });
 
+  it('give the ends of a link different roles, and never start a role', () => {
+    const faults = tried.flatMap(({ scenario }) => faultsOf(scenario)).map(({ fault }) => fault);
+    expect(faults.filter((fault) => fault.kind === 'start' && fault.node.startsWith('@'))).toEqual([]);
+    const links = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.link : []));
+    expect(links).toContainEqual({ from: '@leader', to: '@follower' });
+    expect(links.filter(({ from, to }) => from === to)).toEqual([]);
+  });
+
   it('keep a spare that is started, with the request that joins it', () => {
     const { best: found } = search(({ scenario: { cluster, faults = [] } }) => {
       return cluster?.spares !== undefined && faults.some((action) => 'operator' in action);
     });
     expect(found.faults).toMatchObject([{ fault: { kind: 'start' } }, { operator: { kind: 'join' } }]);
+  });
+});
+
+describe('the parts of a very small run', () => {
+  /** Twice the sum of the heartbeat timeout and the election timeout. */
+  const LEAD = 6 * SECOND;
+  const config = {
+    raft: { heartbeatTimeout: [SECOND, SECOND], electionTimeout: [2 * SECOND, 2 * SECOND] },
+  } as const;
+  const [PAUSE, ISOLATE, CRASH] = [
+    { at: 100 * SECOND, fault: { kind: 'pause', node: 'ctrl4', for: 4 * SECOND } },
+    { at: 101 * SECOND, fault: { kind: 'isolate', node: 'ctrl2', for: 4 * SECOND } },
+    { at: 195 * SECOND, fault: { kind: 'crash', node: 'ctrl6' } },
+  ] as const;
+  const ORIGINAL = [PAUSE, ISOLATE, CRASH];
+  const requests = [1, 99, 102, 196].map(
+    (at) =>
+      ({ at: at * SECOND, client: 'client1', operation: { kind: 'operation', op: 'get', key: at } }) as const,
+  );
+
+  function drawn(faults: NonNullable<Scenario['faults']>): Scenario[] {
+    // The settings of a node identify it after the renumbering.
+    const perNode = { ctrl4: { raft: { preferredLeader: true } } };
+    const scenario = { ...long, cluster: { ...long.cluster, config, perNode }, faults, requests };
+    return search(() => false, scenario).tried.map((candidate) => candidate.scenario);
+  }
+
+  const runs = drawn(ORIGINAL);
+  const plans = runs.map((run) =>
+    faultsOf(run).map(({ at, fault }) => ({
+      at,
+      kind: fault.kind,
+      node: 'node' in fault ? fault.node : '',
+      end: at + ('for' in fault ? (fault.for ?? 0) : 0),
+    })),
+  );
+
+  it('are fewer faults than before, and rarely none', () => {
+    const counts = (length: number) =>
+      new Set(drawn(ORIGINAL.slice(0, length)).map((run) => faultsOf(run).length));
+    expect([counts(0), counts(1), counts(2)]).toEqual([new Set(), new Set([0]), new Set([0, 1])]);
+    for (const length of [1, 2])
+      expect(plans.filter((plan) => plan.length === length).length).toBeGreaterThan(0.35 * plans.length);
+  });
+
+  it('prefer late faults, and those at a node of the violation', () => {
+    const times = (kind: string) => plans.flat().filter((fault) => fault.kind === kind).length;
+    expect(['isolate', 'pause', 'crash'].toSorted((a, b) => times(b) - times(a))).toEqual([
+      'crash',
+      'pause',
+      'isolate',
+    ]);
+  });
+
+  it('start around the first election, and follow each other closely', () => {
+    const relations = plans.flatMap(([first, second]) => {
+      if (first === undefined) return [];
+      if (first.at < LEAD / 2 || first.at > LEAD) return 'wrong start';
+      if (second === undefined) return [];
+      if (second.at < first.at || second.at > first.end + LEAD) return 'too far apart';
+      if (second.at - first.at === ISOLATE.at - PAUSE.at) return 'as before';
+      return `${second.kind} ${second.at < first.end ? 'during' : 'after'}`;
+    });
+    expect(new Set(relations)).toEqual(
+      new Set(['as before', 'isolate during', 'isolate after', 'crash during', 'crash after']),
+    );
+  });
+
+  it('last as before, a quarter or three times as long', () => {
+    expect(new Set(plans.flat().map(({ at, end }) => (end - at) / SECOND))).toEqual(new Set([0, 1, 4, 12]));
+  });
+
+  it('leave time for an election after the faults, and after the 5 s that the failure took', () => {
+    // A cluster of one node can have lost a fault with the other nodes.
+    const isWhole = (_: unknown, index: number) => runs[index]?.cluster?.nodes?.[0] !== 1;
+    expect(runs.filter(isWhole).map(({ duration }) => duration?.[1])).toEqual(
+      plans
+        .filter(isWhole)
+        .map((plan) => LEAD + Math.max((plan.at(-1)?.at ?? 0) + 5 * SECOND, ...plan.map(({ end }) => end))),
+    );
+  });
+
+  it('keep the requests at their distance from the last fault', () => {
+    const busy = runs.filter(({ workload }) => workload?.clients?.[0] === 1);
+    expect(busy.length / runs.length).toBeCloseTo(0.7, 1);
+    for (const run of busy.filter(({ cluster }) => cluster?.nodes?.[0] === 4)) {
+      const last = faultsOf(run).at(-1);
+      const shift =
+        (last?.at ?? 0) - (ORIGINAL.find(({ fault }) => fault.kind === last?.fault.kind)?.at ?? 0);
+      expect(run.requests?.map(({ at }) => at)).toEqual(
+        requests.map(({ at }) => at + shift).filter((at) => at >= 0 && at < (run.duration?.[1] ?? 0)),
+      );
+    }
+  });
+
+  it('keep the node of the violation, and replace a spare that never starts with a role', () => {
+    const targets = (kind: string) =>
+      new Set(
+        plans
+          .flat()
+          .filter((fault) => fault.kind === kind)
+          .map(({ node }) => node.replace(/\d/, '')),
+      );
+    expect(targets('crash')).toEqual(new Set(['@leader', '@follower']));
+    expect(targets('isolate')).toEqual(new Set(['@leader', '@follower', 'ctrl']));
+    expect(
+      runs.filter(
+        ({ cluster }) =>
+          cluster?.spares !== undefined || (cluster?.nodes?.[0] !== 1 && cluster?.perNode === undefined),
+      ),
+    ).toEqual([]);
   });
 });
