@@ -123,3 +123,35 @@ describe('the regression test that --keep writes for a scenario', () => {
     expect(read(test)).toBe('edited');
   });
 });
+
+describe('a kept scenario', () => {
+  const keep = (text: string, property = 'safe') =>
+    keepScenario({ scenario: 'out/scenario.yaml', text, property }, sandbox.directory);
+
+  it.each([
+    ['name: x', 'lockstep/regressions', 'name: x'],
+    ['system: 5', 'lockstep/regressions', 'system: 5'],
+    ['system: lockstep:raft', 'lockstep/regressions', 'system: lockstep:raft'],
+    ['system: ../src/a.ts # own', 'src/regressions', 'system: ../a.ts # own'],
+    ["system: '../a #1.ts'", 'regressions', 'system: "../a #1.ts"'],
+  ])('with %j is stored in %s', (text, folder, kept) => {
+    const { scenario } = keep(text);
+    expect([dirname(scenario), read(scenario)]).toEqual([folder, kept]);
+  });
+
+  it('has a short name that depends on its content, but not on the code that shrank it', () => {
+    const nameOf = (code: string, seed: number) =>
+      keep(`shrunkWith: ${code}\nseed: ${seed}`, 'x'.repeat(99)).scenario;
+    expect(nameOf('old', 1)).toMatch(/\/x{60}-\w{6}\.yaml$/);
+    expect(nameOf('new', 1)).toBe(nameOf('old', 1));
+    expect(nameOf('old', 2)).not.toBe(nameOf('old', 1));
+  });
+
+  it('has a test that quotes an apostrophe, and needs no further package', () => {
+    const { test, install } = keep('name: x', "it's-safe");
+    expect([read(test), install]).toEqual([
+      expect.stringContaining(`gate("it's-safe holds", "./it's-safe-`),
+      undefined,
+    ]);
+  });
+});

@@ -57,3 +57,33 @@ it('finds the lost messages that the violation depends on, and no other lost mes
   expect(lost).toBeGreaterThan(2 * found.length);
   expect(new Set(found.map(String))).toEqual(new Set(['order,db']));
 });
+
+it.each([
+  [50, {}, 1],
+  [51, {}, 0],
+  [1, { property: 'another' }, 0],
+])(
+  'examines at most 50 losses of a fault, and only for the same failure: %i, %j',
+  async (losses, change, needed) => {
+    const generated = system.generate(1);
+    const network = { latency: [1, 1], loss: 0, duplicate: 0, order: 'fifo' } as const;
+    const faults = [
+      { at: 1, fault: { kind: 'lossy', target: 'db', loss: 0.999_999, for: SECOND } },
+      { at: 3 * SECOND, fault: { kind: 'crash', node: 'client' } },
+    ] as const;
+    const lost = Array.from({ length: losses }, (_, index) => ({
+      at: 10 + index,
+      node: 'client',
+      body: index === 0 ? 'order' : 'visit',
+    }));
+    const requests = [...lost, { at: 2 * SECOND, node: 'client', body: 'payment' }];
+    const spec = () =>
+      system.build({ ...generated, profile: { ...generated.profile, network }, plan: { faults, requests } });
+    const world = createWorld(spec());
+    while (world.step());
+    const violation = world.result().violation ?? expect.unreachable();
+    expect(await neededLosses({ spec }, { ...violation, ...change }, () => Promise.resolve())).toHaveLength(
+      needed,
+    );
+  },
+);

@@ -78,3 +78,17 @@ it('finds the steps that the violation depends on, and no heartbeats, for any de
     expect(told.some(({ message }) => message === 'beat')).toBe(false);
   }
 });
+
+it('needs all steps of a fixed order except for the automatic starts, in runs of up to 5,000 events', async () => {
+  const nodes = ['a', 'b', 'c', 'off'].map((name) => ({ name, autostart: name !== 'off' }));
+  const order = [
+    { node: 'a', kind: 'timer' },
+    { node: 'b', kind: 'start' },
+  ];
+  const stepsUpTo = (event: number) =>
+    neededSteps({ spec: () => ({ order, system: { nodes } }) as never }, { event } as never, [], () =>
+      Promise.resolve(),
+    );
+  expect(await Promise.all([1, 4, 5_001].map(stepsUpTo))).toEqual([[1], [3, 4], null]);
+  expect(await stepsUpTo(5_000)).toHaveLength(4_998);
+});

@@ -61,3 +61,16 @@ it.each<[number, string, (input: SystemInput) => boolean]>([
   const { plans, inputs } = await searched(fails);
   expect([plans.length, inputs.filter(({ seed }) => Number(seed) > 20).length]).toEqual([1, 20 * rounds]);
 });
+
+it.each([
+  [7, 7],
+  [2, 3],
+])('gives a more robust plan a failing seed: for %i, it is %i', async (own, expected) => {
+  async function* fails(all: readonly SystemInput[]) {
+    for (const { seed, span } of all)
+      yield await Promise.resolve(span.chaos > 1.2 * SECOND && Number(seed) > 2);
+  }
+  const seeds: unknown[] = [];
+  for await (const { input } of robustPlans({ ...START, seed: own }, fails)) seeds.push(input.seed);
+  expect(seeds).toEqual([own, expected]);
+});

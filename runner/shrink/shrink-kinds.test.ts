@@ -19,3 +19,8 @@ it('shrinks the failure with the fewest events of each kind, however the failure
   expect(seeds(new ShortestFailures([...first, ...next]))).toEqual([5, 3]);
   expect(seeds(new ShortestFailures(next, new ShortestFailures(first)))).toEqual([5, 3]);
 });
+
+it('shrinks only the first ten kinds', () => {
+  const failures = [...'abcdefghijk'].map((name, seed) => failure(seed, `the ${name}x is lost`, 1));
+  expect(new ShortestFailures(failures).all).toEqual(failures.slice(0, 10));
+});
