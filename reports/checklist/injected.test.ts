@@ -11,6 +11,8 @@ describe('the summary of injected faults', () => {
     [{ latency: [1_000, 1_000], faults: { pause: 1 } }, 'latency 1 ms, 1 pause'],
     [{ faults: { crash: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '1 crash, 7 other faults'],
     [{ faults: { clog: 1, cut: 2, flap: 1, pause: 3, slow: 1 } }, '8 faults'],
+    [{ latency: [61e6, 62e6], faults: { crash: 0 } }, 'latency 1 min 1 s to 1 min 2 s, no faults'],
+    [{ faults: { z: 1, y: 1, x: 1, pause: 1 } }, '1 pause, 1 x, 1 y, 1 z'],
   ] as const)('is formatted as one line: %j', (injected, text) => {
     expect(formatInjected(injected)).toBe(text);
   });

@@ -309,3 +309,13 @@ it('counts a fault as active from its start until just before its end', () => {
   const violation = { ...sampleViolation, event: 5, evidence: [3, 4] };
   expect(causalChain(events, violation).map(({ n }) => n)).toEqual([2, 3, 4]);
 });
+
+it("adds the other side of a race, and the plan's request behind it", () => {
+  const events = numbered([
+    [1, 'request', { node: 'b', from: null, effects: [send('a', 'put')] }],
+    [2, 'deliver', { node: 'a', from: 'b', message: 'put', effects: [{ timer: 'flush' }] }],
+    [3, 'timer', { node: 'a', timer: 'flush', effects: [{ changes: ['f'] }] }],
+    [4, 'timer', { node: 'a', timer: 'other', effects: [{ changes: ['f'] }] }],
+  ]);
+  expect(chainTo('a', events)).toEqual([1, 3, 4]);
+});

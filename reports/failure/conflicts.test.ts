@@ -33,3 +33,28 @@ it('includes both transactions of a race, but no earlier steps and no steps on o
 it('finds no conflicts if the chain neither reads nor changes anything', () => {
   expect(conflictingSteps(steps([1, { changes: ['bookings'] }], [2, {}]), [1], 1)).toEqual([]);
 });
+
+/** A step outside any transaction for each letter. A capital letter writes its resource, and a small one reads it. */
+const accesses = (letters: string): TraceEvent[] =>
+  [...letters].map((letter, n) => ({
+    n,
+    t: n,
+    e: 'timer',
+    node: 'a',
+    effects: [{ [letter < 'a' ? 'changes' : 'reads']: [letter.toLowerCase()] }],
+  }));
+
+it.each([
+  ['aaaAaaaA', '.aaA.aaA'],
+  ['aa', '..'],
+  ['A'.repeat(17), `.${'A'.repeat(16)}`],
+  [`A${'B'.repeat(16)}a`, `A${'.'.repeat(16)}a`],
+  ['Abcdefghijklmnopqa', 'A................a'],
+])('selects from %s at most 16 steps, with two reads between writes', (letters, expected) => {
+  const found = conflictingSteps(accesses(letters), [letters.length - 1], letters.length - 1);
+  expect(letters.replace(/./g, (letter, at: number) => (found.includes(at) ? letter : '.'))).toBe(expected);
+});
+
+it('includes no step of a transaction after the end of the chain', () => {
+  expect(conflictingSteps(steps([1, { changes: ['a'] }], [1, { changes: ['a'] }]), [0], 0)).toEqual([0]);
+});
