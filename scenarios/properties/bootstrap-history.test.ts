@@ -4,8 +4,11 @@ import type { InitialConfiguration, BootstrapDurable } from '../../core/controll
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
-import { BootstrapHistory } from './bootstrap-history.ts';
+import { OperatorBootstraps, isSameInitialConfiguration, BootstrapHistory } from './bootstrap-history.ts';
 import type { Ballot, BallotRecord } from './bootstrap-history.ts';
+import { patched } from '../testing/patch.ts';
+import type { Patch } from '../testing/patch.ts';
+import { partial } from './testing/checker-cases.ts';
 
 const ballot = (round: number): Ballot => ({ round, node: 0, incarnation: 1 });
 const charter = (cluster: number): InitialConfiguration => ({ cluster, founders: [] });
@@ -123,4 +126,25 @@ describe('the pair of properties founding-agrees and one-cluster-id (S0.5, S2.8)
     expect(violation).toBeNull();
     expect(properties.find(({ id }) => id === 'one-cluster-id')?.exercised).toBe(2);
   });
+});
+
+it.each<[boolean, Patch]>([
+  [true, {}],
+  [false, { cluster: 8 }],
+  [false, { 'founders.0.node': 2 }],
+  [false, { 'founders.0.incarnation': 8 }],
+  [false, { 'founders.1': { node: 2, incarnation: 8 } }],
+])("recognizes the configuration of an operator's init (%s) with %j", (expected, variation) => {
+  const requested = { cluster: 7, founders: [{ node: 1, incarnation: 7 }] };
+  const found = patched(requested, variation);
+  const bootstraps = new OperatorBootstraps();
+  bootstraps.onRequest(1, 4, partial({ kind: 'join' }));
+  expect(bootstraps.isRequested(1, partial(found))).toBe(false);
+  bootstraps.onRequest(1, 5, partial({ kind: 'init' }));
+  bootstraps.onStop(2);
+  expect([
+    isSameInitialConfiguration(partial(requested), partial(found)),
+    bootstraps.isRequested(1, partial(found)),
+    bootstraps.isRequested(2, partial(found)),
+  ]).toEqual([expected, expected, expected]);
 });

@@ -47,3 +47,27 @@ it("no longer accepts an operator's request as the reason for a change if the co
   requests.onStop(0);
   expect(explainsNextStepOf(0)).toBe(false);
 });
+
+it.each([
+  [0, 120_000_000, 1],
+  [0, 120_000_001, 0],
+  [1, 120_000_001, 1],
+])(
+  'expires a request two minutes after its recipient first stops: node %d stops, and at %d µs there are %d',
+  (stopped, now, expected) => {
+    const world = new FakeWorld(3);
+    const requests = OperatorRequests.of(world);
+    requests.onRequest(0, 1, { kind: 'operate', tag: 0, wish: { verb: 'remove', node: 2 } });
+    requests.onRespond(0, 9, {
+      kind: 'operated',
+      tag: 0,
+      outcome: { kind: 'done', index: 9, unchanged: false },
+    });
+    requests.onStop(stopped);
+    world.now = now;
+    requests.onStop(stopped);
+    expect(requests.requestsFor(2, 'removed', 3)).toHaveLength(expected);
+    requests.onRequest(0, 2, { kind: 'operate', tag: 0, wish: { verb: 'remove', node: 1 } });
+    expect(requests.requestsFor(2, 'removed', 3)).toHaveLength(expected);
+  },
+);

@@ -1,6 +1,7 @@
 import { SECOND } from '../../../sim/index.ts';
-import { SILENT, partial, testCases } from '../testing/checker-cases.ts';
+import { imageOf, SILENT, partial, testCases } from '../testing/checker-cases.ts';
 import { serving } from './serving.ts';
+import { follower } from '../testing/builders.ts';
 
 const times = (count: number, reason: string | null) => Array.from({ length: count }, () => reason);
 const poor = { outcomes: ['OVERLOADED', ...times(30, 'TIMEOUT'), ...times(9, null)] };
@@ -80,5 +81,25 @@ testCases(
       { ...lost, outcomes: [null], stopped: 4 },
       { ...lost, outcomes: times(4, 'TIMEOUT') },
     ],
+  ],
+);
+
+testCases(
+  'counts the wait only from the last check without a majority',
+  { 'context.clientAttemptTimeout': 0, 'ctrl2.state': undefined, 'ctrl3.state': undefined, endAt: 6_140_000 },
+  (s, bench) => {
+    bench.world.node(4).state = partial({ operations: [] });
+    const monitor = bench.monitor(serving(s.context));
+    monitor.onConditions?.();
+    for (const id of [1, 2, 3, 4])
+      monitor.onRequest?.(4, id, partial({ kind: 'operation', op: 'get' }), -1, 0);
+    bench.runUntil(2 * SECOND, () => monitor.onWake?.());
+    bench.world.node(1).state = follower(1, imageOf(1));
+    bench.runUntil(s.endAt, () => monitor.onWake?.());
+    monitor.onEnd?.();
+  },
+  [
+    ['served for 4140000 µs', {}],
+    [SILENT, { endAt: 6_139_999 }],
   ],
 );
