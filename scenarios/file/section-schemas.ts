@@ -168,7 +168,11 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
     pause,
     'How long a client waits after a rejection without a redirect, drawn each time. Default 50ms..200ms.',
   ),
-  optional('patience', someTime, 'Timeout of a whole operation; its outcome is then unknown. Default 30s.'),
+  optional(
+    'patience',
+    someTime,
+    'Timeout of a whole operation; its outcome is then unknown. Most seeds raise the default if a client needs longer to try all members. Default 30s.',
+  ),
   optional(
     'queue',
     countRange(1, 1000),
