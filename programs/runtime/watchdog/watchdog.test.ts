@@ -113,6 +113,10 @@ it.each([
 
 it("fails a stopped step with the program's innermost frames, and discards its stack only where that is safe", async () => {
   const { started } = await watchdog();
+  // The run below may start the watchdog that later test files share, which needs a real thread.
+  vi.mocked(threads.Worker).mockRestore();
+  vi.unstubAllEnvs();
+  syncBuiltinESMExports();
   const post = vi.spyOn(Session.prototype, 'post').mockReturnValue();
   vi.spyOn(Session.prototype, 'connect').mockReturnValue();
   vi.spyOn(process as typeof process & { _fatalException(): void }, '_fatalException').mockReturnValue();
