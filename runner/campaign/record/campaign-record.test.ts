@@ -1,10 +1,12 @@
-import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { FakeBackend, resultOf } from '../../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { campaignDocumentSchema, errorDocumentSchema } from '../../../reports/testing/document-schemas.ts';
 import { fakeThreads } from '../../testing/fake-threads.ts';
+import { CAMPAIGN } from '../../testing/scripted-campaign.ts';
+import { CampaignRecord } from './campaign-record.ts';
 import fc from 'fast-check';
 
 let sandbox: Sandbox;
@@ -238,5 +240,40 @@ describe('--resume is refused, with exit code 2,', () => {
 
   it('but not if only the number of jobs differs', async () => {
     expect(await run('--seeds', '1..20', '--nodes', '3', '--resume', '--jobs', '1', '--quiet')).toBe(1);
+  });
+});
+
+describe('a record', () => {
+  const tally = { state: () => ({}) } as never;
+  const recordOf = (changes = {}): CampaignRecord =>
+    new CampaignRecord({ ...CAMPAIGN, ...changes }, bench.open('chaos', CAMPAIGN), sandbox.host());
+
+  it.each([
+    [{ untilCovered: true }, '--until-covered was given'],
+    [{ untilFailure: true }, '--until-failure was given'],
+    [{ upgradeFrom: 'v1' }, '--upgrade-from was v1'],
+    [{ shard: { number: 1, of: 2 } }, '--shard was 1/2'],
+    [{ forMs: 5 }, '--for was 5 ms'],
+    [{ durationMicros: 5000 }, '--duration was 5 ms'],
+  ])('names the option that only the latest other campaign had: %j', (changes, difference) => {
+    const older = recordOf({ nodes: 3 });
+    for (const record of [older, recordOf(changes)]) record.write(tally, 0, {});
+    utimesSync(join(sandbox.directory, older.shown), 1, 1);
+    expect(() => recordOf().read()).toThrow(`another campaign: ${difference}, and is not given`);
+  });
+
+  it('is saved every 2 s, until it is closed', () => {
+    const record = recordOf();
+    expect([1999, 2000, 3999, 4000].filter((ms) => record.saveIfDue(tally, ms, {}))).toEqual([2000, 4000]);
+    record.close(tally, 4500, {});
+    record.write(tally, 9000, {});
+    expect(record.read()?.elapsedMs).toBe(4500);
+  });
+
+  it('distinguishes a missing file from an unreadable one', () => {
+    const record = recordOf();
+    expect([record.read(), record.setAside()]).toEqual([null, null]);
+    mkdirSync(join(sandbox.directory, record.shown), { recursive: true });
+    expect(() => record.read()).toThrow('cannot read');
   });
 });

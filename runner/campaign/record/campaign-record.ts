@@ -220,7 +220,7 @@ function differences(
   before: Readonly<Record<string, string>>,
   now: Readonly<Record<string, string>>,
 ): string[] {
-  return Object.keys(now)
+  return Object.keys({ ...now, ...before })
     .filter((name) => before[name] !== now[name])
     .map((name) => `${name} was ${before[name] ?? 'not given'}, and is ${now[name] ?? 'not given'}`);
 }
