@@ -96,3 +96,11 @@ it.each<[{ faults?: object[]; [option: string]: unknown }, string[]]>([
     ),
   ).toEqual(fields);
 });
+
+it('leaves a wait open if the time ends before its cause is known', async () => {
+  const whole = await explained(Infinity);
+  const runs = whole.runs - 1;
+  const { open, ...rest } = await explained(100 * runs);
+  expect(rest).toMatchObject({ ending: 'time', runs, waits: [] });
+  expect(whole.waits).toMatchObject(open);
+});

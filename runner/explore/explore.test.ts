@@ -27,7 +27,7 @@ const REQUEST: ExploreRequest = {
 /** Searches two counters of requests. Each task in the main thread takes `taskMs`. */
 async function explored(
   changes: Partial<ExploreRequest>,
-  { taskMs = 0, limit = Infinity, isEdited = false, interrupts = false } = {},
+  { taskMs = 0, limit = Infinity, isEdited = false, interrupts = false, definition = {} } = {},
 ) {
   const counter = { timers: [], start: () => 0, step: (count: number) => count + 1 };
   const system = defineSystem({
@@ -37,6 +37,7 @@ async function explored(
     chaos: 5 * SECOND,
     recovery: SECOND,
     properties: [always<number>('small', (world) => (world.state('a') ?? 0) <= limit)],
+    ...definition,
   });
   const sandbox = temporarySandbox();
   const seen = { now: 5000, pools: 0, destroyed: 0 };
@@ -114,4 +115,41 @@ it.each([
   [{ jobs: 2 }, 'was changed during the search'],
 ])('refuses %j', async (changes, message) => {
   await expect(explored(changes, { taskMs: 1000, isEdited: true })).rejects.toThrow(message);
+});
+
+it.each([
+  [null, 'scenario.yaml'],
+  ['bug', 'scenario.yaml --mutant bug'],
+])('writes a violating order as a scenario, with the known bug %s', async (mutant, ending) => {
+  const { failure, ...report } = await explored({ mutant }, { limit: 1 });
+  expect(report).toMatchObject({ verdict: 'violated', failedSeed: null, neverReached: null });
+  expect(failure).toMatchObject({
+    file: 'out/counter-explored/scenario.yaml',
+    report: {
+      rerun: expect.stringMatching(`--scenario out/counter-explored/${ending}$`) as unknown,
+      files: { trace: expect.stringMatching(/^out.counter-explored/) as unknown },
+      result: { violation: { property: 'small' } },
+    },
+  });
+});
+
+it('calls a search vacuous if an invariant had nothing to check', () => {
+  const report = { progress: { found: null, neverExercised: ['small'] }, failedSeed: null };
+  expect(searchVerdict(report as never)).toBe('vacuous');
+});
+
+it('accepts a bound on crashes if nodes can crash', async () => {
+  const { bounds } = await explored(
+    { bounds: { crashes: 1 } },
+    { interrupts: true, definition: { faults: ['crash'] } },
+  );
+  expect(bounds.crashes).toBe(1);
+});
+
+it('refuses a step that reads the real clock', async () => {
+  const a = { timers: [], start: () => 0, step: () => Math.sign(Date.now()) };
+  await expect(explored({}, { definition: { nodes: { a, b: a } } })).rejects.toMatchObject({
+    kind: 'nondeterminism',
+    message: expect.stringMatching(/^Date.now.* is called/) as unknown,
+  });
 });

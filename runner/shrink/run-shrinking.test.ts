@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainVocabulary } from '../../reports/index.ts';
-import { SECOND, always, defineSystem, inputShrinker } from '../../sim/index.ts';
+import { SECOND, SpecError, always, defineSystem, inputShrinker } from '../../sim/index.ts';
 import type { SystemInput } from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
 import { inputOf } from '../system/system-scenario.ts';
@@ -106,4 +106,35 @@ it.each([
   let isAsked = false;
   await search.reduce(yieldNow, { ...NO_HELPERS, hasCapacity: () => ((isAsked = true), false) });
   expect(isAsked).toBe(isShared);
+});
+
+it('rejects an invalid candidate at no cost, and passes on any other error', async () => {
+  const throwing = (error: Error) =>
+    shrinking({
+      specOf() {
+        throw error;
+      },
+    });
+  const search = throwing(new SpecError('plan', 'invalid'));
+  await search.reduce(yieldNow, NO_HELPERS);
+  expect([search.best, search.effort]).toEqual(['not-reproduced', { runs: 1, events: 0 }]);
+  await expect(throwing(new Error('a bug')).reduce(yieldNow, NO_HELPERS)).rejects.toThrow('a bug');
+});
+
+it.each([
+  ['its order is fixed', { inputOf: (input: SystemInput) => ({ ...input, order: [] }) }, false],
+  [
+    'a moved run cannot be written',
+    { fileOf: (input: SystemInput) => ('isMoved' in input ? null : 'file') },
+    true,
+  ],
+])('keeps the times of the smallest run if %s', async (_name, changes, isMeasured) => {
+  const withPlanOf = (_candidate: unknown, input: SystemInput) => ({ ...input, isMoved: true });
+  const search = shrinking({ withPlanOf, ...changes });
+  await search.reduce(yieldNow, NO_HELPERS);
+  const { best, effort } = search;
+  expect(search.best).toBe(best);
+  await search.makeRobust(yieldNow, NO_HELPERS);
+  expect(search).toMatchObject({ best });
+  expect(search.effort.events > effort.events).toBe(isMeasured);
 });

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { loadSystem } from './load-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
@@ -88,4 +89,25 @@ it('applies the patches of a known bug in turn, if each matches once', async () 
     [],
     [],
   ]);
+});
+
+it('loads a built-in system by its name', async () => {
+  expect(await loadSystem('lockstep:raft', '.')).toMatchObject({ name: 'raft', path: 'lockstep:raft' });
+  await expect(loadSystem('lockstep:none', '.')).rejects.toThrow(/available: .*lockstep:raft/);
+});
+
+it('locates the error of a program in its file, or else in the system', async () => {
+  const directory = temporaryProject({ 'own.ts': systemWith() });
+  const failWith = (error: Error) =>
+    loadSystem('own.ts', directory, null, undefined, (_system, folderOf) => {
+      expect(folderOf?.(error)).toBeUndefined();
+      return Promise.reject(error);
+    });
+  await expect(failWith(new ProgramError('bad', null))).rejects.toHaveProperty('position', {
+    file: 'own.ts',
+  });
+  const located = new ProgramError('bad', { file: join(directory, 'app.ts'), line: 2 });
+  await expect(failWith(located)).rejects.toHaveProperty('position', { file: 'app.ts', line: 2 });
+  const bug = new Error('a bug');
+  await expect(failWith(bug)).rejects.toBe(bug);
 });

@@ -84,6 +84,7 @@ describe('--upgrade-from reports an error if the release', () => {
   }
 
   it('has a name that git does not know', async () => {
+    expect(await refusal('v0')).toContain('The repository has no tags');
     project.release('v1');
     expect(await refusal('v0')).toMatch(/no tag, branch or commit 'v0'\n.*The latest tags: v1/);
     expect(await refusal('--all')).toContain("no tag, branch or commit '--all'");

@@ -1,8 +1,13 @@
 import { expect, it, vi } from 'vitest';
-import { ROUTES, check, sending } from '../testing/check-in-memory.ts';
+import { LabError } from '../../../experiments/lab/lab-error.ts';
+import { Budget } from '../budget/budget.ts';
+import { NOTHING_ACCEPTED, ROUTES, check, sending } from '../testing/check-in-memory.ts';
 import type { MemoryRoutes } from '../testing/memory-service.ts';
 import { inVirtualTime } from '../testing/virtual-time.ts';
+import { Explorer } from './explorer.ts';
 import { InPlaceLab } from './in-place-lab.ts';
+import type { Observation } from './observation.ts';
+import { ProbeAgenda } from './probe-agenda.ts';
 import { WatchedData } from './watched-data.ts';
 
 const LIKE = 'POST /likes';
@@ -96,3 +101,90 @@ it(
     ]);
   }),
 );
+
+/** An explorer whose visits are never run. `visits` counts how many of some equal requests get one. */
+function idleExplorer() {
+  const explorer = new Explorer({
+    accepted: NOTHING_ACCEPTED,
+    budget: new Budget({ forMs: Infinity, maxExperiments: null, isSinglePass: false }, () => 0),
+    shard: null,
+    only: null,
+    directory: '.',
+    onProgress() {},
+    isStopped: () => false,
+  });
+  const observe = (changes: Partial<Observation> = {}, action = 'pay') =>
+    explorer.observe(explorer, {
+      request: { method: 'POST', path: `/orders/${action}`, headers: {}, body: '' },
+      declaredRoute: 'POST /orders/:action',
+      status: 200,
+      before: {},
+      changed: ['a', 'b'],
+      calls: 2,
+      writeShapes: ['insert', 'update'],
+      sharesTransaction: false,
+      obstacle: null,
+      ...changes,
+    });
+  const visits = (...given: Parameters<typeof observe>): number =>
+    Array.from({ length: 6 }, () => observe(...given)).filter((visit) => visit !== null).length;
+  return { explorer, observe, visits };
+}
+
+it.each([
+  [{ changed: ['b', 'a'] }, 'pay', 0],
+  [{ changed: ['a'] }, 'pay', 4],
+  [{ changed: ['a'], obstacle: 'too large' }, 'pay', 0],
+  [{ changed: [] }, 'pay', 0],
+  [{ sharesTransaction: true }, 'pay', 4],
+  [{ writeShapes: ['delete'] }, 'pay', 0],
+  [{ writeShapes: ['delete'] }, 'cancel', 4],
+  [{ writeShapes: ['update', 'insert', 'update'] }, 'cancel', 0],
+])('after four visits of one kind, requests with %j to %s get %i more', (changes, action, expected) => {
+  const { explorer, visits } = idleExplorer();
+  expect([visits(), visits(changes, action), explorer.requests]).toEqual([4, expected, 12]);
+});
+
+it.each([
+  [false, 'beginCatchUpPass', [3, 0]],
+  [false, 'beginFinalPass', [3, 4]],
+  [true, 'beginFinalPass', [2, 0]],
+] as const)(
+  'visits a kind (obstructed: %s) again before and after %s: %j',
+  (isObstructed, begin, expected) => {
+    const { explorer, observe, visits } = idleExplorer();
+    const first = observe();
+    if (isObstructed) first?.skip('no replay');
+    const before = visits();
+    explorer[begin]();
+    expect([before, visits()]).toEqual(expected);
+  },
+);
+
+it(
+  'plans probes after four successful and four refused requests of a route',
+  inVirtualTime(async () => {
+    const open = vi.spyOn(ProbeAgenda.prototype, 'open').mockReturnValue([]);
+    let requests = 0;
+    const routes: MemoryRoutes = {
+      likes: (context) => (context.copy === null && (requests += 1) > 6 ? 409 : ROUTES.likes(context)),
+    };
+    await check(sending(...Array<string>(12).fill(LIKE)), { isSinglePass: true }, { routes });
+    expect(open.mock.calls.map(([kind]) => kind.steps.length)).toEqual([1, 2, 3, 4, 4, 4, 4, 4]);
+  }),
+);
+
+it('reports a survey that the lab cannot run as a gap, and passes on any other error', async () => {
+  const { explorer, observe } = idleExplorer();
+  const failingLab = (error: Error) =>
+    new Proxy({} as InPlaceLab, {
+      get(_lab, key) {
+        if (key === 'experiments') return 7;
+        throw error;
+      },
+    });
+  await observe()?.run(failingLab(new LabError('no copy')));
+  expect(explorer.coverage.gaps).toEqual([{ route: 'POST /orders/:action', reason: 'no copy' }]);
+  expect(explorer.options.budget.experiments).toBe(0);
+  await expect(observe()?.run(failingLab(new Error('a bug')))).rejects.toThrow('a bug');
+});

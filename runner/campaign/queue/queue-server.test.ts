@@ -81,3 +81,13 @@ it.each([
   const shared = new SharedSeeds({ queue: () => queue } as never, { id: 'a' } as never, data, 1);
   await expect(shared.take()).rejects.toThrow(`seeds 1..8: ${why}`);
 });
+
+it.each([
+  [new AggregateError([], 'no address'), 'no address'],
+  [new Error(''), ''],
+])('reports the outage %s, but not its end after the connection is closed', async (error, reason) => {
+  const { server, lines } = serverAt();
+  server.queue('runs').emit('error', error);
+  await server.withRetries(() => server.close());
+  expect(lines).toEqual([`no response from redis://queue (${reason}): retrying`]);
+});
