@@ -246,3 +246,26 @@ describe('the model of the store', () => {
     );
   });
 });
+
+it.each([
+  [null, true, undefined],
+  [5, false, undefined],
+  [null, false, 'ann cas nothing→7: no, found nothing'],
+  [5, true, 'ann cas 5→7: found nothing'],
+])(
+  'checks a compare-and-set of an empty key that expects %s and reports swapped: %s',
+  (expected, swapped, seen) => {
+    const c = new Clients();
+    const command = { kind: 'cas', key: 0, expected, value: 7 } as const;
+    c.fixture.send(ANN, 0, { kind: 'open-session', tag: 1 });
+    c.fixture.send(ANN, 0, { kind: 'command', tag: 2, session: 1, sequence: 1, command });
+    c.hears(ANN, {
+      kind: 'outcome',
+      status: 'written',
+      index: 1,
+      result: { kind: 'cas', previous: null, swapped },
+    });
+    expect(c.fixture.violations[0]?.detail.seen).toBe(seen);
+    expect(c.fixture.exercised.has('linearizable')).toBe(seen === undefined);
+  },
+);

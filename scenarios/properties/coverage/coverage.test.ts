@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { patched } from '../../testing/patch.ts';
+import { partial } from '../testing/checker-cases.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { voters } from '../testing/builders.ts';
 import { coverage, COVERAGE } from './coverage.ts';
@@ -100,4 +102,54 @@ it('does not count a configuration that a snapshot repeats as a change', () => {
   expect(b.exercised.has('configuration-changed')).toBe(false);
   b.note(0, configured(4, 5, true)).note(0, configured(4, 5, true));
   expect(b.exercised.get('configuration-changed')).toBe(1);
+});
+
+it('counts only the situations that have occurred, each once', () => {
+  const implied: Record<string, object> = {
+    'configuration-rolled-back': { 'log-truncated': 1 },
+    'learner-promoted': { 'configuration-changed': 2 },
+  };
+  for (const [id, act] of Object.entries(SIGHTS)) {
+    const b = new MonitorFixture(coverage()).startAll();
+    act(b);
+    expect(Object.fromEntries(b.exercised)).toEqual({ [id]: 1, ...implied[id] });
+  }
+});
+
+it.each<[string, (b: MonitorFixture) => unknown, object]>([
+  ['a restart of a client', (b) => b.start(3).stop(3).start(3), {}],
+  ['a first candidacy', (b) => b.note(0, { kind: 'pre-candidate', term: 3 }), {}],
+  ['a retry at a follower', (b) => [b.request(0, command), b.request(0, command)], {}],
+  [
+    'a refused read',
+    (b) => b.respond(0, b.request(0, read), refused('UNKNOWN_OUTCOME')),
+    { 'outcome-unknown': 1 },
+  ],
+  [
+    'a repeated response',
+    (b) => b.respond(0, b.request(0, read), answer).respond(0, 1, answer),
+    { 'read-by-lease': 1 },
+  ],
+  [
+    'the end of a cut and of a partition',
+    (b) => ['cut', 'partition'].map((kind) => b.fault(partial({ kind }), true)),
+    { 'partition-healed': 2 },
+  ],
+  [
+    'the crash of a former leader',
+    (b) => b.note(0, gained(2)).note(0, { kind: 'leadership-lost', term: 2, reason: 'check-quorum' }).stop(0),
+    { 'leader-fell': 1 },
+  ],
+  [
+    'a new learner',
+    (b) =>
+      b
+        .note(0, configured(3, 2, true))
+        .note(0, patched(configured(4, 3, true), { 'configuration.members.3.suffrage': 'learner' })),
+    { 'configuration-changed': 2 },
+  ],
+])('has exact counts after %s', (_, act, counts) => {
+  const b = new MonitorFixture(coverage()).startAll();
+  act(b);
+  expect(Object.fromEntries(b.exercised)).toEqual(counts);
 });

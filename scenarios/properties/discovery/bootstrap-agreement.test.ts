@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { ControllerDurable } from '../../../core/controller/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { patched } from '../../testing/patch.ts';
+import { partial } from '../testing/checker-cases.ts';
 import type { Payload } from '../cluster.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { bootstrapAgreement } from './bootstrap-agreement.ts';
@@ -82,3 +83,19 @@ it.each<[string, Step[], string[]]>([
     problems.map((text): unknown => expect.stringContaining(text)),
   );
 });
+
+it.each([
+  [1, charter(7), 0, []],
+  [1, null, 0, ['an init that bootstraps it']],
+  [2, charter(7), 2, [expect.stringContaining('2 disks that hold cluster 7')]],
+])(
+  'trusts only a decision from before the run: start %i with %j',
+  (starts, decided, bootstrapExpect, expected) => {
+    const fixture = new MonitorFixture(bootstrapAgreement({ ...DEFAULTS.controller, bootstrapExpect }));
+    const durable = partial({ membership: { founding: { promised: ballot(0), accepted: null, decided } } });
+    fixture.world.node(0).starts = starts - 1;
+    fixture.start(2).start(0, durable, partial({ durable }));
+    save([1], { decided: charter(7) })(fixture);
+    expect(fixture.violations.map(({ detail }) => detail.expected)).toEqual(expected);
+  },
+);

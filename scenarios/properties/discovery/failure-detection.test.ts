@@ -58,3 +58,27 @@ describe('the property gossip-buries', () => {
     expect(b.startController(2).pass(2 * BOUND).violated).toEqual([]);
   });
 });
+
+it.each([
+  [5, 9, 1],
+  [6, 11, 1],
+  [10, 16, 2],
+])('allows %i nodes %i probes, each with a save, and %i suspicion timeouts', (nodes, probes, timeouts) => {
+  const settings = {
+    ...DEFAULTS.controller.gossip,
+    probeInterval: 1_000,
+    probeTimeout: 10,
+    suspicionIntervals: 3,
+  };
+  expect(failureDetectedWithin(nodes, settings)).toBe(probes * 101_010 + timeouts * 3_000);
+});
+
+it('gives a node its whole time limit, even if that of another ends earlier', () => {
+  const b = new FailureDetectionFixture().stop(1).pass(5).stop(2);
+  expect(b.pass(BOUND - 1).violated).toEqual([]);
+  expect(b.pass(1).violations).toMatchObject([{ detail: { node: 0, others: [2] } }]);
+});
+
+it('does not count an observer that has stopped as one that detected the failure', () => {
+  expect(new FailureDetectionFixture().stop(2).stop(0).pass(BOUND).exercised.size).toBe(0);
+});

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent, ControllerState } from '../../../core/controller/index.ts';
+import { patched } from '../../testing/patch.ts';
 import { ControllerFixture } from '../testing/controllers.ts';
 import { MemberListCheck } from './fields.ts';
 import { operatorsView } from './operators-view.ts';
@@ -162,5 +163,66 @@ describe('the property listed-fields', () => {
     expect(wrong(b, { address: 'tls:elsewhere:1' })).toBe('addr tls:elsewhere:1 of ctrl2');
     expect(wrong(b, { version: 'v9' })).toBe('version v9 of ctrl2');
     expect(wrong(b, { preferredLeader: true })).toBe('isPreferredLeader true of ctrl2');
+  });
+});
+
+describe('the violations that the monitor reports', () => {
+  const visit = (b: ViewFixture): ViewFixture => b.hears('alive').saysOf('peer.connected', 3);
+  const lead = (b: ViewFixture): ViewFixture => b.ignoring('leader-events').makeLeader(0);
+  const idle = (b: ViewFixture): ViewFixture => b.raft(0, {}).raft(0, {}).raft(0, {});
+
+  it.each<[string, (b: ViewFixture) => ViewFixture, string[]]>([
+    [
+      'an unreported connection, once',
+      (b) => idle(b.setOnline(0, 1, true)),
+      ['ctrl2 connected / ctrl2 disconnected'],
+    ],
+    [
+      'an event without a step',
+      (b) => idle(b).saysOf('peer.connected', 1),
+      ['ctrl2 disconnected / ctrl2 connected'],
+    ],
+    ['an unreported leader', (b) => b.raft(1, { leader: 0 }), ['ctrl1 as leader / no leader']],
+    ['a start without an event', (b) => b.stop(1).startController(1, 3), ['no leader / no such event']],
+    ['a wrong mode', (b) => b.says('state.ro'), ['state.rw / state.ro']],
+    ['a non-member within its minute', (b) => idle(visit(lead(b)).pass(MINUTE - 1)), []],
+    [
+      'a non-member after its minute',
+      (b) => idle(visit(lead(b)).pass(MINUTE)),
+      ['peer.not_member ctrl4 / no such event'],
+    ],
+    [
+      'an early event for a late visitor',
+      (b) => visit(lead(b).pass(MINUTE)).saysOf('peer.not_member', 3),
+      ['no such event / peer.not_member ctrl4'],
+    ],
+    ['a visitor from before the election', (b) => idle(lead(visit(b)).pass(MINUTE)), []],
+    [
+      'a visitor that has left',
+      (b) => idle(visit(lead(b)).hears('dead').saysOf('peer.disconnected', 3).pass(MINUTE)),
+      [],
+    ],
+    [
+      'a visitor of a removed leader',
+      (b) =>
+        idle(
+          visit(lead(b))
+            .release(0, patched(b.controller(0), { 'raft.durable.removed': true }))
+            .pass(MINUTE),
+        ),
+      [],
+    ],
+    [
+      'a wrong version in the list',
+      (b) =>
+        b.release(
+          0,
+          patched(b.controller(0), { 'fixed.settings.version': 'v9', 'raft.configuration.index': 1 }),
+        ),
+      ['version v2.0.0 of ctrl1 / version v9 of ctrl1'],
+    ],
+  ])('are exact for %s', (_, act, lines) => {
+    const { violations } = act(new ViewFixture()).end();
+    expect(violations.map(({ detail }) => `${detail.expected} / ${detail.seen}`)).toEqual(lines);
   });
 });

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../sim/index.ts';
+import { patched } from '../../testing/patch.ts';
+import type { Patch } from '../../testing/patch.ts';
 import type { MemberState } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import {
@@ -21,7 +23,8 @@ const LEASE = context.options.leaderLeaseTimeout;
 /** Five running, fully connected members, and their true statuses. */
 class Stand {
   readonly world = new FakeWorld(COUNT);
-  readonly truth = new StatusTruth(context, this.world, { wakeAt: () => undefined });
+  readonly wakes: number[] = [];
+  readonly truth = new StatusTruth(context, this.world, { wakeAt: (at) => void this.wakes.push(at) });
 
   constructor() {
     for (let node = 0; node < COUNT; node += 1) {
@@ -278,4 +281,66 @@ describe('a step that runs after a link has changed but before the monitors are 
     stand.truth.refresh();
     expect(stand.settle().online(0, 1)).toBe(true);
   });
+});
+
+describe('a change of membership', () => {
+  const renewed = (id: number): Patch => ({ [`configuration.members.${id}.incarnation`]: 77 });
+  const newDisk = { 'durable.incarnation': 77 };
+
+  it.each<[string, Record<number, Patch>, boolean | undefined]>([
+    ['the subject has a new disk', { 1: newDisk }, false],
+    ['the subject has rejoined', { 0: renewed(1), 1: newDisk, 4: renewed(1) }, true],
+    ['the observer has rejoined', { 0: { ...renewed(0), ...newDisk }, 4: renewed(0) }, true],
+    ['only the leader knows the new observer', { 0: newDisk, 4: renewed(0) }, undefined],
+    ['only the leader knows the new subject', { 4: renewed(1) }, undefined],
+    ['the leader has replaced the observer', { 4: renewed(0) }, undefined],
+    ['the new subject is not committed', { 0: { ...renewed(1), 'configuration.index': 2 } }, undefined],
+  ])('restarts the period of a status if %s', (_, changes, online) => {
+    const { world, truth } = new Stand().lead(4);
+    world.now = 10;
+    for (const [id, node] of world.nodes.entries()) node.state = patched(node.state, changes[id] ?? {});
+    expect(truth.refresh()).toBe(true);
+    expect(truth.of(0, 1)).toEqual({ online, reference: 4, since: 10 });
+  });
+
+  it('leaves no majority to a leader that reaches a learner and half of the voters', () => {
+    const stand = new Stand().lead(0).cut(0, 1).cut(0, 2);
+    expect([stand.truth.leader.node, stand.reference(3, 4)]).toEqual([0, 0]);
+    stand.world.node(0).state = patched(stand.world.state(0), {
+      'configuration.members.3.suffrage': 'learner',
+    });
+    expect(stand.settle().truth.leader.node).toBe(-1);
+  });
+});
+
+it('restarts the period of a status when the link to an unreachable leader has changed later', () => {
+  const stand = new Stand();
+  stand.world.now = 10;
+  stand.cut(1, 0).world.now = 20;
+  expect(stand.lead(0).truth.of(1, 2)).toEqual({ online: true, reference: 1, since: 10 });
+  expect(stand.truth.refresh()).toBe(false);
+});
+
+it('starts the period of a status only when delayed messages can arrive in time', () => {
+  const stand = new Stand();
+  stand.world.holdUp(0, 4, 100 + context.profile.network.latency[1]);
+  const { truth } = stand.lead(4);
+  expect([truth.of(0, 1)?.since, truth.of(1, 0)?.since, truth.of(1, 2)?.since]).toEqual([100, 100, 0]);
+});
+
+it('wakes at the end of a new or shortened lease, and follows a renewed one from there', () => {
+  const stand = new Stand();
+  const { world, truth, wakes } = stand;
+  const { lease } = stand.member(0).fixed;
+  const acknowledge = (quorumSentAt: number): boolean => {
+    world.node(0).state = asLeader(stand.member(0), [], { quorumSentAt });
+    return truth.onRoleChange(0);
+  };
+  expect([-1, 20, 20, 10, 30].map(acknowledge)).toEqual([false, true, false, false, false]);
+  expect(wakes).toEqual([lease + 20, lease + 10]);
+  world.now = lease + 20;
+  expect(truth.wake()).toBe(false);
+  world.now = lease + 30;
+  expect([truth.wake(), acknowledge(30), acknowledge(-1)]).toEqual([true, false, false]);
+  expect(wakes.slice(2)).toEqual([lease + 30]);
 });

@@ -2,12 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { generateRun } from '../../generate/generate-run.ts';
 import { openScenario } from '../../generate/testing/open-scenario.ts';
 import { clusterOf } from '../../system/prepare.ts';
+import { patched } from '../../testing/patch.ts';
+import { Bench, LEADING, partial } from '../testing/checker-cases.ts';
 import type { Payload } from '../cluster.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { preparedDisk } from '../testing/builders.ts';
+import { ControllerFixture } from '../testing/controllers.ts';
 import { stateOf } from '../testing/election.ts';
 import { StepMonitor } from './step-monitor.ts';
-import { raftRule, TIMERS } from './step.ts';
+import { BIT, raftRule, TIMERS, TRAITS, traitsOf } from './step.ts';
+import type { RaftStep } from './step.ts';
+import { FOLLOWER, stepOf } from './testing/rule-cases.ts';
 
 const word = (term: number): Payload => ({ kind: 'timeout-now', term, to: 2 });
 
@@ -87,5 +92,127 @@ describe('the step monitor', () => {
   it("numbers the timers as a controller's process does", () => {
     const [first] = clusterOf(generateRun(openScenario('eviction'), 1)).nodes;
     expect(first?.process.timers).toEqual(TIMERS);
+  });
+});
+
+describe('the steps that a rule receives', () => {
+  const ELECTION = { kind: 'timer', timer: 0 } as const;
+  const RECEIVED = partial({ kind: 'receive', from: 0, message: word(2) });
+
+  /** Returns a monitor whose only rule records a part of each step, and rejects the step. */
+  function recording(read: (step: RaftStep) => unknown, fields: object = {}) {
+    const { world, report } = new Bench();
+    const seen: unknown[] = [];
+    const details: unknown[] = [];
+    const check = (step: RaftStep): string => `fails check ${seen.push(read(step))}`;
+    const rule = raftRule({ id: 'rule', sentence: '', expected: '', check, ...fields });
+    const monitor = new StepMonitor({ raft: [rule], controller: [] }, world, {
+      ...report,
+      violate: (_, detail) => void details.push(detail),
+    });
+    const take: StepMonitor['onStep'] = (...step) => {
+      monitor.onStep(...step);
+      monitor.onWake();
+      world.events += 1;
+    };
+    return { world, monitor, take, seen, details };
+  }
+
+  it('show a timer as running until it fires, is cleared, or its node stops', () => {
+    const { monitor, take, seen } = recording((step) => [
+      step.armed,
+      step.set,
+      step.min(BIT.apply),
+      step.max(BIT.apply),
+    ]);
+    for (const timer of [0, 1, 3]) monitor.onTimerSet(0, timer, 10 + timer, 20 + timer);
+    take(0, FOLLOWER, FOLLOWER, ELECTION);
+    monitor.onTimerClear(0, 1);
+    take(0, FOLLOWER, FOLLOWER, RECEIVED);
+    take(0, FOLLOWER, FOLLOWER, ELECTION);
+    monitor.onStop(0);
+    take(0, undefined, FOLLOWER, null);
+    expect(seen).toEqual([
+      [0b1011, 0b1011, 13, 23],
+      [0b1001, 0, 13, 23],
+      [0b1000, 0, 13, 23],
+      [0, 0, 13, 23],
+    ]);
+  });
+
+  it("are dated to their first save, and unaffected by other nodes' saves and crashes", () => {
+    const { world, monitor, seen } = recording(({ now }) => now);
+    for (const node of [0, 0, 4]) {
+      monitor.onSaving(node);
+      world.now += 5;
+    }
+    monitor.onStep(0, FOLLOWER, FOLLOWER, ELECTION);
+    for (const node of [1, 4]) monitor.onStop(node);
+    monitor.onWake();
+    expect(seen).toEqual([0]);
+  });
+
+  it.each([
+    [{}, ['start', 'election timer', 'timeout-now']],
+    [{ on: ['start'] }, ['start']],
+    [{ only: 'leader' }, ['election timer']],
+    [{ when: ({ from }: RaftStep) => from === 0 }, ['timeout-now']],
+  ])('are selected by %o', (fields, causes) => {
+    const { take, seen } = recording(({ cause }) => cause, fields);
+    take(1, undefined, FOLLOWER, null);
+    take(1, FOLLOWER, LEADING, ELECTION);
+    take(1, LEADING, FOLLOWER, RECEIVED);
+    expect(seen).toEqual(causes);
+  });
+
+  it.each([{ leader: 1 }, { 'role.kind': 'candidate' }])(
+    "include a leader's first three routine steps per member, and the step that sets %j",
+    (change) => {
+      const { take, seen } = recording(() => null);
+      for (let i = 0; i < 12; i += 1) take(0, LEADING, LEADING, ELECTION);
+      take(0, LEADING, patched(LEADING, change), ELECTION);
+      expect(seen).toHaveLength(3 * 3 + 1);
+    },
+  );
+
+  it("exclude a blank controller's messages, and show a restart of its Raft as a start", () => {
+    const member = new ControllerFixture({ name: 'none', properties: [], monitor: () => ({}) })
+      .startController(1)
+      .controller(1);
+    const blank = { ...member, cluster: 0 };
+    const { take, seen } = recording(({ cause }) => cause);
+    take(1, blank, blank, RECEIVED);
+    take(1, blank, blank, ELECTION);
+    take(1, blank, patched(member, { 'raft.fixed.self': 1 }), RECEIVED);
+    take(1, member, member, RECEIVED);
+    expect(seen).toEqual(['election timer', 'start', 'timeout-now']);
+  });
+
+  it('are reported with their sender, their change of role and the property at risk', () => {
+    const { take, details } = recording(() => null, { protects: () => 'safety' });
+    take(1, LEADING, FOLLOWER, RECEIVED);
+    take(1, FOLLOWER, FOLLOWER, partial({ kind: 'request', body: { kind: 'read' } }));
+    expect(details).toMatchObject([
+      {
+        protects: 'safety',
+        others: [0],
+        seen: 'timeout-now from ctrl1: leader in term 2 → follower in term 2; sent nothing',
+      },
+      { others: [], seen: 'request: follower in term 2; sent nothing' },
+    ]);
+  });
+
+  it('have exactly the traits that describe them', () => {
+    for (const [change, traits] of [
+      [{}, 0],
+      [{ set: BIT.apply }, TRAITS['sets a timer']],
+      [{ cause: 'start' }, TRAITS['new role']],
+      [{ 'after.durable.term': 3 }, TRAITS['new role']],
+      [{ after: { ...FOLLOWER, role: LEADING.role } }, TRAITS['new role'] | TRAITS.leader],
+      [{ before: LEADING, 'after.role.transfer': {} }, TRAITS.leader | TRAITS.transfer],
+      [{ 'after.durable.log.length': 1 }, TRAITS['new log']],
+      [{ 'before.durable.removed': true }, TRAITS.removed],
+    ] as const)
+      expect(traitsOf(stepOf(change))).toBe(traits);
   });
 });
