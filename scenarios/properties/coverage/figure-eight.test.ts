@@ -106,3 +106,25 @@ describe('the coverage property figure-eight', () => {
     expect(seen(b.save(2, image(2, OLD)).save(3, image(3, OLD)))).toBe(0);
   });
 });
+
+// Each word is a voter's log, as the terms of its entries from index 2 onwards. The first voter leads term 6.
+it.each([
+  ['26 26 2 2 3', 1],
+  ['26 26 26 2 3', 0],
+  ['26 26 2 33 3', 1],
+  ['26 26 2 3', 0],
+  ['226 22 2 2 23', 0],
+  ['226 22 22 2 23', 1],
+  ['226 2 2 2 3', 1],
+  ['2446 2446 2446 24 245', 0],
+  ['246 24 24 2 3', 0],
+])('finds figure 8 in the logs %s %i times', (logs, count) => {
+  const disks = logs
+    .split(' ')
+    .map((terms, node) => image(node, ...Array.from(terms, (term) => noop(Number(term)))));
+  const b = new MonitorFixture(figureEight(), 5);
+  for (const [node, disk] of disks.entries()) b.start(node, disk);
+  b.step(0, asLeader(b.world.state(0) as MemberState, []));
+  expect(seen(b.note(0, { kind: 'leadership-gained', term: 5 }))).toBe(0);
+  expect(seen(b.note(0, { kind: 'leadership-gained', term: 6 }))).toBe(count);
+});

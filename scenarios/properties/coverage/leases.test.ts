@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from '../../../core/raft/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { patched } from '../../testing/patch.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { follower, asLeader, options, preparedDisk } from '../testing/builders.ts';
 import { leaseCoverage } from './leases.ts';
@@ -78,4 +79,27 @@ describe('the coverage property lease-nearly-over', () => {
   it('is not reached if the read waited for a round of heartbeats', () => {
     expect(readAfter(Math.ceil(LEASE * 0.9), 1)).toBe(0);
   });
+});
+
+it('decides isolation separately for each leader and configuration, counting only voters', () => {
+  const b = led();
+  const state = asLeader(follower(0, preparedDisk(0)), [1, 1, 1]);
+  b.world.setLinks(2, { cut: true });
+  b.conditions().release(0, state).release(2, state);
+  const countAfter = (node: number, request: ClusterTypes['Request']): number => {
+    b.request(node, request, CLIENT);
+    return b.exercised.get('isolated-leader-asked') ?? 0;
+  };
+  const kinds = ['command', 'open-session', 'change'];
+  expect(kinds.map((kind) => countAfter(2, patched(read, { kind })))).toEqual([1, 2, 2]);
+  expect(countAfter(0, read)).toBe(2);
+  b.release(0, patched(state, { 'configuration.members.1.suffrage': 'learner' }));
+  expect(countAfter(0, read)).toBe(3);
+});
+
+it('counts neither a refusal nor the response to an earlier read at the end of a lease', () => {
+  const b = led().pass(LEASE - 1);
+  const earlier = b.request(0, read);
+  b.respond(0, b.request(0, read), { kind: 'refused', tag: 1, reason: 'UNKNOWN_OUTCOME', leader: null });
+  expect(b.respond(0, earlier, answer).exercised.size).toBe(0);
 });
