@@ -71,7 +71,7 @@ export const GATE = [
   single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
   single('lint', 'the lint rules, on source and tests', 'npm run lint', 25),
   single('format', 'the formatting of code and documents', 'npm run format:check', 2),
-  { name: 'test', covers: 'the quick test files', tasks: () => [vitest('test', 'npm test --', 100)] },
+  { name: 'test', covers: 'the quick test files', tasks: () => [vitest('test', 'npm test --', 260)] },
   {
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
