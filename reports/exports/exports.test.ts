@@ -38,9 +38,9 @@ const system = defineSystem({
 });
 
 /** Returns a run with the given number of requests and a crash in the middle. */
-function runOf(requestCount: number): DecodedRun {
+function runOf(requestCount: number, text = HOSTILE): DecodedRun {
   const requests = Array.from({ length: requestCount }, (_, at) => {
-    return { at: SECOND + at * 1_000, node: HOSTILE, body: `${HOSTILE} ${at}` };
+    return { at: SECOND + at * 1_000, node: HOSTILE, body: `${text} ${at}` };
   });
   const faults = [{ at: SECOND + 1_500, fault: { kind: 'crash', node: 'bob', for: 10 } as const }];
   const input: SystemInput = { ...system.generate(1), plan: { faults, requests } };
@@ -124,6 +124,11 @@ describe('a run in the format of another tool', () => {
     for (const each of diagram.trimEnd().split('\n')) expect(each).toMatch(line);
     expect(diagram).not.toMatch(/\bend\b/);
     expect(diagram).toContain('n0->>n1: ');
+  });
+
+  it('truncates the labels of a Mermaid diagram to 120 characters', () => {
+    const labels = mermaidDiagram(runOf(1, 'long '.repeat(40))).match(/(?<=: ).*/g) ?? [];
+    expect(Math.max(...labels.map((label) => label.replace(/#\d+;/g, '?').length))).toBe(120);
   });
 
   it('keeps only the end of a long run in a Mermaid diagram, whose size is limited', () => {

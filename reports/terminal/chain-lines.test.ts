@@ -13,3 +13,20 @@ it('keeps a part of every phrase of a step when it is shortened to two lines', (
   expect(lines.replace(/\s+/g, ' ').split(told)).toHaveLength(8);
   expect(lines).not.toContain('true from library');
 });
+
+it('highlights the fault that begins a chain, and keeps its first effect when it omits steps', () => {
+  const chain = Array.from({ length: 9 }, (_, n): ChainStep => ({
+    n,
+    at: n * 1000,
+    node: n === 0 ? null : 'db',
+    words: `event ${n}`,
+  }));
+  const text = chainLines(chain, { ...plainPaint, yellow: (name) => `<${name}>` }, 4).join('\n');
+  expect(text.match(/<.*>|event \d|\d more/g)).toEqual([
+    '<fault>',
+    'event 0',
+    'event 1',
+    '6 more',
+    'event 8',
+  ]);
+});

@@ -123,3 +123,12 @@ it('derives a message pattern from any source text and any message without throw
     { seed: 7, numRuns: 300 },
   );
 });
+
+it('separates messages that a program wraps in the same template, and drops only their values', () => {
+  const program =
+    'const texts = [`the booking has been refused: ${reason}`, `no ${seat} left`, `${name} is late`];';
+  const pattern = (reason: string): string =>
+    patternOf(`the booking has been refused: ${reason}`, () => 0, {}, [program]);
+  expect(pattern('ann is late')).toBe(pattern('bob is late'));
+  expect(pattern('ann is late')).not.toBe(pattern('no chair left'));
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { inlineSourceMap } from './compile/transpile.ts';
-import { loadSourceMap, originalPosition } from './source-maps.ts';
+import { debugCommentFor, loadSourceMap, originalPosition } from './source-maps.ts';
 
 /** A map from 2:1 to 3:2, from 2:2 to 3:4, and from 3:1 to 4:4. */
 const comment = (fields: object = {}): string =>
@@ -18,4 +18,8 @@ it.each([
 ])('follows %s', (_name, text, file) => {
   const map = loadSourceMap('/app/dist/a.js', text, null);
   expect(map && originalPosition(map, 2, 1)).toEqual(file && { file, line: 3, column: 2 });
+});
+
+it('builds no source map for a debugger unless the inspector is listening', () => {
+  expect(debugCommentFor('/app/a.js', '')).toBeUndefined();
 });
