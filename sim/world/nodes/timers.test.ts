@@ -5,7 +5,6 @@ import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script } from '../../testing/scripted-process.ts';
 import { eventsOfKind, runScripted, startScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRunResult, ScriptedRun } from '../../testing/scripted-run.ts';
-import type { TraceEvent } from '../spec/run-spec.ts';
 
 /** A node that sets its single timer to the delay in each request, or clears it if that is negative. */
 const obedient: Script = {
@@ -122,14 +121,13 @@ describe('a timer', () => {
 });
 
 it('takes no step for the deadline of a timer that was cleared or set again', () => {
-  const order = fc.record({ at: fc.integer({ min: 1, max: 50 }), arm: fc.integer({ min: -20, max: 50 }) });
-  const property = fc.property(fc.array(order), (orders) => {
-    const requests = orders
-      .toSorted((a, b) => a.at - b.at)
-      .map(({ at, arm }) => ({ at, node: 'a', body: payloadOf('word', arm) }));
-    const events: TraceEvent[] = [];
-    const world = startScripted({ members: ['a'], script: obedient, requests }, events);
-    for (let before = 0; world.step(); before = events.length) expect(events.length).toBeGreaterThan(before);
-  });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  const stepsOf = (...arms: number[]): number => {
+    const requests = arms.map((arm, at) => ({ at: at + 1, node: 'a', body: payloadOf('word', arm) }));
+    const world = startScripted({ members: ['a'], script: obedient, requests });
+    let steps = 0;
+    while (world.step()) steps += 1;
+    return steps;
+  };
+  const withoutTimer = stepsOf(-1, -1);
+  expect([-1, 10, 90].map((arm) => stepsOf(50, arm) - withoutTimer)).toEqual([0, 1, 1]);
 });
