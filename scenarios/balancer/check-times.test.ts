@@ -50,7 +50,7 @@ describe('the time that the load balancer takes to mark a server down or up (S3.
           expect((down?.after ?? 0) * SECOND).toBeLessThanOrEqual(downWithin(settings, failing) + ANSWERED);
           expect((up?.after ?? 0) * SECOND).toBeLessThanOrEqual(upWithin(settings, ANSWERED));
         }),
-        { seed: 1, numRuns: 30 },
+        { seed: 1 },
       );
     },
   );
