@@ -42,6 +42,9 @@ interface TrialLimits<D> {
  * Runs fast-check's inputs one by one. After the first failure it shrinks: only failures of the same kind
  * count, the number of runs is limited, and no input runs twice. A numeric `seed` in an input is the
  * simulator's seed, so other seeds are also tried for an input with fewer faults or requests.
+ *
+ * One instance serves one `fc.check`: pass it `passes`, and then call `outcome`. Use that result instead of
+ * fast-check's counterexample, whose seed may not be the one that failed.
  */
 export class TrialRunner<D, T extends ProcessTypes> {
   /** How often each property was exercised in the runs before the first failure. */
@@ -50,18 +53,22 @@ export class TrialRunner<D, T extends ProcessTypes> {
   readonly hashes: string[] = [];
   private readonly spec: (input: D) => RunSpec<T>;
   private readonly limits: TrialLimits<D>;
+  /** The serialised inputs that shrinking has run, and the first failing one. */
   private readonly tried = new Set<string>();
   /** The number of inputs that were generated before the first failure. */
   private drawn = 0;
+  /** Set once, at the first failure, which starts the shrinking. `best` is null exactly while this is. */
   private failure: { first: FailingTrial<D>; kind: string } | null = null;
   private best: FailingTrial<D> | null = null;
   private attempts = 0;
+  /** Whether shrinking has accepted an input that can be reported. The first failure does not count. */
   private isReportable = false;
   /**
    * The number of requests in the plans of the runs before the first failure (`planned`), and how many of
    * them reached a node (`delivered`).
    */
   private readonly requests = { planned: 0, delivered: 0 };
+  /** An error from before the first failure. No input runs after it, and `outcome` throws it. */
   private error: { thrown: unknown } | null = null;
 
   constructor(spec: (input: D) => RunSpec<T>, limits: TrialLimits<D>) {
