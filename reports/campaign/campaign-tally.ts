@@ -82,6 +82,7 @@ export interface CampaignState {
 /** The counts of one property over the runs so far. */
 interface PropertyTally {
   readonly exercised: number;
+  /** The number of runs that exercised the property. `exercised` is the sum of their checks. */
   readonly runs: number;
   readonly violated: boolean;
   /** Set if some run has lifted the requirement to exercise the property. */
@@ -101,12 +102,18 @@ function findingsOf(run: TalliedRun): readonly Finding[] {
   return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];
 }
 
-/** Accumulates the results of a campaign's runs in seed order, and can summarise them at any time. */
+/**
+ * Accumulates the results of a campaign's runs in seed order, and can summarise them at any time.
+ *
+ * Runs arrive singly (`add`), or as the state of a shard or of a queue's range (`append`). `--resume`
+ * restores a checkpoint (`state`, then `from`). All three ways must give the same summary, so a new figure
+ * needs a field in {@link CampaignState} and a line in each of these four methods.
+ */
 export class CampaignTally {
   private readonly frame: CampaignSettings;
   /**
    * A running hash over the hashes of the runs so far, in seed order. Its current value is all that a resumed
-   * campaign needs to continue it.
+   * campaign needs to continue it. It is '' before the first run.
    */
   private hash = '';
   private readonly byProperty = new Map<string, PropertyTally>();
@@ -115,6 +122,10 @@ export class CampaignTally {
   private failed = new FailureList();
   private attention = NO_ATTENTION;
   private readonly evidence = new EvidenceTally();
+  /**
+   * The faults that all runs have injected, or null if that is unknown. A state of an older release lacks the
+   * counts; once one is restored or appended, this stays null instead of holding a partial sum.
+   */
   private injected: Injected | null = { faults: {} };
   private routineRuns = 0;
   private done = 0;
@@ -223,7 +234,7 @@ export class CampaignTally {
 
   /**
    * If this violation is unlike all earlier failures, returns how many distinct kinds of failure its property
-   * has had so far. Otherwise returns null.
+   * has had so far. Otherwise returns null. Call it before `add` counts the run.
    */
   newKindOf(violation: Violation): number | null {
     return this.failed.isNew(violation) ? this.failed.kindsOf(violation.property) : null;
@@ -311,6 +322,11 @@ export class CampaignTally {
     };
   }
 
+  /**
+   * Returns the verdict on the runs so far. A campaign that stopped early without a failure has `passed` so
+   * far, and only `end` shows that it is incomplete. {@link CampaignSummary.verdict} says why it is not
+   * `vacuous`, and when it is `interrupted`.
+   */
   private verdict(properties: readonly CampaignProperty[], end: CampaignEnd): CampaignSummary['verdict'] {
     if (this.failed.count > 0) return 'violated';
     if (end !== 'ended') return this.done === 0 ? 'interrupted' : 'passed';

@@ -34,7 +34,12 @@ export interface FailureListState {
   readonly kinds: readonly FailureKind[];
 }
 
-/** Stores a campaign's failures in seed order and groups them by kind, in bounded memory. */
+/**
+ * Stores a campaign's failures in seed order and groups them by kind, in bounded memory.
+ *
+ * `total` and `byProperty` count every failure. `kept` and `bySignature` have independent limits, so a kind
+ * may have no stored failure, and a failure may belong to no stored kind.
+ */
 export class FailureList {
   private total = 0;
   private readonly kept: CampaignFailure[] = [];
@@ -102,6 +107,10 @@ export class FailureList {
   /**
    * Merges the failures of the next runs from another list's state. `adopt` converts each failure before it
    * is stored.
+   *
+   * `add` counts only the stored failures, so the counts by property and by kind are then overwritten with
+   * the sums of both lists. A new kind without a stored failure keeps a `first` that `adopt` has not
+   * converted.
    */
   append(
     { count, kept, byProperty, kinds }: FailureListState,

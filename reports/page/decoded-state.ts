@@ -12,6 +12,7 @@ export type PlainValue = string | number;
 /** The history of one value within a node's state, over the whole run. */
 export interface ValueHistory {
   readonly key: string;
+  /** Every field or item that the value has ever had; see {@link existsAt}. An item's key is its index. */
   readonly parts: readonly ValueHistory[];
   /** The numbers of the events that changed the value, ascending. */
   readonly events: Int32Array;
@@ -20,6 +21,7 @@ export interface ValueHistory {
    * {@link ValueHistory.plain}.
    */
   readonly shapes: Uint8Array;
+  /** The scalar after each change, or '' if there is none. It is parallel to `events` and `shapes`. */
   readonly plain: readonly PlainValue[];
 }
 

@@ -11,6 +11,7 @@ interface PlannedFault {
 }
 
 interface Span extends PlannedFault {
+  /** The number of the event in which the fault took effect. */
   readonly event: number;
   readonly from: Micros;
   /** The end of the span, or Infinity while it is not known. */
@@ -23,9 +24,15 @@ interface Span extends PlannedFault {
  */
 export class FaultSpans {
   private readonly spans: Span[] = [];
+  /**
+   * The faults that wait for their trigger (`when`), oldest first. `fire` starts one that the trace names;
+   * `trigger` infers one from a crash or an isolation. A fault that still waits when its node goes down, or
+   * when the recovery begins, gets no span.
+   */
   private armed: PlannedFault[] = [];
   /** The spans of the signals that are on their way to their programs. */
   private readonly undelivered = new Set<Span>();
+  /** The time of the latest event, in microseconds. */
   private now = 0;
 
   /** Takes the next event of the run. */

@@ -39,6 +39,9 @@ export interface RecordedRun {
 /**
  * Records a run's events and every state of its nodes for the HTML report, without affecting the run. It can
  * also be fed the events of a trace without a world, and then records no states.
+ *
+ * Pass every event to `event`, numbered from 1 without gaps, and then call `finish` once. `decoded-run.ts`
+ * reads the columns, so a change of their encoding needs the same change there.
  */
 export class RunRecorder<T extends ProcessTypes> {
   /** The observer to pass to the simulated world. */
@@ -49,6 +52,7 @@ export class RunRecorder<T extends ProcessTypes> {
   /** The distinct texts that describe events. `values` has those that occur in states. */
   private readonly texts = new StringTable();
   private readonly values = new StringTable();
+  /** The indexes in `texts` of the descriptions of routine events. */
   private readonly routine = new Set<number>();
   private readonly columns = Object.fromEntries(COLUMNS.map((name) => [name, new ByteWriter()])) as Readonly<
     Record<Column, ByteWriter>
@@ -61,11 +65,13 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly positions = new Map<string, number>();
   /** The nodes that have taken a step since the last event. */
   private readonly stepped = new Set<number>();
+  /** Set when the world attaches `watch`. It stays null for a trace without a world. */
   private view: WorldView<T> | null = null;
   private conditionVersion = -1;
   /** The time of each event, by event number. `nodeOf` has the index of its node. */
   private readonly times = [0];
   private readonly nodeOf = [-1];
+  /** The event at which {@link MAX_CHANGES} was exceeded, or null while states are still recorded. */
   private statesUntil: number | null = null;
 
   /**
@@ -164,6 +170,7 @@ export class RunRecorder<T extends ProcessTypes> {
     });
   }
 
+  /** Returns a node's index, or -1 if `name` names none. Without a world, a new name gets the next index. */
   private positionOf(name: unknown): number {
     const { view, positions } = this;
     if (typeof name !== 'string') return -1;

@@ -40,6 +40,7 @@ class ValueNode {
    * that it is unchanged.
    */
   length = 0;
+  /** The last recorded integer and the event of the last change. Both are stored as differences. */
   private integer = 0;
   private event = 0;
 
@@ -48,6 +49,7 @@ class ValueNode {
     this.event = event;
   }
 
+  /** Encodes the difference from the previous integer, and advances it: the code must then be recorded. */
   integerCode(value: number): number {
     const code = 2 * unsigned(value - this.integer);
     this.integer = value;
@@ -57,6 +59,7 @@ class ValueNode {
 
 /** Records all states of one node as a tree of values, storing only the changes. */
 export class StateHistory {
+  /** The number of recorded changes of all values, by which the recorder limits the page's size. */
   changes = 0;
   private readonly texts: StringTable;
   private readonly root = new ValueNode();
@@ -65,14 +68,17 @@ export class StateHistory {
     this.texts = texts;
   }
 
-  /** Records the node's state from this event on. */
+  /**
+   * Records the node's state from this event on. Events must ascend. An object with the same reference as
+   * before is skipped with all that it contains, unless it is a list whose length has changed.
+   */
   record(event: number, value: unknown): void {
     this.put(this.root, event, value, 0);
   }
 
   /**
    * Writes each value's key, number of children and change events to `out`, and its new values to `codes`.
-   * `times` has the time of each event.
+   * `times` has the time of each event. `readHistory` in `decoded-state.ts` must read in the same order.
    */
   write(out: ByteWriter, codes: ByteWriter, times: readonly Micros[]): void {
     this.writeBranch(this.root, '', [out, codes], times);
