@@ -20,12 +20,17 @@ import { systemSchema } from './scenario-schema.ts';
 import { chaosSchema, clusterSchema, workloadSchema } from './section-schemas.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-schemas.ts';
 
+/** The keys and list indexes that lead to a value, as the file spells them. */
 type Path = readonly (string | number)[];
 
 /**
  * Validates the rules of a scenario that span several values: that nodes and properties exist, and that
  * settings are consistent. `scenario` is null if parts of it are invalid. Names are still checked then,
  * provided that the cluster's size can be read.
+ *
+ * It runs after the schema has read the file with the same `top`, which collects the names in
+ * `top.references`. Problems are sorted by position afterwards. A setting that may be a range is `[min, max]`
+ * here, and durations are in microseconds.
  */
 export function checkScenario(
   scenario: Scenario | null,
@@ -82,6 +87,7 @@ function knownNames(
   };
 }
 
+/** Parses a top-level section, and discards its problems. Returns undefined if the file lacks it. */
 function reread<T>(source: YamlSource, key: string, schema: Schema<T>): T | undefined | typeof UNREADABLE {
   const node = nodeAt(source, [key]);
   return node === source.root

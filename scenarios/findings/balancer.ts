@@ -13,7 +13,10 @@ import { asMember } from '../raft-cluster/types.ts';
 /** The interval at which the load balancer's state is sampled. */
 const SAMPLE_INTERVAL = SECOND;
 
-/** The time for which a client stayed connected to a server that was marked down. */
+/**
+ * The total time for which a client stayed connected to a server that was marked down. Each wake-up adds one
+ * {@link SAMPLE_INTERVAL}, so the watcher must get no wake-ups but its own.
+ */
 interface StaleConnection {
   readonly client: NodeIndex;
   readonly server: NodeIndex;
@@ -119,6 +122,7 @@ interface LagPeriod extends Span {
 class RotationLags {
   private readonly facts: FindingContext;
   private readonly stoppedAt = new Map<NodeIndex, Micros>();
+  /** By server: its lag at the last sample. The same object is in `all`, and is extended in place. */
   private readonly ongoing = new Map<NodeIndex, LagPeriod>();
   private readonly all: LagPeriod[] = [];
   private sampledAt: Micros = 0;

@@ -69,7 +69,13 @@ interface FindingsWatch {
   result(result: RunResult): FindingsResult | null;
 }
 
-/** Creates the watch that collects the findings of a generated run. */
+/**
+ * Creates the watch that collects the findings of a generated run.
+ *
+ * A new watcher goes into `watchers`, which attaches its hooks and collects its findings. Parts get no
+ * `onWake` (see `Monitor.parts`), so it is forwarded to the balancer's watcher. That one takes every call for
+ * its next sample: if a second watcher schedules wake-ups, they must be told apart.
+ */
 export function findingsWatch(generated: GeneratedRun): FindingsWatch {
   let resultOf: ((result: RunResult) => FindingsResult) | null = null;
   return {

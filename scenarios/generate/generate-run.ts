@@ -45,6 +45,9 @@ const MIN_ATTEMPT: Micros = SECOND / 10;
 /**
  * Generates everything in a scenario that the seed decides. Each concern has its own random streams, so that,
  * for example, a different client rate does not move any fault.
+ *
+ * A stream's values depend on the seed, its name and the order of the draws from it. Draw a new value from a
+ * stream with a new name, so that existing seeds keep their plans.
  */
 export function generateRun(file: Scenario, seed: number | string, overrides: Overrides = {}): GeneratedRun {
   const streams = streamsOf(seed);
@@ -151,6 +154,10 @@ interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
   readonly controller: ControllerLayerSettings | undefined;
 }
 
+/**
+ * Draws the actions of the `chaos` section for a period from 0 to `end`. The caller shifts that period behind
+ * the initial episodes.
+ */
 function generateActions(
   scenario: Scenario,
   situation: Situation,
@@ -271,6 +278,9 @@ interface PlanItems {
 /**
  * Builds the plan, sorted by time. Items that name a missing node or come too late are listed as skipped, for
  * the report.
+ *
+ * `chaos` and `recovery` are the durations of the two phases. Drawn actions that come too late are dropped
+ * without being listed. Fault objects must not be copied: `generateRun` finds the stated ones by identity.
  */
 function planOf(
   items: PlanItems,

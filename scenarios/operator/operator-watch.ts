@@ -33,13 +33,21 @@ class OperatorWatch implements ClusterMonitor {
   private readonly warnings: LoggedLine[] = [];
   private warned = 0;
   private readonly audit: AuditedChange[] = [];
+  /** The highest number of an audit record so far. `audit` has only the last {@link AUDIT_KEPT} records. */
   private audited = 0;
   private readonly causes: Record<string, number> = {};
   private readonly events: Record<string, number> = {};
   private readonly episodes: EpisodeRecorder;
   private readonly connections: LastConnected;
+  /**
+   * The phase only advances, so only the first period with wrong lists is sampled. It is `steady` until the
+   * first fault other than a start, `waiting` until a list is wrong, `wrong` until the lists have converged,
+   * and then `over`.
+   */
   private phase: 'steady' | 'waiting' | 'wrong' | 'over' = 'steady';
+  /** The description of the last fault that was reported before the phase `wrong`. */
   private lastFault = '';
+  /** The snapshot with the most wrong entries. It enters `taken` when the phase `wrong` or the run ends. */
   private worst: ListSnapshot | null = null;
   /**
    * The state of each node that is running and not paused. It is cached here, because a fault is reported

@@ -58,15 +58,19 @@ const MAX_TERMS = 256;
 class CoverageMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
+  /** The node that last gained leadership, even if it has lost it since, or -1 before the first. */
   private leader = -1;
   /** The last term that had a leader. */
   private lastLedTerm = 0;
   /** By node: whether it leads, according to its own notes. */
   private readonly isLeader: boolean[] = [];
+  /** By term: its first candidate. */
   private readonly candidates = new Map<number, number>();
+  /** By node: the index of the last configuration that it has logged with `committed: false`. */
   private readonly appendedIndex: number[] = [];
   /** By node: the index of the last committed configuration that it has logged. */
   private readonly committedIndex: number[] = [];
+  /** By node: the voters of the configuration at `committedIndex`. */
   private readonly voters: (ReadonlySet<number> | undefined)[] = [];
   private readonly hasStarted: boolean[] = [];
   /** By request id: the number of the simulator event in which a pending read arrived. */

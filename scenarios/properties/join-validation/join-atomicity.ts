@@ -23,6 +23,7 @@ export class JoinAtomicity {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly committedMembers: CommittedMembers;
+  /** The {@link memberKey} of each member that was ever bound, initial voters included. It never shrinks. */
   private readonly bound = new Set<string>();
   /**
    * By `node/ticket`: the cluster to which the node issued that ticket, the incarnation that it would have as

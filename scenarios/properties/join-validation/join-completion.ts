@@ -48,6 +48,7 @@ export class JoinCompletion {
   private readonly connectivity: Connectivity;
   private readonly committedMembers: CommittedMembers;
   private readonly atomicity: JoinAtomicity;
+  /** Whether the settings allow liveness to be checked. The expiry of reservations is checked regardless. */
   private readonly isChecked: boolean;
   private readonly reservationTime: Micros;
   /**
@@ -64,11 +65,16 @@ export class JoinCompletion {
   private readonly releaseBound: Micros;
   private readonly incomplete = new Map<string, IncompleteJoin>();
   private readonly held = new Map<number, HeldReservation>();
+  /** The releases that have not been checked yet, oldest first, which is the order of their deadlines. */
   private readonly releases: ReleasedReservation[] = [];
   /** By member key: the true time at which the removal was committed. */
   private readonly removedAt = new Map<string, Micros>();
   /** By node: the true time since which it has led without interruption, or -1 if it does not lead. */
   private readonly ledSince: number[] = [];
+  /**
+   * Whether `incomplete` and `removedAt` are checked every second, which lasts until both are empty.
+   * Reservations and releases schedule their own wake-ups.
+   */
   private isPolling = false;
   private readonly scheduleCheck: () => void;
 
@@ -143,7 +149,10 @@ export class JoinCompletion {
     this.report.wakeAt(this.view.now + this.releaseBound);
   }
 
-  /** Reports each reservation, addition and removal that has missed its deadline. */
+  /**
+   * Reports each reservation, addition and removal that has missed its deadline. It runs at every wake-up of
+   * the monitor, including those that other checkers have scheduled.
+   */
   checkDeadlines(): void {
     this.checkReservations();
     this.checkReleases();

@@ -149,7 +149,17 @@ export function joinValidation(context: ClusterContext, controller: ControllerLa
   };
 }
 
-/** Routes the simulator's events to the checkers of the join properties. */
+/**
+ * Routes the simulator's events to the checkers of the join properties.
+ *
+ * The simulator calls only this class and its `parts`. A checker gets only the events that are forwarded
+ * here, and a new kind of message must also be in `sendsOf` or `deliversOf` (see `Monitor` in
+ * sim/property/property.ts).
+ *
+ * In `onDurable` and `onStep`, the order matters: `committedMembers` is updated first, because `atomicity`
+ * and `completion` read it; and `atomicity` marks the initial voters as bound before `completion` starts a
+ * deadline for each unbound member.
+ */
 class JoinValidationMonitor implements ClusterMonitor {
   readonly sendsOf = [
     'join-ask',

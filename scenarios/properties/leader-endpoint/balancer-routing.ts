@@ -28,6 +28,10 @@ export class BalancerRouting {
   private readonly connectivity: Connectivity;
   private readonly balancer: number;
   private readonly settings: BalancerSettings;
+  /**
+   * By node: when it might have returned 200, for the first rule. `certain` serves the second rule. Both get
+   * the same leases, and `refresh` decides what counts as reachable for each.
+   */
   private readonly possible: LeaderAvailability[] = [];
   private readonly certain: LeaderAvailability[] = [];
   /** By node: the true time since which it certainly responds to checks, with any status, or Infinity. */
@@ -87,7 +91,7 @@ export class BalancerRouting {
     }
   }
 
-  /** Records the true time at which a node's lease ends. */
+  /** Records the true time at which a node's lease ends, or 0 if it has none. */
   onLease(node: number, end: Micros): void {
     const { now } = this.view;
     this.possible[node]?.setLease(end, now);
@@ -241,6 +245,7 @@ class LeaderAvailability {
     return this.isAvailable(now) ? now - this.since : 0;
   }
 
+  /** Brings `last` up to date. Call it before reading `last`, and before changing reachability or lease. */
   private settle(now: Micros): void {
     if (this.isReachable) this.last = Math.max(this.last, Math.min(now, this.leaseEnd));
   }

@@ -79,12 +79,13 @@ class LeaderEndpointMonitor implements ClusterMonitor {
   private readonly balancer: number;
   private readonly failover: FailoverTimer;
   private readonly clientWait: ClientWait;
+  /** Null without a balancer, and with TCP checks. `checkCounter` is null only without a balancer. */
   private readonly routing: BalancerRouting | null;
   private readonly checkCounter: HealthCheckCounter | null;
   private readonly isTcpCheck: boolean;
   /**
    * Whether the request that the balancer forwards in this step uses an existing connection that it must keep
-   * open.
+   * open. Each step of the balancer sets it, and `onSend` then reads it for that step's messages.
    */
   private usesKeptConnection = false;
 
@@ -242,6 +243,7 @@ class ClientWait {
   private readonly report: Reporter;
   /** By request id: the true time at which the client was given the operation. */
   private readonly open = new Map<number, Micros>();
+  /** The longest wait so far, or -1 if none has been measured. */
   private longest: Micros = -1;
 
   constructor(view: View, report: Reporter) {

@@ -15,6 +15,9 @@ const GRACE: Micros = 1_000_000;
  * Measures how late one controller's leaderless warnings are. For each level (warning and critical), it
  * accumulates how long the controller has run past the threshold without reporting it. Time in which the
  * controller is paused, has a drifting clock, waits for a slow save, or knows a leader does not count.
+ *
+ * A level is an index into `thresholds`: 0 for the warning, 1 for the critical one. The next level that is
+ * due is therefore `episodes.reportedLevels`. `WarningTracker` writes `episodes`; this class only reads it.
  */
 export class OverdueTimer {
   private readonly view: View;
@@ -22,6 +25,7 @@ export class OverdueTimer {
   private readonly node: number;
   private readonly episodes: EpisodeModel;
   private readonly thresholds: readonly Micros[];
+  /** By level: the microseconds past its threshold, counted up to the true time `countedFrom`. */
   private readonly accumulated: number[] = [];
   private countedFrom = 0;
   /**
@@ -30,6 +34,7 @@ export class OverdueTimer {
    */
   private saveDelay: Micros = 0;
   private delayedLevel = 0;
+  /** Whether the node ran at the last `refresh`. Call `accumulate` first, which needs the old value. */
   private isRunning = false;
 
   constructor(

@@ -27,7 +27,13 @@ const PRECISION: Micros = 1_000;
 /** The number of ended episodes that a controller keeps in its history. */
 const HISTORY_LENGTH = 16;
 
-/** Compares one controller's warnings with the periods in which it knew no leader. */
+/**
+ * Compares one controller's warnings with the periods in which it knew no leader.
+ *
+ * Every `at` is the controller's local time at the beginning of a step, before its saves. A report can arrive
+ * before its step's state is released, so it waits in `pending` until `episodes` reflects that step.
+ * `overdue` reads `episodes`, so `overdue.accumulate()` must precede a change of the current episode.
+ */
 export class WarningTracker {
   private readonly view: View;
   private readonly report: Reporter;
@@ -37,8 +43,9 @@ export class WarningTracker {
   private readonly overdue: OverdueTimer;
   private readonly pending: PendingReport[] = [];
   private isInCluster = false;
-  /** The number of ended episodes that the controller has reported. */
+  /** The number of ended episodes reported since the start: the index of the next in `episodes.ended`. */
   private reportedEpisodes = 0;
+  /** The true time of the next check for a missing warning, or -1. `wake` ignores all other wake-ups. */
   private wakeAt = -1;
   /** The true time at which the current episode began. */
   private episodeStart: Micros = 0;
@@ -307,7 +314,9 @@ export class WarningTracker {
 
 function formatLevel(level: string): string {
   return level === 'critical' ? 'a critical leaderless warning' : 'a leaderless warning';
-} /** Returns whether a member has a configuration and does not know that it was removed. */
+}
+
+/** Returns whether a member has a configuration and does not know that it was removed. */
 function belongsToCluster(state: MemberState): boolean {
   return state.configuration.members.length > 0 && !state.durable.removed;
 }

@@ -8,6 +8,10 @@ import { entryOf, lastIndexOf, termOf, hasMember } from '../log-reading.ts';
 /**
  * Checks removal-is-final: a removed node can return only with a blank disk, as a new incarnation. It derives
  * the removals from the committed configurations, and does not rely on their lists of removed members.
+ *
+ * A notice of removal is a vote response whose `removedAt` is above 0. `members`, `readTo` and the map
+ * `removedAt` describe the whole cluster, and advance together in `readUpTo`. Within a step, `onCommit` must
+ * precede `onRemovalKnown` and `checkOwnRemoval`, which look up the removals that it records.
  */
 export class Removals {
   private readonly view: View;
@@ -36,7 +40,7 @@ export class Removals {
     this.report = report;
   }
 
-  /** Checks that a save keeps the disk's record of its member's removal. */
+  /** Checks that a save keeps the disk's record of its member's removal. `before` must have that record. */
   onSave(node: number, before: Image, after: Image): void {
     if (after.incarnation !== before.incarnation) return;
     this.report.exercise('removal-is-final');

@@ -72,7 +72,9 @@ class OneClusterMonitor implements ClusterMonitor {
   private readonly canHaveLeader: boolean;
   /** The id of the first cluster to which any node belonged, or 0. */
   private cluster = 0;
+  /** The first node that belonged to `cluster`, or -1 while that is 0. */
   private first = -1;
+  /** The true time of the last change of a link, a clock or a node. */
   private since = 0;
   /**
    * The start, in true time, of the last undisturbed period for which the monitor has checked that a cluster
@@ -99,6 +101,10 @@ class OneClusterMonitor implements ClusterMonitor {
     if (this.isBootstrapping) this.report.wakeAt(this.since + this.bound);
   }
 
+  /**
+   * Records the bootstraps for `isExcused`. `isRequested` is called for its side effect: it remembers an
+   * operator's cluster while the request is still open.
+   */
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
     const now = bootstrapStateOf(after);
     if (!this.isBootstrapping || now === null || !('membership' in after)) return;
@@ -135,6 +141,10 @@ class OneClusterMonitor implements ClusterMonitor {
     });
   }
 
+  /**
+   * Checks `forms` once per undisturbed period, when that has lasted for `bound` microseconds. A period
+   * starts at `since`, or later if a discovery service still responds wrongly then.
+   */
   onWake(): void {
     const { view } = this;
     const since = Math.max(this.since, truthfulSince(view));

@@ -241,11 +241,15 @@ class ReportedEvents {
    * disconnected.
    */
   readonly connected: (number | undefined)[] = [];
+  /** Whether the last leader event was `state.has_leader`, or null before the first. */
   hasLeader: boolean | null = null;
   /** The leader that the last leader event named, or -1. */
   leader = -1;
   readOnly = false;
-  /** By node: the local time since which it has been connected to this leader without being a member. */
+  /**
+   * By node: the local time since which it has been connected to this leader without being a member. The
+   * entry is deleted when the node is reported, and returns only with a new connection.
+   */
   readonly nonMembers = new Map<number, number>();
   /** By node: whether it was connected in the previous step. */
   private readonly before: boolean[] = [];

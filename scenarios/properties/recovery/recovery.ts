@@ -59,6 +59,8 @@ const SETTLED_SLOWDOWN = 10;
  * Checks the cluster periodically from the end of the faults, which also measures the recovery time. The
  * cluster has recovered if the clients were served, and if it was settled (see {@link whyUnsettled}) at least
  * once after both the time limit and the start of the last client operation.
+ *
+ * The periodic checks only record what they find. `onEnd` alone reports a violation.
  */
 class RecoveryMonitor implements ClusterMonitor {
   readonly sendsOf = ['timeout-now'];
@@ -74,15 +76,27 @@ class RecoveryMonitor implements ClusterMonitor {
   private readonly checkInterval: number;
   private readonly growth: LogGrowth;
   private readonly time: RecoveryTime;
-  /** The true time from which everything works again. `due` is the time by which a leader must be back. */
+  /**
+   * The true time from which everything works again. `due` is the time by which a leader must be back.
+   * `onConditions` can postpone both until `term` is set, and keeps `unserved.due` equal to `due`.
+   */
   private from: number;
   private due: number;
   /**
    * The highest term at the time by which a leader had to be back after the faults, or -1 before that time.
    */
   private term = -1;
+  /**
+   * Whether a leader has sent TimeoutNow, the only kind in `sendsOf`. Such a transfer excuses a higher term.
+   * It is cleared once, when `term` is set.
+   */
   private handedOver = false;
+  /**
+   * The true time of the first check from `due` on that found the cluster settled, or -1. If a client starts
+   * an operation later, the next check decides again.
+   */
   private settledAt = -1;
+  /** Why the cluster was not settled. It is null exactly while `settledAt` is not -1. */
   private missing: string | null = 'not checked yet';
   /** The true time of the next check. */
   private nextCheckAt: number;

@@ -77,9 +77,14 @@ class ServingMonitor implements ClusterMonitor {
    * became able to serve.
    */
   private waited: Micros = 0;
+  /**
+   * The true time up to which `waited` and `clearFor` are counted. Call `accumulate` before changing `open`,
+   * `clearSince` or `undisturbed.from`, because it applies their values to all the time since then.
+   */
   private countedUntil: Micros = 0;
-  /** The number of operations that failed during that time, by reason. */
+  /** The number of operations that have failed since `restart` last reset `waited`, by reason. */
   private readonly reasons = new Map<string, number>();
+  /** Whether the last reset of `waited` was for an operation served by an undisturbed cluster. */
   private served = false;
   /** Whether any client has ever been served. */
   private everServed = false;
@@ -90,9 +95,11 @@ class ServingMonitor implements ClusterMonitor {
   private readonly share: ServedShare | null;
   /** The true time since which there has been neither a fault nor a missing majority, or Infinity. */
   private clearSince: Micros = Infinity;
+  /** The total length of all such periods in the run. `restart` does not reset it. */
   private clearFor: Micros = 0;
   /** The number of operations that have failed since the recovery began. */
   private failedSince = 0;
+  /** The number of elections won in the run, which is used only for hints. */
   private leaders = 0;
   private readonly context: ClusterContext;
 

@@ -49,8 +49,12 @@ const PAUSE = 250_000;
  */
 export class UnservedOperations {
   private readonly view: View;
-  /** The true time from which the cluster should have recovered, so that new operations must succeed. */
+  /**
+   * The true time from which the cluster should have recovered, so that new operations must succeed. The
+   * monitor in recovery.ts postpones it together with its own deadline.
+   */
   due: number;
+  /** The time, in microseconds, after which an operation without an outcome counts as never ending. */
   private readonly maxDuration: number;
   /** Whether the settings, including the session limit, were generated from the seed. */
   private readonly isSwarm: boolean;
@@ -150,7 +154,10 @@ export class UnservedOperations {
     this.waiting.delete(node);
   }
 
-  /** Returns whether lost messages can explain why the operation reached no member that served it. */
+  /**
+   * Returns whether lost messages can explain why the operation reached no member that served it. Call it
+   * before `losses` and `endedAt` are updated for this operation's outcome.
+   */
   private wasUnlucky(id: number, { node, at }: ClientOperation): boolean {
     const losses = this.losses.get(id) ?? 0;
     if (losses === 0) return false;

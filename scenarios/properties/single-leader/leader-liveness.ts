@@ -21,7 +21,7 @@ export class LeaderLiveness {
   /** The maximum time to replicate and apply one entry. */
   private readonly perEntry: Micros;
   private readonly isChecked: boolean;
-  /** The true time at which the current period of constant conditions began. */
+  /** The true time at which the current period of constant conditions begins. It can be in the future. */
   private since = 0;
   /**
    * Whether a leader has held a lease, committed in its term and been known to all reachable members since
@@ -33,6 +33,11 @@ export class LeaderLiveness {
    * one is worth measuring.
    */
   private hasWaited = false;
+  /**
+   * Whether `deadline` has yet to be evaluated. It stays true when a leader is found, because the property
+   * counts as exercised only at the deadline. `restart` schedules a wake-up for `since`, and `wake` then
+   * schedules the one for the deadline.
+   */
   private isDeadlinePending = false;
   /** The true time by which the cluster must have a leader. */
   private deadline = 0;
@@ -80,7 +85,7 @@ export class LeaderLiveness {
 
   /**
    * Checks whether a leader now holds a lease, has committed in its term and is known to all reachable
-   * members, and measures how long that took.
+   * members, and measures how long that took. Call it only while `isWaiting`, or the wait is measured twice.
    */
   check(): void {
     if (this.view.now < this.since) return;

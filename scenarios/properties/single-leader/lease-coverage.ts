@@ -30,6 +30,7 @@ export class LeaseCoverage {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
+  /** The length of the vote guard, in microseconds of a voter's own clock; see {@link guardEnd}. */
   private readonly guard: number;
   /**
    * The active configuration of each node, or undefined if it never had one. It is kept while the node is

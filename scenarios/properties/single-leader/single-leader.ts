@@ -126,12 +126,26 @@ export function singleLeader(context: ClusterContext): ClusterFamily {
   };
 }
 
-/** Detects what a step has changed, by comparing references, and notifies the checkers concerned. */
+/**
+ * Detects what a step has changed, by comparing references, and notifies the checkers concerned.
+ *
+ * `Monitor` in sim/property/property.ts documents the hooks, their filters and `parts`. The checkers are not
+ * parts, so they get only the calls that this class makes. To add one, list its property in `SINGLE_LEADER`,
+ * construct it here, forward the hooks that it needs, and widen the filters if they exclude its events.
+ *
+ * Two checkers hold state that others use: `tenure` reads `backlog`, and `leaders.contenders` supplies the
+ * nodes for `checkLeases` and `tenure.end`. Apart from that, the order among checkers decides only which
+ * property is reported if one event violates several (see `Reporter.violate`).
+ */
 class SingleLeaderMonitor implements ClusterMonitor {
+  /** Defined in scenarios/raft-cluster/state-parts.ts. `contact` adds the steps that only renew a lease. */
   readonly stepsOf = ['raft', 'contact'];
+  /** The kinds that `guard` needs, from `payloadKinds` in scenarios/raft-cluster/digest.ts. */
   readonly sendsOf = ['vote-response', 'timeout-now'];
+  /** The kinds whose delay `backlog` measures. It ignores the payload, so a further kind would count too. */
   readonly deliversOf = ['append', 'append-response'];
   private readonly view: View;
+  /** The connectivity and the clock trust, which are shared with other families and read by the checkers. */
   readonly parts: readonly ClusterMonitor[];
   private readonly connectivity: Connectivity;
   private readonly leaders: LeaderRegistry;
@@ -229,6 +243,10 @@ class SingleLeaderMonitor implements ClusterMonitor {
     this.checkLeases();
   }
 
+  /**
+   * The checkers share one reporter, and a wake-up does not say which of them scheduled it. Each checker that
+   * schedules wake-ups must be called here, and must test for itself whether its time has come.
+   */
   onWake(): void {
     this.liveness.wake();
     this.transfers.wake();

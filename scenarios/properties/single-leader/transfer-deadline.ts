@@ -36,7 +36,12 @@ export class TransferDeadline {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly timeout: number;
+  /** The true time, in microseconds, from a deadline to its check, and between checks of an exempt node. */
   private readonly slack: number;
+  /**
+   * A transfer stays here until it is due, even if it has ended. `wake` removes it before `check`, so it is
+   * checked again only if `scheduleCheck` puts it back.
+   */
   private open: PendingTransfer[] = [];
   /** By node: the number of transfers that it has started. */
   private readonly transferCounts: number[] = [];
@@ -177,6 +182,7 @@ export class TransferDeadline {
 interface Transfer {
   readonly request: number;
   readonly target: number;
+  /** Whether the leader has sent TimeoutNow to the target. */
   readonly announced: boolean;
 }
 

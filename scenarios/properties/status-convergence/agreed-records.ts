@@ -21,6 +21,10 @@ const MAX_APPLY_DELAY = 5_000;
  * Checks record-converges: on every member that can exchange messages with the leader, the agreed status
  * record of each controller equals the leader's view. A record is a log entry, so it can be committed only
  * after earlier lost entries, which Raft resends on its own schedule.
+ *
+ * A (`a`) is the observer, which holds the record, and B (`b`) is its subject. Deadlines are not stored:
+ * `deadlineOf` derives them from `truth` and the times below. A method that postpones one must therefore also
+ * schedule a wake-up for it.
  */
 export class AgreedRecords {
   private readonly view: View;

@@ -36,7 +36,10 @@ export class LinkStates {
   private readonly view: View;
   private readonly connectivity: Connectivity;
   private readonly count: number;
-  /** The {@link View.conditionVersion} at the last refresh, or -1 if the next refresh must not be skipped. */
+  /**
+   * The {@link View.conditionVersion} at the last refresh, or -1 if the next refresh must not be skipped.
+   * `stuck` can change without a new version of the conditions, so its writers reset this.
+   */
   private version = -1;
   /** By node: whether it still waits for a save that began while its disk was slow. */
   private readonly stuck: boolean[] = [];

@@ -198,6 +198,10 @@ export function hasDocumentedSettings({ heartbeat, stateSyncInterval }: Controll
 /**
  * Keeps the true statuses up to date, and routes the simulator's events to the checkers of the status
  * properties.
+ *
+ * A checker gets only the events that pass the filters (see `Monitor` in sim/property/property.ts) and are
+ * forwarded here. `convergence` and `slow` read `truth`, so a hook refreshes it before their checks. For that
+ * reason, `onStep` handles a change of Raft's state before one of the statuses.
  */
 class StatusConvergenceMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'status'];
@@ -206,6 +210,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
   private readonly truth: StatusTruth;
+  /** Null if convergence is not measured in this run; see {@link isMeasured}. */
   private readonly convergence: Convergence | null;
   private readonly threshold: DynamicThreshold;
   private readonly slow: SlowNetwork;
@@ -411,6 +416,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     }
   }
 
+  /** Use this instead of `truth.refresh()`, which reports a change only once: `convergence` must get it. */
   private refresh(): void {
     if (this.truth.refresh()) this.convergence?.onTruthChange();
   }

@@ -13,6 +13,7 @@ const TOLERANCE = 2;
 /** The monitor's own calculation of one controller's average delay and proof of life for one peer. */
 interface PeerEstimate {
   incarnation: number;
+  /** The moving average of the one-way delay, in microseconds. It must round exactly as the core's does. */
   average: number;
   /** The newest echoed timestamp that has arrived, by the observer's clock, or -1 if there is none. */
   provenAt: number;
@@ -34,6 +35,7 @@ export class DynamicThreshold {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly settings: HeartbeatSettings;
+  /** By {@link indexOf}. Replace entries only through `open` and `close`, which keep `warm` correct. */
   private readonly estimates: (PeerEstimate | undefined)[] = [];
   /** By node: the local time at which its heartbeat timer last fired. */
   private readonly beatAt: number[] = [];

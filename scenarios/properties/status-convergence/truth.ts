@@ -11,7 +11,8 @@ import type { Condition } from './link-states.ts';
 
 /**
  * The true status of a subject B for an observer A, and the true time since which all of its inputs have been
- * constant.
+ * constant. The object is replaced exactly when the deadline restarts, so convergence.ts compares references.
+ * `since` can be in the future, while delayed messages hold up an ordered link.
  */
 export interface TrueStatus {
   /** Whether A should list B as online. Undefined if the pair is exempt. */
@@ -76,6 +77,10 @@ interface PairTruth {
  * followers therefore makes neither offline.
  *
  * The statuses are recomputed only when the conditions, a lease or a configuration change, which is rare.
+ *
+ * `of` and `leader` return the results of the last `refresh`, which the owner must call: after a change of
+ * the conditions or the membership, and when `updateLease`, `onRoleChange`, `onSaveEnd` or `wake` returns
+ * true. `refresh` does not read the leases, so `updateLease` comes first.
  */
 export class StatusTruth {
   private readonly links: LinkStates;
@@ -92,6 +97,7 @@ export class StatusTruth {
   /** By node: the true time at which its lease ends, or 0 if it has none. */
   private readonly leaseEnds: number[] = [];
   private holder = { node: -1, since: 0 };
+  /** The leaseholder at the last refresh, or -1. `holder` names it only if it had a majority (`quorate`). */
   private lastLeader = -1;
   private quorate = false;
 

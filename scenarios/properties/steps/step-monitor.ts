@@ -35,6 +35,7 @@ class CurrentStep implements ControllerStep {
   was!: ControllerState;
   is!: ControllerState;
   sent: SentMessage[] = [];
+  /** `armed` and `set` are bit masks of timers; see {@link RaftStep}. `armed` also follows skipped steps. */
   armed = 0;
   set = 0;
   /**
@@ -47,6 +48,7 @@ class CurrentStep implements ControllerStep {
    * member's leader or role, or of a link, clock or node.
    */
   readonly repeats = new Int32Array(ROUTINES);
+  /** The minimum and maximum delay of timer number n, at 2n and 2n + 1. `min` and `max` take its bit. */
   readonly bounds: Micros[] = TIMERS.flatMap(() => [0, 0]);
   private readonly view: View;
 
@@ -115,6 +117,7 @@ class CurrentStep implements ControllerStep {
     return true;
   }
 
+  /** Clears the effects and the time of a step that has been checked, skipped or interrupted. */
   forget(): void {
     if (this.sent.length > 0) this.sent = [];
     this.set = 0;
@@ -160,7 +163,9 @@ export class StepMonitor implements ClusterMonitor {
   private releasedIn = -1;
   /** The last completed step, if it is not checked because enough routine steps of its kind have been. */
   private skipped: CurrentStep | null = null;
+  /** Whether `released` is a controller's step. */
   private isController = false;
+  /** The true time of the pending wake-up, or -1. It checks `released` unless another hook does so first. */
   private wakesAt: Micros = -1;
 
   constructor(rules: Rules, view: View, report: Reporter) {
@@ -239,7 +244,8 @@ export class StepMonitor implements ClusterMonitor {
 
   /**
    * Returns the step to which a node's effects belong now, or undefined if that step is skipped or the node
-   * is not a member.
+   * is not a member. It first checks the node's step of an earlier event, if that is still unchecked, so call
+   * it before changing the reused object, even if the result is not needed.
    */
   private current(node: number): CurrentStep | undefined {
     const step = this.steps[node];

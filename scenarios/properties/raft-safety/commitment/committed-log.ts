@@ -16,6 +16,9 @@ interface CommittedEntry {
  * The single, write-once committed log of a run. The entry at each index is the first one that any member
  * committed there, and every member's committed prefix must equal it (state machine safety; Raft paper,
  * figure 3). It starts from the snapshot on the prepared disks.
+ *
+ * Only this class writes its public fields. After `onCommit` or `commitFromHistory`, the caller
+ * (../released-states.ts) passes the entries by which `last` has grown to the other checkers.
  */
 export class CommittedLog {
   private readonly safety: SafetyContext;
@@ -102,7 +105,8 @@ export class CommittedLog {
 
   /**
    * Records that the log up to the entry (`index`, `term`) was committed in `commitTerm`. The new entries are
-   * read backwards from the history of all disks, where each entry names the term of its predecessor.
+   * read backwards from the history of all disks, where each entry names the term of its predecessor. If the
+   * history lacks one of them, nothing is recorded.
    */
   commitFromHistory(index: number, term: number, commitTerm: number): void {
     const entries: ClusterEntry[] = [];
@@ -127,6 +131,7 @@ export class CommittedLog {
     }
   }
 
+  /** Appends an entry that was committed in `term`. After a gap, all earlier entries are forgotten. */
   private record(index: number, entry: ClusterEntry, term: number): void {
     if (index !== this.last + 1) this.window.restart(index);
     this.window.push({ entry, term });

@@ -24,8 +24,10 @@ interface StatusOutcome {
  * one audit record with the previous status.
  */
 export class ReferenceRecords {
+  /** `status` and `bound` are indexed by node. */
   readonly status: (StatusRecord | undefined)[] = [];
   readonly bound: (Binding | undefined)[] = [];
+  /** The number of status changes so far. Of their audit records, only `latest` is kept. */
   audited = 0;
   latest: StatusAudit | undefined;
 
@@ -69,7 +71,10 @@ export class ReferenceRecords {
     return { kind: 'bound', changed: true };
   }
 
-  /** Returns a digest of the records and bindings; see {@link digestOfRecords} and {@link digestOfBound}. */
+  /**
+   * Returns a digest of the records and bindings; see {@link digestOfRecords} and {@link digestOfBound}.
+   * `digestOfMachine` in reference-state-machine.ts must combine them in the same way.
+   */
   digest(): number {
     const records = this.audited === 0 ? 0 : digestOfRecords(this.status, this.audited, this.latest);
     return (records + digestOfBound(this.bound)) | 0;

@@ -10,6 +10,7 @@ interface ReferenceSession {
   readonly id: number;
   sequence: number;
   result: CommandResult | undefined;
+  /** The log index of the session's last use. `id` is the index of the entry that opened it. */
   usedAt: number;
 }
 
@@ -48,11 +49,15 @@ export interface SessionLike {
  * key-value store, the status records and a session table (Raft dissertation, section 6.3). A command takes
  * effect once per session and sequence number, and a retry gets the stored result. A command of an unknown
  * session has no effect. Beyond the limit, the least recently used session is evicted.
+ *
+ * `store`, `records` and `sessions` hold only the newest state. Members may lag behind it, so they are
+ * compared with the checkpoint of their own index. Each `apply` must add exactly one checkpoint.
  */
 export class ReferenceStateMachine {
   private readonly maxSessions: number;
   readonly store: Value[] = [];
   readonly records = new ReferenceRecords();
+  /** Ordered by id, as {@link digestOfSessions} requires. */
   sessions: ReferenceSession[] = [];
   private readonly checkpoints = new IndexWindow<Checkpoint>(1);
   private suppressed = 0;
@@ -199,7 +204,10 @@ export class ReferenceStateMachine {
   }
 }
 
-/** Returns a 32-bit digest of a replicated state machine. */
+/**
+ * Returns a 32-bit digest of a replicated state machine. For equal states, it must equal the `machine` digest
+ * that `addCheckpoint` computes.
+ */
 export function digestOfMachine({ store, status, audited, audit, bound }: StateMachine): number {
   const digest = (digestOfStore(store) + digestOfBound(bound)) | 0;
   return audited === 0 ? digest : (digest + digestOfRecords(status, audited, audit.at(-1))) | 0;
