@@ -34,7 +34,14 @@ import { ownCluster } from './membership/controller-context.ts';
 import type { ControllerContext } from './membership/controller-context.ts';
 import type { StatusState } from './status/status-state.ts';
 
-/** Dispatches an input to the component that handles it. Events for other components are queued in `port`. */
+/**
+ * Dispatches an input to the component that handles it. Events for other components are queued in `port`.
+ *
+ * Each step creates a `Port`, calls this function, and then `handleComponentEvents`. Saves update
+ * `port.saved` and `port.settled` (the index of the last configuration saved as committed). The next step's
+ * port starts from their copies in the state, so every new Raft state must pass through `afterRaftStep`, and
+ * every new membership state through `withMembership`, which make those copies.
+ */
 export function handleInput(
   state: ControllerState,
   input: ControllerInput,

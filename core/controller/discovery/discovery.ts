@@ -215,7 +215,7 @@ function search(state: DiscoveryState, context: DiscoveryContext, out: Discovery
   return { known, rounds: state.rounds + 1, backoff: Math.min(2 * backoff, longestWait(context)), repairing };
 }
 
-/** Whether this node is currently searching for peers. */
+/** Whether this node searches for peers: it has no cluster (id 0), or is a member that looks for a leader. */
 function isSearching(state: DiscoveryState, context: DiscoveryContext): boolean {
   return context.self.cluster === 0 || state.repairing;
 }
@@ -232,6 +232,9 @@ function registration({ self, settings }: DiscoveryContext): Register {
   return { kind: 'register', deployment: settings.deployment, address: self.address };
 }
 
+/**
+ * Reports a contact whose cluster differs from this node's, or from another contact's if this node has none.
+ */
 function noteRival(
   state: DiscoveryState,
   { node, cluster }: Contact,

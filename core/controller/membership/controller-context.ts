@@ -188,6 +188,8 @@ export function leads(controller: ControllerContext): boolean {
 /**
  * Base context of the components that serve requests. All fields are lazy: most steps create a context, and read
  * almost none of it.
+ *
+ * A context keeps the states that it was created with, so create a new one after either has changed.
  */
 abstract class RequestContext {
   protected readonly state: MembershipState;
@@ -237,10 +239,12 @@ abstract class RequestContext {
     return committedConfiguration(this.raft).index;
   }
 
+  /** Whether this node is the leader. Unlike the function `leads`, it requires no lease. */
   get leads(): boolean {
     return isLeader(this.raft);
   }
 
+  /** Whether this node is the leader, and has committed an entry of its own term. */
   get ready(): boolean {
     const { role, commit } = this.raft;
     return role.kind === 'leader' && commit >= role.firstIndex;

@@ -309,6 +309,7 @@ function trackNewMembers(
   return lastContacts === state.lastContacts ? state : withParts(state, { lastContacts });
 }
 
+/** Whether the join and operator components must be notified of this change of Raft's state. */
 function affectsRequests(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
   return (
     before.leader !== after.leader ||
@@ -327,7 +328,11 @@ function isReadyNow(before: RaftState<Replicated>, after: RaftState<Replicated>)
   return role.kind === 'leader' && before.commit < role.firstIndex && after.commit >= role.firstIndex;
 }
 
-/** Tracks since when this leader has held its lease continuously. */
+/**
+ * Updates `leaseSince`, the local time since which this leader has held its lease continuously, or -1. It
+ * returns the same object if that is unchanged, on which `onRaftChanged` relies. A lease can also expire
+ * without a step of Raft, so `evict` checks it again.
+ */
 function trackLease(
   state: MembershipState,
   before: RaftState<Replicated>,
@@ -380,7 +385,11 @@ export function restartDiscovery(
   return withParts(state, { discovery });
 }
 
-/** Handles and removes the events between membership components that are queued in `port`. */
+/**
+ * Handles and removes the events between membership components that are queued in `port`.
+ *
+ * `withMembership` in `handle-input.ts` calls it with the result of each handler in this file.
+ */
 export function handleMembershipEvents(
   state: MembershipState,
   controller: ControllerContext,

@@ -20,6 +20,9 @@ import { ELECTION, HEARTBEAT, TRANSFER, armElectionTimer } from '../types/timers
 /**
  * Handles the election timer. A voter starts a pre-vote if it has had no contact with a leader for a
  * heartbeat timeout, or if its election is still undecided (paper, 5.2).
+ *
+ * The vote guard is the heartbeat timeout that follows `heardAt`, the last contact with a leader or the
+ * member's start. A leader's lease relies on its voters electing no other leader in that time.
  */
 export function onElectionTimer<M extends MachineTypes>(
   state: RaftState<M>,
