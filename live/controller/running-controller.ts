@@ -86,6 +86,10 @@ const DIRECTORY: NodeIndex = 0;
 /**
  * One controller on this machine. It runs the same process as the simulator, with a real clock, disk and
  * sockets.
+ *
+ * The constructor only connects the parts, whose callbacks read each other later. `start` then calls `listen`
+ * and `resume`. Between the two, `folder` is null: peer connections are closed, and requests to the process
+ * are queued. `stop` also cleans up after a failed start, so it must work at each of these stages.
  */
 export class RunningController {
   /** Resolves with the reason when the controller halts because continuing would be unsafe. */

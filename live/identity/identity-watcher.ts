@@ -37,8 +37,12 @@ export class IdentityWatcher {
   private validity: Validity;
   /** The reason why the files were last rejected, or null if they were accepted. */
   private refusal: string | null = null;
+  /** The time of the last expiry warning for `current`, in milliseconds since 1970, or -Infinity. */
   private warnedAt = -Infinity;
   private timer: NodeJS.Timeout | undefined;
+  /**
+   * The latest read. Each waits for the one before, so a rejection of `readFiles` would end all later ones.
+   */
   private reading: Promise<void> = Promise.resolve();
   private isStopped = false;
 

@@ -64,6 +64,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly settings: AnyMemberSettings<M>;
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
+  /** The names from the settings and of all peers that have connected, by node number. */
   private readonly names = new Map<NodeIndex, string>();
   private readonly initialMembers: readonly NodeIndex[];
   /**
@@ -86,14 +87,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly saved = { saves: 0, saveSeconds: 0 };
   /** The open data directory, or null until the member has started. */
   private folder: StateFolder<MemberDurable<Batched<M>>> | null = null;
+  /** The latest save, for which `release` waits before it closes the files. */
   private saving: Promise<void> = Promise.resolve();
+  /** The one call of `release`, which a stop, a halt and a failed start share. It is null before that. */
   private closing: Promise<void> | null = null;
+  /** The graceful stop, or null. It sets `end`, hands over leadership, awaits requests, and then closes. */
   private stopping: Promise<void> | null = null;
   /**
    * The error with which new requests are rejected once the member has stopped or halted. It is null while
    * the member runs.
    */
   private end: RaftError | null = null;
+  /** Settles `stopped`. Whichever of `stopGracefully` and `halt` sets `end` calls it, after closing. */
   private settle: { resolve(): void; reject(error: RaftError): void } = { resolve() {}, reject() {} };
 
   constructor(settings: AnyMemberSettings<M>, checked: CheckedSettings, identity: LoadedIdentity) {

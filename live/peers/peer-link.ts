@@ -75,7 +75,9 @@ export class PeerLink {
   private readonly events: LinkEvents;
   private readonly beat: NodeJS.Timeout;
   private heardAt = performance.now();
+  /** Whether `opened` has accepted the peer's hello. Until then, its addresses and messages are dropped. */
   private isAdmitted = false;
+  /** The first reason for closing, which `closed` receives when the socket has closed. */
   private reason: string | null = null;
 
   constructor(socket: TLSSocket, peer: PeerIdentity, own: Hello, events: LinkEvents) {

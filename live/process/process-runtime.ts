@@ -54,14 +54,21 @@ export class ProcessRuntime<T extends ProcessTypes> {
   private readonly armed: number[];
   private waiting: QueuedInput<T>[] = [];
   private readonly responseHandlers = new Map<number, (response: T['Response']) => void>();
+  /**
+   * The effects that steps have recorded and `perform` has not taken yet. `save` holds the postponed ones.
+   */
   private effects: Effect<T>[] = [];
+  /** The state after the last step. While `busy`, it may not be durable yet. */
   private current: T['State'] | undefined;
   /**
    * Whether inputs must be queued, because the process has not started, or steps or their save are in
    * progress.
    */
   private busy = true;
-  /** Whether the last step halted or threw, so that no further step may run. */
+  /**
+   * Whether a step halted or threw, so that no further step may run. The halt is itself an effect, so the
+   * earlier effects are still performed before it sets `stopped`.
+   */
   private halting = false;
   private stopped = false;
   private requests = 0;

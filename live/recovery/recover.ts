@@ -50,6 +50,9 @@ interface Source<M extends MachineTypes> {
  * Makes a stopped node the only member of a new cluster, with the data of a backup, or with its own data if
  * `backup` is null. If `confirm` declines, it changes nothing and returns null.
  *
+ * The old state and machine files are preserved first. The state file is replaced last and atomically, so
+ * that it never refers to files that are not restored yet.
+ *
  * @throws {StartError | StateFileError} if the node is running, or the data is missing
  */
 export async function recoverNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }>(

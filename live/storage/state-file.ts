@@ -27,11 +27,16 @@ export interface StateFileSettings<Image> extends StateFormat<Image> {
  */
 export class StateFile<Image> {
   private readonly settings: StateFileSettings<Image>;
+  /** The open file. It is null before the first save of a new file, and after `close`. */
   private file: FileHandle | null = null;
+  /** The state that the file holds. The next difference is computed from it, so it must not be mutated. */
   private last: Image | null = null;
   private ownGeneration: Generation | null = null;
   private size = 0;
-  /** The size in bytes at which the file is rewritten. */
+  /**
+   * The size in bytes above which the file is rewritten. `adopt` sets 0, because only a rewrite writes a
+   * header.
+   */
   private limit = 0;
   private saving: Promise<void> = Promise.resolve();
 

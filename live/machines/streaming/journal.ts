@@ -43,14 +43,21 @@ export function segmentName(first: number): string {
  * An on-disk log of the command batches that a streaming machine has applied, split into segment files. A
  * segment is valid up to the position at which the next one begins, and only the process that created it
  * appends to it. No segment is therefore ever truncated or overwritten, and a hard link preserves it.
+ *
+ * A batch counts in `position` as soon as it is added. It waits in `unwritten` until `write` queues a record,
+ * can be read once that record is in `locations`, and is certain to be durable after `flush`.
  */
 export class Journal {
   /** The total number of command batches up to the end of the journal, counted since the cluster began. */
   position: number;
   private readonly folder: string;
+  /** The written records, in the order of their positions. */
   private locations: RecordLocation[] = [];
   private unwritten: string[] = [];
   private unwrittenSize = 0;
+  /**
+   * The segment being appended to. It is null after `open` and `rotate`, until the next record creates one.
+   */
   private segment: { readonly first: number; readonly file: FileHandle; size: number } | null = null;
   /** The queue of file operations, which run one at a time. After a failure, it stays rejected. */
   private work: Promise<void> = Promise.resolve();

@@ -33,6 +33,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   private readonly port: HostPort<M>;
   private readonly catchUp: CatchUp<M>;
   private folder = '';
+  /** The live copy, which commands and queries use. It is null until `open`, and `adopt` replaces it. */
   private opened: StateCopy<M> | null = null;
   /**
    * The state copy that is being built from a leader's snapshot. `isOver` returns true once it must no longer
@@ -85,6 +86,11 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     }
   }
 
+  /**
+   * Flushes the journal before `write`, so that a saved snapshot never refers to batches that a crash can
+   * lose. `saved` changes only after `write`, because until then a restart needs the files of the previous
+   * one.
+   */
   async save(state: unknown, write: () => Promise<void>): Promise<void> {
     if (state === this.saved) return write();
     await this.live.journal.flush();
