@@ -32,7 +32,12 @@ const MIN_SHARE = 0.2;
 /** The number of trials that the search for one disturbance may run before the next search gets its turn. */
 const RUNS_IN_TURN = 60;
 
-/** Determines by experiment why clients waited in a run. Its partial results can be read at any time. */
+/**
+ * Determines by experiment why clients waited in a run. Its partial results can be read at any time.
+ *
+ * It runs nothing itself: `search` and `look` yield trials, and the caller passes back each outcome. Only
+ * `search` fills the public fields. A part is a fault or an operator's request, and a calm run has no parts.
+ */
 export class Explainer {
   /** The waiting times of clients without faults, or null if they have not been measured. */
   usual: Baseline | null = null;

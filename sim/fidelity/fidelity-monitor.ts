@@ -41,7 +41,9 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   private readonly nodes: NodeRecord<T>[] = [];
   private readonly links: LinkRecords;
   private readonly byName = new Map<string, NodeRecord<T>>();
+  /** Whether `onConditions` has seen the recovery begin, and has ended all faults in the model. */
   private isRecovering = false;
+  /** The number of deliveries that `flush` has not yet reported as checks. */
   private unreported = 0;
 
   constructor(profile: WorldProfile, view: WorldView<T>, report: Reporter, property: string) {
@@ -285,7 +287,10 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     for (const node of this.nodes) node.heal(this.view.now);
   }
 
-  /** Recomputes the expected condition of all links and disks from the active faults. */
+  /**
+   * Recomputes the expected condition of all links and disks from the active faults. It must follow every
+   * change of `faultTracker`, because the checks read the stored conditions.
+   */
   private refresh(): void {
     const { now } = this.view;
     this.links.refresh(this.faultTracker, now);

@@ -8,7 +8,10 @@ import { TimerTracker } from './timer-tracker.ts';
 
 const MILLION = 1_000_000;
 
-/** The fidelity monitor's record of a node. */
+/**
+ * The expected condition of a node, which `FidelityMonitor` builds from its hooks. Times are true times,
+ * except for `lastReading`, and -1 means that there is none.
+ */
 export class NodeRecord<T extends ProcessTypes> {
   readonly node: NodeIndex;
   up = false;
@@ -16,6 +19,7 @@ export class NodeRecord<T extends ProcessTypes> {
   readonly disk = new DiskTracker<T>();
   readonly timers = new TimerTracker();
   readonly armed = new ArmedFaultTracker();
+  /** The end of the latest pause. It stays set after the pause, because `wasJustUnblocked` needs it. */
   pausedUntil: Micros = -1;
   private readonly clockStops = new ClockStopTracker();
   /** Whether a save has started and is not yet durable. */
@@ -31,6 +35,10 @@ export class NodeRecord<T extends ProcessTypes> {
   private readonly usualPpm: number;
   private ppm: number;
   private readonly usualLatency: MicrosRange;
+  /**
+   * The latency under the active slow-disk faults, or null. The monitor rebuilds it when faults change: it
+   * calls `resetDiskLatency`, then `slowDisk` for each fault, and `refreshSave` last.
+   */
   private slowest: MicrosRange | null = null;
   /** The minimum and maximum duration of the save in progress. */
   private saveMin: Micros = 0;

@@ -31,6 +31,10 @@ interface WatchedObject<State, Input, Output> {
   readonly search: LinearizationSearch<State, Input, Output>;
   /** The operations on this object, at the same indexes as in the `Timeline` that its search uses. */
   readonly operations: Operation<Input, Output>[];
+  /**
+   * The events in history order: `2 * i` invokes operation `i`, and `2 * i + 1` is its result. A failed
+   * operation is removed from here, but keeps its index in `operations`.
+   */
   readonly order: number[];
 }
 
@@ -52,6 +56,10 @@ export class LinearizabilityWatch<State, Input, Output> {
   /** The keys of the objects whose last search reached the step limit. */
   private readonly undecided = new Set<string | number>();
   private bad: BadWindow<Input, Output> | null = null;
+  /**
+   * The number of invocations and results so far, on all objects. An operation's id is its invocation's
+   * position.
+   */
   private position = 0;
 
   constructor(

@@ -17,7 +17,7 @@ import { Symmetry } from './symmetry.ts';
 
 /** A state of the whole system. */
 export interface SystemState {
-  /** One condition for each node, by its index. */
+  /** The local state of each node, by its index. Its `state` is undefined while the node is down. */
   readonly locals: readonly LocalState[];
   /** The messages that can be delivered, sorted by digest. */
   readonly network: readonly Stimulus[];
@@ -102,6 +102,9 @@ export class StateSpace {
   high = 0;
   private readonly subject: SearchSubject;
   private readonly steps: NodeSteps;
+  /**
+   * The limit of each search bound. It, `unreached` and `boundDigests` are indexed like `SystemState.used`.
+   */
   private readonly limits: readonly number[];
   /**
    * The name of each search bound that has not yet prevented a step. An entry becomes null once its bound has
@@ -110,7 +113,9 @@ export class StateSpace {
   private readonly unreached: (BoundName | null)[];
   /** The digest that one use of each bound adds to a fingerprint. */
   private readonly boundDigests: readonly Digest[];
+  /** The buffer that each call of `sumsAfter` overwrites. */
   private readonly sums: number[];
+  /** The state whose messages `isInNetwork` has stamped with the current `mark`. */
   private marked: SystemState | null = null;
   private mark = 0;
 
@@ -270,6 +275,10 @@ export class StateSpace {
     else this.markReached(DUPLICATES);
   }
 
+  /**
+   * Adds a move for each useful outcome of a step. Outcome 0 is the whole step, and the others crash at a
+   * save.
+   */
   private addOutcomes(
     state: SystemState,
     stimulus: Stimulus,

@@ -59,7 +59,9 @@ export class Walk {
   private readonly space: StateSpace;
   private readonly random: Stream;
   private readonly profile: WalkProfile;
+  /** The sent messages that wait to be drawn. Unlike `state.network`, this list only guides the draws. */
   private readonly inFlight: Stimulus[];
+  /** The messages that were drawn and held back. `changeNetwork` may return them to `inFlight`. */
   private readonly deferred: Stimulus[] = [];
   private state: SystemState;
   /** The node whose messages are all deferred, or -1. */
@@ -95,6 +97,7 @@ export class Walk {
     return false;
   }
 
+  /** Draws one event, and returns its alternative moves. An empty list counts as a miss. */
   private draw(): readonly Move[] {
     const { space, random, profile, state, inFlight, isolatedNode } = this;
     const old = random.chance(profile.old) ? this.oldMessage() : [];

@@ -46,9 +46,13 @@ export interface Span {
 export class ClientWaits implements Monitor<ProcessTypes> {
   /** The time at which the first client was served, or Infinity if none has been. */
   servedFrom: Micros = Infinity;
+  /**
+   * The counted waits, pending or ended. `end` updates a wait in place, and a discarded one stays pending.
+   */
   private readonly known = new Set<ClientWait>();
   private readonly view: WorldView<ProcessTypes>;
   private readonly terms: ClientTerms;
+  /** The pending waits for requests of the plan, by request id. */
   private readonly open = new Map<number, ClientWait>();
   /** The pending wait of each client, for systems whose clients send requests by themselves. */
   private readonly waiting = new Map<NodeIndex, ClientWait>();

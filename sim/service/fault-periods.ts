@@ -47,6 +47,9 @@ export class FaultPeriods implements Monitor<ProcessTypes> {
   /**
    * The faults that have stopped each node or are about to, keyed by node name. A process can keep running
    * for a while after a signal.
+   *
+   * The period of a fault on a running node therefore begins with no length. `onStop` reopens the node's
+   * latest period, and `onStart` ends all of them.
    */
   private readonly stopping = new Map<string, OpenPeriod[]>();
   private readonly down = new Set<string>();

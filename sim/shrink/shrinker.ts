@@ -19,6 +19,9 @@ export class Shrinker<C, F> {
   /** Every result that the search has received, including those of skipped candidates. */
   private readonly results: (Failing<C, F> | null)[] = [];
   private readonly tried = new Set<string>();
+  /**
+   * The search's latest output. `skipTried` follows each advance, so that its candidate is not in `tried`.
+   */
   private step: IteratorResult<C, Failing<C, F>>;
   private found: Failing<C, F>;
   private tries = 0;

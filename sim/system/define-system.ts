@@ -79,16 +79,22 @@ export function defineSystem(
   if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
   const objectives = objectivesOf(read);
   const configured = createConfigurer(definition);
+  // The system when no setting is stated. A run gets its own from `configured(input.settings)`.
   const standard = configured(settingsOf(settings, {}, () => streams(0).stream('generate/settings')));
   const faults = drawnFaults(definition.faults, definition.atMost);
   const { programs, names } = standard;
   const [program] = programs;
+  // The loader of programs sets `behavior` through `learn`, and then `currentCalibration` through
+  // `calibrate`. Both affect what a seed generates, and `sampleRequests` is drawn before either is set.
   let behavior: ProgramProfile = { delays: [], syncing: [] };
   const own = new CustomInputs(definition, (input) => configured(input.settings).systemFor(input));
   const isService = standard.databases.length > 0 || programs.some(({ isClient }) => isClient === true);
   const generator = serviceFaultsOf(programs);
   let onBuild: ((nodes: ConfiguredSystem['specs']) => void) | null = null;
   let currentCalibration: Calibration | null = null;
+  // Generates a seed's input in stages, each of which takes the result of the one before. A null
+  // `calibration` skips `asService` and the stages of the startup. `length` is that of the chaos phase, in
+  // microseconds.
   const draw = (
     calibration: Calibration | null,
     seed: number | string,

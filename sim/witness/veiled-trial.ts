@@ -45,6 +45,7 @@ class MaskedView<T extends ProcessTypes> {
   readonly view: WorldView<T>;
   private readonly whole: WorldView<T>;
   private readonly mask: EventMask;
+  /** The number of the violating event. */
   private readonly last: number;
   private readonly seenAtLast = new Set<NodeIndex>();
 
@@ -69,7 +70,10 @@ class MaskedView<T extends ProcessTypes> {
     return this.seenAtLast;
   }
 
-  /** Whether the node's current event is visible to the monitor. */
+  /**
+   * Whether the node's current event is visible to the monitor. In the last event, the call also adds the
+   * node to `seenAtLast`, so that `view` shows its true state from then on.
+   */
   isVisible(node: NodeIndex): boolean {
     const { events } = this.whole;
     if (events === this.last) this.seenAtLast.add(node);
@@ -92,6 +96,7 @@ export class VeiledTrial<T extends ProcessTypes> {
    * involved in the violating event. It is filled only by a trial that hides nothing.
    */
   makers: readonly number[] = [];
+  /** Attach it to a rerun of the failed run. `isSame` and `makers` are valid after that run. */
   readonly watch: Watch<T>;
 
   constructor(family: PropertyFamily<T>, violation: Violation, mask: EventMask, log: StateLog<T>) {

@@ -28,7 +28,12 @@ class Tally implements Counter {
   exercised = 0;
   /** Whether a violation was discarded, so that the run says nothing about the property. */
   isExcused = false;
+  /** Whether the result is waived if the property is never exercised. */
   hadNothingToCheck = false;
+  /**
+   * The first reason why a monitor could not decide, or null. It waives the result, unless that is a
+   * violation.
+   */
   undecided: string | null = null;
 
   constructor(info: PropertyInfo) {
@@ -204,6 +209,10 @@ export class PropertyChecker<T extends ProcessTypes> {
     return measures;
   }
 
+  /**
+   * Keeps the first violation of a selected property that no monitor excuses. The rest of the current event
+   * still runs, because the world reads `endsRun` only after it.
+   */
   private recordViolation(property: string, found: ViolationDetail): void {
     if (this.found !== null || this.unselected.has(property)) return;
     const tally = this.tallyOf(property);
@@ -249,6 +258,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     return tally;
   }
 
+  /** Creates the reporter of the monitor that gets this index in `monitors`, by which `wake` finds it. */
   private reporter(monitor: number): Reporter {
     return {
       exercise: (property, times = 1) => {

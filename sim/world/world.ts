@@ -57,6 +57,7 @@ export class World<T extends ProcessTypes> {
   readonly view: WorldView<T>;
   readonly additions: Additions<T>;
   private readonly spec: RunSpec<T>;
+  /** The true time at which the run ends, which `prolong` may raise. It is Infinity for an explicit order. */
   private end: Micros;
   private readonly world: WorldState<T>;
   private readonly checker: PropertyChecker<T>;
@@ -234,6 +235,11 @@ export class World<T extends ProcessTypes> {
     return this.checker.observed;
   }
 
+  /**
+   * Passes an event to its handler, which then owns it: the handler releases it to the pool or queues it
+   * again. Returns whether the event counts as a step, in which case the handler has called
+   * `WorldState.handle`.
+   */
   private dispatch(event: WorldEvent<T>): boolean {
     switch (event.kind) {
       case MESSAGE:
@@ -347,6 +353,7 @@ export class World<T extends ProcessTypes> {
     if (storm !== null) this.checker.eventLimitExceeded(storm);
   }
 
+  /** Ends a run that has reached its end or has stalled. Only such a run calls the monitors' `onEnd`. */
   private finish(at: Micros): void {
     if (!this.wakeUntil(at)) return;
     this.isOver = true;

@@ -9,8 +9,13 @@ const INITIAL_BUCKETS = 64;
  * operations. It is also dead if a stored one is identical except for having more optional operations.
  */
 export class DeadConfigurations {
+  /** The number of 32-bit words in one set of operations. */
   readonly setLength: number;
   private readonly rowLength: number;
+  /**
+   * One row for each configuration: its position, its state id, the required set and the optional set. There
+   * is room for as many rows as there are buckets, which is a power of two.
+   */
   private rows: Int32Array;
   private count = 0;
   /**

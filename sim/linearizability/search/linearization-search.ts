@@ -42,7 +42,16 @@ export class LinearizationSearch<State, Input, Output> {
   furthest = 0;
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly timeline: Timeline<State, Input, Output>;
+  /**
+   * The stack of configurations, which stays between calls of `run`. `frame.ts` defines the terms `frontier`,
+   * `chained` and `unseen`. A frame's required set is at `path.sets(frame)` in `path.bits`, and its optional
+   * set follows `setLength` words later. `path.push` may replace `path.bits`, so read it again afterwards.
+   */
   private readonly path: Path<State>;
+  /**
+   * The operation that each bit stands for. It follows the path, so frames are popped only through
+   * `backtrack`.
+   */
   private readonly slots: SlotTable<Input, Output>;
   private dead = new DeadConfigurations(1);
   private readonly lookahead: Lookahead<State, Input, Output>;
@@ -285,6 +294,9 @@ export class LinearizationSearch<State, Input, Output> {
     return true;
   }
 
+  /**
+   * Spends one step of the budget. Returns the state after the operation, or undefined if it is impossible.
+   */
   private step(
     state: State,
     { input, output }: OperationSpan<Input, Output>,
@@ -294,7 +306,10 @@ export class LinearizationSearch<State, Input, Output> {
     return this.model.step(state, input, output);
   }
 
-  /** Whether the configuration that the search has just reached is known to have no linearization. */
+  /**
+   * Whether the configuration that the search has just reached is known to have no linearization. It also
+   * sets `frame.stateId`, under which `run` later records the frame as dead.
+   */
   private isDead(frame: Frame<State>, budget: StepBudget): boolean {
     const { path, dead, lookahead, slots } = this;
     frame.stateId = this.idOf(frame.state);

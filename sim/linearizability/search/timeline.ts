@@ -20,9 +20,14 @@ export interface OperationSpan<Input, Output> {
   readonly previousInSlot: number;
   /** Whether the operation definitely had no effect. */
   failed: boolean;
+  /**
+   * Whether the operation never changes a state. This field and the following ones depend on `output`, so
+   * `classify` computes them at the invocation and again at the return.
+   */
   observes: boolean;
   /** Whether the operation is valid in every state. */
   isTotal: boolean;
+  /** Whether the operation is valid in every state, and always leads to the same one. */
   overwrites: boolean;
   /** The operation's equivalence class. Operations of the same class are interchangeable. */
   kind: number;

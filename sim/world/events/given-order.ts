@@ -54,15 +54,20 @@ interface OrderParts<T extends ProcessTypes> {
  * the events that the order names.
  */
 export class GivenOrder<T extends ProcessTypes> {
+  /** The clock that all nodes share. Only a timer step advances it, by that timer's maximum delay. */
   readonly clock = new SteppedClock(0, 0);
   /** The numbers, from 1, of the steps that could not occur. */
   readonly skipped: number[] = [];
   private readonly order: EventOrder;
+  /** Null until `attach`, because the world needs its queue before these parts exist. */
   private parts: OrderParts<T> | null = null;
+  /** The events that `pop` returns before it begins the next step, whatever times they were pushed with. */
   private readonly due: WorldEvent<T>[] = [];
+  /** Every message so far, with the value of `taken` when it was sent. A delivery does not remove it. */
   private readonly sent: { readonly step: number; readonly event: WorldEvent<T> }[] = [];
   /** The maximum delay with which each timer was last set, keyed by node and timer. */
   private readonly delays = new Map<string, Micros>();
+  /** The number of steps begun, including skipped ones. It is 0 during the automatic starts. */
   private taken = 0;
   private time: Micros = 0;
 
@@ -81,6 +86,7 @@ export class GivenOrder<T extends ProcessTypes> {
     return this.order.find(({ node }) => node === name)?.kind === 'start';
   }
 
+  /** Takes an event from the world. A timer's event is not stored, because `fire` finds it in its slot. */
   push(event: WorldEvent<T>): void {
     if (event.kind === MESSAGE || event.kind === CLIENT_REQUEST) this.sent.push({ step: this.taken, event });
     else if (event.kind !== TIMER) this.due.push(event);

@@ -54,6 +54,7 @@ type Body<T extends ProcessTypes> =
  */
 export class EffectList<T extends ProcessTypes> {
   length = 0;
+  /** The number of `SAVE` effects in the list. `KEEP` effects do not count. */
   saves = 0;
   readonly op: number[] = [];
   /** The operand of each effect: a receiver, a timer, a request id, or the start or end of a save. */
@@ -113,8 +114,16 @@ export class EffectListPool<T extends ProcessTypes> {
 
 /**
  * The outbox that records a process's effects in a list. An invalid effect throws an error into the process.
+ *
+ * All nodes of a world share one outbox. `World` connects its callbacks once, and `EventDispatcher.outboxOf`
+ * sets the fields of the stepping node before each step: `timers` for every process, and those from `disk` to
+ * `node` only for programs.
  */
 export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
+  /**
+   * The effects of the current step. `EffectExecutor` then clears the list, or replaces it if the node holds
+   * it.
+   */
   list: EffectList<T>;
   readonly nodes: readonly string[];
   /** The timer names of the process that is taking the step. */
@@ -128,6 +137,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   armed: readonly ArmedFault[] = [];
   powerLosses = 0;
   version: NodeVersion | null = null;
+  /** The number of the current event in the run. */
   event = 0;
   /** The node that takes the step. */
   node: NodeIndex = 0;
@@ -202,6 +212,10 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
     return ended;
   }
 
+  /**
+   * Returns the armed crash that the step's latest disk event triggers, or null. `left` is counted down only
+   * when the effects are performed, so it is compared with the number of such events in the step so far.
+   */
   takeCrash(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null {
     for (const armed of this.armed) {
       const { fault, on, left } = armed;

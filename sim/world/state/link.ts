@@ -29,7 +29,12 @@ export interface LinkProfile {
 /** The profile of a link between two nodes on the same host. Network faults do not affect it. */
 export const LOOPBACK: LinkProfile = { latency: [20, 20], loss: 0, duplicate: 0 };
 
-/** A directed link between two nodes, with its current condition. */
+/**
+ * A directed link between two nodes, with its current condition.
+ *
+ * `impose` and `lift` change only that condition. Their caller must then call `Network.settle`, which applies
+ * the change to the held and slowed messages.
+ */
 export class Link<T extends ProcessTypes> {
   readonly from: NodeIndex;
   readonly to: NodeIndex;
@@ -37,6 +42,8 @@ export class Link<T extends ProcessTypes> {
   readonly asks: boolean;
   private readonly profile: LinkProfile;
 
+  // `recompute` derives the fields from `cut` to `latencyMax` from `profile` and `effects`. `loss` and
+  // `duplicate` are probabilities for each message.
   cut = false;
   clogged = false;
   loss: number;

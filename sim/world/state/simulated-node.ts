@@ -46,6 +46,7 @@ export interface ArmedFault {
   readonly on: FaultTrigger['on'] | 'change' | SessionPhase;
   /** The index of the message kind that triggers the fault, or -1 for any kind. */
   readonly messageKind: number;
+  /** The number of triggers until the fault is injected, including the one that injects it. */
   left: number;
   /** Whether the process has already terminated itself for this fault, and needs no signal. */
   isTaken?: boolean;
@@ -54,6 +55,15 @@ export interface ArmedFault {
 /**
  * The simulator's state of one node: its process, power, disk, timers and inbox, and the effects of its last
  * step that still wait for a save to become durable.
+ *
+ * Other components write its fields. `EventDispatcher` starts the node, `EffectExecutor` performs its saves
+ * and holds its effects, and `FaultInjector` pauses it. The object outlives a crash, so a new field that a
+ * crash must clear needs a line in `NodePower.stop`. Times are true times, not readings of `clock`.
+ *
+ * A save that takes time has three stages:
+ * - It begins: `saving`, `savingSince`, `pendingSave` and `held` are set together.
+ * - It becomes durable: `pendingSave` moves to `disk`, and all of them but `held` are reset.
+ * - The effects in `held` are performed, at once or when a pause ends. They may begin the next save.
  */
 export class SimulatedNode<T extends ProcessTypes> {
   readonly index: NodeIndex;
@@ -79,27 +89,35 @@ export class SimulatedNode<T extends ProcessTypes> {
   up = false;
   paused = false;
   pausedUntil: Micros = 0;
-  /** The time until which a crash keeps the node's program down while its machine is up. */
+  /**
+   * The time until which a crash keeps the node's program down while its machine is up. It is Infinity for a
+   * crash without a duration, and is unrelated to `held`.
+   */
   heldUntil: Micros = 0;
   /** The fault that paused the node, or null. */
   pause: Fault | null = null;
-  /** The event that completes the save in progress, or null if there is none. */
+  /**
+   * The event that completes the save in progress, or null. Any other `DURABLE` event of the node is stale.
+   */
   saving: WorldEvent<T> | null = null;
+  /** The time at which the save in progress began, or -1 if there is none. */
   savingSince: Micros = -1;
   /** Whether the save in progress started while a fault slowed the disk. */
   savingSlowly = false;
   /**
-   * Whether inputs must wait in the inbox, because the node is paused, is saving, or has not yet performed
-   * all effects of its last step.
+   * Whether inputs must wait in the inbox. It stores `paused || held !== null`. Code that sets either also
+   * sets this flag. Code that clears either on a running node must call `ReadyList.update`, which recomputes
+   * the flag and gets the inbox handled.
    */
   busy = false;
   /**
-   * Whether the node is in the `ReadyList`, the queue of nodes that can handle an input from their inbox now.
+   * Whether the node is in the `ReadyList`, which alone writes this flag. It is not the opposite of `busy`: a
+   * node that becomes busy or goes down stays listed until its turn comes.
    */
   ready = false;
   /**
-   * Increases at every start and stop, so that events which were scheduled for an earlier incarnation can be
-   * recognized.
+   * Increases at every start and stop, and to cancel a scheduled start. A `START` or `RESUME` event that
+   * carries an earlier value is stale.
    */
   run = 0;
   starts = 0;
@@ -119,11 +137,13 @@ export class SimulatedNode<T extends ProcessTypes> {
   diskSlow: MicrosRange[] = [];
   /** Whether a full disk crashed the node, so that it restarts when the fault ends. */
   isDownForFullDisk = false;
+  /** The faults that wait for a trigger at this node. They are discarded when it goes down. */
   armed: ArmedFault[] = [];
 
   /**
    * The effects of the last step that must wait until a save is durable, from the index `heldAt` on.
-   * `heldSaves` counts the saves among them.
+   * `heldSaves` counts the saves among them, and `heldInput` is the step's input for the monitors, or null
+   * for a start. These three are meaningless while `held` is null.
    */
   held: EffectList<T> | null = null;
   heldAt = 0;
@@ -142,6 +162,10 @@ export class SimulatedNode<T extends ProcessTypes> {
    */
   readonly requests = new Map<number, NodeIndex>();
 
+  /**
+   * `cohosted` is an earlier node whose program names the same `machine`. The two share `host` and `clock`.
+   * Each has its own `disk`, `diskFull` and `diskSlow`, so disk faults and `keep` update all of `host.nodes`.
+   */
   constructor(
     index: NodeIndex,
     spec: NodeSpec<T>,

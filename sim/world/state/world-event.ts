@@ -5,7 +5,10 @@ import type { ProcessTypes } from '../../process/process.ts';
 /** A message, a request or a response. */
 export type Payload<T extends ProcessTypes> = T['Message'] | T['Request'] | T['Response'];
 
-/** The kind of an event. Kinds are small integers, because they are compared and hashed for every event. */
+/**
+ * The kind of an event. Kinds are small integers, because they are compared and hashed for every event.
+ * `WorldState.mark` gives a kind four bits, and renumbering a hashed kind changes the hashes of runs.
+ */
 type EventKind = number;
 
 /**
@@ -56,16 +59,19 @@ export const PROBES: EventKind = 15;
  */
 export class WorldEvent<T extends ProcessTypes> implements Queued<WorldEvent<T>> {
   time: Micros = 0;
+  /** The link of the one list that holds the event: in the queue, an inbox, a clogged link or the pool. */
   next: WorldEvent<T> | null = null;
   kind: EventKind = 0;
   /** The index of the node that the event affects. */
   node = 0;
-  /** The index of the sender, if there is one. */
+  /** The index of the sender, or -1 for a request that no node has sent, such as one of the plan. */
   from = 0;
   number = 0;
   /**
    * A counter that reveals a stale event: for a message, how often its link had been cut when it was sent
    * (the link's `epoch`); for a timer, its `generation` when it fired.
+   *
+   * For a `FLAP`, it is 1 to go down and 0 to come up.
    */
   stamp = 0;
   sentAt: Micros = 0;
@@ -81,6 +87,7 @@ export class WorldEvent<T extends ProcessTypes> implements Queued<WorldEvent<T>>
 export class EventPool<T extends ProcessTypes> {
   private free: WorldEvent<T> | null = null;
 
+  /** Returns an event whose other numbers may be left from its last use. Set all that its kind needs. */
   take(time: Micros, kind: EventKind, node: number): WorldEvent<T> {
     const event = this.free;
     if (event === null) {
@@ -98,7 +105,7 @@ export class EventPool<T extends ProcessTypes> {
     return event;
   }
 
-  /** Returns an event to the pool. */
+  /** Returns an event to the pool. Read its fields first, because the next `take` reuses it. */
   release(event: WorldEvent<T>): void {
     event.payload = undefined;
     event.next = this.free;
