@@ -77,6 +77,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
   async execute(request, show, host, backend) {
     const { scenario, mutant } = request;
     const opened = await backend.backendFor(scenario, mutant);
+    // `backendFor` returns the built-in backend itself if the scenario names no system to load.
     if (opened === backend) throw notSearchableError(scenario);
     const report = await explore(request, { ...host, mutant }, opened);
     if (show.json) show.document(searchDocument(report));

@@ -20,7 +20,9 @@ interface OpenForm {
   /** Whether the form follows the discard marker `#_`. */
   readonly isDiscarded: boolean;
   length: number;
+  /** The number of open brackets of any kind. */
   depth: number;
+  /** Whether the scan is inside a string. */
   inText: boolean;
 }
 
@@ -49,7 +51,9 @@ class FormScanner {
   /** The map that the last call of {@link next} completed, or null if it completed none. */
   found: Excerpt | null = null;
   private open: OpenForm | null = null;
+  /** The number of open lists and vectors around the maps. */
   private lists = 0;
+  /** The number of `#_` markers whose forms have not begun yet. */
   private discards = 0;
 
   /** Scans a line from the index `from`, and returns the index at which it stopped. */

@@ -52,6 +52,9 @@ export interface MutantsRequest extends Request, JunitOptions {
  * The unmodified code then runs with the seeds that were needed, because a seed that also fails without the
  * bug proves nothing. For a missed bug, the campaign's hashes with and without it show whether any run
  * reached it.
+ *
+ * A finding's `first` is null for a missed bug. It is stored before that comparison supplies its `miss`, so
+ * Ctrl-C can leave it without one. The command counts as interrupted only if Ctrl-C has left work undone.
  */
 export async function findMutants(
   request: MutantsRequest,
