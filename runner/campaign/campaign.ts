@@ -71,6 +71,13 @@ export function runCampaign(
   );
 }
 
+/**
+ * Counts the runs, explains the failures, and then writes the HTML report and the shard file.
+ *
+ * The `RunSource` fills `tally`, `inputs` and `hashes`. It counts in seed order without gaps, so the next
+ * seed is always `from + tally.runs`, on which resuming relies. `record` is the progress file for `--resume`.
+ * It covers only the counting, and is removed before the failures are explained unless Ctrl-C cut that short.
+ */
 async function executeCampaign(
   request: CampaignRequest,
   host: Host,

@@ -27,7 +27,11 @@ import { isToBeShrunk, shrinkFailure } from '../shrink/shrink-failure.ts';
 import { chooseSeed } from './choose-seed.ts';
 import { recheckedRun } from './rechecked-run.ts';
 
-/** A run with its report, and the shrunk run if there is one. */
+/**
+ * The report of a run, which includes the shrunk run if there is one. `context` explains the violation, and
+ * is null for a run that passes. Only `SeedListener.executed` can get a violation with a null `context`,
+ * which means that Ctrl-C came before the report was written.
+ */
 export type SeedResult = Pick<ExecutedRun, 'report' | 'context'>;
 
 /** Receives what is known of a run before {@link runSeed} returns or throws. */
@@ -41,9 +45,19 @@ export interface SeedListener {
 }
 
 /**
- * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports, and shrinks the run.
+ * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports.
  *
- * @throws {CommandError} if there is no verdict, or the files cannot be written
+ * A scenario file is stale if another version of the simulator has shrunk it. Its failure may now need other
+ * timings, so if the requested run (`own`) passes, `recheckedRun` tries variations. One that fails replaces
+ * the requested run, and `found.varied` is then its scenario.
+ *
+ * A failure is shrunk unless `shrinkMs` is 0 or the scenario is already shrunk. Such a scenario is shrunk
+ * again only with `shrinksAgain` (`--shrink-for` or `--keep`), or if a variation has failed.
+ *
+ * `--keep` acts in two places. `shrinkFailure` stores the shrunk scenario of a failure, so a failure that is
+ * not shrunk is not kept. `keepFixed` stores the given shrunk scenario if its run passes.
+ *
+ * @throws {CommandError} if there is no verdict, the files cannot be written, or Ctrl-C prevents the report
  */
 export async function runSeed(
   request: RunRequest,
@@ -92,7 +106,7 @@ export async function runSeed(
     }
     const report = { ...found.report, ...(await waitsAfterRun(found, request, host, interrupt)) };
 
-    // A stale file is shrunk again, so that there is one to replace it.
+    // A stale file that fails only with varied timings is shrunk again, so that there is one to replace it.
     const shrinksAgain = request.shrinksAgain === true || found.varied !== undefined;
     let result: SeedResult;
     if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {

@@ -51,9 +51,16 @@ const PASSED_KEPT = 20;
  */
 const EVENTS_PER_REPLAYED_ATTEMPT = 5;
 
+/** The position that `yieldNow` gets while no run is in progress. */
 const BETWEEN_RUNS = { now: 0, events: 0 };
 
-/** The search for a smaller run that fails in the same way. */
+/**
+ * The search for a smaller run that fails in the same way.
+ *
+ * `smallestRun` calls `reduce`, `makeRobust` and `nearestPass` in this order. It ends a phase by throwing
+ * from `yieldNow`, and also reads `best` there, so the fields must be consistent at each such call. A helper
+ * thread has its own instance and calls only `run`, which must not depend on the progress of the search.
+ */
 export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   effort: ShrinkEffort = { runs: 0, events: 0 };
   private readonly start: C;
@@ -162,8 +169,9 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   }
 
   /**
-   * Yields the violations of the candidates in order. It calls `yieldNow` before each, whichever thread ran it, so that a
-   * budget of work always ends at the same candidate.
+   * Yields the violations of the candidates in order: null for one that passes, and undefined for an invalid
+   * one. It calls `yieldNow` before each, whichever thread ran it, so that a budget of work always ends at
+   * the same candidate.
    */
   private async *trials(
     candidates: Iterable<C>,

@@ -21,6 +21,8 @@ import type { FailedRun } from './smallest-run.ts';
 /**
  * Whether a failure of this scenario should be shrunk. A scenario that is already shrunk is usually run just
  * to see the failure, so it is shrunk again only on request.
+ *
+ * A `shrinkMs` of 0 disables shrinking, and null selects the default budget.
  */
 export function isToBeShrunk(
   { shrinkMs, shrinksAgain = false }: Pick<RunOptions, 'shrinkMs' | 'shrinksAgain'>,
@@ -92,6 +94,9 @@ const HOLDS_SEED = /^seed:/m;
 /**
  * Writes the scenario file, trace and report of a shrunk run. `preparedOf` returns the run that the file
  * describes, and `original` identifies the run that was shrunk.
+ *
+ * It repeats the run with a trace, and adds it to the original's HTML report. With `--keep`, it then stores
+ * the scenario as a regression test.
  */
 export async function writeShrunk(
   smallest: SmallestRun,

@@ -74,10 +74,12 @@ export class ShrinkThreads {
   private readonly size: number;
   private readonly startAt: number;
   private pool: ThreadPool<Task, CandidateResult | null> | null = null;
+  /** The start of the threads, or null until the first call of `hasCapacity` from `startAt` on begins it. */
   private starting: Promise<void> | null = null;
   /** The number of tasks that the threads can take at once. It is 0 until they have loaded the system. */
   private capacity = 0;
   private readonly running = new Set<Promise<unknown>>();
+  /** Whether the threads take no more candidates, because they were closed or one has failed. */
   private isOver = false;
 
   constructor(options: RunOptions, { digest }: Pick<OpenScenario, 'digest'>, host: Host) {
@@ -124,6 +126,10 @@ export class ShrinkThreads {
       void this.run(null).then(() => (this.capacity += TASKS_PER_THREAD));
   }
 
+  /**
+   * Resolves with null if the task was cancelled or threw. The main thread runs such a candidate if it needs
+   * it.
+   */
   private run(task: Task): Promise<CandidateResult | null> {
     if (this.pool === null) throw new Error('a candidate was given to threads that have not started');
     const result = this.pool

@@ -97,6 +97,10 @@ async function openedSystem(
 /**
  * Opens a scenario of a system: for single runs, campaigns and gates.
  *
+ * The system's form reads its scenarios, and turns them into inputs. `digest` identifies the scenario for
+ * `--resume` and for worker threads, so a change to what it hashes invalidates saved campaigns. `stale` is
+ * set for a scenario that another version of the simulator has shrunk, and offers it with varied timings.
+ *
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(

@@ -329,7 +329,12 @@ function singleValueRange(value: number): Range {
   return [value, value];
 }
 
-/** Converts an input to the scenario that reproduces it, with its seed and without default values. */
+/**
+ * Converts an input to the scenario that reproduces it, with its seed and without default values.
+ *
+ * `inputOf` must turn the printed result back into an equal input, or the shrunk run gets no file (`fileOf`
+ * in `plain-form.ts`). A new field of the input therefore belongs in `FIELDS` and in both functions.
+ */
 export function scenarioOf(
   title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
   { seed, profile, plan, span, settings = {}, objectives, order }: SystemInput,

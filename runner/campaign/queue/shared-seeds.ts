@@ -29,7 +29,12 @@ const POLL_BATCH = 64;
 /** How often a range is attempted if a worker fails for a reason other than the runs. */
 const ATTEMPTS = 3;
 
-/** Puts a campaign's seed ranges into the queue, and returns the workers' results in seed order. */
+/**
+ * Puts a campaign's seed ranges into the queue, and returns the workers' results in seed order.
+ *
+ * A job's id is derived from its first seed, so `due` identifies the next job. A worker may return only the
+ * start of a range, after it has queued the rest as a new job. `due` can therefore lie inside `ahead[0]`.
+ */
 export class SharedSeeds {
   private readonly campaign: QueuedCampaign;
   private readonly campaigns: Queue;

@@ -31,10 +31,12 @@ interface SeedRunConsumer {
  */
 export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: SeedRunConsumer): Promise<void> {
   const chunks = new SeedChunks(seeds, pool.size);
+  // `waiting` holds the finished chunks by their first seed, and `due` is the next seed for the consumer.
   const waiting = new Map<number, CompletedRange>();
   let due = seeds.from;
   let done = 0;
   let taking = false;
+  // Set by an error or `enough`, and discards the running chunks. If only `more` is false, they still count.
   let ended = false;
   let paused: (() => void)[] = [];
 
