@@ -30,7 +30,13 @@ const MAX_FRAMES = 4;
 /** The addresses of WebAssembly have 32 bits. */
 const MAX_MEMORY_BYTES = 2 ** 32 - PAGE_BYTES;
 
-/** One start of a Go program. It runs within steps of its node, each time until all its goroutines are blocked. */
+/**
+ * One start of a Go program. It runs within steps of its node, each time until all its goroutines are
+ * blocked.
+ *
+ * `start.ts` calls `start` once, and `release` when the machine starts its next process or the run ends. The
+ * instance may then belong to another process, so its memory must not be used any more.
+ */
 export class GoProcess {
   readonly output: GoOutput;
   private readonly running: RunningProgram;
@@ -39,12 +45,13 @@ export class GoProcess {
   private readonly memory: GoMemory;
   private readonly linux: LinuxProcess;
   private readonly printedCalls = new PrintedCalls();
-  /** The events that Go has yet to take. */
+  /** The events that Go has yet to take. A subject is a goroutine, a poll descriptor, a signal or 0. */
   private readonly events: (readonly [kind: number, subject: number])[] = [];
   /** `inspected` is a resumption that only lists the goroutines. `ended` means that Go must never run again. */
   private state: 'blocked' | 'running' | 'inspected' | 'ended' = 'blocked';
   /** Null until Go's runtime has initialized. */
   private layout: Layout | null = null;
+  /** Whether the runtime is printing its goroutines: that text goes to `listing` instead of `output`. */
   private isListing = false;
   /** The last list of goroutines that the runtime has printed. */
   private listing = '';
@@ -129,6 +136,7 @@ export class GoProcess {
     if (this.state === 'blocked') this.enter(() => this.instance.instance.exports.resume());
   }
 
+  /** Runs Go until it has taken all events or has ended. Calls never nest: meanwhile, `send` only queues. */
   private enter(run: () => void): void {
     this.state = 'running';
     try {

@@ -44,13 +44,20 @@ export interface Range {
   readonly end: number;
 }
 
-/** An instance of a Go module, which runs one process at a time. */
+/**
+ * An instance of a Go module, which runs one process at a time.
+ *
+ * For each process, the pool's `take` calls `reset`, the process calls `attach`, and the pool's `release`
+ * calls `detach`. The memory never shrinks, and `reset` clears it only up to `reserved`, so nothing may be
+ * written beyond that.
+ */
 export class GoInstance {
   readonly instance: WasmInstance;
   /** The end of the memory that the current process has reserved. All bytes beyond it are zero. */
   private reserved: number;
   /** The ranges below `reserved` that the last process has left zero, in order. Clearing them would commit their pages. */
   private untouched: readonly Range[] = [];
+  /** An instance's imports are fixed, so each calls through a slot, which `attach` and `detach` redirect. */
   private readonly slots: { readonly module: string; readonly name: string; call: HostFunction }[] = [];
 
   constructor(module: object) {

@@ -67,16 +67,22 @@ export interface Directions {
   readonly writing: boolean;
 }
 
-/** A socket of any type. Its methods return 0, a count or a negated errno. */
+/**
+ * A socket of any type. Its methods return 0, a count or a negated errno.
+ *
+ * No method waits: it returns EAGAIN instead. Whatever ends that condition must call `notify`, and only after
+ * it has updated the state, because Go may run before `notify` returns.
+ */
 export abstract class Socket extends Description {
   readonly type = 'socket';
   readonly family: Family;
+  /** The values in the units of `setsockopt`: seconds for keep-alive, milliseconds for `TCP_USER_TIMEOUT`. */
   options = defaultOptions();
   /** The seconds of `SO_LINGER`; null while it is off. */
   linger: number | null = null;
   /** Null until the socket is bound. */
   local: Address | null = null;
-  /** Null unless the socket is connected. */
+  /** The remote address, or null. A TCP socket has it from `connect` until the connection fails. */
   peer: Address | null = null;
   /** The negated errno that the next call reports, or 0. */
   protected error = 0;

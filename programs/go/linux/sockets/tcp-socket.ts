@@ -14,15 +14,25 @@ const MAX_WRITE_BYTES = 65_536;
 /** An idle time after which no run sends a keep-alive probe. */
 const NEVER = 1e13;
 
-/** A socket on the simulated machine's TCP. */
+/**
+ * A socket on the simulated machine's TCP.
+ *
+ * Go's system calls use the methods from `bind` to `applyOptions`, except for `enqueue`, which `BoundPorts`
+ * calls. The connection calls those from `connected` to `hasRef`. They update the state before `notify`,
+ * because Go may run, and make further calls, before that returns.
+ */
 export class TcpSocket extends ConnectionSocket implements ConnectionUser {
   private readonly ports: BoundPorts;
+  /** Null for a new or listening socket, and again after a failure or `close`. */
   private connection: Connection | null = null;
+  /** A listener's accept queue: the connections that the program has yet to accept. */
   private readonly accepted: TcpSocket[] = [];
+  /** Received data. At `RECEIVE_BUFFER_BYTES` the connection stops delivering, until `receive` resumes it. */
   private readonly unread = new ByteQueue();
   private hasPeerEnded = false;
   private isReadShut = false;
   private isWriteShut = false;
+  /** False from a write that fills the connection's send buffer until `drained`. */
   private hasRoom = true;
 
   constructor(kernel: Kernel, ports: BoundPorts, family: Family, flags: number) {

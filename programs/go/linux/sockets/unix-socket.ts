@@ -17,10 +17,15 @@ export type UnixNames = Map<Inode | string, UnixSocket>;
 export class UnixSocket extends ConnectionSocket {
   private readonly running: RunningProgram;
   private readonly names: UnixNames;
+  /** This socket's entry in `names`. Only `bind` sets it, so closing an accepted socket frees no name. */
   private key: Inode | string | null = null;
+  /** The other end; null until `join`. It stays set when that end closes, so `unread` can still be read. */
   private other: UnixSocket | null = null;
+  /** A listener's accept queue: connected ends that the program has yet to accept. */
   private readonly accepted: UnixSocket[] = [];
+  /** The other end's `send` appends to it directly, up to `RECEIVE_BUFFER_BYTES`. */
   private readonly unread = new ByteQueue();
+  /** Set by this end's `shutdown`, and by the other end's `shutdown` or `close`. So is `isWriteShut`. */
   private isReadShut = false;
   private isWriteShut = false;
 
