@@ -60,7 +60,12 @@ const timersModule = Object.fromEntries(
     .sort(([a], [b]) => (a < b ? -1 : 1)),
 );
 
-/** Factories of the supported Node modules, called when a program first loads one. */
+/**
+ * Factories of the supported Node modules, called when a program first loads one.
+ *
+ * Programs modify modules. A factory should therefore return a new object, or its name should match `SHARED`,
+ * so that the isolation undoes such changes. A name that is not Node's must also be in `PACKAGES`.
+ */
 const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   assert: assertModule,
   'assert/strict': (require) => (require('assert') as { strict: object }).strict,

@@ -175,8 +175,11 @@ export class ChildProcess extends EventEmitter {
   killed = false;
   exitCode: number | null = null;
   signalCode: string | null = null;
+  /** The parent's end of the IPC channel; null if `stdio` has no `ipc`. */
   private readonly port: MessagePort | null;
+  /** The child itself. This object belongs to the parent, so each side runs the other's code by `notify`. */
   readonly child: RunningProgram;
+  /** Never fires. While `isReferenced` is set, it keeps the parent alive until the `close` event. */
   private readonly keepAliveTimer: Timer;
   private isReferenced = true;
   private isSpawned = false;
@@ -325,6 +328,7 @@ export class ChildProcess extends EventEmitter {
     this.emit('disconnect');
   }
 
+  /** Runs in a step of the parent after the child's exit. `close` follows `exit` once the outputs close. */
   private ended({ exitCode, signal, thrown }: ExitStatus): void {
     this.emitSpawnOnce();
     if (thrown !== null) this.output(2, `${inspect(thrown.error)}\n`);

@@ -7,6 +7,7 @@ import { fork } from './child-process.ts';
 import { joinCluster, currentClusterWorker } from './cluster-worker-state.ts';
 import type { ClusterWorkerState } from './cluster-worker-state.ts';
 
+/** A worker's own `process`, with the IPC members that `child-process.ts` adds. */
 type Messenger = SimulatedProcess & {
   readonly connected?: boolean;
   /** Set in a worker that disconnects or exits on request. */
@@ -24,7 +25,11 @@ const POLICIES = { SCHED_NONE: 1, SCHED_RR: 2, schedulingPolicy: 2 };
 /** Simulates `cluster.Worker`, both in the primary and inside the worker. */
 class Worker extends EventEmitter {
   readonly id: number;
+  /** A `ChildProcess` in the primary, and a `Messenger` inside the worker. Each side has its own `Worker`. */
   readonly process: ChildProcess | Messenger;
+  /**
+   * True after a requested disconnect. Otherwise undefined, until the primary sets it to false at the exit.
+   */
   exitedAfterDisconnect: boolean | undefined;
 
   constructor(id: number, process: ChildProcess | Messenger) {
@@ -93,8 +98,12 @@ class Primary extends EventEmitter {
   readonly isMaster = true;
   readonly isWorker = false;
   readonly Worker = Worker;
+  /** The workers by id. One is removed once it has both disconnected and exited, in either order. */
   readonly workers: Record<number, Worker> = {};
   settings: Settings = {};
+  /**
+   * The ports of the workers' `listen(0)` calls: the nth call of each gets the nth. `listener.ts` appends.
+   */
   private readonly anyPorts: number[] = [];
   private started = 0;
 

@@ -41,12 +41,16 @@ const CLOSED = Symbol('closed');
 
 /** One end of a channel. Each thread to which it is transferred gets a new port object for it. */
 class ChannelEnd {
+  /** The one port object that is open for this end; null after `close`. */
   port: MessagePort | null = null;
+  /** The program in whose steps messages are delivered. `MessagePort.moveTo` changes it. */
   owner = program();
+  /** Null once this end has closed. The other end closes only when `CLOSED` is first in its queue. */
   other: ChannelEnd | null = null;
   readonly queue: (Message | typeof CLOSED)[] = [];
   isStarted = false;
   private readonly inOwnContext = captureContext('MESSAGEPORT');
+  /** A timer of `owner` that never fires; null while the port is not referenced. */
   keepAliveTimer: Timer | null = null;
 
   /** Dequeues the next message, if any. */
@@ -62,7 +66,10 @@ class ChannelEnd {
     this.deliver();
   }
 
-  /** Schedules delivery of the next message, if the port is started. */
+  /**
+   * Schedules the delivery of one message in a step of the owner. If the port is not started by then, the
+   * message stays queued, so `MessagePort.start` calls this again for each.
+   */
   deliver(): void {
     const isSameThread = this.owner === program();
     notify(this.owner, () => this.next(), isSameThread ? SAME_THREAD_MICROS : undefined);
@@ -130,6 +137,7 @@ function hook(port: MessagePort, method: symbol, action: (size: number) => void)
 
 /** Simulates `MessagePort`: one end of a channel between two threads, or within one thread. */
 export class MessagePort extends NodeEventTarget {
+  /** Null after `detachAndRecreate`. A closed port keeps its end, so use `isOpen`. */
   #end: ChannelEnd | null;
   /** The ports transferred with the message that is being dispatched. */
   #received: readonly MessagePort[] = [];

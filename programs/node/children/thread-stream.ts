@@ -68,7 +68,9 @@ export class ThreadStream extends EventEmitter {
   readonly writableNeedDrain = false;
   readonly writableObjectMode = false;
   readonly worker: Forwarder;
+  /** Carries `{ lines }`, `{ flush }` and, for the end, `{}` to the thread, which replies on `parentPort`. */
   private readonly output: MessagePort;
+  /** The callbacks of `flush`. None is removed, because its index is the id that `FLUSHED` returns. */
   private readonly flushes: ((error?: Error) => void)[] = [];
 
   constructor({ filename, workerData, workerOpts }: ThreadStreamOptions) {
@@ -134,6 +136,7 @@ export class ThreadStream extends EventEmitter {
     else if (code === 'EVENT') this.emit(name ?? '', ...[args].flat());
   }
 
+  /** Ends the stream, once. `error` is null if the thread has exited with code 0. */
   private destroy(error: unknown): void {
     if (this.destroyed) return;
     this.destroyed = true;

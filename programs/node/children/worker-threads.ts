@@ -44,6 +44,7 @@ interface WorkerOptions {
 const SHARE_ENV = Symbol.for('nodejs.worker_threads.SHARE_ENV');
 const START_MICROS = 15_000;
 const FOR_EVER = 1e13;
+/** The exit code of a thread that is stopped from outside. */
 const TERMINATED = 1;
 const MEASURE_HINT = 'Measure the real program, outside the simulation.';
 
@@ -102,6 +103,10 @@ function createOutputStream(): Readable {
 /**
  * Simulates `worker_threads.Worker`. The thread has its own modules and globals, and shares the machine's
  * clock and network.
+ *
+ * This object belongs to the parent. Of the callbacks for `startChild`, `prepare` and `output` run in steps
+ * of the thread, so they reach the parent's listeners through `notify`. `onExit` runs in a step of the
+ * parent.
  */
 export class Worker extends EventEmitter {
   readonly performance = {
@@ -116,9 +121,11 @@ export class Worker extends EventEmitter {
     readonly stderr: Readable;
   };
   readonly #limits: object;
+  /** Never fires. While `#isReferenced` is set, it keeps the parent alive until `#onExit`. */
   readonly #keepAliveTimer: Timer;
   #isReferenced = true;
   #isOnline = false;
+  /** Whether the parent has reached the `exit` event. The thread itself has exited in an earlier step. */
   #hasEnded = false;
 
   constructor(file: unknown, options: WorkerOptions = {}) {
@@ -234,7 +241,7 @@ export class Worker extends EventEmitter {
     return this.#hasEnded ? {} : this.#limits;
   }
 
-  /** Called when the parent program has exited. */
+  /** Called at the end of each step once the node's main program has exited, so possibly more than once. */
   protected onParentExit(): void {
     this.#thread.termination.stop(TERMINATED);
   }

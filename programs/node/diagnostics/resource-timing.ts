@@ -81,6 +81,10 @@ Object.defineProperty(PerformanceResourceTiming.prototype, Symbol.toStringTag, {
 /** The state of a program's resource timing buffer. */
 class ResourceTimingBuffer {
   limit = DEFAULT_BUFFER_SIZE;
+  /**
+   * The number of resource entries in `bufferedEntries`, which holds other types too. Whoever removes some
+   * must call `setResourceBufferCount`.
+   */
   count = 0;
   /** Entries that arrived while the buffer was full, until the program has had a chance to make room. */
   overflow: EntryFields[] = [];
@@ -134,7 +138,9 @@ export function timeOfRequest(): number {
   return BOOT_MS + (kernel.now - kernel.startedAt) / 1000;
 }
 
-/** Records the resource timing of a completed `fetch`. */
+/**
+ * Records the resource timing of a completed `fetch`. `startTime` is from `timeOfRequest`, in milliseconds.
+ */
 export function recordFetchTiming(url: string, startTime: number, bytes: number): void {
   const duration = timeOfRequest() - startTime;
   bufferEntry(new PerformanceResourceTiming(CONSTRUCTOR_TOKEN, url, startTime, duration, bytes), null);

@@ -45,7 +45,9 @@ export class FileHandle extends EventEmitter {
   fd: number;
   /** Number of pending operations; `close` waits for them. */
   private pendingOperations = 0;
+  /** Whether `readableWebStream` has been called. It is never reset. */
   private isLocked = false;
+  /** The `close` in progress, or null. While it waits for pending operations, new ones can still start. */
   private closing: Promise<void> | null = null;
   private onIdle: () => void = () => undefined;
 
@@ -74,6 +76,7 @@ export class FileHandle extends EventEmitter {
     await callAsync(calls.close(fd));
   }
 
+  /** Every operation on the descriptor goes through this, so that `close` waits for it. */
   private async runOperation<R>(syscall: Operation, work: (descriptor: number) => Promise<R>): Promise<R> {
     if (this.fd < 0) throw Object.assign(new Error('file closed'), { code: 'EBADF', syscall });
     this.pendingOperations += 1;

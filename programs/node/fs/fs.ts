@@ -23,6 +23,7 @@ import { sync } from './sync.ts';
 import { FSWatcher, StatWatcher, fileWatchers, watch } from './watch.ts';
 import { appendWhole, readWhole, writeWhole } from './whole-files.ts';
 
+/** Marks a function for which Node validates the callback after the other arguments, rather than first. */
 const isCheckedLast = true;
 
 type Pair = readonly [name: string, other: string];
@@ -102,7 +103,11 @@ const THREE = { after: 3, maxArguments: 3 };
 /** The callback position for functions that take one required and one optional argument before it. */
 const ONE_OR_TWO = { after: 1, maxArguments: 2 };
 
-/** The callback-style `fs` functions. */
+/**
+ * The callback-style `fs` functions. `after` is the number of required arguments before the callback.
+ * `toCallbackForm` makes one system call. `asyncToCallbackForm` runs its first argument, and uses the second
+ * only to validate.
+ */
 const callbacks = {
   access: toCallbackForm(calls.access, { ...ONE_OR_TWO, isCheckedLast }),
   appendFile: asyncToCallbackForm(appendWhole, calls.writeFile, { after: 2 }),

@@ -73,6 +73,10 @@ function simulatedTemporal(): object | undefined {
   return real && (Object.create(real, { Now: { value: now } }) as object);
 }
 
+/**
+ * The simulated globals. All programs share these values, so state of one program must come from `program()`.
+ * A value that each start needs a copy of belongs in `own`, in {@link globalObject}, which takes precedence.
+ */
 const REPLACEMENTS = {
   AbortSignal: SimulatedAbortSignal,
   Atomics: Object.create(Atomics, {

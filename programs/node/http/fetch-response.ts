@@ -26,9 +26,11 @@ export class FetchResponse implements Response {
   readonly redirected: boolean;
   readonly status: number;
   readonly statusText: string;
+  /** Set by `text` and the other methods that read the whole body, but not by reading the stream `body`. */
   bodyUsed = false;
   private readonly response: ClientResponse;
   private ownHeaders: Headers | null = null;
+  /** Null until `body` is accessed. `response.body` can be read only once, so all later reads use this. */
   private stream: ReadableStream<Uint8Array> | null = null;
 
   constructor(response: ClientResponse, { url, redirected }: ResponseLocation) {

@@ -21,6 +21,7 @@ export class Http2ServerRequest extends Readable {
   readonly socket: object | undefined;
   aborted = false;
   private isClosed = false;
+  /** Whether `_read` has added the stream's `data` listener. It stays set while the request is paused. */
   private isReading = false;
 
   constructor(stream: ServerHttp2Stream, headers: Headers, _options: unknown, rawHeaders: readonly string[]) {
@@ -115,6 +116,10 @@ export class Http2ServerResponse extends Stream {
   private readonly trailers = Object.create(null) as Headers;
   private status = 200;
   private guardedSocket: object | undefined;
+  /**
+   * Whether `end` has been called. It is set after the last chunk, which `write` would otherwise refuse, and
+   * before `flushHeaders`, so that a response without a body is sent with `endStream`.
+   */
   private isEnding = false;
   private isClosed = false;
 

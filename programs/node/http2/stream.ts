@@ -23,12 +23,20 @@ interface PendingWrite {
   readonly done: Done;
 }
 
-/** Simulates `Http2Stream`: one endpoint's view of a request and its response. */
+/**
+ * Simulates `Http2Stream`: one endpoint's view of a request and its response.
+ *
+ * `hasSentEnd` and `hasReceivedEnd` record the end of each direction on the wire. `markClosed` sets `closed`
+ * and `rstCode`: after both ends, or at once on `close` or `destroy`. A stream that closes without an error
+ * code destroys itself only after its received data has been read.
+ */
 export abstract class Http2Stream extends Duplex {
+  /** Undefined while a client's request is queued. Nothing is sent until `assignId`. */
   id: number | undefined;
   /** The stream's session, or undefined once the stream is destroyed. */
   session: Http2Session | undefined;
   override closed = false;
+  /** Whether the stream was closed before its writable side had been ended. */
   aborted = false;
   rstCode: number = CODE.none;
   headersSent = false;
@@ -36,17 +44,18 @@ export abstract class Http2Stream extends Duplex {
   endAfterHeaders = false;
   sentHeaders: Headers | undefined;
   sentTrailers: Headers | undefined;
-  /** The stream's send window, in bytes. */
+  /** The send window, in bytes. The session adjusts it, and new SETTINGS can make it negative. */
   window = 0;
   protected waitsForTrailers = false;
   protected areTrailersReady = false;
-  /** Whether END_STREAM has been sent. `hasReceivedEnd` is its counterpart for the other direction. */
+  /** Whether END_STREAM has been sent; `hasReceivedEnd` is its counterpart. A reset sets both. */
   protected hasSentEnd = false;
   protected hasReceivedEnd = false;
   private readonly idle = new IdleTimeout(this);
   private readonly receiveWindow: ReceiveWindow;
-  /** Received bytes that the program has not read yet. */
+  /** Received bytes that `replenishWindow` has yet to count, because the readable buffer was full. */
   private unread = 0;
+  /** The rest of the one write in progress, which waits for an id or for window; null if there is none. */
   private unsent: PendingWrite | null = null;
 
   constructor(session: Http2Session) {

@@ -75,6 +75,7 @@ function expectListenAddress([first, second]: readonly unknown[]): void {
   throw invalidValue('options', options, isMissing ? 'must have the property "port" or "path"' : undefined);
 }
 
+/** Takes a new connection. `inContext` runs an action in that connection's own async context. */
 type Accept = (connection: Connection, inContext: (action: () => void) => void) => void;
 
 /** Handles each connection in the async context of the `listen` call. */
@@ -86,6 +87,7 @@ function inServersContext(accept: Accept, hasPath: boolean): (connection: Connec
 
 /** The internal fields of a server, which Node's own methods read. */
 interface ServerInternals extends EventEmitter {
+  /** Null unless the server is listening. `Listener.begin` sets it, and Node's `close` clears it. */
   _handle: ServerHandle | null;
   _connections: number;
   readonly _unref: boolean;
@@ -201,6 +203,10 @@ export class Listener {
       });
   }
 
+  /**
+   * Binds the port at once, and emits `listening` or `error` in the next tick. A string as `requestedPort` is
+   * a Unix domain socket, and `host` is then its path as given. With `listenError`, nothing is bound.
+   */
   private begin(requestedPort: number | string, host: string, listenError: Error | null = null): void {
     const { server } = this;
     const isAsGiven = isIP(host) !== 0 || typeof requestedPort === 'string';

@@ -4,7 +4,11 @@ import type { Endpoint, Endpoints } from './socket-endpoints.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 
-/** The base class of `Socket`, which holds its addresses and TCP options but transfers no data. */
+/**
+ * The base class of `Socket`, which holds its addresses and TCP options but transfers no data. The subclasses
+ * write `connecting`, `_handle` and `ends`, and reset them on destroy. Options can be set before there is a
+ * connection, so they are stored for `applySocketOptions`.
+ */
 export class SocketDetails extends Duplex {
   connecting = false;
   _handle: Handle | null = null;
@@ -15,7 +19,7 @@ export class SocketDetails extends Duplex {
   _server: object | null = null;
   server: object | null | undefined = null;
   #ends: Endpoints | null = null;
-  /** The peer's address, cached once the program has read it. */
+  /** The peer's address, cached once the program has read it. It is never cleared, so it outlasts `ends`. */
   #knownPeer: Endpoint | undefined;
   #hasNoDelay: boolean;
   #keepsAlive: boolean;

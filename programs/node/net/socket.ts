@@ -53,6 +53,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
   /** Whether the stream has ever called `_read`. */
   #wasReadCalled = false;
   readonly #program: RunningProgram;
+  /** Null before `open` or `attach`, and after a failure or a close. `_handle` stays until `_destroy`. */
   #connection: Transport | null = null;
   /** The callback of a write that is blocked by backpressure. */
   #pendingWriteCallback: Done | null = null;
@@ -232,7 +233,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     });
   }
 
-  /** Starts a connection attempt, abandoning any current one. */
+  /** Starts an attempt for `#attempts`, abandoning any current one. It ends in `connected` or `failed`. */
   open(peer: NodeIndex, port: number | string, target: Target, address?: string): void {
     const { kernel } = program();
     const { localAddress = '', localPort } = target;

@@ -35,15 +35,22 @@ const withFamily = ({ address, port }: Endpoint): Sender => ({
   port,
 });
 
-/** Replaces the native handle under Node's `dgram.Socket`, and sends over the simulated network. */
+/**
+ * Replaces the native handle under Node's `dgram.Socket`, and sends over the simulated network.
+ *
+ * Node's own JavaScript calls these methods, which fixes their names and arguments. Most return 0 or a
+ * negative libuv error number, which Node turns into an error.
+ */
 export class UdpHandle {
   /** The callback for incoming datagrams, which Node's `dgram.Socket` sets. */
   onmessage?: (bytes: number, handle: UdpHandle, message: Buffer, from: Sender) => void;
   readonly #owner = program();
   readonly #groups = new Set<string>();
   readonly #bufferSizes = [DEFAULT_BUFFER_SIZE, DEFAULT_BUFFER_SIZE];
+  /** Null before `bind` and after `close`. Datagrams are delivered in between, regardless of `recvStart`. */
   #local: Endpoint | null = null;
   #remote: Endpoint | null = null;
+  /** Never fires. From `recvStart` to `recvStop`, it keeps the program alive while `#isReferenced` is set. */
   #keepAliveTimer: Timer | null = null;
   #isReferenced = true;
   #multicastLoopback = true;
@@ -198,6 +205,7 @@ export class UdpHandle {
     return 0;
   }
 
+  /** Returns the result of setting a socket option, without storing anything. */
   #set(isValid: boolean): number {
     if (!isValid) return UV_EINVAL;
     return this.#local === null ? UV_EBADF : 0;

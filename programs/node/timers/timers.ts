@@ -44,8 +44,12 @@ export class Timeout {
   readonly _timerArgs: readonly unknown[] | undefined;
   /** The repeat interval. Programs set it to turn a timeout into an interval, or the reverse. */
   _repeat: number | null;
-  /** Whether the timer will not fire again. */
+  /** Whether the timer is cancelled or has fired for the last time. `refresh` restarts only the latter. */
   _destroyed = false;
+  /**
+   * The kernel's pending timer, which asks this object's `hasRef` whether to keep the program alive. It is
+   * null once cancelled or fired, and so during the callback, unless that calls `refresh`.
+   */
   #timer: Timer | null = null;
   [REFED] = true;
 
@@ -75,6 +79,10 @@ export class Timeout {
     return this;
   }
 
+  /**
+   * Runs the callback, which may cancel or refresh the timer, so the fields are read again afterwards. An
+   * interval counts from the start of its callback, and continues even if that throws.
+   */
   private fire(): void {
     this.#timer = null;
     const { kernel } = program();

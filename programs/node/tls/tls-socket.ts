@@ -93,7 +93,9 @@ export class TLSSocket extends Socket implements HandshakeListener {
   declare readonly server: EventEmitter | undefined;
   #context: SecureContext;
   #stream: Duplex | null = null;
+  /** This socket's transport, which runs the handshake over `#stream`. Both are null until `attachTo`. */
   #channel: TlsChannel | null = null;
+  /** Set by `onSecure`, and on a client already by `onServerHello`, before the handshake is complete. */
   #agreement: NegotiatedParameters | null = null;
   /** The server name that the client will request (SNI). */
   #requestedServername: string | null = null;

@@ -62,7 +62,13 @@ function newContext(options: SecureContextOptions): SecureContext {
   );
 }
 
-/** Implements `tls.connect` over the simulated network. */
+/**
+ * Implements `tls.connect` over the simulated network.
+ *
+ * `_start` sends the client hello, so the server name must be set before it runs. The socket emits `secure`
+ * when the handshake is complete. Only if the server is then accepted do `secureConnect` and any `session`
+ * event follow.
+ */
 export function connect(...given: unknown[]): TLSSocket {
   const [userOptions, listener] = normalizeConnectArgs(given);
   const options = {

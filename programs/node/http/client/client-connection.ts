@@ -55,10 +55,14 @@ export class ClientConnection implements ConnectionUser, BodySource {
   private readonly connection: Transport;
   /** The parser of the current response, or null between responses. */
   private parser: Parser | null = null;
+  /** The request in flight, or null. It is cleared before its `ended` is called, which thus happens once. */
   private exchange: Exchange | null = null;
+  /** Null until the final response's headers arrive. From then on, a failure goes here, not to `exchange`. */
   private body: ResponseBody | null = null;
   private isConnecting = true;
+  /** Carries the body's backpressure out of the parser's callback, within one call of `received`. */
   private hasRoom = true;
+  /** Whether the connection can be reused. Each response's headers set it, and `keepFor`, in seconds. */
   private staysOpen = false;
   private keepFor: number | null = null;
 
@@ -68,6 +72,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
     connection.use(this);
   }
 
+  /** Sends a request. The connection must be new, or have been passed to the owner's `release`. */
   send(exchange: Exchange): void {
     this.exchange = exchange;
     this.body = null;
@@ -145,6 +150,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
     return parser;
   }
 
+  /** Returns the parser's instruction: 1 to skip the body, and otherwise 0. */
   private onHeadersComplete(response: ResponseHead): number {
     const { exchange } = this;
     const { statusCode: status, statusMessage: statusText, headers } = response;

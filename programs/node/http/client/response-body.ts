@@ -22,9 +22,15 @@ interface BodyReader {
   failed(error: unknown): void;
 }
 
-/** The body of a response while it arrives: it can be read once. */
+/**
+ * The body of a response while it arrives: it can be read once.
+ *
+ * The connection calls `add`, and then `end` or `fail`. The consumer calls one of `whole`, `stream` and
+ * `discard`, at any time. Nothing here prevents a second such call, which would replace the first reader.
+ */
 export class ResponseBody {
   private readonly source: BodySource;
+  /** The chunks that arrive before there is a reader. Afterwards, it and `bufferedBytes` are unused. */
   private chunks: Buffer[] = [];
   private bufferedBytes = 0;
   /** Bytes received so far. */

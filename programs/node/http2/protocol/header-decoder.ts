@@ -85,7 +85,10 @@ export class HeaderDecoder {
   private bytes = 0;
   private maxBytes = INITIAL_TABLE_BYTES;
 
-  /** Returns the fields of the next block, or null if it is invalid. */
+  /**
+   * Returns the fields of the next block, or null if it is invalid. A block may change the dynamic table, so
+   * every one must be decoded, in order, even if its stream is gone.
+   */
   decode(block: Buffer): readonly Field[] | null {
     const reader = new BlockReader(block);
     const fields: Field[] = [];
