@@ -36,13 +36,16 @@ export class Disk extends FileStore {
   /** Whether the disk was empty at boot. */
   readonly isNew: boolean;
   private readonly random: Stream;
+  /** The kernel of the program whose step is in progress; see `begin`. */
   protected kernel: Kernel;
   /**
    * The disk image that the world currently stores for the node, from which the state after a power loss is
    * derived.
    */
   private image: DiskImage;
+  /** Null while the journal is empty. It is ahead of `image.last` until the image is next published. */
   private last: JournalEntry | null = null;
+  /** The sequence number of the newest journal entry. A write-back does not reset it. */
   private position = 0;
   /** When the next write-back is due, and the program whose timer triggers it; null if everything is durable. */
   private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
@@ -92,7 +95,7 @@ export class Disk extends FileStore {
     this.kernel = kernel;
   }
 
-  /** Installs a program's initial files. */
+  /** Installs a program's initial files. This makes the whole volume durable, with any unsynced changes. */
   install(folders: readonly string[], files: InitialFiles): void {
     install(this.volume, folders, files, this.now);
     this.makeAllDurable();
@@ -102,6 +105,8 @@ export class Disk extends FileStore {
    * Copies a project file or folder to the disk on first access, as if it had always been there. `path`
    * returns its absolute path. Returns undefined if the project has no such entry, or the program has removed
    * it.
+   *
+   * The copy bypasses the journal, and so is also applied to the durable volume, under the same inode number.
    */
   fromProject(folder: FolderInode, name: string, path: () => string): Inode | undefined {
     if (this.project === null) return undefined;
@@ -133,6 +138,7 @@ export class Disk extends FileStore {
       this.writeBackAt(this.clock + this.random.int(...WRITE_BACK_MICROS), this.kernel);
   }
 
+  /** Syncs in the background. It covers only the changes before the call, and only once it has finished. */
   sync(inode: number, done: () => void): void {
     this.kernel.hasSynced = true;
     const upTo = this.position;
@@ -150,6 +156,7 @@ export class Disk extends FileStore {
     return Math.max(SYNC_MICROS, this.random.int(...this.latency));
   }
 
+  /** Syncs and blocks: by busy time if the program shares files, and otherwise by a save of the world. */
   syncNow(inode: number): void {
     const { kernel } = this;
     kernel.hasSynced = true;
@@ -177,6 +184,9 @@ export class Disk extends FileStore {
   /**
    * Moves the timer that writes unsynced data back to the disk from the kernel of a program that has exited,
    * `ended`, to the kernel `next`.
+   *
+   * `Kernel.end` discards all timers, so this must follow it, and is needed even if both kernels are the
+   * same.
    */
   handOver(ended: Kernel, next: Kernel): void {
     if (this.writeBack?.kernel === ended) this.writeBackAt(this.writeBack.due, next);
@@ -187,6 +197,9 @@ export class Disk extends FileStore {
     this.last = { before: this.last, position: this.position, at: this.now, change };
   }
 
+  /**
+   * Hands the journal to the world. `moment` triggers the faults that wait for the start or end of a save.
+   */
   private publishImage(moment?: 'save' | 'saved'): void {
     this.image = { ...this.image, last: this.last };
     this.kernel.out.keep(this.image, moment);

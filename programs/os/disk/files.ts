@@ -41,12 +41,21 @@ export interface SyncNote {
   readonly isRoutine?: true;
 }
 
-/** The file system calls of one start of a program. */
+/**
+ * The file system calls of one start of a program.
+ *
+ * An operation checks for errors, makes its change with `store.change`, and then calls `report`. That order
+ * matters: `report` may throw an `ExitError` for an injected crash. Latency is added by the callers of
+ * `inCall`. A parameter `call` is the system call's name for error messages.
+ */
 export class Files {
   readonly disk: Disk;
   /** The network disks, by mount point. */
   readonly mounts: ReadonlyMap<string, FileStore>;
-  /** The paths that the program has created or changed itself. */
+  /**
+   * The absolute paths that the program has opened for writing, or renamed something to. After the baseline
+   * run, project files at these paths are hidden.
+   */
   readonly written = new Set<string>();
   /** The working directory. */
   directory = '/';
@@ -56,6 +65,7 @@ export class Files {
   private readonly isTraced: boolean;
   /** Whether a system call of the program is in progress: a crash can then follow each change. */
   private isInCall = false;
+  /** The bytes read or written within `inCall` since `takeTransferred`, which add to a call's latency. */
   private transferred = 0;
 
   /** If `isTraced` is false, operations are not recorded in the trace. */
@@ -223,7 +233,7 @@ export class Files {
     return this.getOpenFile(call, descriptor).path;
   }
 
-  /** The inode at a path. */
+  /** The inode at a path. If that is a symlink, `last` selects the link itself or its target. */
   find(call: string, path: string, last: 'link' | 'target' = 'target'): Inode {
     const { store, node } = this.lookUp(call, path, { last });
     if (node === null) throw this.failure('ENOENT', call, path);

@@ -72,6 +72,7 @@ const ROOT = 1;
 
 /** A file system: its inodes by number. */
 export class Volume {
+  /** An unlinked inode stays here, so that open descriptors still work. `copy` leaves it out. */
   readonly nodes = new Map<number, Inode>();
   /**
    * The paths of the project files that have already been copied to the volume. If one of them is missing, a
@@ -80,6 +81,7 @@ export class Volume {
   readonly copiedProjectPaths = new Set<string>();
   /** How many directory entries name each inode. */
   private readonly linkCounts = new Map<number, number>();
+  /** The highest inode number given out so far. */
   private created = ROOT;
 
   constructor(now: number) {
@@ -96,7 +98,10 @@ export class Volume {
     return this.created;
   }
 
-  /** Applies a change at a time. A change to an inode that no longer exists is ignored. */
+  /**
+   * Applies a change at `now`, in milliseconds since 1970. Nothing is validated or journaled here. After a
+   * power loss, only some changes are replayed, so a change to a missing inode is ignored.
+   */
   apply(change: Change, now: number): void {
     switch (change.kind) {
       case 'write': {

@@ -36,7 +36,7 @@ export class SimulatedHost {
   readonly first: NodeIndex;
   /** The machines of all nodes of the run. */
   readonly all: ReadonlyMap<NodeIndex, SimulatedHost>;
-  /** The latest start of each node's program since the last boot. */
+  /** The latest start of each node's main program since the boot, even if it has exited. It adds itself. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
   /** The nodes whose programs have listened on a port in any start. */
   readonly servers = new Set<NodeIndex>();
@@ -47,8 +47,9 @@ export class SimulatedHost {
   /** The listeners for file operations (`fs.watch`). */
   readonly watchers = new Set<Watcher>();
   /**
-   * The number of power losses that the machine had had when it last booted. If the world's count differs,
-   * the machine must boot again.
+   * The number of power losses that the machine had had when it last booted; -1 before the first boot. If the
+   * world's count differs, the machine must boot again. A program that started at another count is
+   * terminated.
    */
   losses = -1;
   private disk: Disk | null = null;
@@ -62,7 +63,13 @@ export class SimulatedHost {
     this.all = all;
   }
 
-  /** Starts a node; the first one after a power loss boots the machine. Returns the disk, with the node's files. */
+  /**
+   * Starts a node; the first one after a power loss boots the machine. Returns the disk, with the node's
+   * files.
+   *
+   * A power loss itself changes nothing in this object, so whatever must not survive one is reset here.
+   * `found` is read only at a boot. A program that restarts after an exit does not call this.
+   */
   start(
     kernel: Kernel,
     found: StoredDisk<ProcessTypes>,

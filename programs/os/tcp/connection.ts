@@ -81,23 +81,28 @@ export class Connection implements Transport, SenderConnection {
   readonly peer: NodeIndex;
   readonly port: number | string;
   readonly sender: number;
+  /** The ports of the owning program. After a restart, `orphan` replaces them with the next start's. */
   private link: ConnectionHost;
   private readonly sending = new Sender(this);
   private readonly receiving = new Receiver();
   private readonly pendingRequests = new PendingRequests();
   private readonly delayedAck: DelayedAck | null;
+  /** Null before `use` and after `close`. Its callbacks may write or close while a segment is handled. */
   private user: ConnectionUser | null = null;
-  /** The connection's state. `done` means that both FINs have been sent and acknowledged. */
+  /** `done`: both FINs are acknowledged. `link` keeps such a connection, but forgets a `broken` one. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
   /** Whether the program has closed its end. */
   private isClosed = false;
   private handshakeTimer: Timer | null = null;
   /** When the SYN or SYN-ACK was sent, for the first RTT sample; null after a retransmission. */
   private synSentAt: Micros | null;
+  /** Whether `settle` must send an ACK. `takeAckNumber` clears it, and sets `lastAckNumber`. */
   private owesAcknowledgement = false;
   private lastAckNumber = 0;
+  /** Whether the segment being handled has caused `drained`, for the result of `handleSegment`. */
   private hasDrained = false;
   private keepAliveSettings: KeepAliveSettings | null = null;
+  /** Derived from `keepAliveSettings` by `keepAlive`; null until established, and always on loopback. */
   private prober: KeepAlive | null = null;
   /**
    * The progress of an injected connection reset that truncates the output: `part` if some of the next write
@@ -151,7 +156,7 @@ export class Connection implements Transport, SenderConnection {
     return this.user?.hasRef() === true && !this.isOver;
   }
 
-  /** Sends the SYN from the client's end, and retransmits it on timeout. */
+  /** Sends the client's SYN, and again on timeout. `wasOff` is whether ARP failed at the last timeout. */
   open(attempt = 1, wasOff = false): void {
     if (attempt > 1) this.discardHandshakeRtt();
     const { id: connection, port, sender } = this;
@@ -474,6 +479,7 @@ export class Connection implements Transport, SenderConnection {
     user?.failed(code);
   }
 
+  /** Ends the connection silently. `fail` also notifies the user, `reset` the peer, and `abort` both. */
   private break(): void {
     this.phase = 'broken';
     this.stop();

@@ -45,13 +45,19 @@ interface ProbedConnection {
   timedOut(): void;
 }
 
-/** Probes an idle connection, and ends it if the peer stays silent. */
+/**
+ * Probes an idle connection, and ends it if the peer stays silent.
+ *
+ * The connection creates a new instance whenever the settings are set. An arriving segment does not move the
+ * timer: `check` computes what is left from the recorded times, and sets it again.
+ */
 export class KeepAlive {
   private readonly connection: ProbedConnection;
   private readonly settings: KeepAliveSettings;
   private lastReceivedAt: Micros;
-  /** When the oldest unacknowledged data was written. */
+  /** When data was last written while none was unacknowledged. A partial acknowledgement does not move it. */
   private writtenAt: Micros;
+  /** The probes sent since the last segment arrived. */
   private probes = 0;
   private timer: Timer | null = null;
 

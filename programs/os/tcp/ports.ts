@@ -27,6 +27,10 @@ const MAX_EPHEMERAL_PORT = 60_999;
 export class Ports implements ConnectionHost {
   private readonly kernel: Kernel;
   private readonly listeners = new Map<number | string, (connection: Connection) => void>();
+  /**
+   * The same connections as in `byId`. Only broken ones are removed: one that has closed normally stays, so
+   * that it can repeat its last acknowledgement.
+   */
   private readonly connections = new Set<Connection>();
   /** The connections by side and id. An id includes the client's incarnation, and so is unique. */
   private readonly byId = { client: new Map<string, Connection>(), server: new Map<string, Connection>() };
@@ -36,8 +40,11 @@ export class Ports implements ConnectionHost {
   private readonly unsettled: Connection[] = [];
   /** The ports that are shared with other programs of the node, which receive connections round-robin. */
   private readonly shared = new Set<number | string>();
+  /**
+   * This program's rank in that round-robin: the lowest gets the next connection, and becomes the highest.
+   */
   private turn = 0;
-  /** Listening ports that do not keep the program alive (`unref`). */
+  /** The ports that do not keep the program alive (`unref`). `openPorts` needs each to be in `listeners`. */
   private readonly unrefPorts = new Set<number | string>();
   /**
    * The connection that was last found to keep the program alive. It is checked first, because searching all
@@ -46,10 +53,11 @@ export class Ports implements ConnectionHost {
   private cachedKeepAlive: Connection | undefined;
   /** The UDP receivers, by port. */
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
+  /** The number of `connect` calls so far, from which a connection's id and ephemeral port are derived. */
   private opened = 0;
-  /** Whether the program has ever listened, accepted a connection, and connected to another machine. */
   /** Whether a new connection waits in a queue, until the program takes it and calls {@link markAccepted}. */
   queuesConnections = false;
+  /** Whether the program has ever listened, accepted a connection, and connected to another machine. */
   private readonly history = { hasListened: false, hasAccepted: false, hasLeftMachine: false };
   /** Whether the next connection that sends data to another machine goes silent. */
   private silencesNext = false;
@@ -60,7 +68,9 @@ export class Ports implements ConnectionHost {
    * could accept any of them.
    */
   private queue = { at: -1, lengths: new Map<number | string, number>() };
-  /** The `Ports` of all programs of the node. */
+  /**
+   * The `Ports` of the main program and all its children, even exited ones. They all share this one array.
+   */
   private family: Ports[] = [this];
 
   constructor(kernel: Kernel) {
@@ -182,7 +192,9 @@ export class Ports implements ConnectionHost {
     this.family.push(this);
   }
 
-  /** The program that a segment is for. Programs that share a port get new connections round-robin. */
+  /**
+   * The program that a segment is for. For a new SYN to a shared port, each call advances the round-robin.
+   */
   receiverOf(segment: Segment): Ports | undefined {
     const found = this.family.filter((each) => each.expects(segment));
     if (segment.kind !== 'syn' || found.length < 2) return found[0];
@@ -370,7 +382,9 @@ export class Ports implements ConnectionHost {
     this.unsettled.length = 0;
   }
 
-  /** Closes all of a program's ports and connections after it has exited. */
+  /**
+   * Closes an exited program's ports and connections. These set new timers, so the old ones must go first.
+   */
   closeAll(): void {
     this.listeners.clear();
     this.datagrams.clear();

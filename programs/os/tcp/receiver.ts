@@ -16,18 +16,22 @@ export interface Reader {
 
 /** The receiving side of a connection: reorders segments, and buffers data while the reader is paused. */
 export class Receiver {
-  /** Bytes received in order. */
+  /** Bytes received in order, read or not. Sequence numbers are byte offsets from 0, and data is latin1. */
   nextSequence = 0;
   /** Whether EOF has been delivered to the reader. */
   hasEnded = false;
+  /** Set by the connection. While it is null, data is buffered in `unread`. */
   reader: Reader | null = null;
+  /** The length of the peer's whole stream; null until its FIN arrives, which may overtake data. */
   private finSequence: number | null = null;
   /** Out-of-order segments by sequence number; null until the first. */
   private outOfOrder: Map<number, string> | null = null;
+  /** In-order data that the reader has not got yet. `unreadBytes` is its total length. */
   private unread: string[] = [];
   private unreadBytes = 0;
+  /** False after `pause` or the reader's backpressure, until `resume`. */
   private isFlowing = true;
-  /** Whether reading is paused, in which case EOF is not delivered either. */
+  /** True from `pause` until `resume`. Unlike backpressure, it holds back EOF even if no data is unread. */
   private isPaused = false;
 
   /** The free receive window, in bytes. */

@@ -24,6 +24,7 @@ export interface SenderConnection {
 interface OutgoingSegment {
   readonly at: number;
   data: string;
+  /** The time of the first transmission; null before it. */
   sentAt: Micros | null;
   resent: boolean;
   /** Whether a real network would carry this segment and the next in one frame. */
@@ -46,7 +47,11 @@ const MAX_TRIES = 15;
  */
 const MAX_PROBE_TRIES = 8;
 
-/** The sending side of a connection: retransmits data until the peer acknowledges it. */
+/**
+ * The sending side of a connection: retransmits data until the peer acknowledges it.
+ *
+ * `write` and `end` only queue. The connection calls `transmit` to send, and so does `acknowledge`.
+ */
 export class Sender {
   /** Whether the peer has acknowledged the FIN. */
   isOver = false;
@@ -58,14 +63,19 @@ export class Sender {
    * The segments that the peer has not acknowledged, whether or not they have been sent, in sequence order.
    */
   private readonly parts: OutgoingSegment[] = [];
+  /**
+   * Byte offsets from 0, without the FIN: `acknowledged <= sent <= written`. None ever decreases, not even
+   * for a retransmission. A part has been sent if its `at` is below `sent`.
+   */
   private written = 0;
   private sent = 0;
   private acknowledged = 0;
   /** The peer's receive window, in bytes. */
   private peerWindow = WINDOW_BYTES;
   private isFinSent = false;
-  /** Timeouts since the peer last acknowledged new data. */
+  /** Timeouts since the peer last acknowledged new data. `onProbeAck` caps or resets it. */
   private tries = 0;
+  /** The retransmission timer, or null. A program's exit discards it, so `Connection.orphan` restarts it. */
   private timer: Timer | null = null;
   /**
    * The sequence number up to which data had been sent at the last retransmission timeout. Until all of that
