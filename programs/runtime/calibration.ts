@@ -48,6 +48,10 @@ const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
 /**
  * Probes a service in a run without faults, to measure when it is ready and how much load it can handle. The
  * result depends only on the code. `baseline` is the profile of the programs' first seconds.
+ *
+ * The run has two phases. Probe requests are sent until `probe.isDone`, when `measured` fixes the start and
+ * service times and the remaining requests are dropped. A system with a database then runs on, within
+ * `TIMER_WATCH`. Everything else in the result covers both phases.
  */
 export async function calibrate(system: DefinedSystem, baseline: ProgramProfile): Promise<Calibration> {
   const sample = system.service?.sample() ?? system.generate('calibration');
@@ -147,6 +151,7 @@ function probesOf(targets: ReadonlyMap<string, readonly TimedRequest[]>): readon
  * serve a request.
  */
 class ReadinessProbe {
+  /** The nodes that have sent any message. */
   readonly senders = new Set<NodeIndex>();
   private readonly targets: readonly string[];
   /** The time at which each target first served a request or finished loading its module. */
@@ -193,6 +198,7 @@ class ReadinessProbe {
     };
   }
 
+  /** When the last target became ready. One that is not ready counts with its first server error, or as 0. */
   get readyAt(): Micros {
     return Math.max(
       0,
@@ -200,6 +206,7 @@ class ReadinessProbe {
     );
   }
 
+  /** Whether probing can stop. While no target is ready or failing, only the run's span ends the wait. */
   isDone(now: Micros): boolean {
     if (this.targets.length === 0) return now > SECOND;
     if (this.ready.size < this.targets.length)

@@ -46,6 +46,7 @@ export const RETRY_MICROS = 100_000;
  */
 export class Kernel {
   readonly self: NodeIndex;
+  /** Identifies this start of the program, and seeds its random streams. */
   readonly incarnation: number;
   readonly host: SimulatedHost;
   readonly random: Stream;
@@ -70,6 +71,7 @@ export class Kernel {
    */
   isCrashing = false;
   losesPower = false;
+  /** The node's clock at the start of the step. */
   private time: Micros;
   /**
    * The virtual time for which the program has been busy in this step. `reads` counts its clock reads in this
@@ -84,6 +86,7 @@ export class Kernel {
   /** The condition that the program is blocked on; null for none. */
   private blockedOn: (() => boolean) | null = null;
   private ownDiskRandom: Stream | null = null;
+  /** The time until which inputs are queued. `spend` and a blocked `admit` set it, and `begin` keeps it. */
   private busyUntil: Micros = 0;
   /** The total virtual time for which the program has been busy since its start. */
   busy: Micros = 0;
@@ -207,6 +210,10 @@ export class Kernel {
     return this.random.int(0, 2 ** 53 - 1) / 2 ** 53;
   }
 
+  /**
+   * Sets a timer; to cancel it, set its `callback` to null. It keeps the program alive only if it has an
+   * `owner` whose `hasRef` returns true.
+   */
   after(delay: Micros, callback: () => void, owner: TimerOwner | null = null): Timer {
     const due = this.now + Math.max(0, Math.round(delay));
     return this.timers.add(due, this.tap?.timerSet(callback) ?? callback, owner, this.event);
@@ -293,6 +300,9 @@ export class Kernel {
   /**
    * Shuts the kernel down when the program exits: flushes held outputs, cancels all timers and closes all
    * sockets.
+   *
+   * The order matters: closing connections sets retransmission timers, which must be in the new queue. The
+   * kernel still gets steps afterwards, for those and for the restart timer.
    */
   end(): void {
     this.release();

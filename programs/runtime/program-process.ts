@@ -51,6 +51,14 @@ export interface Placement {
  * Wraps a program as a process of the simulated world. `exposeState` returns the state that properties see,
  * as JSON, and is null if the program exposes none. `stateAfterExit` returns that state once the program has
  * exited.
+ *
+ * `load` must come before any run. The world calls `start` when the node boots and `step` for each input, and
+ * completes each with `settled`: at once if `goesOn` is false, and otherwise after the program's promises
+ * have settled. The program stays current until then, and only `settled` computes the next state. A restart
+ * after an exit happens within `step`.
+ *
+ * The result serves many runs, so all state of a run belongs in the `RunningProgram`, which `programsByState`
+ * finds for a node's state.
  */
 export function createProgramProcess(
   load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
@@ -92,6 +100,7 @@ export function createProgramProcess(
     if (found === undefined) throw new Error('this is not the state of a program');
     return found;
   };
+  /** Makes a program current, and runs an action whose exception counts as uncaught in that program. */
   const begin = (program: RunningProgram, action: () => void): void => {
     setProgram(program);
     try {
@@ -258,6 +267,8 @@ export function createProgramProcess(
       const program = runningOf(state);
       const { exitCode, hasFinished } = program.termination;
       try {
+        // `program.settle` comes last: it sets the wake-up timer for the children too, and throws the failure
+        // that `checkHeap` records.
         program.childProcesses.settle(exitCode !== null || hasFinished);
         checkHeap(program);
         program.settle();

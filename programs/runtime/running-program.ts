@@ -37,7 +37,13 @@ export interface ServerExpiry {
   readonly due: Micros;
 }
 
-/** One start of a program: its process state and its access to the machine. */
+/**
+ * One start of a program: its process state and its access to the machine.
+ *
+ * A restart creates a new instance, and each thread and child process has its own. The code that starts the
+ * program fills in the fields for its kind: for JavaScript, `modules/start-program.ts` sets `global`,
+ * `loader`, `sourceLocations`, `runChildEntry`, `loading`, `exports` and `hasLoaded`.
+ */
 export class RunningProgram {
   readonly kernel: Kernel;
   readonly files: Files;
@@ -54,7 +60,9 @@ export class RunningProgram {
   readonly timerLists: TimerLists;
   /** The exports of the program's module, once it has run. */
   exports: unknown = {};
-  /** Whether the program's entry module has finished evaluating. */
+  /**
+   * Whether the entry module has finished evaluating, even by throwing. Other kinds of program set it too.
+   */
   hasLoaded = false;
   /** Resolves when the module has finished evaluating. */
   loading: Promise<void> | null = null;
@@ -66,6 +74,7 @@ export class RunningProgram {
    */
   hasSloppyCode = false;
   stackSettings: StackSettings | null = null;
+  /** Null if the program runs no JavaScript of the user. It then does not exit on an empty event loop. */
   sourceLocations: SourceLocations | null = null;
   /** The program's module loader, or null if it runs no JavaScript of the user. */
   loader: ProgramLoader | null = null;
@@ -84,7 +93,10 @@ export class RunningProgram {
   /** Binds a callback to the active domain; null if the program does not use domains. */
   inDomain: ((callback: (...values: unknown[]) => unknown) => (...values: unknown[]) => unknown) | null =
     null;
-  /** Whether the program's code runs in this step, rather than only its kernel. */
+  /**
+   * Whether program code runs in this step, rather than only a kernel. `program-process.ts` sets it on the
+   * main program, for the children too. If it is false, the step ends without waiting for promises.
+   */
   ranUserCode = true;
   /** The last state that the program exposed to properties, as JSON. */
   exposedStateJson = '{}';
@@ -231,7 +243,11 @@ export class RunningProgram {
     }
   }
 
-  /** Ends the step, and throws the program's failure in it, if any. */
+  /**
+   * Ends the step, and throws the program's failure in it, if any.
+   *
+   * `endIfDone` precedes `kernel.settle`, because an exit closes connections and sets timers.
+   */
   settle(): void {
     this.files.disk.settle();
     this.endIfDone();

@@ -33,11 +33,22 @@ export interface UnsettledRun {
  */
 const IMMEDIATES_PER_BATCH = 64;
 
-/** Drives a run with programs: lets each step's promises and ticks settle before the next event. */
+/**
+ * Drives a run with programs: lets each step's promises and ticks settle before the next event.
+ *
+ * Each *turn* is one immediate: it settles the step in progress, and then, in a tick, handles events until
+ * one leaves a step unsettled. `advance` may be called repeatedly. It patches the real process, and `end`
+ * must undo that even after a failure. The patches and the current program are global, so runs must not
+ * overlap.
+ */
 export class RunDriver {
   private readonly run: UnsettledRun;
   private errors: CaughtErrors | null = null;
+  /**
+   * The functions that undo the patches. It is empty, and `errors` is null, before `advance` and after `end`.
+   */
   private restore: readonly (() => void)[] = [];
+  /** Every start of a program in the run, including children and exited ones, for `end` to dispose of. */
   private readonly programs: RunningProgram[] = [];
 
   constructor(run: UnsettledRun) {

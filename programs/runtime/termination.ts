@@ -50,9 +50,18 @@ const EXIT_HANDLER_FAILED = 7;
 /** Grace period between SIGTERM and SIGKILL in an upgrade or downgrade, as with `docker stop`. */
 const GRACE_MICROS = 10_000_000;
 
-/** Handles a program's exit (normal, by an error or by a signal) and its restart. */
+/**
+ * Handles a program's exit (normal, by an error or by a signal) and its restart.
+ *
+ * Every exit but that of `failRun` goes through `end`, which acts only while `exitCode` is null. `finish` and
+ * `crash` get there through `exit`, which emits the `exit` event; `signal` and `stop` skip that. A restart
+ * creates a new instance.
+ */
 export class Termination {
-  /** The program's exit code, or null while it is running. */
+  /**
+   * The program's exit code, or null while it is running. While it is set, `program()` throws `ExitError`. It
+   * is null again after the step that sets `hasFinished`, so a test for an exit must check both.
+   */
   exitCode: number | null = null;
   /**
    * Whether the program has exited normally because its event loop was empty. Its machine can still execute
@@ -66,11 +75,13 @@ export class Termination {
   capture: ((error: unknown) => void) | null = null;
   /** Passes an error to the domain in which it was thrown. Returns false if there is none. */
   passToDomain: ((error: unknown) => boolean) | null = null;
-  /** The callbacks that run when the process exits, for any reason. */
+  /** The callbacks that `end` runs, after it has set `exitCode`. */
   readonly atEnd = new Set<() => void>();
   /** The uncaught error that has ended the program, or null. */
   fatal: { readonly error: unknown; readonly origin: NodeJS.UncaughtExceptionOrigin } | null = null;
-  /** Whether a restart is due. */
+  /**
+   * Whether a restart is due. `program-process.ts` checks it after each input, and starts the new process.
+   */
   isRestartDue = false;
   private readonly kernel: Kernel;
   private readonly files: Files;
@@ -81,14 +92,17 @@ export class Termination {
   private isReplaced = false;
   /** Whether a crash of the plan keeps the program from restarting by itself. */
   private isHeld = false;
+  /** The signal that killed the program, or the machine's last one, even if the program has handled it. */
   private signalled: string | null = null;
   private lastError: EndNote['error'] = null;
+  /** The error that fails the run, which `RunningProgram.settle` throws. An expected crash sets none. */
   private failure: { readonly error: unknown } | null = null;
   /** Whether `beforeExit` has been emitted. */
   private hasEmittedBeforeExit = false;
 
   /** Notifies the parent of a child's exit; null for a program that the machine started. */
   private readonly ended: ((ending: ExitStatus) => void) | null;
+  /** A child's uncaught error, which goes to its parent instead of failing the run. */
   private thrown: ExitStatus['thrown'] = null;
 
   constructor(
@@ -238,7 +252,7 @@ export class Termination {
     end(Number(process.exitCode ?? defaultCode));
   }
 
-  /** Returns and clears the error that ended the program; null for none. */
+  /** Returns and clears the error that is to fail the run; null for none. */
   takeFailure(): { readonly error: unknown } | null {
     const { failure } = this;
     this.failure = null;

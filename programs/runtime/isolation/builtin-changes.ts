@@ -25,6 +25,7 @@ class RunIsolation {
   readonly objects = new SharedObjects();
   /** Each program's changes. Clients and servers, which run no user code, have no entry. */
   readonly changes = new Map<IsolatedProgram, PropertyChange[]>();
+  /** The changes found while `isCertain` was false. They stay in place until `end`. */
   private readonly unowned: PropertyChange[] = [];
   /** The program whose changes are in place. */
   private active: IsolatedProgram | null = null;
@@ -64,6 +65,7 @@ class RunIsolation {
     this.objects.undo(this.unowned);
   }
 
+  /** Undoes the active program's changes. It compares first, so that the newest ones are undone too. */
   private leave(): void {
     if (this.active === null) return;
     if (this.active.hasSloppyCode) adoptImplicitGlobals(this.active.global);
@@ -117,7 +119,11 @@ export function switchBuiltins(program: IsolatedProgram | null): void {
   if (program !== null) run?.enter(program);
 }
 
-/** Announces that the running program is about to execute code that may change built-in objects. */
+/**
+ * Announces that the running program is about to execute code that may change built-in objects.
+ *
+ * Call it before the change: one that is already in place may be attributed to no program.
+ */
 export function expectBuiltinChanges(): void {
   run?.expectChanges();
 }
@@ -154,6 +160,7 @@ let areDefinitionsGuarded = false;
 function makeConfigurable(target: unknown, key: PropertyKey, property: unknown): unknown {
   if (!isInStep || run?.objects.markSuspect(target as object) !== true) return property;
   run.expectChanges();
+  // `expectChanges` may have compared the objects, which clears the mark.
   run.objects.markSuspect(target as object);
   const isFixed = Reflect.getOwnPropertyDescriptor(target as object, key)?.configurable === false;
   return isFixed || typeof property !== 'object' || property === null

@@ -45,6 +45,7 @@ class Snapshot {
    */
   isSuspect = false;
   private readonly target: object;
+  /** The number of the target's own keys, including the managed ones, which `properties` leaves out. */
   private count = 0;
   private readonly properties = new Map<PropertyKey, PropertyDescriptor>();
 
@@ -82,6 +83,7 @@ class Snapshot {
     for (const key of keys) if (!isManaged(target, key)) this.properties.set(key, propertyOf(target, key));
   }
 
+  /** The quick comparison: it checks only the number of keys and the values of writable data properties. */
   private looksUnchanged(): boolean {
     const target = this.target as Record<PropertyKey, unknown>;
     if (Reflect.ownKeys(target).length !== this.count) return false;
@@ -133,6 +135,9 @@ export class SharedObjects {
     return changes;
   }
 
+  /**
+   * Reapplies changes, given oldest first. Like `undo`, it updates the snapshots, so `changes` omits them.
+   */
   apply(changes: readonly PropertyChange[]): void {
     for (const { target, key, after } of changes) this.snapshots.get(target)?.set(key, after);
   }

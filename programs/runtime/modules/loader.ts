@@ -38,7 +38,14 @@ export interface StartedEntry {
 
 const DATA_URL = /^data:(?:text|application)\/(javascript|json)[^,]*?(;base64)?,([^]*)$/;
 
-/** Loads the modules of one start of a program, file by file, as Node does. */
+/**
+ * Loads the modules of one start of a program, file by file, as Node does.
+ *
+ * `start-program.ts` creates it, sets `program.global`, loads the preloads and calls `start`. `Module` caches
+ * the CommonJS modules and `esModules` the ES modules; both call back here to compile and run a file. Paths
+ * are those of the simulated machine, and a file that a program has written takes precedence over the
+ * project's.
+ */
 export class Loader implements ProgramLoader {
   readonly Module: ModuleClass;
   readonly project: ProjectModules;
@@ -54,6 +61,7 @@ export class Loader implements ProgramLoader {
   private readonly instances: { readonly globals: readonly string[]; readonly set: GlobalsSetter }[] = [];
   /** The paths of the modules whose top level is running, innermost last. */
   private readonly evaluating: string[] = [];
+  /** The entry module's path. It is empty until `start`, and so while the preloads run. */
   private entry = '';
 
   /** @param builtin the `require` function for Node's built-in modules */
@@ -179,6 +187,7 @@ export class Loader implements ProgramLoader {
     }
   }
 
+  /** Compiles a file or a `data:` URL. Returns null if it is not an ES module. */
   private esModuleAt(path: string): CompiledModule | null {
     const [, type, base64, data = ''] = (path.startsWith('data:') && DATA_URL.exec(path)) || [];
     if (type !== undefined) {
@@ -216,6 +225,10 @@ export class Loader implements ProgramLoader {
     }
   }
 
+  /**
+   * Binds a module to this program's globals, and returns its body without running it. `variables` is empty,
+   * or holds `exports`, `require`, `module`, `__filename` and `__dirname`.
+   */
   private bodyOf(
     code: CompiledModule,
     context: ModuleContext,

@@ -35,7 +35,7 @@ export class ProjectModules {
   readonly files: ProjectFiles;
   /** The packages whose native addons the user allows. */
   readonly addons: readonly string[];
-  /** The hash of each real file that has been loaded. */
+  /** The hash of each real file that any run has loaded, by simulated path, for the digest in `code.ts`. */
   readonly hashes = new Map<string, string>();
   /** The text of each module that is the project's own. */
   readonly ownTexts = new Map<string, string>();
@@ -47,9 +47,14 @@ export class ProjectModules {
    */
   private allowsCommonJs = true;
   private readonly resolver = new Resolver();
+  /** The transform cache on the real disk; null if the project has no package folder. */
   private readonly cache: TransformCache | null;
   private readonly replacements: ReadonlyMap<string, string>;
+  /**
+   * The real file of each simulated path. `text` and `compileFile` need an entry, from `add` or `resolve`.
+   */
   private readonly realPaths = new Map<string, string>();
+  /** The results by condition, importer and specifier. They are never invalidated, not even failures. */
   private readonly resolved = {
     import: new Map<string, Map<string, Resolved>>(),
     require: new Map<string, Map<string, Resolved>>(),
@@ -128,7 +133,12 @@ export class ProjectModules {
     return module;
   }
 
-  /** Compiles source text that a program has written to disk or passed directly. @throws {CompileError} */
+  /**
+   * Compiles source text that a program has written to disk or passed directly. `isModule` stands for
+   * `"type": "module"` in its folder; if it is undefined, the real project decides.
+   *
+   * @throws {CompileError}
+   */
   compileText(path: string, text: string, isModule?: boolean): CompiledModule {
     // A `require` hook has passed the file's text on unchanged.
     if (this.texts.get(path) === text) return this.compileFile(path);
@@ -150,7 +160,10 @@ export class ProjectModules {
     return this.latest.get(path) ?? null;
   }
 
-  /** Stops compiling TypeScript to CommonJS, and discards the files that were compiled so far. */
+  /**
+   * Stops compiling TypeScript to CommonJS, and discards the compiled files. The scan before any run calls
+   * it.
+   */
   keepEsModules(): void {
     this.allowsCommonJs = false;
     this.compiledFiles.clear();

@@ -14,6 +14,7 @@ const SCRIPT = /\.(?:[cm]?[jt]s|[jt]sx)$|\/[^./]+$/;
 /** Matches the source files that a computed specifier might load: all but tests and type declarations. */
 const LOADABLE = /^(?!.*\.(?:test|spec|d)\.).*\.[cm]?[jt]sx?$/;
 const SKIPPED_FOLDERS = /^(?:node_modules|dist|build|coverage|reports|\..*)$/;
+/** With more files and folders than this, `coverFolder` adds none of them. */
 const MAX_LOADABLE_FILES = 500;
 
 /**
@@ -39,10 +40,13 @@ export function scanProject(
 }
 
 class ProjectScan {
+  /** The result of {@link scanProject}. To cover a file is to hash it for the digest without compiling it. */
   readonly covered = new Map<string, string>();
   private hasAsyncModule = false;
   private hasTranspiledImports = false;
+  /** Simulated paths. Each is scanned once, with the `isNeeded` of its first visit. */
   private readonly visited = new Set<string>();
+  /** The real folders that `coverFolder` has been called with. */
   private readonly listed = new Set<string>();
   private readonly modules: ProjectModules;
   private readonly isProvided: (specifier: string) => boolean;

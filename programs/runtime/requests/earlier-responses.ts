@@ -44,6 +44,7 @@ export const NO_RESPONSE = 'no answer has had';
 
 /** A node's earlier responses, for filling in placeholders: the latest value of each field. */
 export class EarlierResponses {
+  /** The bodies by their request's `as`. A lookup tries this map, then `unnamed`, then `fields`. */
   private readonly named = new Map<string, unknown>();
   /** The latest value of each field in the responses whose request had no option `as` to name them. */
   private readonly unnamed = new Map<string, unknown>();

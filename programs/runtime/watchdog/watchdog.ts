@@ -28,6 +28,7 @@ const THREAD_STAT = '/proc/thread-self/stat';
 const MAX_REPORTED_FRAMES = 3;
 const ENDLESS_LOOP = 'endless loop';
 
+/** Null until the first `setWatchdog` reads it. With 0, there is no watchdog thread and no heap check. */
 let limitSeconds: number | null = null;
 let uncheckedSteps = 0;
 

@@ -32,16 +32,22 @@ const member = (object: string, name: string): string =>
 /**
  * Removes the `import` and `export` statements of a module. An imported name becomes a property of an object that the loader provides,
  * and an exported one becomes a getter.
+ *
+ * `transform.ts` constructs it, runs `SyntaxRewriter` with `bindings`, and then calls `finish` once. The
+ * removal waits until then because the format depends on what the rewriter finds.
  */
 export class ModuleStatements {
   /** The expression that replaces each imported name. */
   readonly bindings = new Map<string, string>();
   /** The specifier literal of each `import` or `export … from` statement, for the dependency scan. */
   readonly sources: Literal[] = [];
+  /** The generated code refers to an entry by its index. One statement may have several entries. */
   private readonly imports: (ImportEntry & { readonly variable: string })[] = [];
   /** Maps each exported name to the local variable or expression that provides its value. */
   private readonly exports = new Map<string, string>();
+  /** The statements that `finish` overwrites. Each one's entries are `imports.slice(from, to)`. */
   private readonly removed: { readonly node: Statement; readonly from: number; readonly to: number }[] = [];
+  /** Code for the prelude that names an anonymous default function; empty if there is none. */
   private setup = '';
   private readonly source: string;
   private readonly edits: TextEdits;

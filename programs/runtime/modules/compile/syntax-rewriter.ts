@@ -31,6 +31,9 @@ export interface FoundDependency extends Pick<Dependency, 'specifier' | 'kind'> 
  * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`,
  * `eval`, a `this` that could be the real global object, and writes to built-in objects. It also collects the
  * facts about the module that the loader needs.
+ *
+ * `transform.ts` calls `rewrite` once, and then reads the public fields. All offsets refer to the unedited
+ * source, and edits must not overlap, not even with those of `ModuleStatements`.
  */
 export class SyntaxRewriter {
   readonly dependencies: FoundDependency[] = [];
@@ -40,7 +43,7 @@ export class SyntaxRewriter {
   hasDirectEval = false;
   /** Whether the code has a `using` declaration, which older versions of Node cannot parse. */
   hasUsing = false;
-  /** Whether the module's top level writes to a property of another module or of a global. */
+  /** Whether the module's top level writes to a property of any object that `PER_PROGRAM` does not match. */
   writesAtTopLevel = false;
   private readonly edits: TextEdits;
   private readonly source: string;
@@ -64,6 +67,10 @@ export class SyntaxRewriter {
     this.visit(program, null, '', { bindings, isStrict, hasSloppyThis: false, isTopLevel: true });
   }
 
+  /**
+   * `field` is the property of `parent` that holds `node`. A node is inspected before its children, because
+   * their rewriting reads what that adds to `written` and `statementStarts`.
+   */
   private visit(node: AnyNode, parent: AnyNode | null, field: string, outer: Scope): void {
     if (node.type === 'Identifier') {
       if (parent !== null && isVariable(parent, field)) this.visitVariable(node, parent, field, outer);
