@@ -40,12 +40,15 @@ const scriptMachineIsUp = always(
 /**
  * A run in which a script is a program on its own node, so that everything it does happens on the virtual
  * clock.
+ *
+ * `simulate.ts` calls `load`, and then alternates between stepping until `step` returns false and `load`,
+ * until that returns false too.
  */
 export class ScriptRun implements UnsettledRun {
   readonly world: World<ProcessTypes>;
   readonly system: DefinedSystem;
   readonly logs = new LogCollector();
-  /** Whether the script has ended. */
+  /** Whether the script has ended. `simulate.ts` sets it. */
   isOver = false;
   private readonly calls = new PendingCalls();
   private readonly programs = new Map<string, ProgramProcess>();
@@ -53,6 +56,7 @@ export class ScriptRun implements UnsettledRun {
   private waiting: { readonly name: string; readonly done: (failure: Error | null) => void }[] = [];
   /** The callbacks that resume the script after an event on another node. A callback's index is its id. */
   private readonly continuations: (() => void)[] = [];
+  /** The ids of the continuations for which the next `step` sends the script's node a `resume` request. */
   private due: number[] = [];
 
   /** @param script the function to run on the script's node */
@@ -155,6 +159,7 @@ export class ScriptRun implements UnsettledRun {
     throw new Error(`there is no node '${node}'; available: ${names.join(', ')}`);
   }
 
+  /** Schedules a callback. The script's code must run in a step of its own node, so it is not called here. */
   private resume(continuation: () => void): void {
     this.due.push(this.continuations.push(continuation) - 1);
   }
