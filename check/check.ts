@@ -114,6 +114,11 @@ function sourceOf({ path, flow, system }: LoadedSystem, host: Host): Source {
   });
 }
 
+/**
+ * Obtains the steps, searches them, and proves the findings on the same workers. The dispatcher's `startsAt`
+ * and `variables` are only initial values here: `runFlow` replaces the first, and for recorded steps `run`
+ * replaces the second.
+ */
 async function searched(
   request: CheckRequest,
   {
@@ -158,8 +163,8 @@ async function searched(
   try {
     const { dispatcher, results } = search;
     dispatcher.startsAt = recording?.requests.at(-1)?.time ?? 0;
-    // A recording without data is run as a flow.
     dispatcher.variables = withoutNodeEnv(recording?.variables ?? {});
+    // A recording without data is run as a flow.
     const steps =
       recording !== null && hasData(recording)
         ? stepsOf(recording)

@@ -50,7 +50,9 @@ export class InPlaceRun implements HubOwner {
   private readonly hub: Hub;
   private readonly watchers: RequestWatcher[] = [];
   private readonly notes = new Set<string>();
+  /** The first error passed to `failed`. `supervise` sees it at its next poll, and ends the run. */
   private failure: RunEnd['failure'] = null;
+  /** The last id given to a request or an experiment. `supervise` takes any change for progress. */
   private lastId = 0;
 
   constructor(listener: RequestListener, options: DatabaseOptions, host: Host) {
@@ -78,7 +80,11 @@ export class InPlaceRun implements HubOwner {
     this.failure ??= { error };
   }
 
-  /** Runs a shell command until it ends, has been silent for too long, or `isStopped` returns true. */
+  /**
+   * Runs a shell command until it ends, has been silent for too long, or `isStopped` returns true. It is
+   * called once. The databases are cleaned up only after the experiments in progress, which still restore
+   * their data.
+   */
   async run(line: string, limits: RunLimits): Promise<RunEnd> {
     const { hub, host } = this;
     const folder = createServerFolder('lockstep-in-place-');

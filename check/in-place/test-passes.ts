@@ -33,7 +33,12 @@ export interface Pass extends RunEnd {
   readonly requests: number;
 }
 
-/** Runs a test command several times, each time from the same data, and compares how far the passes get. */
+/**
+ * Runs a test command several times, each time from the same data, and compares how far the passes get.
+ *
+ * `runFirst` comes first, and `check-in-place.ts` decides how often `runAgain` follows. That caller also
+ * resets the listener's count of requests before each further pass, since it measures how far a pass gets.
+ */
 export class TestPasses {
   /** The command as a line for the shell. */
   readonly line: string;

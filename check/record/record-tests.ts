@@ -34,9 +34,13 @@ const SUMMARY_CHARS = 600;
 type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { readonly signal: AbortSignal };
 
 /**
- * Runs a test command with temporary servers for the system's databases, and records the requests that it makes. If the tests expect a
- * running service, starts the system's first program. Writes the recording beside the system. The tests get the
- * system's variables, except for those named in `withheld`.
+ * Runs a test command with temporary servers for the system's databases, and records the requests that it
+ * makes. If the tests expect a running service, starts the system's first program. Writes the recording
+ * beside the system. The tests get the system's variables, except for those named in `withheld`.
+ *
+ * The tests may run more than once. If they record nothing and a connection was refused, they run again in
+ * the same sandbox, with the service. If placeholders among the variables are `hiding` values of the tests'
+ * own env files, the function calls itself with those names withheld, on new servers.
  *
  * @throws {CommandError} if no request was recorded
  */
@@ -90,6 +94,7 @@ export async function recordTests(
             maxIdleMs,
           });
 
+        // Null means that the tests have not run: they need the service, or its start was interrupted.
         let outcome = service !== undefined && neededService(path, command) ? null : await runTests();
         const foundNoServer = (await collector.requests()).length === 0 && sandbox.ports().refused.length > 0;
         const startedService =

@@ -27,7 +27,12 @@ interface Begun {
   readonly from: number;
 }
 
-/** Receives the reports of the tests' processes, and reads the databases while these wait. */
+/**
+ * Receives the reports of the tests' processes, and reads the databases while these wait.
+ *
+ * `preload.ts` writes a report as a file when a request begins and when it ends, and blocks until the file is
+ * gone, for at most about 30 s. So `drain` must remove a file only after its snapshots are taken.
+ */
 export class RequestCollector {
   /** The first value that each variable had in a process that served a request. */
   readonly variables: Record<string, string> = {};
@@ -37,13 +42,16 @@ export class RequestCollector {
   private readonly servers: ReadonlyMap<string, TestServer>;
   private readonly watcher: FSWatcher;
   private readonly open = new Map<string, Begun>();
+  /** The answered requests. `from` and `to` are values of `reports`, not times. */
   private readonly ended: {
     readonly from: number;
     readonly to: number;
     readonly request: Omit<RecordedRequest, 'overlaps'>;
   }[] = [];
+  /** The chain that handles reports one at a time. After an error it stays rejected, and handles no more. */
   private work: Promise<void> = Promise.resolve();
   private reports = 0;
+  /** It is reused while no contents change, so that equal states in a row are one object. */
   private lastState: RecordedState = {};
 
   /** Creates `folder` and watches it for reports. `servers` are keyed by node name. */

@@ -25,8 +25,16 @@ export class CheckWorker {
   private readonly loaded: LoadedSystem;
   private readonly host: Host;
   private readonly isStopped: () => boolean;
+  /**
+   * The live simulation, with its options as JSON in `key`. It is closed before a series or a proof, after a
+   * flow or a task without a result, and when it is too old or a task needs other options.
+   */
   private current: { readonly world: WarmWorld; readonly key: string } | null = null;
+  /**
+   * The real duration of the last successful start of the service, or 0 if there was none. It is never reset.
+   */
   private startMs = 0;
+  /** This count and `findings` cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
 

@@ -27,6 +27,7 @@ export interface DispatcherSettings {
  * a fixed length, each series runs in a new world, and the responses are taken in the order of the tasks.
  */
 export class Dispatcher {
+  /** The experiments since `restartBudget`. A response of a series counts only once it is taken. */
   experiments = 0;
   /** What the clocks of new worlds show at the start, in milliseconds since 1970. */
   startsAt = 0;
@@ -34,7 +35,9 @@ export class Dispatcher {
   variables: Readonly<Record<string, string>> = {};
   private readonly settings: DispatcherSettings;
   private readonly countFindings: () => number;
+  /** The host's clock when the budget last started, in milliseconds. */
   private began: number;
+  /** The duration of the last reported start of the service, from which that of the proofs is estimated. */
   private startMs = 0;
 
   /** `countFindings` returns the number of findings that are still to be proven. */
@@ -77,8 +80,10 @@ export class Dispatcher {
   }
 
   /**
-   * Runs a task for each item, and passes each response to `take`. Items for which the budget is too short get no
-   * response, unless `isRequired`.
+   * Runs a task for each item, and passes each response to `take`. Items for which the budget is too short
+   * get no response, unless `isRequired`. With a budget in experiments, every `given` is called before the
+   * first `take`, and all responses after a missing one are dropped. Without one, `given` is called as its
+   * task starts, and `take` in the order of completion.
    */
   async runEach<K extends SeriesKind, Item>(
     kind: K,

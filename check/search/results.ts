@@ -39,16 +39,24 @@ function oneOfEachAlias(candidates: readonly Candidate[]): readonly Candidate[] 
   return candidates.filter(({ finding }, at) => ids.indexOf(shownId(finding)) === at);
 }
 
-/** Collects what probes have found, and keeps account of what has been checked and what has not. */
+/**
+ * Collects what probes have found, and keeps account of what has been checked and what has not.
+ *
+ * A finding is *major* if its `harm` is positive. No verdict is stored: each is derived from `found` and
+ * `read` when it is requested, because a later `addReads` can make a minor finding major.
+ */
 export class Results {
   private readonly accepted: Accepted;
   private readonly found: Candidate[] = [];
   private readonly read = new Set<string>();
-  /** The probes that have been planned, and have not ended. */
+  /** The probes that have been planned, and have not ended. `record` must get the same object as `plan`. */
   private readonly waiting = new Set<PlannedProbe>();
   /** The routes for which a probe has run to its end. */
   private readonly checked = new Set<string>();
-  /** The first reason why something was not checked, by route. */
+  /**
+   * The first reason why something was not checked, by route. A route that is also in `checked` is reported
+   * as partly checked.
+   */
   private readonly gaps = new Map<string, string>();
   private done = 0;
   private skipped = 0;

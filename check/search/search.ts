@@ -55,8 +55,13 @@ export class Search {
   /** How many probes are left to the other shards. */
   elsewhere = 0;
   private readonly settings: SearchSettings;
+  /** The keys of all probes ever enqueued, in any shard. `run` plans the first races twice. */
   private readonly plannedKeys = new Set<string>();
+  /** This shard's probes that no round has taken, by falling priority. `runQueue` relies on that order. */
   private queue: readonly PlannedProbe[] = [];
+  /**
+   * Whether the steps come from real tests, and may need other variables or a prefix. `runFlow` clears it.
+   */
   private isRecorded = true;
 
   constructor(settings: SearchSettings) {
@@ -78,7 +83,10 @@ export class Search {
   }
 
   /**
-   * `ofTests` holds the variables that the recorded tests have set.
+   * Adapts the steps to the simulation and finds the background tables, which costs no budget. Then it
+   * surveys the kinds in groups, and races the first kind of each route against itself. All other probes
+   * follow. It is called once, after any `runFlow`. `ofTests` holds the variables that the recorded tests
+   * have set.
    *
    * @throws {CommandError} of kind `system` if the service does not start
    */
@@ -118,6 +126,7 @@ export class Search {
     if (this.results.logTables.length > 0) await this.observeReads(steps);
   }
 
+  /** A failure ends the check only if the worker has never started the service, so that `startMs` is 0. */
   private async findBackground({ before }: Step): Promise<void> {
     await this.dispatcher.runEach('background', [before], {
       isRequired: true,

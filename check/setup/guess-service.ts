@@ -42,6 +42,7 @@ export function guessService(directory: string, testCommand = ''): Guess {
     Object.assign({}, ...files.map((file) => readEnvFile(join(directory, file)))) as Variables;
   const ownFiles = guessEnvFiles(directory);
   const [composeFile] = composeFiles(directory);
+  // It is empty without a Compose file, and null if that file is not valid YAML.
   const compose =
     composeFile === undefined ? [] : developmentServices(directory, composeFile, read(ownFiles));
   const container = compose?.find(({ isProject }) => isProject);
@@ -60,6 +61,7 @@ export function guessService(directory: string, testCommand = ''): Guess {
   const ofJob = Object.fromEntries(
     Object.entries(job?.variables ?? {}).filter(([name]) => !isToolVariable(name)),
   );
+  // The variables as the project sets them. Later sources take precedence.
   const given = {
     ...(envFiles.length === 0 ? variablesInSources(directory) : inFiles),
     ...ofContainer,
@@ -90,6 +92,7 @@ export function guessService(directory: string, testCommand = ''): Guess {
   ];
 
   const login = mongoLoginIn(Object.entries(given), secrets);
+  // The variables that the system lists itself, in addition to its env files.
   const env = { ...ofContainer, ...ofJob, ...guessOverrides(given, servers, sql), ...login.env };
   const localhost = servers
     .filter((role) => role !== 'mail' && !isNamedIn(given, role, sql))

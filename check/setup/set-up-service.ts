@@ -66,6 +66,10 @@ export function suggestInPlace(error: unknown): never {
   throw error.withNote('Or run the experiments inside your tests: lockstep check --in-place -- TEST COMMAND');
 }
 
+/**
+ * Guesses a system, observes a real start, and then writes and simulates each candidate until one starts. If
+ * none does, the first is written again, so that the file matches the error that is thrown.
+ */
 async function writeSystem(host: SetupHost, testCommand: string): Promise<ServiceSetup> {
   const guess = guessService(host.directory, testCommand);
   const { observed, failures } = await observeStart(guess, host);
@@ -126,6 +130,7 @@ async function observeStart(
   return { observed: null, failures };
 }
 
+/** Overwrites a system file. Variables with secrets go into a local env file, which Git is told to ignore. */
 function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void {
   const { env, localEnv } = withoutSecrets(guess.env, guess.secrets);
   const folder = dirname(SYSTEM_FILE);

@@ -31,11 +31,17 @@ export function sleep(ms: number): Promise<void> {
 
 /** Hides the time that experiments take from the test runner's timeouts. The service keeps the true time. */
 export class RunnerClock {
-  /** Whether this process is serving copies of requests. Timers that are set meanwhile are not postponed. */
+  /**
+   * Whether this process is serving copies of requests. Timers that are set meanwhile are not postponed.
+   * `start-agent.ts` writes it when the hub pauses and resumes the process.
+   */
   isServing = false;
+  /** The number of pauses in progress. They may overlap, and each `pause` needs one `resume`. */
   private depth = 0;
+  /** The number of pauses ever begun. A timer that sees it change has overlapped with one. */
   private pauses = 0;
   private pausedAt = 0;
+  /** The total time of pauses. While `depth` is positive, the time from `pausedAt` on is not included. */
   private hiddenMs = 0;
 
   pause(): void {
@@ -96,6 +102,7 @@ export class RunnerClock {
     const threshold = liveContext()?.isCopy === false ? MIN_POSTPONED_MS : MIN_DEADLINE_MS;
     if (typeof callback !== 'function' || !(Number(delay) >= threshold) || this.isServing)
       return original(callback, delay, ...rest);
+    // NaN equals nothing, so a timer that starts or expires during a pause always restarts.
     const mark = (): number => (this.depth > 0 ? NaN : this.pauses);
     let startedAfter = mark();
     const timer = original(() => {

@@ -16,7 +16,7 @@ interface Work {
   readonly request: number;
   readonly type: string;
   readonly resource: object;
-  /** When it was created or, for a timer, has last fired. */
+  /** When it was created or, for a timer, has last fired. The unit is the milliseconds of `now()`. */
   startedAt: number;
 }
 
@@ -26,8 +26,12 @@ export class PendingWork {
   private readonly resources = new Map<number, Work>();
   /** The request that has written to each socket since it last received data. */
   private readonly awaited = new Map<Socket, number>();
-  /** The sockets to which any code has written since they last received data. */
+  /**
+   * The sockets to which any code has written since they last received data. Unlike `resources` and
+   * `awaited`, it is also kept while tracking is stopped.
+   */
   private readonly unanswered = new Set<Socket>();
+  /** The calls of `start` without a `stop`: one for a watched request, and one while copies are served. */
   private users = 0;
   private readonly hook = createHook({
     init: (id, type, _trigger, resource: object) => {

@@ -31,6 +31,7 @@ export class Budget {
   experiments = 0;
   /** Which limit has last refused some work, as a reason for a report. */
   whyLeft = OUT_OF_TIME;
+  /** It has no routes until `divide`, before the final pass. Work without a share has `unplannedLimits`. */
   shares = new Shares([]);
   private readonly unplannedLimits: Readonly<Record<Work['tier'], number>>;
   private readonly charged: Work[] = [];
@@ -38,6 +39,7 @@ export class Budget {
   private readonly forMs: number;
   private readonly maxExperiments: number;
   private readonly clock: () => number;
+  /** The sum of the costs in `charged`, over all passes, in estimated experiments. */
   private spentCost = 0;
   private spentMs = 0;
   private exemptMs = 0;

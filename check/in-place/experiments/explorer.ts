@@ -72,7 +72,7 @@ export interface ExplorerOptions {
 /** The requests that the tests have sent to one set of copies. Their states can be restored only there. */
 interface History {
   readonly steps: RoutedStep[];
-  /** The surveyed kinds of request, by a label that consists of the route and the tables that it changes. */
+  /** The surveyed kinds of request, by label. */
   readonly kinds: Map<string, VisitedKind>;
 }
 
@@ -81,7 +81,17 @@ function withLikelyCause(end: ProbeEnd): ProbeEnd {
   return end.failsAlone === true ? { ...end, skipped: `${end.skipped}; ${USED_UP}` } : end;
 }
 
-/** Decides which experiments follow each request of the tests, runs them, and collects their results. */
+/**
+ * Decides which experiments follow each request of the tests, runs them, and collects their results.
+ *
+ * A *label* identifies a kind of request: its route, whether it runs in a transaction of the tests, its
+ * variant, and the tables that it changes. A *visit* is the experiments that run while one response is held.
+ * The first visit of a kind in a workspace surveys it, and later ones only run its open probes.
+ *
+ * One explorer serves all passes, and keeps what `beginPass` does not reset. The visits of one workspace run
+ * in sequence, but those of several may overlap, so `runProbes` asks the agenda and the budget again before
+ * each probe. `close` must be called before `results` are reported.
+ */
 export class Explorer implements RequestListener {
   readonly results: Results;
   readonly confirmations: Confirmations;
@@ -89,12 +99,14 @@ export class Explorer implements RequestListener {
   readonly uncompared = new Set<string>();
   /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
   readonly backgroundTables = new Set<string>();
+  /** All labs share this object. They set `hasHung`, and the explorer sets the other fields. */
   readonly traits: ServiceTraits = {
     needsClient: false,
     hasHung: false,
     hasLeaked: false,
     hasBackgroundWork: false,
   };
+  /** The number of requests in this pass, including those that could not be watched. */
   requests = 0;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
@@ -103,7 +115,9 @@ export class Explorer implements RequestListener {
   private readonly routes = new Routes();
   private readonly census = new RouteCensus();
   private readonly histories = new Map<object, History>();
+  /** The tables that the tests' requests have read. `addReads` keeps `results` in step with it. */
   private readonly read = new Set<string>();
+  /** The routes with a probe that was not skipped. Their races are no longer in the tier `first`. */
   private readonly racedRoutes = new Set<string>();
   /** The kinds of request that run in a transaction of the tests. */
   private readonly sharedLabels = new Set<string>();
@@ -411,6 +425,9 @@ export class Explorer implements RequestListener {
     return end;
   }
 
+  /**
+   * Adds the experiments of `work` to the budget's count, and returns a `LabError` instead of throwing it.
+   */
   private async counted<T>(lab: InPlaceLab, work: () => Promise<T>): Promise<T | LabError> {
     const before = lab.experiments;
     try {

@@ -75,15 +75,26 @@ export interface InPlaceLabOptions {
   nextId(this: void): number;
 }
 
-/** A lab in real time, on an application in a process of the tests, while the response to one of their requests is held. */
+/**
+ * A lab in real time, on an application in a process of the tests, while the response to one of their
+ * requests is held.
+ *
+ * A *copy* is here a request that an experiment sends; only `data.copies` are databases. `RequestWatcher`
+ * saves a checkpoint, creates a lab for that one response, and calls `finish` before it restores the
+ * checkpoint. What later labs need to know belongs in `traits`.
+ */
 export class InPlaceLab implements Lab {
   readonly sessions = TEST_SESSIONS;
   readonly hasSqlite = false;
   /** The wall time before the first experiment. All recorded requests and snapshots are older. */
   readonly openedAt = Date.now();
   experiments = 0;
+  /** It is true from `crashed` until `restart`, although the process keeps running. */
   isDown = false;
-  /** Whether a finding is being confirmed, which takes more time for each experiment. */
+  /**
+   * Whether a finding is being confirmed, which takes more time for each experiment. `Confirmations` sets and
+   * clears it.
+   */
   isConfirming = false;
   /** Descriptions of the connections and programs that have been blocked for the copies of requests. */
   readonly blocked = new Set<string>();
@@ -95,10 +106,12 @@ export class InPlaceLab implements Lab {
   private readonly waits = new WeakMap<Actor, number>();
   /** The request that has been sent since the last `await`. */
   private justSent: Actor | null = null;
+  /** The start of the current experiment or, before the first one, of the lab. */
   private beganAt: Micros;
+  /** Whether background work was seen before `beganAt`. Experiments with an injected fault do not count. */
   private hadBackgroundWork = false;
   private crash: Crash | null = null;
-  /** The client address of the current experiment. */
+  /** The client address of the current experiment, or null for that of the tests. */
   private client: string | null = null;
   /** The last pending message to the agent. A request is not sent until the agent has handled it. */
   private prepared: Promise<unknown> = Promise.resolve();
@@ -226,6 +239,7 @@ export class InPlaceLab implements Lab {
     return this.stores.changes(before, after);
   }
 
+  /** The first two steps inspect the previous experiment, so they precede the reset of its calls and time. */
   beginExperiment(): void {
     const { workspace, nextId } = this.options;
     // After a fault, a driver may send a request's statement from the context in which it has reconnected.

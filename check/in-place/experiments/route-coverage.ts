@@ -6,14 +6,23 @@ import { neverSuccessful } from '../../../experiments/plan/plan-probes.ts';
 import type { RoutedStep } from '../../../experiments/plan/plan-probes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
 
-/** Keeps account of the requests of the tests that have led to no experiments, and of the reasons. */
+/**
+ * Keeps account of the requests of the tests that have led to no experiments, and of the reasons.
+ *
+ * A route's *guessed* name comes from the path alone. Its *name* is the router's, if that is known. Nothing
+ * is reset between passes, and a later request can close a gap, so `gaps` is final only after the last one.
+ */
 export class RouteCoverage {
   /** The most telling request of each route: one that has changed data, or else a successful one, or else one that was found. */
   private readonly outcomes = new Map<string, RoutedStep>();
   /** The names of the watched routes, by their guessed names. */
   private readonly names = new Map<string, string>();
+  /** The last reason why a request could not be watched, by guessed name. */
   private readonly missed = new Map<string, string>();
-  /** For each kind of request, why none could be replayed so far, or null if one was replayed. */
+  /**
+   * For each kind of request, why none could be replayed so far, or null if one was replayed. Null is final.
+   * The key is the explorer's label or, for requests in a transaction of the tests, the route's name.
+   */
   private readonly obstacles = new Map<string, UncheckedRoute | null>();
 
   watched(step: RoutedStep): void {

@@ -7,7 +7,14 @@ import type { ProxiedConnection, Transaction } from '../hub/proxied-connection.t
 import type { Observer } from '../hub/workspace.ts';
 import { SharedTransaction, inSharedTransaction } from './shared-transaction.ts';
 
-/** The data of the copies that one request of the tests may use. A copy joins as soon as a connection is about to use it. */
+/**
+ * The data of the copies that one request of the tests may use. A copy joins as soon as a connection is about
+ * to use it.
+ *
+ * `RequestWatcher` creates it before the request runs, and the workspace then calls the `Observer` methods.
+ * At the response, `leaveEndedTransaction` comes first, because it decides what `obstacleOf` and
+ * `changedTables` see. Experiments run between `saveCheckpoint` and `restoreCheckpoint`.
+ */
 export class WatchedData implements Observer {
   readonly stores = new Stores();
   /** The contents of each copy before the request could change it. */
@@ -18,9 +25,13 @@ export class WatchedData implements Observer {
   readonly earlierTransactions: ReadonlySet<Transaction>;
   /** The connections that the request and its copies have written to. */
   private readonly used = new Set<ProxiedConnection>();
+  /** The errors of `add`, which never rejects. `changedTables` throws the first one. */
   private readonly failures = new Map<DatabaseCopy, unknown>();
   private readonly added = new Map<DatabaseCopy, Promise<void>>();
-  /** The state in which the test continues, once experiments have begun. */
+  /**
+   * The state in which the test continues, once experiments have begun. A copy that joins later is added with
+   * the contents that it has then.
+   */
   private checkpoint: {
     readonly data: Record<string, Tables>;
     readonly counters: (() => Promise<void>)[];
@@ -91,7 +102,10 @@ export class WatchedData implements Observer {
     await this.shared?.save();
   }
 
-  /** Restores the saved state, and returns the names of the tables that still differ from it. */
+  /**
+   * Restores the saved state, and returns the names of the tables that still differ from it. It reads first,
+   * because `Stores.restore` writes only the tables that differ from the last read.
+   */
   async restoreCheckpoint(): Promise<readonly string[]> {
     const { stores, checkpoint } = this;
     if (checkpoint === null) return [];

@@ -46,7 +46,14 @@ export interface HubOwner {
   failed(error: unknown): void;
 }
 
-/** The loopback server to which the agents connect, for their control messages and in place of their databases. */
+/**
+ * The loopback server to which the agents connect, for their control messages and in place of their
+ * databases.
+ *
+ * There is one for each pass. The first frame on its main port must be a greeting with `token`, which states
+ * the connection's purpose. A *native* client has no agent to send one, so it gets a port of its own for each
+ * target, and sends plain bytes.
+ */
 export class Hub implements WorkspaceContext {
   readonly token = randomBytes(16).toString('hex');
   readonly agents = new Set<RemoteAgent>();
@@ -59,7 +66,9 @@ export class Hub implements WorkspaceContext {
   readonly connectionErrors = new Map<string, string>();
   private readonly owner: HubOwner;
   private readonly workspaces: Workspaces;
+  /** A workspace gets its handler with its first request. Other messages before that are dropped. */
   private readonly handlers = new Map<Workspace, RequestHandler>();
+  /** The servers on which each running process listens. All other agents are notified of them. */
   private readonly ownServers = new Map<RemoteAgent, OwnServer[]>();
   private readonly listeners: Server[] = [];
   private readonly sockets = new Set<Socket>();
@@ -195,6 +204,10 @@ export class Hub implements WorkspaceContext {
     };
   }
 
+  /**
+   * Logs a client in to its workspace's copy, and only then puts a gate on the connection. Until then it is
+   * not in `workspace.connections`, so `workspace.logins` keeps an SQL login from counting as silence.
+   */
   private async redirect(peer: Peer, wanted: Target, identity: Identity, isPooled: boolean): Promise<void> {
     const target = this.resolve(wanted);
     const { kind, address } = target;

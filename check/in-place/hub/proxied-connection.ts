@@ -54,10 +54,13 @@ const ignore = (): void => undefined;
 export class ProxiedConnection {
   readonly opener: Opener;
   readonly gate: Gate<Origin>;
-  /** The request that has most recently sent a call on this connection. */
+  /** The request that has caused the last write on this connection, or null if none has caused it. */
   lastActor: Actor | null = null;
   /** The time of the last write on this connection that no request had caused. */
   backgroundAt: Micros = 0;
+  /**
+   * The open transaction, or null. It is recomputed from the gate whenever the server sends the client data.
+   */
   transaction: Transaction | null = null;
   private readonly server: Peer;
   /** Receives the server's data while Lockstep uses the connection itself. */

@@ -31,10 +31,15 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   readonly parent: Workspace | null;
   readonly traffic = new Traffic({ now: () => this.now, event: () => 0, changed: () => this.notify() });
   readonly connections = new Set<ProxiedConnection>();
-  /** The requests in progress whose database calls are tracked, by request id. */
+  /**
+   * The requests in progress whose database calls are tracked, by request id. `RequestWatcher` enters the
+   * test's request, and the lab replaces it with those of each experiment. A write with any other id is
+   * background work.
+   */
   readonly actors = new Map<number, Actor>();
   /** The number of open connections to each copy that has been used. */
   readonly copies = new Map<DatabaseCopy, number>();
+  /** `RequestWatcher` sets it from the start of a watched request to the end of its experiments. */
   observer: Observer | null = null;
   /** The time at which data last passed on any connection. */
   movedAt: Micros = 0;
@@ -44,6 +49,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   hasNativeClient = false;
   private readonly context: WorkspaceContext;
   private readonly waiters = new Set<() => void>();
+  /** It is set during `freeze`, whose calls must not overlap. `service` is an agent id. */
   private frozen: { readonly service: string; readonly thawed: Promise<void> } | null = null;
 
   constructor(context: WorkspaceContext, parent: Workspace | null) {
@@ -77,7 +83,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     for (const [copy, count] of this.copies) if (count === 0 && this.copies.delete(copy)) copy.disconnect();
   }
 
-  /** Waits for a condition, which is tested whenever something happens. Returns whether it was met before the timeout. */
+  /**
+   * Waits for a condition, and returns whether it holds in the end. It is not polled, so code that changes
+   * what a condition reads must call `notify` or `moved`.
+   */
   async waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
     if (isMet()) return true;
     await new Promise<void>((resolve) => {
@@ -101,7 +110,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     for (const test of [...this.waiters]) test();
   }
 
-  /** Waits until no data have passed for `silence`, and no transaction is open. Returns false after `timeout`. */
+  /**
+   * Waits until no data have passed for `silence`, and no connection is busy or logging in. After `timeout`,
+   * it returns false only if one still is: a lack of silence alone is no failure.
+   */
   async waitUntilQuiet(silence: Micros, timeout: Micros): Promise<boolean> {
     const end = this.now + timeout;
     const isBusy = (): boolean =>

@@ -51,10 +51,16 @@ const peekCommand: Parser<readonly string[]> = (bytes) => {
   return value === undefined ? null : [Array.isArray(value) ? value.map(String) : [], 0];
 };
 
-/** Redirects the clients of a Redis server by selecting another of its numbered databases for them. */
+/**
+ * Redirects the clients of a Redis server by selecting another of its numbered databases for them.
+ *
+ * A copy is a database that was empty, and now has a *marker*: its name under `MARKER_KEY`. The clean-up
+ * finds copies by their markers, not in `copies`, so it also finds those of a run that was killed.
+ */
 export class RedisServer implements DatabaseServer {
   private readonly context: ServerContext;
   private readonly copies = new CopyTable<RedisCopy>();
+  /** Lockstep's own session, with the credentials of the first client that needs a copy. Null until then. */
   private session: RedisSession | null = null;
   private evictions: EvictionGuard | null = null;
 
@@ -127,6 +133,10 @@ export class RedisServer implements DatabaseServer {
     }
   }
 
+  /**
+   * Returns the owner's copy of a database, and makes it on first use: from the parent's copy, or else from
+   * the original. It starts empty if the original's number is itself taken by a copy.
+   */
   private copyOf(
     { owner, address }: Client,
     credentials: readonly string[],
