@@ -65,11 +65,20 @@ export interface Origin {
   readonly stack: readonly string[];
 }
 
-/** One request of an experiment, with its calls, its response and the point at which it is paused. */
+/**
+ * One request of an experiment, with its calls, its response and the point at which it is paused.
+ *
+ * A probe sets `pauseAfter` or `fault` right after it sends the request. `Traffic` appends the calls, and
+ * sets `isPaused` when the call `pauseAfter` goes to its server. Only `Traffic.resume` may end a pause,
+ * because it also releases the held calls. `Experiment` sets `status`, `body` and `isOver`.
+ */
 export class Actor {
   readonly name: ActorName;
   readonly calls: Call[] = [];
-  /** The response's status. It is 0 if the connection was closed, and null while there is no response. */
+  /**
+   * The response's status. It is 0 if the connection was closed, null while the response is awaited, and
+   * `NO_RESPONSE` once the experiment has given up on it.
+   */
   status: number | null = null;
   body = '';
   /** The call after which the request is paused, if any. */
@@ -80,7 +89,10 @@ export class Actor {
   fault: CallFault | null = null;
   /** Whether the request's experiment has ended. Its later calls then count as background work. */
   isOver = false;
-  /** The time at which the request last made a call or received a reply. */
+  /**
+   * The start of the request's current silence: its last call, reply or response. It is also reset when the
+   * request is resumed or found to be merely slow, which does not affect `longestSilence`.
+   */
   movedAt: Micros;
   /** The longest interval so far in which the request made no call and received no reply. */
   longestSilence: Micros = 0;

@@ -26,19 +26,29 @@ interface Queued<Cause extends Origin = Origin> {
 /**
  * A proxy between a server and one client connection. It holds back the calls of a paused request, and breaks
  * the connection to inject a fault.
+ *
+ * `transport` leads to the client, and `user` is the server. The client's data pass through `received`,
+ * `queue` and `forward`, and become calls only there. The server's data pass through `write`, which never
+ * delays them, and which updates the three transaction fields at each complete reply.
  */
 export class Gate<Cause extends Origin> implements Transport, ConnectionUser, TrackedConnection {
   /** The request whose transaction is open on this connection. */
   transactionOf: Actor | null = null;
   isInTransaction = false;
-  /** Whether the open transaction belongs to a test, even if requests make calls in it. */
+  /**
+   * Whether the open transaction belongs to a test, even if requests make calls in it. Only the in-place hub
+   * sets it, and it ends with the transaction. Meanwhile, `transactionOf` is null.
+   */
   hasTestTransaction = false;
   private readonly transport: Transport;
   private readonly protocol: Protocol;
   private readonly owner: GateOwner<Cause>;
   private user: ConnectionUser | null = null;
   private readonly queue: Queued<Cause>[] = [];
-  /** Units that the server has yet to reply to. */
+  /**
+   * Units that the server has yet to reply to. Replies are matched by position, so the protocol must return
+   * exactly one for each unit with `hasReply`, in order. `call` is null unless a request has made a call.
+   */
   private readonly pending: { readonly cause: Cause | null; readonly call: Call | null }[] = [];
   private isClosed = false;
 

@@ -20,17 +20,26 @@ export interface TrafficOwner {
   changed(): void;
 }
 
-/** The calls that requests make to databases and mocks, with their pauses and faults. */
+/**
+ * The calls that requests make to databases and mocks, with their pauses and faults.
+ *
+ * A gate calls `sendersOf` when operations arrive, `held` while one must wait, `begin` when it passes one on,
+ * and `end` at the reply. The gate itself injects the fault, and writes the reply into the call.
+ */
 export class Traffic {
   /** The calls of the current experiment, in the order in which the servers got them. */
   calls: Call[] = [];
   /** The time at which a server last received a call that no request had caused. */
   backgroundAt: Micros = 0;
+  /** The open connections. Each gate adds and removes itself. */
   readonly connections = new Set<TrackedConnection>();
-  /** The requests of the current experiment. */
+  /** The requests of the current experiment. `Experiment.send` adds them. */
   actors: Actor[] = [];
   private readonly owner: TrafficOwner;
-  /** The shapes of the operations that a request has sent together while it was running alone. */
+  /**
+   * The shapes of the operations that a request has sent together while it was running alone. They survive
+   * `clear`, because a race needs what the experiments before it have shown.
+   */
   private readonly ownBatches = new Set<string>();
 
   constructor(owner: TrafficOwner) {

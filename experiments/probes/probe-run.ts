@@ -35,7 +35,13 @@ const rankOf = ({ harm, ifRead }: CheckFinding): number => (ifRead === undefined
 /** The service has refused a request that a probe cannot do without, because of a rate limit. */
 export class RateLimited extends Error {}
 
-/** Runs the experiments of one probe, and learns generated values from their repetition. */
+/**
+ * Runs the experiments of one probe, and learns generated values from their repetition.
+ *
+ * `effects` and `evaluate` use what `learn` and `learnRoles` have found so far, so the verdict on one outcome
+ * can change. A probe therefore keeps outcomes, and evaluates them again before it calls `report`. In the
+ * end, `runProbe` turns `wasLimited` into a gap, and `unexplainedChange` into a skipped probe.
+ */
 export class ProbeRun {
   readonly lab: Lab;
   readonly probe: Probe;
@@ -46,7 +52,7 @@ export class ProbeRun {
   readonly ignored: string[];
   /** Whether an experiment has been left out because of a rate limit. */
   wasLimited = false;
-  /** How two runs of the same requests have last differed, if they have. */
+  /** How the last two runs that `repeatUntilStable` has compared differ. It is null again once two agree. */
   instability: string | null = null;
   /** The tables and servers that the requests have used. */
   readonly used = new Set<string>();

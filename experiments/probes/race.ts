@@ -26,7 +26,14 @@ interface Interleaved extends Outcome {
 
 const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
 
-/** Runs two requests in each interleaving with one pause that can matter, and compares the outcomes with the serial orders. */
+/**
+ * Runs two requests in each interleaving with one pause that can matter, and compares the outcomes with the
+ * serial orders.
+ *
+ * A difference may be only a generated value, so a suspicious outcome is evaluated again after each step that
+ * learns such values. The serial orders are repeated first, once for the whole probe, and then the
+ * interleaving. A finding is reported only if both runs of the interleaving give the same id.
+ */
 export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const isSelf = run.probe.subjects[1] === undefined;
   const A = await run.sendAlone('A');
@@ -44,6 +51,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
 
   let hasLearned = false;
   let needsTwoInstances = false;
+  // The number of schedules still to try. It is infinite until one shows a major finding that is known.
   let left = Infinity;
   const inconclusive = new Map<Schedule, string>();
   const { part, hasRest } = run.partOf(schedulesOf(run, serial, isSelf));
@@ -144,6 +152,10 @@ function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
   return pauses.sort((a, b) => Number(b.precedesWrite) - Number(a.precedesWrite)).map(({ call }) => call);
 }
 
+/**
+ * Runs `first` up to its pause, the other request as far as it gets, `first` again, and then both to their
+ * end. If `pauseAfter` is null, both are sent at once.
+ */
 async function interleave(run: ProbeRun, { first, pauseAfter }: Schedule): Promise<Interleaved> {
   const experiment = await run.begin(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
   const paused = run.send(experiment, first);

@@ -27,7 +27,12 @@ const WITHOUT_RESPONSE: readonly number[] = [COMMANDS.quit, COMMANDS.longData, C
 /** What a packet of a response holds. */
 export type PacketRole = 'ok' | 'column' | 'row' | 'error' | 'other';
 
-/** Receives the packets of one response, and returns after the last one. */
+/**
+ * Receives the packets of one response, and returns after the last one.
+ *
+ * Each `yield` waits for one packet, and `expect` runs it up to the first. `take` never passes it an error, a
+ * progress report or the continuation of a long packet.
+ */
 type Grammar = Generator<void, void, Buffer>;
 
 /** Reads a length-encoded integer, and returns it with the position after it. SQL's NULL has the length 0. */
@@ -50,8 +55,11 @@ export class ResponseReader<Command> {
   isReadingFile = false;
   private readonly pending: { readonly command: Command; readonly grammar: Grammar }[] = [];
   private readonly hasEofAfterColumns: boolean;
+  /** The server's status flags from the last OK or EOF packet. An error leaves them as they are. */
   private status = 0;
+  /** The role of the current packet. `take` guesses it from the first byte, and the grammar corrects it. */
   private role: PacketRole = 'other';
+  /** Whether the next packet is the continuation of the last one. */
   private isContinued = false;
 
   /** `capabilities` are those of the client's login. */

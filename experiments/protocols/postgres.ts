@@ -20,17 +20,22 @@ const STRING_SETTING = 'standard_conforming_strings\0';
 export class PostgresProtocol implements Protocol {
   /** The syntax of the session, as the server has last reported it. */
   syntax = POSTGRES;
+  /** A connection that opens with anything but a startup message, such as a TLS request, stays `opaque`. */
   private phase: 'opening' | 'session' | 'opaque' = 'opening';
   /** The bytes that the client has sent since the last complete unit. */
   private unsent: Buffer = Buffer.alloc(0);
+  /** The complete messages of the next unit. Their bytes are at the start of `unsent`. */
   private readonly batch: Message[] = [];
   private readonly prepared = new Map<string, string>();
   private readonly fromClient = new MessageReader();
   private readonly fromServer = new MessageReader();
+  /** The server's messages since the last complete reply. */
   private readonly responses: Message[] = [];
   /**
-   * What ends each pending reply: ReadyForQuery, or the responses to a number of Executes. Cursors, and old versions of
-   * `pg`, follow an Execute with a Flush, and send the Sync only when they have its result.
+   * What ends each pending reply: ReadyForQuery, or the responses to a number of Executes. Cursors, and old
+   * versions of `pg`, follow an Execute with a Flush, and send the Sync only when they have its result. Each
+   * unit with `hasReply` has one entry, which must yield exactly one reply, because the gate matches them by
+   * position.
    */
   private readonly awaited: ('ready' | number)[] = [];
   private isInTransaction = false;

@@ -23,7 +23,13 @@ interface Column extends MariadbColumn {
   readonly isSerial: boolean;
 }
 
-/** The tables of one MariaDB database. Values are strings, null, or `{ hex }`. */
+/**
+ * The tables of one MariaDB database. Values are strings, null, or `{ hex }`.
+ *
+ * Only `read` refreshes the catalog (`tables`, `triggers` and `schema`), so it must precede `write` and
+ * `view`. In place, `MariadbCopy` skips or adapts some statements of `write`, which it recognizes by their
+ * first words.
+ */
 export class MariadbStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = true;
@@ -36,6 +42,7 @@ export class MariadbStore implements Store {
   private listing: string | null = null;
   /** The triggers that a restore of their table would fire. */
   private triggers: readonly (readonly [name: string, table: string])[] = [];
+  /** Each table's rows as JSON, which are read again only when its checksum or the catalog changes. */
   private readonly known = new Map<string, { readonly checksum: unknown; readonly rows: string }>();
 
   /** Without `database`, the store covers the database that has the node's schema. `covers` selects its tables. */

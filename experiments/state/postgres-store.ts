@@ -42,8 +42,14 @@ export class PostgresStore implements Store {
   schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
   private readonly admin: PostgresAdmin;
   private readonly database: string | undefined;
+  /**
+   * It returns the catalog's version, the sequences, and a version for each of `catalog.tables`, in that
+   * order. If it fails, as after a table is dropped, `read` reads the catalog again.
+   */
   private versionsQuery = 'execute versions';
+  /** The catalog at the last `read`, on which `write` and `view` rely. It is null before the first. */
   private catalog: PostgresCatalog | null = null;
+  /** Each table's rows at its last version. `write` leaves it alone, since new rows have a new version. */
   private readonly known = new Map<string, { readonly version: string; readonly rows: string }>();
 
   /** Without `database`, the store covers the database that has the node's schema. */

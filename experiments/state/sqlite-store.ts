@@ -27,6 +27,9 @@ export class SqliteStore implements Store {
   readonly kind = 'sql';
   readonly hasFixedTables = true;
   schema = new Schema({ tables: [], definitions: [], references: [], uncompared: [] });
+  /**
+   * The `schema_version` for which `read` has computed `schema` and `rowIds`. It is null before the first.
+   */
   private schemaVersion: unknown = null;
   /** The column of each table that is an alias of its row id. */
   private rowIds = new Map<string, string>();
@@ -111,6 +114,10 @@ export class SqliteStore implements Store {
     return this.own?.program === program() && this.own.connection.isOpen ? this.own.connection : null;
   }
 
+  /**
+   * Borrows the running program's connection, so `work` must undo its settings, or else opens a temporary
+   * one. `SimulatedLab` retries after the error below, which it recognizes by the words `transaction open`.
+   */
   private withConnection<T>(work: (connection: Connection) => T): T {
     const own = this.ownConnection;
     if (own?.isAutocommit === false) throw new Error('the service has a transaction open');

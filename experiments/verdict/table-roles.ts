@@ -18,14 +18,22 @@ export interface Roles {
   isMiddleware(this: void, difference: Difference): boolean;
 }
 
-/** Learns the roles of tables from what the service does with them. Their names play no part. */
+/**
+ * Learns the roles of tables from what the service does with them. Their names play no part.
+ *
+ * Each probe has its own. The sets only grow, so the order of the observations does not matter.
+ */
 export class TableRoles {
+  /** It has the names that calls use (see `resourceOf`). All other sets have the names that changes use. */
   private readonly read: Set<string>;
   /** The tables in which a row has been updated or deleted. */
   private readonly modified = new Set<string>();
+  /** The tables to which the successful repetition of a request adds rows. */
   private readonly growsOnRepeat = new Set<string>();
+  /** The tables that grow on a refusal, or on a repetition that leaves the request's other tables alone. */
   private readonly growsWithoutEffect = new Set<string>();
   private readonly counters = new Set<string>();
+  /** The tables that a request without a route changes. In `ofHandlers`, a routed one has other effects. */
   private readonly ofMiddleware = new Set<string>();
   private readonly ofHandlers = new Set<string>();
 

@@ -27,12 +27,16 @@ export const SECOND_INSTANCE = '-2';
  * restarts it.
  */
 export class Services {
-  /** The latest process of each of the user's nodes. */
+  /** The latest process of each of the user's nodes. `SimulatedLab.afterStep` enters it. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
-  /** The errors with which programs have exited since the last {@link takeCrash}. Kills are not included. */
+  /**
+   * The errors with which programs have exited since the last {@link takeCrash}. Kills are not included. A
+   * successful `start` discards them, so they must be taken before a restart.
+   */
   private crashes: Crash[] = [];
-  /** The nodes that have listened on a port. */
+  /** The nodes that `start` has ever seen listening. The first one gets the requests without a host. */
   private readonly listening = new Set<NodeIndex>();
+  /** The last log lines of all programs together, each after the name of its node. */
   private readonly lines: string[] = [];
 
   onNote(node: NodeIndex, note: unknown): void {

@@ -32,7 +32,12 @@ const RATE_LIMIT_WINDOW = 61 * SECOND;
 /** The delay before an experiment is repeated. */
 const REPEAT_DELAY = 1.1 * SECOND;
 
-/** One world in which experiments run. Its asynchronous functions are for the script on the `check` node. */
+/**
+ * One world in which experiments run. Its asynchronous functions are for the script on the `check` node.
+ *
+ * `lab-system.ts` connects it to the world: it sets `view`, `report` and `isOver`, calls `begin` before the
+ * script runs, and calls `afterStep`, through which the lab discovers the services and the stores.
+ */
 export class SimulatedLab implements Lab {
   readonly timeouts: Timeouts = {
     hang: 30 * SECOND,
@@ -54,10 +59,13 @@ export class SimulatedLab implements Lab {
   /** Set when the world is created, if it checks properties. */
   view: Pick<WorldView<ProcessTypes>, 'now'> | null = null;
   report: Reporter | null = null;
+  /** `CheckWorker` resets it before each task. */
   experiments = 0;
   /** Whether the script has ended: then nothing else happens in the world. */
   isOver = false;
+  /** The latest start of each service, database and mock. `afterStep` registers each start once. */
   private readonly programs = new Map<NodeIndex, RunningProgram>();
+  /** How often `retryAfterRestart` has restarted without success. It is never reset. */
   private futileRestarts = 0;
   private ownScheduler: Scheduler | null = null;
   readonly stores = new Stores();
@@ -245,6 +253,10 @@ export class SimulatedLab implements Lab {
     return (work) => this.scheduler.runOn(this.programs.get(program.kernel.self) ?? program, work);
   }
 
+  /**
+   * Retries after each of `LOCK_RETRIES`, and then once after a restart. Only its message shows that an error
+   * is about a lock. `done` completes the message of the final error.
+   */
   private async retryWhileLocked(done: string, work: () => Promise<Snapshot>): Promise<Snapshot> {
     for (let attempt = 0; ; attempt += 1) {
       try {
