@@ -46,7 +46,12 @@ export const programClues: Watch<ProcessTypes> = (view) => {
   const tail = new LogTail();
   const neverListened = new NeverListenedMonitor();
   const silences = new SilenceDetector(view);
+  /**
+   * Errors and warnings, by node and text without numbers and ids. Each repetition is inserted again, because
+   * the eviction and `lastError` need the most recent entry last.
+   */
   const logged = new Map<string, RepeatedError>();
+  /** The last exit of any program with a code other than 0. A restart does not clear it. */
   let lastExit: { readonly node: NodeIndex; readonly at: Micros } | null = null;
   return {
     parts: [tail, neverListened, silences],

@@ -46,7 +46,10 @@ const MAX_FIRST_START = 30 * SECOND;
  */
 const MAX_RESTART = 60 * SECOND;
 
-/** The history of the starts of one node's program. */
+/**
+ * The history of the starts of one node's program. Only `recordEnd` updates the flags and `failing`, so they
+ * do not cover `current`, which `hasStartedUp` evaluates.
+ */
 interface StartHistory {
   /** The running instance of the program, or null if it has exited. */
   current: RunningProgram | null;
@@ -65,7 +68,9 @@ interface StartHistory {
 
 interface FailedStarts {
   readonly since: Micros;
+  /** Whether the run had had any fault before the first failed exit, at `since`. */
   readonly followsFault: boolean;
+  /** Whether the program is configured to restart after an exit. */
   readonly restarts: boolean;
   /** Whether any of the failed starts has used a connection or a shared disk. */
   dependsOnOthers: boolean;
@@ -102,6 +107,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   private hasRequests = false;
   private hasServed = false;
   private readonly wait: RecoveryWait;
+  /** Whether `overtime` has scheduled `wait`, which it does at most once. */
   private hasWaited = false;
 
   constructor(view: WorldView<ProcessTypes>, report: Reporter) {
@@ -149,6 +155,10 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     if (!this.hasFault) this.giveUp(({ since }) => this.view.now >= since + MAX_FIRST_START);
   }
 
+  /**
+   * Extends the run in steps, up to the deadlines of the nodes that keep failing. If a violation remains, and
+   * the run allows a longer recovery, `wait` takes over. `onEnd` reports what is left after that.
+   */
   overtime(end: Micros): Micros {
     if (this.wait.isWaiting) return this.wait.overtime(end);
     if (!this.hasWaited && this.view.latestEnd !== undefined && this.violationAt(end) !== null) {

@@ -101,12 +101,18 @@ export function silentConnections(): RunObserver<ProcessTypes> {
   };
 }
 
+/**
+ * Polls each silent connection until its client gives it up, and extends the run for that. Meanwhile it may
+ * excuse the violations of other monitors. For liveness properties, `excusesLiveness` must agree with
+ * `excuses`: `RecoveryWait` stops waiting if it is true, and reports a violation that is to be discarded.
+ */
 class BlackholeMonitor implements Monitor<ProcessTypes> {
   /** The warnings of the run. There are none if a violation ended it before the program had had its time. */
   warnings: readonly Finding[] = [];
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
   private readonly isNamed: boolean;
+  /** All that have gone silent in this run, even if given up since. Only `stillUsed` sets `givenUpAt`. */
   private readonly silent: SilentConnection[] = [];
   /** The first lack of progress that was excused although all connections had been given up in time. */
   private stall: ViolationDetail | null = null;

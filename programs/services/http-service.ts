@@ -84,6 +84,10 @@ export function httpService<State extends object = OpenApiState>(
 /**
  * Creates the node of a mock service. `caller` names the public function in error messages. `calledHere` is
  * an error created in that function, whose stack locates the module that `openapi` is relative to.
+ *
+ * The options are validated at once. `load` adds an OpenAPI file by replacing `hosts` and `definition`, so
+ * both must be read only when they are needed. `start` runs at each start of the node, and finds the same
+ * `Service` throughout a run.
  */
 export function serviceNode<State extends object>(
   caller: string,

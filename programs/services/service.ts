@@ -90,10 +90,14 @@ export class Service<State> {
   readonly webhooks: Webhooks;
   private readonly definition: ServiceDefinition<State>;
   private readonly idempotencyRecords = new Map<string, IdempotencyRecord>();
+  /**
+   * The last number given out for each prefix. Only the first `restore` clears it, so later ids never recur.
+   */
   private readonly ids = new Map<string, number>();
   private firstId = 1;
   /** The arrival times of the requests that count against the quota. */
   private admitted: Micros[] = [];
+  /** The end of an injected `rateLimit` fault on the node's clock, in microseconds. The quota is separate. */
   private limitedUntil = -Infinity;
 
   constructor(definition: ServiceDefinition<State>, random: Stream) {
@@ -115,6 +119,10 @@ export class Service<State> {
     this.firstId = FIRST_ID_AFTER_RESTORE;
   }
 
+  /**
+   * Applies an injected rate limit that still lasts, then the quota, and only then draws a fault. A route
+   * takes effect during this call, even if its response is delayed or lost.
+   */
   handle(request: ReceivedRequest): ServiceOutcome {
     const { random } = this.faults;
     const { now } = program().kernel;

@@ -23,7 +23,10 @@ const DDL_STATEMENT = /^\s*(?:alter|create|drop|rename|truncate)\b/i;
  * Tracks the protocol state between one client and the server. Only the packets of the login are rewritten.
  */
 export class Conversation {
-  /** Whether the login is complete. A change-user or reset command sets it back to false. */
+  /**
+   * Whether the server has ended the login, with OK or with an error. A change-user or reset command sets it
+   * back to false.
+   */
   isLoggedIn = false;
   private hasGreeted = false;
   /** The user name in the login packets that are currently being forwarded, or null. */
@@ -34,14 +37,20 @@ export class Conversation {
    */
   private sequenceOffset = 0;
   private unread: Buffer = Buffer.alloc(0);
+  /** The response to `pendingCommand` so far. It is kept only for parsing, and has already been forwarded. */
   private responseBytes: Buffer = Buffer.alloc(0);
   private readonly prepared = new Map<number, string>();
+  /**
+   * The last query, prepare or execute command, until its response is complete. A further one replaces it.
+   * `waits` is set once the response has been found incomplete, so that a lock wait is traced only once.
+   */
   private pendingCommand: {
     readonly text: string;
     readonly prepares: boolean;
     readonly isPrepared: boolean;
     waits: boolean;
   } | null = null;
+  /** The number that the trace gives the open transaction, or null outside of one. */
   private transaction: number | null = null;
   private error: string | null = null;
   private readonly nextTransaction: () => number;

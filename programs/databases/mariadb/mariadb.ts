@@ -102,6 +102,10 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     return before !== undefined && (!files.disk.isNew || before.disk === files.disk) ? before.database : null;
   };
 
+  /**
+   * Runs at each start of the node. A crash leaves the real server alone: it is killed only here, and then
+   * restarts on its own data, or is replaced after a wipe. `program.release` ends it after the run.
+   */
   const powerOn = async (template: Template, program: RunningProgram): Promise<MariaMachine> => {
     let database = dataOf(program);
     if (database === null) {
@@ -116,6 +120,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     return new MariaMachine(database, program, adminSession);
   };
 
+  /** `load` sets this and `inSchema`, before the node starts. */
   let loaded: Template | undefined;
   let inSchema: readonly string[] = [];
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
@@ -142,6 +147,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
           running.get(program.name)?.database.server.end();
           running.delete(program.name);
         };
+        // This must precede `powerOn`, which enters the node in `running`.
         const recovers = dataOf(program) !== null;
         runRealWork(() => powerOn(template, program)).then(
           (machine) => {

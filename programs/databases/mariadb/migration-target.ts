@@ -39,7 +39,9 @@ export class MariadbTarget implements MigrationTarget {
   private readonly clients = new Map<Socket, Connection>();
   /** The promise chain that serializes all work on the server, which can process only one input at a time. */
   private queue: Promise<void> = Promise.resolve();
+  /** The first error in `queue`. It closes all clients, and `finish` throws it. */
   private failure: { readonly error: unknown } | null = null;
+  /** Whether the timer of `advanceLater` is pending. */
   private isWaiting = false;
 
   constructor(server: ServerProcess, admin: AdminSession, database: string, folder: string) {
@@ -113,6 +115,7 @@ export class MariadbTarget implements MigrationTarget {
     if (connection !== undefined) await this.server.rounds.disconnect(connection);
   }
 
+  /** Queues work, and then forwards the output for all clients, since the work may have unblocked any. */
   private enqueue(work: () => Promise<void>): void {
     this.queue = this.queue
       .then(async () => {

@@ -93,9 +93,11 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
     return all;
   };
 
+  /** `load` sets it. It calls `create` for a node with an empty disk, and then `start` at every start. */
   let nodes: ServerNodes | undefined;
   const load = (): Promise<Code> => {
     const launcher = mongoLauncher(replicaSet);
+    /** The folders of the initial data, by member list. Each is built on first use, and serves later runs. */
     const templates = new Map<string, Promise<string>>();
     const loaded = new ServerNodes({
       async create(program) {

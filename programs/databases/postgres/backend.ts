@@ -7,12 +7,20 @@ import type { Message } from './messages.ts';
 import { errorField } from './statements.ts';
 import { withCancelError } from './slow-statement.ts';
 
-/** A connection to one backend process of the real PostgreSQL server. */
+/**
+ * A connection to one backend process of the real PostgreSQL server.
+ *
+ * A caller `send`s, waits, and then `take`s the response. The login's response must be taken too, because
+ * `waitUntilReady` returns at once while an earlier ReadyForQuery is in `received`. Only one wait may be in
+ * progress, since there is only one `wake`.
+ */
 export class Backend {
-  /** The process id of the backend. */
+  /**
+   * The process id that the server reports at the login, or 0 before. In a simulation, it is not the real id.
+   */
   pid = 0;
   isClosed = false;
-  /** Whether the backend is ready for the next statement. */
+  /** Whether ReadyForQuery has arrived since the last `send`. `take` does not reset it. */
   isReady = false;
   /** The messages received since the last call of {@link take}. */
   private received: Message[] = [];

@@ -25,7 +25,9 @@ export class PostgresTarget implements MigrationTarget {
   private readonly server: Server;
   /** The name that the database with the schema has before and after the migration. */
   private readonly database: string;
+  /** The databases in which `finish` looks for objects. Some may have been renamed or dropped since. */
   private readonly used = new Set<string>();
+  /** A promise for the end of each open session. The database can be renamed only while there is none. */
   private readonly sessions = new Set<Promise<unknown>>();
   /** The number of times that each list of statements was sent, keyed by its digest. */
   private readonly executions = new Map<string, number>();

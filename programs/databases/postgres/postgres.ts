@@ -68,7 +68,7 @@ const PORT = 5432;
  */
 const RECOVERY_MICROS = [100_000, 900_000] as const;
 
-/** The state of one PostgreSQL node during a run. */
+/** The state of one PostgreSQL node until its disk is wiped. Each start replaces `disk` and `machine`. */
 interface RunningDatabase {
   readonly data: DatabaseData;
   readonly watched: WatchedState;
@@ -123,6 +123,10 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     return before !== undefined && (!files.disk.isNew || before.disk === files.disk);
   };
 
+  /**
+   * Runs at each start of the node, and only then applies the preceding crash to the real server. New data
+   * get no server here: `DatabaseData` starts one on first use. `program.release` ends it after the run.
+   */
   const powerOn = async (
     template: Template | undefined,
     program: RunningProgram,
@@ -147,6 +151,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     return machine;
   };
 
+  /** `load` sets this and the next two variables, before the node starts. A standby has no template. */
   let loaded: Template | undefined;
   let inSchema: readonly string[] = [];
   let mayStoreKeepAlive = false;
@@ -174,6 +179,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
           running.get(program.name)?.data.server?.end();
           running.delete(program.name);
         };
+        // This must precede `powerOn`, which enters the node in `running`.
         const recovers = hasData(program);
         runRealWork(() => powerOn(template, program)).then(
           (machine) => {

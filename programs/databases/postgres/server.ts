@@ -52,18 +52,28 @@ interface StartOptions {
   readonly data?: DataDirectory;
 }
 
-/** A running PostgreSQL server process. */
+/**
+ * A running PostgreSQL server process.
+ *
+ * Process ids here are the deterministic ones that the server sees, and `machine` maps them to real ones.
+ * Calls of `query`, and of the methods that use it, must not overlap, because they share one session.
+ */
 export class Server {
   readonly machine: MachineFile;
   /** The database that has the schema, and that invariants query. */
   database: string;
-  /** Whether some sessions may use asynchronous commit. */
+  /**
+   * Whether some sessions may use asynchronous commit. `AsyncCommits` and `Cluster` set it, and nothing
+   * clears it.
+   */
   usesAsyncCommit: boolean;
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   /** The simulator's own session, opened on first use. Most runs need none. */
   private control: Backend | null = null;
+  /** See {@link DataDirectory.isUnnamed}. `provideDatabase` or `onClientConnected` clears it. */
   private isUnnamed: boolean;
+  /** Whether a client's session has written WAL, after which `provideDatabase` renames nothing. */
   private hasWritten = false;
   isStandby: boolean;
   /** The pid of a standby's startup process, which replays the log, or null until it is known. */

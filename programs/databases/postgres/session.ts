@@ -15,10 +15,17 @@ const EXTENDED_QUERY_MESSAGES = new Set(['P', 'B', 'D', 'E', 'C']);
 const COPY_END_MESSAGES = new Set(['c', 'f']);
 const COMPLETION_MESSAGES = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
 
-/** A client's connection, and the session of the real server that serves it. */
+/**
+ * A client's connection, and the session of the real server that serves it.
+ *
+ * `DatabaseMachine` drives it, and describes its states. After the startup packets, it repeats these steps:
+ * get `nextExchange`, send it, wait for `hasResponse`, and take the backend's messages. `nextExchange` sets
+ * what `hasResponse` expects, so only one exchange may be in progress.
+ */
 export class Session {
   /** The session's number, assigned in order of connection. */
   readonly id: number;
+  /** The socket for messages. After a TLS handshake, it is no longer `client.socket`. */
   socket: Socket;
   backend: Backend | null = null;
   /**
@@ -27,13 +34,15 @@ export class Session {
   waitsSince: number | null = null;
   /** The statement that is taking virtual time, or null. */
   slow: SlowStatement | null = null;
+  /** Delivers the cancel requests that wait for the next slow statement. See `slow-statement.ts`. */
   readonly lateCancels = new Set<() => void>();
-  /** The number of the client's open explicit transaction, or null. */
+  /** The number of the client's open explicit transaction, or null. `StatementTrace` maintains it. */
   transaction: number | null = null;
   /** The virtual time at which the latest response is sent, in microseconds. */
   respondsAt = 0;
   /** Whether its client has disconnected while a statement was blocked. */
   isAbandoned = false;
+  /** The unparsed input before the startup message. It is null afterwards, when `reader` gets the input. */
   private startupBytes: Buffer | null = Buffer.alloc(0);
   private readonly reader = new MessageReader();
   /** The last messages sent to the server, excluding COPY data. */

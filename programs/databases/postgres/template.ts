@@ -168,7 +168,13 @@ interface TemplateData {
   readonly byLogin: Map<string, DataDirectory>;
 }
 
-/** An initialized PostgreSQL data directory with the schema, of which each run gets a copy. */
+/**
+ * An initialized PostgreSQL data directory with the schema, of which each run gets a copy.
+ *
+ * The data pass through three stages. `build` makes `first` when the node is loaded. `createDataFor` derives
+ * a directory from it when a run first needs one for a login. Each run's server starts on hard links to that.
+ * A server's name selects its role and options: see `STANDBY` and `REPLICATED` in `installedKind`.
+ */
 export class Template {
   private readonly supervisor: ServerSupervisor;
   private readonly templateData: TemplateData;

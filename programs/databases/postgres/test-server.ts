@@ -47,14 +47,23 @@ export class PostgresTestServer implements TestServer {
   private readonly supervisor: ServerSupervisor;
   private readonly folder: string;
   private readonly contents = new Map<string, DatabaseContents>();
-  /** The databases that have served a client since their last snapshot. */
+  /**
+   * The databases that have served a client since their last snapshot. `snapshot` reads only these into
+   * `contents`. It removes each before reading it, so that a use in the meantime marks it again.
+   */
   private readonly stale = new Set([INITIAL]);
   private readonly connections = new Set<TestConnection>();
   /** Schema dumps, by the result of {@link CATALOG}. */
   private readonly schemas = new Map<string, string>();
+  /**
+   * The database that has last served a client, apart from `others`. A snapshot looks it up when it is
+   * called, not when it is taken, so one from before a request can show the database which that request has
+   * used.
+   */
   private lastUsed = INITIAL;
   /** The further databases that the node's schema has created. */
   private others: readonly string[] = [];
+  /** Serializes logins, so that two of them do not create the same role or database. */
   private logins: Promise<unknown> = Promise.resolve();
 
   private constructor(supervisor: ServerSupervisor) {

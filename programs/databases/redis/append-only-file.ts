@@ -14,14 +14,22 @@ const READ_BUFFER = Buffer.alloc(1 << 16);
 /**
  * The server's append-only file on the simulated disk. The real server's writes are copied to it, so a power
  * loss discards the unsynced ones.
+ *
+ * Each start of the node creates one, starts a server on its `content`, and calls `follow`. The machine then
+ * calls `copyAppended` in the task that executes a client's command, and so before the reply is sent.
  */
 export class AppendOnlyFile {
   private readonly program: RunningProgram;
   private readonly fsync: AppendFsync;
+  /** The inode number of the simulated file. */
   private readonly node: number;
-  /** The descriptor of the real file to which the server appends. `copiedBytes` of it have been copied. */
+  /**
+   * The descriptor of the real file to which the server appends. `copiedBytes` of it have been copied. It is
+   * -1 before `follow` and after `close`.
+   */
   private realFd = -1;
   private copiedBytes = 0;
+  /** When `syncSoon` last began a sync, in microseconds. `isSyncing` means that the next one is scheduled. */
   private syncedAt = -Infinity;
   private isSyncing = false;
 

@@ -12,9 +12,12 @@ interface IdleReport {
    * and due timers until it is idle.
    */
   readonly rounds: number;
+  /** This and `written` are the total bytes over all connections. */
   readonly read: number;
   readonly written: number;
+  /** The number of descriptors that the server polls. */
   readonly open: number;
+  /** The number of connections whose output is still to be written. */
   readonly unwritten: number;
   /** The milliseconds until the server's next timer, or -1 if it has none. */
   readonly wait: number;
@@ -44,12 +47,18 @@ export class EventLoop {
   /** The number of descriptors that the server polls besides the simulator's connections. */
   private others = 0;
   private unread = Buffer.alloc(0);
+  /**
+   * This and the next three are the simulator's counts for `rounds`, `read`, `written` and `open` of a
+   * report. `run` ends by setting `sent` to `read`, which writes off what a closed connection has left
+   * unread.
+   */
   private rounds = 0;
   private sent = 0;
   private received = 0;
   private open = 0;
   /** Whether the server has closed a connection since it was last idle, possibly with unread data. */
   private hasClosed = false;
+  /** Wakes the only waiter, so calls of `run` must not overlap. */
   private resume: (() => void) | null = null;
 
   private constructor(listener: Server, deadline: () => Deadline) {

@@ -56,6 +56,8 @@ interface MachineOptions {
 /**
  * Relays bytes between simulated clients and the real Redis server. Virtual time stops until the server is
  * idle.
+ *
+ * There is one for each start of the node. The next start calls `end`, and reads `log` and `snapshot`.
  */
 export class RedisMachine {
   readonly log: AppendOnlyFile | null;
@@ -73,8 +75,9 @@ export class RedisMachine {
   private readonly sessions: ClientSessions;
   /** The `tcp-keepalive` setting for new connections, in seconds. 0 disables it. */
   private keepAliveSeconds = 300;
+  /** The pending wake-up, or null. Once it is set, it is neither moved nor canceled. */
   private alarm: Timer | null = null;
-  /** The last time at which the disk was seen to be full. */
+  /** The last time at which the disk was seen to be full. Reading `isRetryingWrite` updates it. */
   private fullAt = -Infinity;
 
   constructor({ server, program, commands, log, observer, snapshot }: MachineOptions) {
@@ -167,7 +170,11 @@ export class RedisMachine {
     });
   }
 
-  /** Enqueues work on the server. Virtual time stops until the server has processed all its consequences. */
+  /**
+   * Enqueues work on the server. Virtual time stops until the server has processed all its consequences.
+   * `bytes` is the size of the input that `work` sends. `setAlarm` comes last, because it needs the server's
+   * next timer, and the `hasTimers` that `observer.receive` updates.
+   */
   private enqueue(work: () => void | Promise<void>, bytes = 0): void {
     this.tasks.add(async () => {
       const { program, server } = this;

@@ -66,6 +66,10 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
   /** The Redis machines of the current run, by node name. */
   const running = new Map<string, RedisMachine>();
 
+  /**
+   * Runs at each start of a standalone node. It ends the previous server, and starts a new one from the files
+   * on the simulated disk. `before` shows what was written to them, so that damage can be detected.
+   */
   const powerOn = async (servers: RedisServerFactory, program: RunningProgram): Promise<RedisMachine> => {
     const before = running.get(program.name);
     before?.end();
@@ -90,6 +94,9 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     return machine;
   };
 
+  /**
+   * `load` sets it. It runs the nodes that take part in replication, which bypass `powerOn` and `running`.
+   */
   let replicated: ServerNodes | undefined;
   const load = async (): Promise<Code> => {
     const servers = await keepEventLoopAlive(() => RedisServerFactory.open(state));

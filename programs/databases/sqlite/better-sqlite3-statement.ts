@@ -14,6 +14,8 @@ type RowFormat = 'flat' | 'pluck' | 'expand' | 'raw';
 /**
  * Throws if the connection is closed, is executing a statement, or has an open iterator that the intended use
  * would disturb.
+ *
+ * An open iterator allows `reads`, allows `writes` only in unsafe mode, and never allows `defines`.
  */
 export function requireFree(
   { open, isBusy, iterators, isUnsafe }: NativeDatabase,
@@ -30,13 +32,15 @@ export class NativeStatement {
   readonly readonly: boolean;
   readonly source: string;
   readonly database: object;
-  /** Whether the statement has an open iterator. */
+  /** Whether the statement has an open iterator. Each busy statement counts once in `db.iterators`. */
   busy = false;
   private readonly db: NativeDatabase;
   private readonly prepared: PreparedStatement;
+  /** The position of each named parameter, from 1, by its name without the prefix. */
   private readonly named: ReadonlyMap<string, number>;
   private rowFormat: RowFormat = 'flat';
   private hasSafeIntegers: boolean;
+  /** Whether `bind` has fixed the values for good. Otherwise `begin` binds them, and `finish` clears them. */
   private isBound = false;
 
   constructor(db: NativeDatabase, source: string, database: object, isPragma: boolean) {

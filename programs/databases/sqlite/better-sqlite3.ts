@@ -38,8 +38,10 @@ class NativeDatabase {
   open = true;
   /** Whether a statement is executing, which may have called a user-defined function. */
   isBusy = false;
+  /** The number of open iterators. `NativeStatement.iterate` counts them, and `requireFree` checks them. */
   iterators = 0;
   isUnsafe = false;
+  /** Whether integers are read as bigints. Statements and functions copy it when they are created. */
   hasSafeIntegers = false;
   readonly connection: Connection;
   private readonly logger: ((sql: string) => void) | null;
@@ -165,6 +167,7 @@ class NativeDatabase {
     if (status !== OK) throw this.connection.failure();
   }
 
+  /** `safeIntegers` is 0 for numbers, 1 for bigints, or 2 for the database's default. */
   private optionsOf(name: string, count: number, safeIntegers: number) {
     const isSafe = safeIntegers < 2 ? safeIntegers === 1 : this.hasSafeIntegers;
     const returned = `User-defined function ${name}() returned`;

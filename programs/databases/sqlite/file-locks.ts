@@ -66,7 +66,11 @@ export class SharedIndex {
    * copy.
    */
   private readonly copies = new Map<Library, number[]>();
-  /** The SQLite instance whose copy is up to date. */
+  /**
+   * The SQLite instance whose copy is up to date. It is null while the index is new. SQLite writes to its
+   * copy directly, so `update` assumes that its caller changes it, and `unmap` passes the contents on before
+   * it frees them.
+   */
   private latest: Library | null = null;
   private regionBytes = 0;
   readonly users = new Set<LockHolder>();
@@ -106,7 +110,10 @@ export class SharedIndex {
     this.copies.delete(library);
   }
 
-  /** Brings a program's copy of the index up to date, before the program reads or changes it. */
+  /**
+   * Brings a program's copy of the index up to date, before the program reads or changes it. `file-system.ts`
+   * calls it in `asCalls`, before each file operation.
+   */
   update(library: Library): void {
     const { latest, regionBytes } = this;
     const regions = this.copies.get(library);

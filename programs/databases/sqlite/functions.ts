@@ -49,10 +49,15 @@ const SIGNATURES: Readonly<Record<string, string>> = {
 export class UserFunctions {
   private readonly library: Library;
   private readonly pointers: ReadonlyMap<string, number>;
+  /**
+   * The functions by id, until SQLite calls `forget`. All share the callbacks in `pointers`, which get the id
+   * as SQLite's user data. `last` is the latest id.
+   */
   private readonly defined = new Map<number, ScalarFunction | AggregateFunction>();
   /** The accumulated value of each group, keyed by the address of its SQLite aggregate context. */
   private readonly groups = new Map<number, { value: unknown }>();
   private last = 0;
+  /** The first error of a callback since `Connection.failure` last took one. */
   private thrown: { readonly error: unknown } | null = null;
 
   constructor(library: Library) {

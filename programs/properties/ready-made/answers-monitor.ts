@@ -56,7 +56,14 @@ interface TimedOut {
   triesLeft: number;
 }
 
-/** The monitor of `answersInTheEnd`. */
+/**
+ * The monitor of `answersInTheEnd`.
+ *
+ * Each request restarts the quiet period until that is over. Later ones are *final*, and the first check
+ * comes `DEFAULT_TIMEOUT` after the last of them. `wait` then polls `outstanding`, and gives the verdict.
+ * That method looks for a request that hangs, then for a kind whose final requests all fail, and only then
+ * repeats those that have timed out.
+ */
 export class AnswersMonitor implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
   private readonly view: WorldView<ProcessTypes>;
@@ -69,8 +76,12 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private readonly served = new Map<string, Operation>();
   /** The operations sent after the quiet period, keyed by node and kind. */
   private readonly final = new Map<string, Operation[]>();
+  /** The last request of each kind that has timed out, until its repetitions are used up. */
   private readonly timedOut = new Map<string, TimedOut>();
-  /** The request without a timeout that has been sent, but has not reached its node yet. */
+  /**
+   * The request without a timeout that has been sent, but has not reached its node yet. `track` recognizes it
+   * by identity, and does not count it as final.
+   */
   private sending: object | null = null;
   private readonly exited = new Set<NodeIndex>();
   private hasFault = false;
@@ -78,7 +89,10 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private wasCatchingUp: boolean | undefined;
   /** The time at which a request sent before the end of the quiet period last succeeded. */
   private progressAt = -Infinity;
-  /** Whether the first check found a failure for which the system had no such excuse. */
+  /**
+   * Whether the first check found a failure for which the system had no such excuse. A later check without a
+   * failure clears it.
+   */
   private isOverdue = false;
 
   constructor(

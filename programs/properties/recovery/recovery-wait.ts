@@ -59,7 +59,7 @@ interface Stall {
   /** The last time at which the system had something to wait for; -Infinity if never. */
   pendingAt: Micros;
   retryAt: Micros;
-  /** The time of the verdict, once it is known. */
+  /** The time of the verdict, once it is known. It leaves the last retry time for its response. */
   verdictAt: Micros | null;
 }
 
@@ -74,13 +74,16 @@ export class RecoveryWait {
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
   private readonly property: AwaitedProperty;
+  /** The time of the next check, or Infinity. A check that schedules no further one ends the wait. */
   private checkAt = Infinity;
+  /** It is null outside of a wait. A new subject replaces it, until `maxCost` is reached. */
   private stall: Stall | null = null;
-  /** The cost at which the current wait ends. */
+  /** The cost at which the current wait ends. A new subject does not raise it. */
   private maxCost = Infinity;
   /** The first overdue thing of the current wait, for the warning after a recovery. */
   private overdue: string | null = null;
   private readonly programs = new WeakSet<RunningProgram>();
+  /** The number of entries in `programs`: the starts of programs that checks have seen during waits. */
   private starts = 0;
 
   constructor(view: WorldView<ProcessTypes>, report: Reporter, property: AwaitedProperty) {

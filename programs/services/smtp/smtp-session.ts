@@ -21,6 +21,7 @@ export class SmtpSession {
   private isAuthenticated = false;
   /** The unprocessed input, decoded as Latin-1 so that each character is one byte. */
   private unread = '';
+  /** The sender of the open mail transaction, which is empty for `<>`. While it is null, `to` is empty. */
   private from: string | null = null;
   private to: string[] = [];
   /** The lines of the message so far; null outside of DATA. */

@@ -49,7 +49,10 @@ export class Cluster {
   readonly wal = new WalArchive();
   /** The primary's `state` and `invariants` queries, which a promoted standby takes over. */
   readonly watched: WatchedQueries;
-  /** The name of the standby that has replaced the primary, or null. */
+  /**
+   * The name of the standby that has replaced the primary, or null. That standby sets it, and it is never
+   * reset. The other nodes read it directly, even across a partition.
+   */
   promoted: string | null = null;
   /** Whether the primary's disk was wiped, so that its log no longer continues that of the standbys. */
   hasDiverged = false;
@@ -59,6 +62,7 @@ export class Cluster {
    * database.
    */
   private base: DataDirectory | null = null;
+  /** Whether `startPrimary` has run. A crash keeps the server, so a second call follows a wiped disk. */
   private hasPrimary = false;
 
   private constructor(template: Template, watched: WatchedQueries) {

@@ -15,14 +15,21 @@ interface StandbyStream {
   readonly socket: Socket;
   readonly settings: StandbySettings;
   /**
-   * The WAL position that has been sent to the standby. `scheduled` is the position that is about to be sent.
+   * The WAL position that has been sent to the standby, in bytes. `scheduled` is the highest one that has a
+   * timer, so `sent <= scheduled`. Both begin at the position that the standby reports.
    */
   sent: number;
   scheduled: number;
+  /** When `scheduled` is sent, in microseconds. It only grows, so random lags cannot reorder positions. */
   sendsAt: number;
 }
 
-/** Ships the log of a primary to its standbys, for one start of its node. */
+/**
+ * Ships the log of a primary to its standbys, for one start of its node.
+ *
+ * `DatabaseMachine` calls `afterRound` in each task, and `respond` later, when a response is due. So
+ * `cluster.wal.end` then includes what that response's statement has flushed.
+ */
 export class Primary implements ReplicationRole {
   private readonly cluster: Cluster;
   private readonly program: RunningProgram;
@@ -63,6 +70,7 @@ export class Primary implements ReplicationRole {
     this.release();
   }
 
+  /** Sends held responses in order: all of them without a synchronous standby, and none after a failover. */
   private release(): void {
     const { cluster, program, held } = this;
     if (cluster.promoted !== null) return;

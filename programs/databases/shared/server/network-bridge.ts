@@ -34,6 +34,7 @@ export interface ServerProtocol {
 interface Link {
   readonly socket: Socket;
   readonly tap: ConnectionTap | undefined;
+  /** Whether `forward` has seen the connection's `isClosed`, and has scheduled the end of `socket`. */
   hasEnded: boolean;
   /** The options of the server's socket that have been applied to `socket`. */
   options?: Connection['options'];
@@ -45,10 +46,11 @@ export class NetworkBridge {
   private readonly server: ServerProcess;
   private readonly program: RunningProgram;
   private readonly protocol: ServerProtocol;
+  /** The connections on the simulated network, until they are released. A protocol's own are not included. */
   private readonly links = new Map<Connection, Link>();
   private readonly ports = new Set<number>();
   private alarm: Timer | null = null;
-  /** The virtual time at which the latest output is sent. */
+  /** The virtual time at which the latest output is sent. It only grows, so output stays in order. */
   private leavesAt = 0;
 
   constructor(server: ServerProcess, program: RunningProgram, protocol: ServerProtocol) {
@@ -59,7 +61,11 @@ export class NetworkBridge {
     this.enqueue(() => server.rounds.run());
   }
 
-  /** Enqueues work on the server. Virtual time stops until the server has processed all its consequences. */
+  /**
+   * Enqueues work on the server. Virtual time stops until the server has processed all its consequences.
+   * Tasks run in order, so a socket's data follow its connect. Output is forwarded again after `afterRound`,
+   * whose queries also let the server run.
+   */
   enqueue(work: () => Promise<void>): void {
     const { server, program } = this;
     this.tasks.add(async () => {

@@ -43,11 +43,14 @@ export class ServerProcess {
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   private readonly machine: MachineFile;
+  /** The last argument of `set`. Its time can be behind `latest`, as after `advanceClock`. */
   private input: RoundInput = { now: 0, random: 0 };
   /** The latest time that the server has been given since its start. Its clock never goes back. */
   private latest = 0;
+  /** How much of the log file `newOutput` has returned. */
   private outputBytes = 0;
   private hasStarted = false;
+  /** Whether `end` has run, which is final. `rounds.hasEnded` is also set if the server exits by itself. */
   private isClosed = false;
 
   private constructor(supervisor: ServerSupervisor, name: string, rounds: ServerRounds) {
@@ -83,6 +86,7 @@ export class ServerProcess {
     await supervisor.expectPreloaded(name, this.machine, rounds.begin());
   }
 
+  /** Gives the server the time and the seed for its next rounds. It does not run one. */
   set(input: RoundInput): void {
     this.input = input;
     this.latest = Math.max(this.latest, input.now);

@@ -10,6 +10,10 @@ import type { Deadline } from '../deadline.ts';
  * must match `clock/server-runtime/runtime.h`.
  */
 const [CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED, OPTION] = [0, 1, 2, 3, 4, 5, 6, 7];
+/**
+ * A header has the type, the connection's number and a 64-bit value. That value is the length for DATA, the
+ * next timer for IDLE, `address * 65536 + port` for CONNECT, and `index * 2 ** 32 + setting` for OPTION.
+ */
 const HEADER_BYTES = 16;
 /** The socket options that a server reports, in the order of `enum option` in that file, with their units in microseconds. */
 const SOCKET_OPTIONS = [
@@ -31,10 +35,11 @@ const DEFAULT_OPTIONS = { ...SYSTEM_KEEP_ALIVE, isOn: 0 };
 
 /** A TCP connection of the real server. */
 export class Connection {
+  /** It is even if the simulator has opened the connection, and odd if the server has. */
   readonly number: number;
   /** Whether the server has finished writing. */
   isClosed = false;
-  /** Whether the server has also stopped reading. */
+  /** Whether either side has closed the connection fully. It implies `isClosed`, but `output` may remain. */
   isReleased = false;
   /** The server's output since the last call of {@link take}. */
   readonly output: Buffer[] = [];
@@ -62,7 +67,10 @@ export class ServerRounds {
   hasEnded = false;
   /** The ports on which the server has listened since its start. */
   readonly ports = new Set<number>();
-  /** The outgoing connections that the server has requested. Each waits for {@link completeConnect}. */
+  /**
+   * The outgoing connections that the server has requested. Each waits for {@link completeConnect}.
+   * `NetworkBridge` removes them as it opens them.
+   */
   readonly requested: { readonly connection: Connection; readonly to: Endpoint }[] = [];
   private readonly listener: Server;
   private readonly deadline: () => Deadline;
@@ -70,6 +78,9 @@ export class ServerRounds {
   private opened = 0;
   private server: Socket | null = null;
   private unread: Buffer = Buffer.alloc(0);
+  /**
+   * Ends the current round. There is only one, so callers must await each round before they begin another.
+   */
   private resume: (() => void) | null = null;
 
   private constructor(listener: Server, deadline: () => Deadline) {
