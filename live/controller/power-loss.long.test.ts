@@ -83,6 +83,27 @@ describe('the state file of a controller', () => {
     expect(torn).toBeGreaterThan(100);
   });
 
+  it('keeps what a restart has found after a kill, although its save never completed', async () => {
+    const faults = Array.from({ length: 40 }, (_, kill): TimedFault => {
+      return {
+        at: ((kill + 1) * SECOND) / 10,
+        fault: { kind: 'crash', node: 'writer', signal: 'SIGKILL', stays: 'down', for: 1000 },
+      };
+    });
+    const random = streams('power').stream('loss');
+    for (let seed = 1; seed <= 5; seed += 1) {
+      // A follower acknowledges the entries that it has found, without saving them again.
+      const moments = await momentsOf(seed, 1000, faults);
+      const resumed = moments.filter(({ found, acknowledged }) => found > acknowledged);
+      expect(resumed.length).toBeGreaterThan(20);
+      const lost = resumed.filter(({ disk, found }) => {
+        const content = stateOn(afterPowerLoss(disk, random));
+        return content === null || lastIndexOf(readState(content, FORMAT).image) < found;
+      });
+      expect(lost.map(({ found }) => found)).toEqual([]);
+    }
+  });
+
   it('can be reopened and extended after each of many power losses', async () => {
     const faults = Array.from({ length: 40 }, (_, crash): TimedFault => {
       return {

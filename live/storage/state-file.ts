@@ -135,11 +135,12 @@ export class StateFile<Image> {
     this.ownGeneration = generation;
     this.last = image;
     this.file = await open(this.settings.path, 'a');
-    if (size < content.length) {
-      // The torn record is removed, because the next record would otherwise be written after it.
-      await this.file.truncate(size);
-      await this.file.sync();
-    }
+    // A torn record is removed, because the next record would otherwise be written after it.
+    if (size < content.length) await this.file.truncate(size);
+    // A killed process can leave a record or a rename in the page cache only, and the caller takes `image` to be
+    // durable.
+    await this.file.sync();
+    await syncFolder(dirname(this.settings.path));
     this.opened(size, wholeSize);
   }
 
