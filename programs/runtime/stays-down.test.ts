@@ -10,8 +10,10 @@ import { runsAfter } from './termination.ts';
 const KILL = { kind: 'crash', node: 'app', signal: 'SIGKILL' } as const;
 
 /** Crashes a program after 1 s. Returns the seconds at which it restarts, and the warnings. The recovery starts at 10 s. */
-async function restartsAfter(fault: Fault, ...later: readonly TimedFault[]) {
-  const app = programWith(`setInterval(() => fs.writeFileSync('tick', ''), 100); import fs from 'node:fs';`);
+async function restartsAfter(fault: Fault, later: readonly TimedFault[] = [], setup = '') {
+  const app = programWith(
+    `const timer = setInterval(() => fs.writeFileSync('tick', ''), 100); import fs from 'node:fs'; ${setup}`,
+  );
   const system = defineSystem({ nodes: { app }, objectives: { outage: '1min' } });
   await loadPrograms(system);
   const plan = { faults: [{ at: SECOND, fault }, ...later], requests: [] };
@@ -58,9 +60,20 @@ describe('a crash with a signal', () => {
     ['everything is healed', {}, { kind: 'heal', target: 'all' }, 4],
   ])('and `stays: down` keeps it down until %s', async (_name, fields, repair, second) => {
     const later = repair === null ? [] : [{ at: 4 * SECOND, fault: repair }];
-    expect(await restartsAfter({ ...KILL, stays: 'down', ...fields }, ...later)).toEqual({
+    expect(await restartsAfter({ ...KILL, stays: 'down', ...fields }, later)).toEqual({
       restarts: [second],
       warnings: [],
     });
+  });
+
+  it.each([
+    ['process.exit(0)', 6],
+    ['process.exit(1)', 6],
+    ['clearInterval(timer)', 6],
+    ['setTimeout(() => clearInterval(timer), 7000)', 9],
+  ])('and `stays: down` restarts a program that shuts down with %s', async (shutdown, second) => {
+    const fault = { ...KILL, signal: 'SIGTERM', stays: 'down', for: 5 * SECOND } as const;
+    const { restarts } = await restartsAfter(fault, [], `process.on('SIGTERM', () => ${shutdown});`);
+    expect(restarts).toEqual([second]);
   });
 });

@@ -216,7 +216,8 @@ export class Termination {
 
   /** Ends {@link Termination.hold}, and restarts the program at once if it has exited. */
   release(): void {
-    this.isRestartDue ||= this.isHeld && this.exitCode !== null;
+    const hasShutDown = this.hasFinished && this.signalled !== null;
+    this.isRestartDue ||= this.isHeld && (this.exitCode !== null || hasShutDown);
     this.isHeld = false;
   }
 
