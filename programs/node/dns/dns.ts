@@ -65,15 +65,18 @@ export function lookup(host: unknown, ...given: unknown[]): unknown {
       : bindToContext(callback as () => void, 'GETADDRINFOREQWRAP');
   const start = timeOfRequest();
   const onValidated = (_error: null, first: unknown): void => {
+    const options = at > 0 ? given[0] : undefined;
+    let addresses: readonly Address[];
     try {
-      const addresses = lookupAddresses(host, at > 0 ? given[0] : undefined);
-      if (!isIP(String(host))) emitLookupEntry(host, at > 0 ? given[0] : undefined, addresses, start);
-      const { address, family } = addresses[0] ?? NO_ADDRESS;
-      if (Array.isArray(first)) done?.(null, addresses);
-      else done?.(null, address, family);
+      addresses = lookupAddresses(host, options);
     } catch (error) {
       done?.(error as Error);
+      return;
     }
+    if (!isIP(String(host))) emitLookupEntry(host, options, addresses, start);
+    const { address, family } = addresses[0] ?? NO_ADDRESS;
+    if (Array.isArray(first)) done?.(null, addresses);
+    else done?.(null, address, family);
   };
   return (real.lookup as Call)(placeholderHost(host), ...(at < 0 ? given : given.with(at, onValidated)));
 }
