@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import type { ClientResponse } from './client/client-connection.ts';
-import { headerOf } from './client/header-of.ts';
-import { decoderOf } from '../zlib/zlib.ts';
+import { headerOf, isNamed } from './client/header-of.ts';
+import { decodersOf } from '../zlib/zlib.ts';
 
 /** The status codes whose responses have no body. */
 const WITHOUT_BODY: ReadonlySet<number> = new Set([101, 204, 205, 304]);
@@ -110,12 +110,15 @@ export class FetchResponse implements Response {
 }
 
 function decodeBody({ headers, body }: ClientResponse): Readable {
-  const encoding = headerOf(headers, 'content-encoding');
-  const source = body.stream();
-  if (encoding === undefined) return source;
-  const decoder = decoderOf(encoding);
-  source.on('error', (error) => decoder.destroy(error));
-  return source.pipe(decoder);
+  const encodings = headers.filter(
+    (_, at) => at % 2 === 1 && isNamed(headers[at - 1] ?? '', 'content-encoding'),
+  );
+  let source: Readable = body.stream();
+  for (const decoder of decodersOf(encodings.join())) {
+    source.on('error', (error) => decoder.destroy(error));
+    source = source.pipe(decoder);
+  }
+  return source;
 }
 
 function readAll(source: Readable): Promise<Uint8Array> {

@@ -84,14 +84,22 @@ export function withoutThreads<F extends object>(real: F): F {
   });
 }
 
-const DECODERS: Readonly<Record<string, () => Transform>> = {
-  br: zlib.createBrotliDecompress,
-  deflate: zlib.createInflate,
-};
+/** Like Node's `fetch`, the decoders accept a compressed stream that lacks its end. */
+const LENIENT = { finishFlush: zlib.constants.Z_SYNC_FLUSH };
+const DECODERS = new Map<string, () => Transform>([
+  ['gzip', () => zlib.createGunzip(LENIENT)],
+  ['x-gzip', () => zlib.createGunzip(LENIENT)],
+  ['deflate', () => zlib.createInflate(LENIENT)],
+  ['br', () => zlib.createBrotliDecompress({ finishFlush: zlib.constants.BROTLI_OPERATION_FLUSH })],
+]);
 
-/** Creates the stream that decompresses a body with this `Content-Encoding`. */
-export function decoderOf(encoding: string): Transform {
-  return forProgram(DECODERS[encoding] ?? zlib.createGunzip);
+/**
+ * Creates the streams through which a body with this `Content-Encoding` passes, in order. If any of its codings
+ * is unknown, there are none: the Fetch standard leaves such a body as it is.
+ */
+export function decodersOf(encoding: string): readonly Transform[] {
+  const factories = encoding.split(',').map((coding) => DECODERS.get(coding.trim().toLowerCase()));
+  return factories.every((create) => create !== undefined) ? factories.reverse().map(forProgram) : [];
 }
 
 /** The ZIP APIs of Node 26, which read real files and use the thread pool. */
