@@ -19,7 +19,7 @@ export class SocketDetails extends Duplex {
   _server: object | null = null;
   server: object | null | undefined = null;
   #ends: Endpoints | null = null;
-  /** The peer's address, cached once the program has read it. It is never cleared, so it outlasts `ends`. */
+  /** The peer's address, cached once the program has read it. It outlasts `ends`, until `undestroy`. */
   #knownPeer: Endpoint | undefined;
   #hasNoDelay: boolean;
   #keepsAlive: boolean;
@@ -101,6 +101,12 @@ export class SocketDetails extends Duplex {
     this.#keepsAlive = enable;
     this.#keepAliveSeconds = seconds;
     return this;
+  }
+
+  /** Makes a destroyed stream usable again, and forgets its peer. */
+  protected undestroy(): void {
+    (Reflect.get(this, '_undestroy') as () => void).call(this);
+    this.#knownPeer = undefined;
   }
 
   /** Applies the stored options to the handle of a new connection. */

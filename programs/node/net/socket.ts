@@ -216,7 +216,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
 
   /** Resets a closed socket's state, so that it can be connected again. */
   private reopen(): void {
-    (Reflect.get(this, '_undestroy') as () => void).call(this);
+    this.undestroy();
     this.#program.sockets.add(this);
     this.#hasSeenEnd = false;
     this.#wasReadCalled = false;

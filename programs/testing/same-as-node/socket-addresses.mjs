@@ -40,6 +40,16 @@ net.Socket.prototype.connect = function (...given) {
 };
 close(await connectPair(() => net.connect(port, host)));
 
+const reused = new net.Socket();
+for (const each of [net.createServer(), net.createServer()]) {
+  await once(each.listen(0, host), 'listening');
+  console.log('the port of a reused socket', reused.connect(each.address().port, host).remotePort);
+  await once(reused, 'connect');
+  console.log('is that of its current peer', reused.remotePort === each.address().port);
+  await once(reused.destroy(), 'close');
+  each.close();
+}
+
 const late = net.createServer().listen(0, host, () => console.log('listens although it is closed'));
 await once(late.close(), 'close');
 
