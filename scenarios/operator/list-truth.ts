@@ -23,7 +23,13 @@ export class ListTruth {
   }
 
   onStop(node: number): void {
-    if (this.truth.updateLease(node)) this.refresh();
+    const wasSaving = this.truth.onSaveEnd(node);
+    if (this.truth.updateLease(node) || wasSaving) this.refresh();
+  }
+
+  /** Updates the true statuses after a node has completed a save. Returns whether they may have changed. */
+  onDurable(node: number): boolean {
+    return this.truth.onSaveEnd(node) && this.refresh();
   }
 
   /** Updates the true statuses after a controller's step. Returns whether they may have changed. */

@@ -112,6 +112,28 @@ describe('the operators’ view of a run', () => {
     expect(followed?.lists.length).toBeGreaterThan(0);
   });
 
+  it.each([false, true])(
+    'checks a controller again once its slow save has ended (by a crash: %s)',
+    (crashes) => {
+      const slow = {
+        kind: 'diskSlow',
+        node: 'ctrl3',
+        latency: [8 * SECOND, 8 * SECOND],
+        for: 6 * SECOND,
+      } as const;
+      const faults = [
+        { at: 10 * SECOND, fault: slow },
+        ...(crashes
+          ? [{ at: 17 * SECOND, fault: { kind: 'crash', node: 'ctrl3', for: SECOND } as const }]
+          : []),
+      ];
+      // The change of status makes the controller save.
+      const cause = { at: 9 * SECOND, fault: { ...isolation, node: 'ctrl2', for: 4 * SECOND } };
+      const { moments } = watchedPlan({ faults: [cause, ...faults], requests: [] }, 30 * SECOND).view;
+      expect(moments.at(-1)).toMatchObject({ wrong: 0, unjudged: 0 });
+    },
+  );
+
   it('separates lists that differ: an isolated controller sees no other (S1.1)', () => {
     const followed = view.moments[2];
     expect(followed?.lists.map(({ observers }) => observers)).toEqual([['ctrl1', 'ctrl2'], ['ctrl3']]);

@@ -105,6 +105,10 @@ class OperatorWatch implements ClusterMonitor {
       this.sampleLists();
   }
 
+  onDurable(node: number): void {
+    if (this.truth.onDurable(node)) this.sampleLists();
+  }
+
   onWake(): void {
     if (this.truth.onWake()) this.sampleLists();
   }
