@@ -22,7 +22,7 @@ export interface ShrinkOutcome<D> {
 }
 
 /** The limits and hooks that control a gate's runs and its shrinking. */
-interface TrialLimits<D> {
+interface TrialLimits {
   /** The maximum number of runs for shrinking. */
   readonly budget: number;
   /** Whether shrinking may try other values for an input's numeric `seed` when the plan gets smaller. */
@@ -31,11 +31,6 @@ interface TrialLimits<D> {
   isOurs?(number: number): boolean;
   /** Whether another run may begin after `runs` runs, before the first failure. Default: always. */
   allows?(runs: number): boolean;
-  /**
-   * Whether an input can be written to a report. Once one can, shrinking accepts only such inputs. Default:
-   * all can.
-   */
-  canBeReported?(input: D): boolean;
 }
 
 /**
@@ -52,7 +47,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
   /** The hashes of the runs up to the first failure. */
   readonly hashes: string[] = [];
   private readonly spec: (input: D) => RunSpec<T>;
-  private readonly limits: TrialLimits<D>;
+  private readonly limits: TrialLimits;
   /** The serialised inputs that shrinking has run, and the first failing one. */
   private readonly tried = new Set<string>();
   /** The number of inputs that were generated before the first failure. */
@@ -61,8 +56,6 @@ export class TrialRunner<D, T extends ProcessTypes> {
   private failure: { first: FailingTrial<D>; kind: string } | null = null;
   private best: FailingTrial<D> | null = null;
   private attempts = 0;
-  /** Whether shrinking has accepted an input that can be reported. The first failure does not count. */
-  private isReportable = false;
   /**
    * The number of requests in the plans of the runs before the first failure (`planned`), and how many of
    * them reached a node (`delivered`).
@@ -71,7 +64,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
   /** An error from before the first failure. No input runs after it, and `outcome` throws it. */
   private error: { thrown: unknown } | null = null;
 
-  constructor(spec: (input: D) => RunSpec<T>, limits: TrialLimits<D>) {
+  constructor(spec: (input: D) => RunSpec<T>, limits: TrialLimits) {
     this.spec = spec;
     this.limits = limits;
   }
@@ -154,9 +147,6 @@ export class TrialRunner<D, T extends ProcessTypes> {
       const spec = this.spec(draw);
       const result = run(spec);
       if (result.violation === null || kindOfFailure(withCause(result.violation), spec) !== kind) continue;
-      const isReportable = this.limits.canBeReported?.(draw) ?? true;
-      if (this.isReportable && !isReportable) continue;
-      this.isReportable = isReportable;
       this.best = { input: draw, result };
       return false;
     }
