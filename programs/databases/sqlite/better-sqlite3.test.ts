@@ -104,6 +104,11 @@ it('tells readers from writers, and checks values, names and copies', async () =
         db.aggregate('list', { start: () => [], step: (all, value) => void all.push(value), result: String });
         return row('select list(a) from t');
       },
+      afterFailedResult() {
+        db.aggregate('small', { start: 0, step: (sum, a) => sum + a, result: (sum) => (sum > 5 ? JSON.parse('') : sum) });
+        const small = db.prepare('select small(?)').pluck();
+        return [9, 1, 1, 1].map((a) => { try { return small.get(a); } catch (error) { return error.name; } });
+      },
       safeId: () => db.prepare('insert into t values (3)').safeIntegers().run().lastInsertRowid,
       readOnlyCopy: () => new Database(db.serialize(), { readonly: true }).exec('delete from t'),
       unsafeSchema() {
@@ -122,6 +127,7 @@ it('tells readers from writers, and checks values, names and copies', async () =
     nothing: [null],
     longName: { name: 'SqliteError' },
     inPlace: ['1,2'],
+    afterFailedResult: ['SyntaxError', 1, 1, 1],
     safeId: '3n',
     readOnlyCopy: { code: 'SQLITE_READONLY' },
     unsafeSchema: { code: 'SQLITE_ERROR' },

@@ -87,8 +87,11 @@ export class UserFunctions {
         inverse: this.catchErrors((context, count, values) => add(context, count, values, 'inverse')),
         value: this.catchErrors(finish),
         final: this.catchErrors((context) => {
-          finish(context);
-          this.groups.delete(calls.sqlite3_aggregate_context(context, 0));
+          try {
+            finish(context);
+          } finally {
+            this.groups.delete(calls.sqlite3_aggregate_context(context, 0));
+          }
         }),
         forget: (id: number) => {
           this.defined.delete(id);
