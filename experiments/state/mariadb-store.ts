@@ -24,6 +24,14 @@ interface Column extends MariadbColumn {
 }
 
 /**
+ * Returns the `sql_mode` in a row of `SHOW CREATE`, as an SQL expression. A trigger or a routine is parsed and
+ * runs in the mode of its creation. Other objects have none.
+ */
+export function sqlModeOf({ sql_mode: mode }: Row): string {
+  return typeof mode === 'string' ? `'${mode}'` : 'default';
+}
+
+/**
  * The tables of one MariaDB database. Values are strings, null, or `{ hex }`.
  *
  * Only `read` refreshes the catalog (`tables`, `triggers` and `schema`), so it must precede `write` and
@@ -96,10 +104,11 @@ export class MariadbStore implements Store {
       await run(names.map((name) => `drop trigger ${quoteIdentifier(name)}`));
       await run(refillStatements({ kind: 'mariadb', tables: target }, tables));
     } finally {
-      const create = triggers.map((row) =>
-        String(row?.['SQL Original Statement']).replace(/^create (?:or replace )?/i, 'create or replace '),
-      );
-      await run(['set sql_mode = default', ...create, 'set session transaction read only']);
+      const create = triggers.flatMap((row = {}) => [
+        `set sql_mode = ${sqlModeOf(row)}`,
+        String(row['SQL Original Statement']).replace(/^create (?:or replace )?/i, 'create or replace '),
+      ]);
+      await run([...create, 'set sql_mode = default', 'set session transaction read only']);
     }
   }
 

@@ -1,8 +1,9 @@
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
-import { MariadbStore } from '../../../../experiments/state/mariadb-store.ts';
+import { MariadbStore, sqlModeOf } from '../../../../experiments/state/mariadb-store.ts';
 import type { Row } from '../../../../experiments/state/store.ts';
 import type { DatabaseCopy } from '../database-server.ts';
 import { listObjects } from './mariadb-inventory.ts';
+import type { SchemaObject } from './mariadb-inventory.ts';
 import { MariadbError } from './mariadb-session.ts';
 import type { MariadbSession } from './mariadb-session.ts';
 
@@ -13,6 +14,8 @@ const SYSTEM_TABLE =
   /^(?:db|user|host|event|func|proc|plugin|servers|component|(?:general|slow)_log|\w+_(?:priv|stats|cost)|(?:help|gtid|slave|replication|ndb|wsrep|spider)_\w+|time_zone\w*|roles_mapping|role_edges|default_roles|global_grants|password_history|transaction_registry)$/;
 const COLUMNS = `select table_name, column_name from information_schema.columns
   where table_schema = database() and coalesce(generation_expression, '') = '' order by ordinal_position`;
+/** The `sql_mode` for copying a table. It keeps an id of 0, and reads the quotes that `SHOW CREATE` writes. */
+const TABLE_MODE = `if(@@global.sql_mode like '%ansi_quotes%', 'no_auto_value_on_zero,ansi_quotes', 'no_auto_value_on_zero')`;
 const CHARACTER_SET = `select @@character_set_database, @@collation_database`;
 const COUNTERS = `select table_name, auto_increment from information_schema.tables where table_schema = database() and auto_increment is not null`;
 /**
@@ -31,6 +34,8 @@ export class MariadbCopy implements DatabaseCopy {
   /** The copies to which its foreign keys, views, routines and triggers refer. */
   readonly dependencies = new Set<MariadbCopy>();
   private readonly session: MariadbSession;
+  /** The `sql_mode` that the store has set, which applies to its own statements only. */
+  private storeMode = 'default';
 
   constructor(session: MariadbSession, name: string) {
     this.session = session;
@@ -74,24 +79,31 @@ export class MariadbCopy implements DatabaseCopy {
    */
   private async queryForStore(text: string): Promise<readonly Row[]> {
     if (text.startsWith('set session transaction')) return [];
-    const rows = await this.query(text.replace(/^create or replace /, 'create '));
+    const mode = /^set sql_mode = (.*)/.exec(text)?.[1];
+    if (mode !== undefined) {
+      this.storeMode = mode;
+      return [];
+    }
+    const rows = await this.query(text.replace(/^create or replace /, 'create '), this.storeMode);
     if (text.startsWith('show create trigger')) await this.expectCreatable(rows);
     return rows;
   }
 
   /** Keeps the store from dropping a trigger that this user cannot create again. The server checks privileges before names. */
   private async expectCreatable([trigger = {}]: readonly Row[]): Promise<void> {
-    await this.query(String(trigger['SQL Original Statement'])).catch((error: unknown) => {
-      if (!(error instanceof MariadbError)) throw error;
-      if (error.code !== TRIGGER_EXISTS)
-        throw new Error(`the trigger ${String(trigger['Trigger'])} cannot be suspended: ${error.message}`);
-    });
+    await this.query(String(trigger['SQL Original Statement']), sqlModeOf(trigger)).catch(
+      (error: unknown) => {
+        if (!(error instanceof MariadbError)) throw error;
+        if (error.code !== TRIGGER_EXISTS)
+          throw new Error(`the trigger ${String(trigger['Trigger'])} cannot be suspended: ${error.message}`);
+      },
+    );
   }
 
   /** A database that the tests have dropped, or have not yet created, is empty. */
-  private async query(text: string): Promise<readonly Row[]> {
+  private async query(text: string, sqlMode?: string): Promise<readonly Row[]> {
     try {
-      return await this.session.query(text, this.name);
+      return await this.session.query(text, this.name, sqlMode);
     } catch (error) {
       if (error instanceof MariadbError && error.code === UNKNOWN_DATABASE) return [];
       throw error;
@@ -115,28 +127,26 @@ export async function copyDatabase(
   session: MariadbSession,
   source: string,
   database: string,
-  rewrite: (definition: string) => Promise<string>,
+  rewrite: (object: SchemaObject) => Promise<string>,
 ): Promise<readonly View[]> {
   const [[characterSet, collation] = []] = await session.texts(CHARACTER_SET, source);
   const columns = await session.texts(COLUMNS, source);
   const views: View[] = [];
   await session.query(`create database ${database} character set ${characterSet} collate ${collation}`);
   for (const object of await listObjects(session, source)) {
-    const definition = await rewrite(object.definition);
+    const definition = await rewrite(object);
     if (object.type === 'view') views.push({ database, definition });
-    else if (object.type !== 'table') await session.query(definition, database);
+    else if (object.type !== 'table') await session.query(definition, database, object.sqlMode);
     else {
       const table = quoteIdentifier(object.name);
       const list = columns
         .flatMap(([owner, column = '']) => (owner === object.name ? quoteIdentifier(column) : []))
         .join(', ');
       for (const statement of [
-        `set sql_mode = if(@@sql_mode like '%ansi_quotes%', 'no_auto_value_on_zero,ansi_quotes', 'no_auto_value_on_zero')`,
         definition,
         `insert into ${table} (${list}) select ${list} from ${quoteIdentifier(source)}.${table}`,
-        'set sql_mode = default',
       ])
-        await session.query(statement, database);
+        await session.query(statement, database, TABLE_MODE);
     }
   }
   return views;

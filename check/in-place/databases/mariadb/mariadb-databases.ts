@@ -8,6 +8,7 @@ import { TaskQueue } from '../peer.ts';
 import { MariadbCopy, copyDatabase, createViews } from './mariadb-copy.ts';
 import type { View } from './mariadb-copy.ts';
 import { checksumsOf, expectSmall, listGrants, listObjects, objectsOf } from './mariadb-inventory.ts';
+import type { SchemaObject } from './mariadb-inventory.ts';
 import { SYSTEM_DATABASE } from './mariadb-names.ts';
 import type { KnownDatabases } from './mariadb-names.ts';
 import type { MariadbSession } from './mariadb-session.ts';
@@ -161,8 +162,8 @@ export class MariadbDatabases {
     let views: readonly View[] = [];
     if ((await session.databases()).includes(source)) {
       await expectSmall(session, source, original);
-      views = await copyDatabase(session, source, copy.name, (definition) =>
-        this.rewriteDefinition(definition, copy, reserved),
+      views = await copyDatabase(session, source, copy.name, (object) =>
+        this.rewriteDefinition(object, copy, reserved),
       );
     }
     // If a privilege cannot be granted, the run is refused as soon as its account is denied access.
@@ -184,18 +185,24 @@ export class MariadbDatabases {
           if ((await session.databases()).includes(name))
             await session.query(`drop database ${quoteIdentifier(name)}`);
         };
-      for (const { definition } of await listObjects(session, name))
-        await this.rewriteDefinition(definition, database, reserved);
+      for (const object of await listObjects(session, name))
+        await this.rewriteDefinition(object, database, reserved);
       return saveInitialState(database, objectsOf(session, name));
     });
   }
 
   /** Lets a foreign key, a view, a routine or a trigger refer to copies, which become dependencies of its own copy. */
   private async rewriteDefinition(
-    definition: string,
+    object: SchemaObject,
     copy: MariadbCopy,
     { owner, original }: Reserved,
   ): Promise<string> {
+    // The rewriter could miss the name of an original in these dialects.
+    const dialect = /ORACLE|MSSQL/.exec(object.sqlMode)?.[0];
+    if (dialect !== undefined && !this.context.isDisposable)
+      throw new CopyRefusal(
+        `the database ${original} cannot be copied: ${object.name} has the sql_mode ${dialect}`,
+      );
     const rewriter = new MariadbRewriter({
       ...this.knownTo(owner),
       copyOf: async (name) => {
@@ -209,6 +216,7 @@ export class MariadbDatabases {
           throw new CopyRefusal(`the database ${original} has ${what}, which would reach beyond the copy`);
       },
     });
-    return (await rewriter.rewrite(definition, MARIADB)).sql;
+    const hasBackslashEscapes = !object.sqlMode.includes('NO_BACKSLASH_ESCAPES');
+    return (await rewriter.rewrite(object.definition, { ...MARIADB, hasBackslashEscapes })).sql;
   }
 }

@@ -1,4 +1,5 @@
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
+import { sqlModeOf } from '../../../../experiments/state/mariadb-store.ts';
 import type { Checksums } from '../data-guard.ts';
 import { MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
 import type { SchemaObjects } from '../initial-state.ts';
@@ -21,6 +22,8 @@ export interface SchemaObject {
   readonly name: string;
   /** The statement that creates it. */
   readonly definition: string;
+  /** The `sql_mode` that this statement needs, as an SQL expression. */
+  readonly sqlMode: string;
 }
 
 /** One privilege of an account on a database, or on a part of it. */
@@ -44,7 +47,7 @@ export async function listObjects(
       const [row = {}] = await session.query(`show create ${type} ${quoteIdentifier(name)}`, database);
       const [, definition] =
         Object.entries(row).find(([column]) => /^(?:Create |SQL Original)/.test(column)) ?? [];
-      objects.push({ type, name, definition: String(definition) });
+      objects.push({ type, name, definition: String(definition), sqlMode: sqlModeOf(row) });
     }
   return objects;
 }

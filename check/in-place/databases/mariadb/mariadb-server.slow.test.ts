@@ -96,6 +96,42 @@ it('drops no trigger that its user cannot create again', async () => {
   expect(await run(server.url, 'show triggers in shop')).toContain('counted');
 });
 
+it.each([false, true])(
+  'keeps the sql_mode of each trigger and routine (disposable: %s)',
+  async (isDisposable) => {
+    await run(
+      server.url,
+      `create or replace database modes; use modes; create table t (a text); create table log (a text);
+    set sql_mode = 'pipes_as_concat'; create function twice(a text) returns text return a || a;
+    create trigger piped before insert on t for each row set new.a = twice(new.a) || '!';
+    set sql_mode = 'ansi_quotes';
+    create trigger "quoted" after insert on "t" for each row insert into "modes"."log" values (new."a");
+    set sql_mode = 'no_backslash_escapes';
+    create trigger slashed after insert on t for each row insert into log select concat('\\', a) from modes.t`,
+    );
+    const state = `select trigger_name, sql_mode from information_schema.triggers where trigger_schema = 'modes' order by 1;
+    select * from modes.log`;
+    const before = await run(server.url, state);
+    let logged = '';
+    const work = async (url: string): Promise<void> => {
+      logged = await run(url, "use modes; insert into t values ('a'); select * from log");
+    };
+    expect(await throughHub(server.url, work, isDisposable)).toEqual({ warnings: [], refusals: [] });
+    expect(logged).toBe('aa! \\aa!');
+    expect(await run(server.url, state)).toBe(before);
+  },
+);
+
+it.each(['oracle', 'mssql'])('refuses to copy a trigger in the dialect %s', async (mode) => {
+  await run(
+    server.url,
+    `create or replace database dialect; use dialect; create table t (n int); set sql_mode = ${mode};
+    create trigger foreign_words before insert on t for each row set @n = 1`,
+  );
+  const { refusals } = await throughHub(server.url, (url) => run(url, 'use dialect'));
+  expect(refusals).toEqual([expect.stringContaining(`foreign_words has the sql_mode ${mode.toUpperCase()}`)]);
+});
+
 it('warns of a changed original, and of commands for the whole server', async () => {
   const { warnings } = await throughHub(server.url, async (url) => {
     await run(url, 'use auth; create user guest');

@@ -43,6 +43,7 @@ export class MariadbSession {
   private peer: Peer;
   private readonly queue = new TaskQueue();
   private database: string | null = null;
+  private sqlMode = 'default';
 
   constructor(peer: Peer) {
     this.peer = peer;
@@ -52,6 +53,7 @@ export class MariadbSession {
   resume(peer: Peer): void {
     this.peer = peer;
     this.database = null;
+    this.sqlMode = 'default';
   }
 
   get isOpen(): boolean {
@@ -59,15 +61,20 @@ export class MariadbSession {
   }
 
   /**
-   * Runs a statement, in a database if one is named, and returns its rows.
+   * Runs a statement, in a database if one is named, and returns its rows. `sqlMode` is an SQL expression.
+   * All copies share the session, so no statement may change its database or its `sql_mode` for later ones.
    *
    * @throws {Error} with the server's message
    */
-  query(statement: string, database?: string): Promise<readonly Row[]> {
+  query(statement: string, database?: string, sqlMode = 'default'): Promise<readonly Row[]> {
     return this.queue.run(async () => {
       if (database !== undefined && database !== this.database) {
         await this.exchange(`use ${quoteIdentifier(database)}`);
         this.database = database;
+      }
+      if (sqlMode !== this.sqlMode) {
+        await this.exchange(`set sql_mode = ${sqlMode}`);
+        this.sqlMode = sqlMode;
       }
       return this.exchange(statement);
     });
