@@ -41,7 +41,7 @@ testCases(
       SECOND,
     );
     records.onLeaderLinkChange(1, 0);
-    records.onTruthChange(s.latest);
+    records.onTruthChange([bench.world.now, s.latest]);
     bench.world.now = 7;
     records.onLateTimeout(s.timedOutOn, 2);
     for (const isTransferring of s.transfers) records.onTransfer(0, isTransferring);

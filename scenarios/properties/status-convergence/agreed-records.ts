@@ -97,13 +97,12 @@ export class AgreedRecords {
   }
 
   /**
-   * Schedules checks of the replicated records after some true online statuses have changed. `latest` is the
-   * latest time from which one of the new deadlines counts.
+   * Schedules checks of the replicated records after some true online statuses have changed. `starts` are the
+   * times from which the new deadlines count, including the current time.
    */
-  onTruthChange(latest: number): void {
+  onTruthChange(starts: readonly number[]): void {
     const { view } = this;
-    this.report.wakeAt(view.now + this.bound);
-    if (latest > view.now) this.report.wakeAt(latest + this.bound);
+    for (const start of starts) this.report.wakeAt(start + this.bound);
     const leader = this.truth.leader.node;
     const by =
       leader < 0 ? 0 : majorityResendTimeOf(view, leader, this.options, (node) => this.follows(node));

@@ -37,6 +37,19 @@ describe('the property converges-in-3s', () => {
     expect(fixture.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
   });
 
+  it.each([1, 2, 3])(
+    'keeps the deadline of a link that is held up for %i s, beside one held up for 2 s',
+    (seconds) => {
+      const fixture = connectedControllers().pass(10 * SECOND);
+      const inTime = fixture.world.now + 200 * MS;
+      fixture.world.holdUp(0, 2, inTime + seconds * SECOND);
+      fixture.world.holdUp(1, 2, inTime + 2 * SECOND);
+      fixture.stop(2).setOnline(1, 2, false);
+      expect(fixture.pass((seconds + 3) * SECOND - 1).violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['converges-in-3s']);
+    },
+  );
+
   it('separately measures the convergence time after the observer has lost the leader whose view it used', () => {
     const fixture = connectedControllers().makeLeader(2).pass(SECOND);
     fixture.stop(2).pass(2 * SECOND);

@@ -28,7 +28,7 @@ interface PairRecord {
   /** Whether the observer's list shows the true status. */
   isCorrect: boolean;
   /**
-   * Whether the observer's list is wrong after the deadline, but exempt because earlier slow messages have
+   * Whether the observer's list is wrong after the deadline, but excused because earlier slow messages have
    * raised an average delay, and with it the offline timeout.
    */
   isExcused: boolean;
@@ -46,7 +46,11 @@ interface PairRecord {
 /**
  * Checks converges-in-3s and lists-are-right by comparing each controller's list with the true statuses. The top of
  * status-convergence.ts states the rule and its exemptions. The class also drives the check of record-converges
- * ({@link AgreedRecords}), and reports these measures:
+ * ({@link AgreedRecords}).
+ *
+ * A pair's reference is the node whose links decide its true status: a reachable leader, or else the observer.
+ * An exempt pair has no true status (truth.ts decides that), and is neither checked nor measured. An excused
+ * pair has one, and counts in `statusAccuracy`, but violates nothing. The measures are:
  *
  * - `statusConvergenceMs`: the time from a change of the true status until a list shows it.
  * - `checkedConvergenceMs`: the same time, for the changes to which the 3 s bound applies.
@@ -136,11 +140,14 @@ export class Convergence {
     });
   }
 
-  /** Restarts the 3 s deadline of each (observer, subject) pair whose true status, or one of its inputs, has changed. */
+  /**
+   * Restarts the 3 s deadline of each (observer, subject) pair whose true status, or one of its inputs, has
+   * changed. `truth.of` returns a new object exactly then. After such a change, call this before `check`.
+   */
   onTruthChange(): void {
     const { view } = this;
     // On a link that preserves order, delayed messages can put the start of a deadline in the future.
-    let latestStart = view.now;
+    const starts = [view.now];
     for (const pair of this.pairs) {
       const { observer, subject, truth: previous } = pair;
       const truth = this.truth.of(observer, subject);
@@ -154,13 +161,12 @@ export class Convergence {
       pair.isCorrect = false;
       pair.isExcused = false;
       pair.isDeadlineCounted = false;
-      latestStart = Math.max(latestStart, truth?.since ?? 0);
+      if (truth !== undefined && !starts.includes(truth.since)) starts.push(truth.since);
       if (subject === this.truth.leader.node) this.records.onLeaderLinkChange(observer, subject);
       this.check(observer, subject);
     }
-    this.records.onTruthChange(latestStart);
-    this.report.wakeAt(view.now + BOUND);
-    if (latestStart > view.now) this.report.wakeAt(latestStart + BOUND);
+    this.records.onTruthChange(starts);
+    for (const start of starts) this.report.wakeAt(start + BOUND);
   }
 
   /** Compares the status that the observer lists for the subject with the true status, unless the pair is exempt. */
