@@ -28,12 +28,12 @@ function member(watched: object) {
     expect(server.commands).toHaveLength(expected);
     return notes.splice(0);
   };
-  const request = (command: object) => tap.fromClient(encodeCommand(command));
+  const request = (...commands: object[]) => tap.fromClient(Buffer.concat(commands.map(encodeCommand)));
   const respond = () => tap.fromServer(encodeCommand({ ok: 1, n: 1 }));
   return { server, kernel, protocol, actions, round, request, respond };
 }
 
-const batch = (...firstBatch: object[]) => ({ cursor: { firstBatch } });
+const batch = (...firstBatch: object[]) => ({ cursor: { id: 0, firstBatch } });
 
 it('checks an invariant when a write begins and ends, and notes each new result', async () => {
   const query = { collection: 'items', filter: { n: -1 }, pipeline: [{ $skip: 0 }] };
@@ -84,6 +84,22 @@ it('keeps the last state that it could read, as JSON', async () => {
   request({ drop: 'items' });
   await round(null);
   expect(protocol.state).toEqual([{ at: '1970-01-01T00:00:00.000Z' }]);
+});
+
+it('notices an unacknowledged write that arrives together with a read', async () => {
+  const { protocol, round, request } = member({ state: { collection: 'items' } });
+  await round(batch());
+  request({ insert: 'items' }, { find: 'items' });
+  await round(batch({ n: 1 }));
+  expect(protocol.state).toEqual([{ n: 1 }]);
+});
+
+it.each([
+  ['documents', { id: 0, firstBatch: Array.from({ length: 100_001 }, () => ({})) }],
+  ['bytes', { id: 7, firstBatch: [{}] }],
+])('refuses a state with too many %s instead of cutting it', async (_limit, cursor) => {
+  const { round } = member({ state: { collection: 'items' } });
+  await expect(round({ cursor })).rejects.toThrow('more than 100,000 documents or 16 MB');
 });
 
 it('traces commands with the numbers of their transactions', () => {

@@ -51,8 +51,9 @@ export class MongoMemberProtocol implements ServerProtocol {
     let command: Document = {};
     return {
       fromClient: (data) => {
-        command = requests.take(data).at(-1)?.body ?? command;
-        this.isStale ||= isWrite(command);
+        const commands = requests.take(data).map(({ body }) => body);
+        command = commands.at(-1) ?? command;
+        this.isStale ||= [command, ...commands].some(isWrite);
       },
       fromServer: (data) => {
         for (const { body } of responses.take(data)) {
@@ -69,7 +70,7 @@ export class MongoMemberProtocol implements ServerProtocol {
     if (!this.isStale || this.admin.leadOver(clockOf(this.program)) >= QUERY_TIMEOUT) return;
     this.isStale = false;
     const { state, invariants } = this.watched;
-    const documents = state === undefined ? undefined : await this.select(state, MAX_STATE_DOCUMENTS);
+    const documents = state === undefined ? undefined : await this.select(state, 'all');
     if (Array.isArray(documents)) this.state = documents;
     for (const [description, query] of Object.entries(invariants)) {
       const found = await this.select(query, MAX_SHOWN_ROWS);
@@ -99,8 +100,12 @@ export class MongoMemberProtocol implements ServerProtocol {
     return this.transactions.get(key);
   }
 
-  /** Runs a query and returns up to `limit` documents. Returns null if this member is not the primary. */
-  private async select(query: MongodbQuery, limit: number): Promise<Row[] | UnavailableResult | null> {
+  /** Runs a query and returns up to `count` documents. Returns null if this member is not the primary. */
+  private async select(
+    query: MongodbQuery,
+    count: number | 'all',
+  ): Promise<Row[] | UnavailableResult | null> {
+    const limit = count === 'all' ? MAX_STATE_DOCUMENTS + 1 : count;
     const { collection, filter = {}, pipeline = [] } = query;
     const stages = [{ $match: filter }, ...pipeline, { $limit: limit }];
     const command = {
@@ -113,10 +118,16 @@ export class MongoMemberProtocol implements ServerProtocol {
     this.isStale ||= response === null;
     if (response === null) return { cause: 'locked', message: 'a client has locked its collection' };
     const { cursor, codeName, errmsg } = response as {
-      cursor?: { firstBatch: Row[] };
+      cursor?: { id: unknown; firstBatch: Row[] };
       codeName?: string;
       errmsg?: string;
     };
+    // The cursor stays open if the documents do not fit into one response.
+    const isCut = cursor !== undefined && (Number(cursor.id) !== 0 || cursor.firstBatch.length === limit);
+    if (isCut && count === 'all')
+      throw new ConfigurationError(
+        `database query on ${collection}: the state has more than 100,000 documents or 16 MB; narrow the query`,
+      );
     if (cursor !== undefined) return JSON.parse(JSON.stringify(cursor.firstBatch)) as Row[];
     if (/^(NotPrimary|NotYetInitialized|Interrupted|PrimarySteppedDown)/.test(codeName ?? '')) return null;
     throw new ConfigurationError(`database query on ${collection}: ${errmsg ?? ''}`);
