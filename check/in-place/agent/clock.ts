@@ -29,7 +29,10 @@ export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => realSetTimeout(resolve, ms));
 }
 
-/** Hides the time that experiments take from the test runner's timeouts. The service keeps the true time. */
+/**
+ * Hides the time that experiments take from timeouts. It postpones the long timers of the whole process, but
+ * only the test runner reads an adjusted clock: the service reads the true time.
+ */
 export class RunnerClock {
   /**
    * Whether this process is serving copies of requests. Timers that are set meanwhile are not postponed.
