@@ -70,7 +70,8 @@ export interface Origin {
  *
  * A probe sets `pauseAfter` or `fault` right after it sends the request. `Traffic` appends the calls, and
  * sets `isPaused` when the call `pauseAfter` goes to its server. Only `Traffic.resume` may end a pause,
- * because it also releases the held calls. `Experiment` sets `status`, `body` and `isOver`.
+ * because it also releases the held calls. `Experiment` sets `status`, `body` and `isOver`. `interleave`
+ * and `InPlaceLab` also start pauses, and `RequestWatcher` sets the `status` of a test's own request.
  */
 export class Actor {
   readonly name: ActorName;

@@ -94,7 +94,7 @@ export class RunningProgram {
   inDomain: ((callback: (...values: unknown[]) => unknown) => (...values: unknown[]) => unknown) | null =
     null;
   /**
-   * Whether program code runs in this step, rather than only a kernel. `program-process.ts` sets it on the
+   * Whether program code may run in this step, rather than only a kernel. `program-process.ts` sets it on the
    * main program, for the children too. If it is false, the step ends without waiting for promises.
    */
   ranUserCode = true;

@@ -45,7 +45,7 @@ class ChannelEnd {
   port: MessagePort | null = null;
   /** The program in whose steps messages are delivered. `MessagePort.moveTo` changes it. */
   owner = program();
-  /** Null once this end has closed. The other end closes only when `CLOSED` is first in its queue. */
+  /** Null once this end has closed. The other end notices that when `CLOSED` is first in its queue. */
   other: ChannelEnd | null = null;
   readonly queue: (Message | typeof CLOSED)[] = [];
   isStarted = false;

@@ -26,7 +26,7 @@ export class FetchResponse implements Response {
   readonly redirected: boolean;
   readonly status: number;
   readonly statusText: string;
-  /** Set by `text` and the other methods that read the whole body, but not by reading the stream `body`. */
+  /** Set by the methods that read the whole body. Unlike in Node, reading the stream `body` does not set it. */
   bodyUsed = false;
   private readonly response: ClientResponse;
   private ownHeaders: Headers | null = null;

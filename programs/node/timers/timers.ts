@@ -48,7 +48,7 @@ export class Timeout {
   _destroyed = false;
   /**
    * The kernel's pending timer, which asks this object's `hasRef` whether to keep the program alive. It is
-   * null once cancelled or fired, and so during the callback, unless that calls `refresh`.
+   * null while none is pending, and so during the callback, unless that calls `refresh`.
    */
   #timer: Timer | null = null;
   [REFED] = true;

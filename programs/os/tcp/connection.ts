@@ -87,7 +87,7 @@ export class Connection implements Transport, SenderConnection {
   private readonly receiving = new Receiver();
   private readonly pendingRequests = new PendingRequests();
   private readonly delayedAck: DelayedAck | null;
-  /** Null before `use` and after `close`. Its callbacks may write or close while a segment is handled. */
+  /** Null before `use`; `close` may clear it. Its callbacks may write or close while a segment is handled. */
   private user: ConnectionUser | null = null;
   /** `done`: both FINs are acknowledged. `link` keeps such a connection, but forgets a `broken` one. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';

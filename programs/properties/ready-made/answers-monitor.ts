@@ -76,7 +76,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private readonly served = new Map<string, Operation>();
   /** The operations sent after the quiet period, keyed by node and kind. */
   private readonly final = new Map<string, Operation[]>();
-  /** The last request of each kind that has timed out, until its repetitions are used up. */
+  /** By kind: the last timed-out request that is to be repeated, until its repetitions are used up. */
   private readonly timedOut = new Map<string, TimedOut>();
   /**
    * The request without a timeout that has been sent, but has not reached its node yet. `track` recognizes it

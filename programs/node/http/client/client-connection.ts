@@ -57,7 +57,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
   private parser: Parser | null = null;
   /** The request in flight, or null. It is cleared before its `ended` is called, which thus happens once. */
   private exchange: Exchange | null = null;
-  /** Null until the final response's headers arrive. From then on, a failure goes here, not to `exchange`. */
+  /** Set from the final response's headers to its end. Meanwhile, a failure goes here, not to `exchange`. */
   private body: ResponseBody | null = null;
   private isConnecting = true;
   /** Carries the body's backpressure out of the parser's callback, within one call of `received`. */
