@@ -29,7 +29,7 @@ it('resets only the counters that have moved', async () => {
   const query = vi.fn().mockResolvedValueOnce(counters(2)).mockResolvedValue(counters(9));
   const restore = await new MariadbCopy({ query }, 'copy').saveCounters();
   await restore();
-  expect(query.mock.calls.slice(2)).toEqual([['alter table `moved` auto_increment = 2', 'copy']]);
+  expect(query.mock.calls.slice(2)).toEqual([['alter table `moved` auto_increment = 2', 'copy', undefined]]);
 });
 
 it('creates each view after the one that it uses, and reports one that can never be created', async () => {

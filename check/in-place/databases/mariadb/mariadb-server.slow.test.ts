@@ -104,6 +104,8 @@ it.each([false, true])(
       `create or replace database modes; use modes; create table t (a text); create table log (a text);
     set sql_mode = 'pipes_as_concat'; create function twice(a text) returns text return a || a;
     create trigger piped before insert on t for each row set new.a = twice(new.a) || '!';
+    set sql_mode = 'empty_string_is_null'; create trigger a before delete on t for each row set @a = '';
+    set sql_mode = 0; create trigger b after delete on t for each row set @a = '';
     set sql_mode = 'ansi_quotes';
     create trigger "quoted" after insert on "t" for each row insert into "modes"."log" values (new."a");
     set sql_mode = 'no_backslash_escapes';

@@ -43,7 +43,7 @@ export class MariadbSession {
   private peer: Peer;
   private readonly queue = new TaskQueue();
   private database: string | null = null;
-  private sqlMode = 'default';
+  private sqlMode: string | null = null;
 
   constructor(peer: Peer) {
     this.peer = peer;
@@ -53,7 +53,7 @@ export class MariadbSession {
   resume(peer: Peer): void {
     this.peer = peer;
     this.database = null;
-    this.sqlMode = 'default';
+    this.sqlMode = null;
   }
 
   get isOpen(): boolean {
