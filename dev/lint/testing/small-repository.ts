@@ -1,28 +1,18 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 const root = new URL('../../..', import.meta.url).pathname;
 
-const MODULES = [
-  'core',
-  'sim',
-  'sim/format',
-  'programs',
-  'scenarios',
-  'reports',
-  'reports/page/viewer',
-  'cli',
-  'dev/bench',
-  'gates',
-  'exports',
-  'runner',
-  'check',
-  'experiments',
-  'live',
-  'live/testing',
-];
+const { references } = JSON.parse(
+  readFileSync(join(root, 'dev/tsconfig/source.json'), 'utf8').replace(/^\/\/.*/, ''),
+) as { references: { path: string }[] };
+
+/** The folders that the type checker expects, apart from `.ci`, which is copied whole. */
+const MODULES = references
+  .map(({ path }) => join('dev/tsconfig', path))
+  .filter((path) => path !== '.ci' && !path.endsWith('.json'));
 
 /** The tooling files that are copied unchanged into the small repository. */
 const TOOLING = [
