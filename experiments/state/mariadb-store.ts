@@ -28,8 +28,6 @@ interface Column extends MariadbColumn {
  * runs in the mode of its creation. Other objects have none.
  */
 export function sqlModeOf({ sql_mode: mode }: Row): string {
-  // The mode EMPTY_STRING_IS_NULL may be in effect when the expression is parsed.
-  if (mode === '') return '0';
   return typeof mode === 'string' ? `'${mode}'` : 'default';
 }
 
