@@ -123,6 +123,19 @@ export function bootstrapStateOf(durable: ClusterTypes['Durable'] | undefined): 
   return diskOf(durable)?.membership.founding ?? null;
 }
 
+/** Returns the id of the cluster that a node has bootstrapped or joined, according to its disk, or 0 for none. */
+export function clusterOnDisk(node: number, durable: ClusterTypes['Durable'] | undefined): number {
+  const membership = diskOf(durable)?.membership;
+  if (membership === undefined) return 0;
+  const { joining, founding } = membership;
+  const decided = founding?.decided ?? null;
+  if (joining.cluster !== 0 || decided === null) return joining.cluster;
+  const isInitialMember = decided.founders.some((member) => {
+    return member.node === node && member.incarnation === joining.incarnation;
+  });
+  return isInitialMember ? decided.cluster : 0;
+}
+
 /** Returns whether two initial configurations have the same cluster id and the same members. */
 export function isSameInitialConfiguration(a: InitialConfiguration, b: InitialConfiguration): boolean {
   return (

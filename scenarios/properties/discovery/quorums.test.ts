@@ -10,7 +10,11 @@ const STATE = {
     bootstrap: { attempt: { proposal: null, promised: [0], accepted: [] }, durable: { decided: null } },
   },
 };
-const elected = { 'before.raft.role': { kind: 'candidate', granted: [] } };
+const elected = {
+  'before.raft.role': { kind: 'candidate', granted: [] },
+  'input.message': { kind: 'vote-response', granted: true, preVote: false, term: LEADING.durable.term },
+};
+const withoutInput = { 'before.raft.role': { kind: 'candidate', granted: [] }, input: null };
 const committed = { 'after.raft.commit': 3, 'after.raft.role.progress.1.match': 3 };
 const BEFORE = 'before.membership.bootstrap';
 const AFTER = 'after.membership.bootstrap';
@@ -34,14 +38,18 @@ testCases(
       { after: LEADING },
       { 'after.raft.role.progress': [] },
       elected,
-      { ...elected, input: null, 'before.raft.role.granted': [2] },
+      { ...withoutInput, 'before.raft.role.granted': [2] },
       committed,
       { ...committed, 'after.raft.configuration': { index: 4, members: voters(4) } },
       { 'after.raft.commit': 3, 'after.raft.configuration': { index: 4, members: voters(1) } },
     ],
     [
       'seen only {ctrl1}',
-      { ...elected, input: null },
+      withoutInput,
+      { ...elected, 'input.message.granted': false },
+      { ...elected, 'input.message.preVote': true },
+      { ...elected, 'input.message.term': LEADING.durable.term - 1 },
+      { ...elected, 'input.message.kind': 'append-response' },
       { 'before.raft.role.kind': 'follower', input: null },
       { ...elected, 'before.raft.configuration.members.1.suffrage': 'learner' },
       { 'after.raft.commit': 3 },

@@ -3,6 +3,7 @@ import type { Input, PropertyInfo } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
+import { grantingNode } from '../granted-vote.ts';
 import { describeMembers, lastIndexOf, majorityOf } from '../log-reading.ts';
 
 /** The property that {@link quorums} checks. */
@@ -68,7 +69,7 @@ class QuorumMonitor implements ClusterMonitor {
   ): void {
     const { role } = before.raft;
     const granted = role.kind === 'candidate' ? role.granted : [];
-    const last = input?.kind === 'receive' ? input.from : -1;
+    const last = grantingNode(input, 'vote', after.raft.durable.term);
     const supports = (id: number): boolean => id === node || id === last || granted.includes(id);
     this.checkMajority(node, 'leads', after, before.raft.configuration, supports);
   }

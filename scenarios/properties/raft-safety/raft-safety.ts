@@ -54,7 +54,9 @@ class RaftSafetyMonitor implements ClusterMonitor {
     if (this.safety.isMember[node] !== true) return;
     // The disk may have been prepared before the first start, or have been wiped or found corrupt since the
     // last one.
-    const image = asImage(this.safety.view.durable(node));
+    const disk = this.safety.view.durable(node);
+    this.safety.bootstraps.record(disk);
+    const image = asImage(disk);
     const held = this.safety.images[node];
     if (held !== undefined && held.incarnation !== image?.incarnation)
       this.checkers.durability.onDiskLost(node, held);
@@ -79,6 +81,7 @@ class RaftSafetyMonitor implements ClusterMonitor {
   onDurable(node: number, _before: Durable | undefined, after: Durable): void {
     if (this.safety.isMember[node] !== true) return;
     this.checkers.stepClock.onDurable(node);
+    this.safety.bootstraps.record(after);
     const held = this.safety.images[node];
     const image = asImage(after);
     if (image !== held) this.images.onSave(node, held, image);

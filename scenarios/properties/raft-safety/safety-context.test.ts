@@ -7,29 +7,26 @@ const bootstrapped = (node: number, cluster: number) => ({
     founding: { decided: { cluster, founders: [{ node, incarnation: 7 }] } },
   },
 });
-const FIRST_DISK = 'ctrl1.durable.membership';
-const SECOND_DISK = 'ctrl2.durable.membership';
 
 testCases(
   'names a second cluster as the cause of a violation',
-  { 'ctrl1.durable': bootstrapped(0, 5), 'ctrl2.durable': bootstrapped(1, 6) },
-  (_, { checkers }) => checkers.safety.violate('log-matching', 0, 'Wrong.', 'a', 'b'),
+  { 'ctrl1.durable': bootstrapped(0, 5), 'ctrl2.durable': bootstrapped(1, 6), order: [0, 1] },
+  ({ order }, { checkers, world }) => {
+    for (const node of order) checkers.safety.bootstraps.record(world.durable(node));
+    checkers.safety.violate('log-matching', 0, 'Wrong.', 'a', 'b');
+  },
   [
     [
       ': ctrl2 bootstrapped a second cluster alongside that of ctrl1. Wrong.',
       {},
-      { [FIRST_DISK]: { joining: { cluster: 5 } } },
+      { 'ctrl1.durable.membership.joining.cluster': 5 },
     ],
-    [
-      ': ctrl1 bootstrapped a second cluster alongside that of ctrl2.',
-      { [`${SECOND_DISK}.joining.cluster`]: 9 },
-      { [`${SECOND_DISK}.founding.decided.founders.1`]: { node: 0, incarnation: 1 } },
-    ],
+    [': ctrl1 bootstrapped a second cluster alongside that of ctrl2.', { order: [1, 0] }],
     [
       ': Wrong.',
       { 'ctrl2.durable': bootstrapped(1, 5) },
       { 'ctrl2.durable': bootstrapped(2, 6) },
-      { [`${SECOND_DISK}.joining.incarnation`]: 8 },
+      { 'ctrl2.durable.membership.joining.incarnation': 8 },
     ],
   ],
 );

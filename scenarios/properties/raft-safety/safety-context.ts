@@ -1,10 +1,9 @@
-import type { InitialConfiguration } from '../../../core/controller/index.ts';
 import { counterOf } from '../../../sim/index.ts';
 import type { Counter } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { Image, MemberState, Reporter, View } from '../cluster.ts';
+import { BootstrapOrder } from './bootstrap-order.ts';
 import { RAFT_SAFETY } from './properties.ts';
 import type { SafetyId } from './properties.ts';
 
@@ -23,6 +22,7 @@ export class SafetyContext {
    * it can be ahead of the state of the last completed step.
    */
   readonly images: (Image | undefined)[] = [];
+  readonly bootstraps = new BootstrapOrder();
 
   /** By property: the counter of the checks in which its precondition was true. */
   readonly exercised: Readonly<Record<SafetyId, Counter>>;
@@ -61,7 +61,7 @@ export class SafetyContext {
     seen: string,
     other = -1,
   ): void {
-    const second = secondCluster(this.nodes.map((member) => this.view.durable(member)));
+    const second = this.bootstraps.secondCluster(this.nodes.map((member) => this.view.durable(member)));
     const cause =
       second === null
         ? ''
@@ -74,64 +74,4 @@ export class SafetyContext {
       seen,
     });
   }
-}
-
-/**
- * The nodes whose disks belong to one cluster, and its initial configuration if it was bootstrapped in this
- * run.
- */
-interface Cluster {
-  readonly nodes: readonly number[];
-  readonly initial: InitialConfiguration | null;
-}
-
-/** The clusters of a run, by id. */
-type Clusters = ReadonlyMap<number, Cluster>;
-
-/**
- * Returns the initial members of a second cluster and the nodes of the first, or null if all disks belong to
- * one cluster. The safety checkers keep a single history, so a second cluster appears as a violation, and
- * this explains its cause.
- */
-function secondCluster(
-  disks: readonly (ClusterTypes['Durable'] | undefined)[],
-): { readonly initialMembers: readonly number[]; readonly first: readonly number[] } | null {
-  const clusters = clustersOf(disks);
-  // A prepared cluster has no initial configuration on record. Of two bootstrapped clusters, the earlier one
-  // is found first.
-  const bootstrapped = [...clusters.values()].filter(({ initial }) => initial !== null);
-  // If an initial member of one cluster now belongs to the other, it has lost its disk, and the other cluster
-  // is the second.
-  const second =
-    bootstrapped.findLast(
-      (one) => !bootstrapped.some((other) => other !== one && sharesInitialMember(one, other)),
-    ) ?? bootstrapped.at(-1);
-  const first = [...clusters.values()].find((cluster) => cluster !== second);
-  if (second === undefined || second.initial === null || first === undefined) return null;
-  return { initialMembers: second.initial.founders.map(({ node }) => node), first: first.nodes };
-}
-
-/** Returns whether an initial member of the first cluster now belongs to the second. */
-function sharesInitialMember({ initial }: Cluster, { nodes }: Cluster): boolean {
-  return initial?.founders.some(({ node }) => nodes.includes(node)) === true;
-}
-
-function clustersOf(disks: readonly (ClusterTypes['Durable'] | undefined)[]): Clusters {
-  const clusters = new Map<number, { nodes: number[]; initial: InitialConfiguration | null }>();
-  disks.forEach((disk, node) => {
-    if (disk === undefined || !('membership' in disk)) return;
-    const { joining, founding } = disk.membership;
-    const decided = founding?.decided ?? null;
-    const isInitialMember = decided?.founders.some((member) => {
-      return member.node === node && member.incarnation === joining.incarnation;
-    });
-    const cluster =
-      joining.cluster === 0 && isInitialMember === true ? (decided?.cluster ?? 0) : joining.cluster;
-    if (cluster === 0) return;
-    const known = clusters.get(cluster) ?? { nodes: [], initial: null };
-    known.nodes.push(node);
-    if (decided?.cluster === cluster) known.initial = decided;
-    clusters.set(cluster, known);
-  });
-  return clusters;
 }

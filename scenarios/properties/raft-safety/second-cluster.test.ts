@@ -43,3 +43,24 @@ faults:
     /^ctrl1 and ctrl2 bootstrapped a second cluster alongside that of ctrl3\. /,
   );
 });
+
+it('names the later cluster as the second, although an initial member of both has not learned of it yet', () => {
+  const scenario = `
+name: bootstrapped-twice
+summary: ctrl2 and ctrl3 bootstrap a cluster, and later ctrl1 and the wiped ctrl3 bootstrap another
+system: controllers
+cluster: { nodes: 3, config: { discovery: { bootstrapExpect: 2, retry: { min: 1s, max: 2s } } } }
+network: { latency: 50ms..200ms }
+workload: { clients: 0 }
+duration: 60s
+recovery: 0s
+faults:
+  - { at: 0s, partition: [[ctrl1], [ctrl2, ctrl3]], for: 30s }
+  - { at: 20s, remove: ctrl3 }
+  - { at: 29s, isolate: ctrl2, for: 30s }
+  - { at: 30s, diskWipe: { node: ctrl3, for: 1s } }
+`;
+  expect(watchedScenario(scenario, 1).result.violation?.message).toMatch(
+    /^ctrl1 and ctrl3 bootstrapped a second cluster alongside that of ctrl2\. /,
+  );
+});

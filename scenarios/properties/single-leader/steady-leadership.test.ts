@@ -7,10 +7,10 @@ import { SteadyLeadership } from './steady-leadership.ts';
 
 const candidate = patched(follower(1, imageOf(1)), { 'durable.term': 3, 'role.kind': 'candidate' });
 const deposed = { 'after.durable.term': 3 };
-const preVoted = (from: number): Patch => ({
+const preVoted = (from: number, granted = true): Patch => ({
   ...deposed,
   'ctrl2.state.role': { kind: 'pre-candidate', granted: [1] },
-  inputs: [{ kind: 'receive', from, message: { kind: 'vote-response' } }],
+  inputs: [{ kind: 'receive', from, message: { kind: 'vote-response', preVote: true, granted, term: 3 } }],
 });
 
 // Earlier faults have settled after 720 ms.
@@ -55,6 +55,7 @@ testCases(
       'without a majority of pre-votes',
       deposed,
       preVoted(1),
+      preVoted(2, false),
       { ...preVoted(2), inputs: [{ kind: 'timer' }] },
       { ...deposed, 'candidate.role.kind': 'leader' },
     ],

@@ -4,6 +4,7 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { leadersAreSteady, longestRoundTrip } from '../bounds.ts';
 import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
+import { grantingNode } from '../granted-vote.ts';
 import { configurationsIn, describeMembers, majorityOf, isActiveAs, isVoterIn } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 import type { SaveBacklog } from './save-backlog.ts';
@@ -97,7 +98,8 @@ export class SteadyLeadership {
     let granted = 1;
     if (was.role.kind === 'pre-candidate') {
       granted = was.role.granted.length;
-      if (input?.kind === 'receive' && !was.role.granted.includes(input.from)) granted += 1;
+      const last = grantingNode(input, 'pre-vote', term);
+      if (last >= 0 && !was.role.granted.includes(last)) granted += 1;
     }
     if (isTransfer || granted >= needed) this.candidacies.set(term, 'legal');
     else if (!this.candidacies.has(term)) this.candidacies.set(term, 'without a majority of pre-votes');
