@@ -72,4 +72,9 @@ it('check --in-place accepts the stored id, and otherwise reports it with every 
   const found = await lockstep(project, 'check', '--in-place', '--json', '--', tests);
   expect(missingOutput('documents/check-in-place.json', found.stdout)).toEqual([]);
   expect(found.code).toBe(1);
+
+  const options = ['--in-place', '--disposable', '--single-pass', '--max-silence', '1m', '--json'];
+  const disposable = await lockstep(project, 'check', ...options, '--', tests);
+  expect(missingOutput('documents/check-disposable.json', disposable.stdout)).toEqual([]);
+  expect(disposable.code).toBe(1);
 });

@@ -5,9 +5,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { inRepository } from '../../live/testing/repository.ts';
 import { releasedProject } from './testing/released-project.ts';
 
-const PROPERTY = 'no-two-customers-have-the-same-ticket';
+/** The second one is violated only if a crash loses the changes that were not synced. */
+const PROPERTIES = ['no-two-customers-have-the-same-ticket', 'no-entry-is-lost'];
 
-it('the test that --keep wrote runs its scenario, and finds its bug', () => {
+it('each test that --keep wrote runs its scenario, and finds its bug', () => {
   const sandbox = releasedProject();
   onTestFinished(() => sandbox.remove());
   const cwd = sandbox.directory;
@@ -19,8 +20,8 @@ it('the test that --keep wrote runs its scenario, and finds its bug', () => {
     environment: inRepository('dev/vitest/environment.mjs'),
   };
   writeFileSync(join(cwd, 'vitest.config.mjs'), `export default ${JSON.stringify({ test })};`);
-  const command = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--no-cache', PROPERTY];
+  const command = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--no-cache', ...PROPERTIES];
   const { status, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
-  expect(stderr).toContain(`VIOLATED  ${PROPERTY}`);
+  for (const property of PROPERTIES) expect(stderr).toContain(`VIOLATED  ${property}`);
   expect(status).toBe(1);
 });

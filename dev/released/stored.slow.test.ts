@@ -29,6 +29,7 @@ describe('a scenario file', () => {
     ['stored/tickets/scenario.yaml', 'stored/tickets/shrunk.jsonl'],
     ['stored/server/scenario.yaml', 'stored/server/trace.jsonl'],
     ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
+    ['regressions/no-entry-is-lost-bb8702.yaml', 'stored/journals.jsonl.gz'],
   ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
 
   it('from a search takes the same steps to the same violation', async () => {
