@@ -4,7 +4,8 @@ import { isMap, isSeq, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
 import { CommandError } from '../runner/host/command-error.ts';
 import { writeFileWhole } from '../runner/files/output-file.ts';
-import { readInputText } from '../runner/files/scenario-loader.ts';
+import { invalidFileError, readInputText } from '../runner/files/scenario-loader.ts';
+import { syntaxMistakeOf } from '../sim/format/yaml/yaml-source.ts';
 
 const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
@@ -61,16 +62,10 @@ export function addToAcceptFile(file: string, directory: string, ids: readonly s
 
 function documentOf(file: string, directory: string): Document {
   const path = resolve(directory, file);
-  const document: Document = parseDocument(
-    existsSync(path) ? readInputText('configuration', file, path) : '',
-  );
-  const [error] = document.errors;
-  if (error !== undefined) {
-    const { line = 1, col: column = 1 } = error.linePos?.[0] ?? {};
-    throw new CommandError('configuration', error.message.replace(/ at line \d[^]*/, ''), {
-      position: { file, line, column },
-    });
-  }
+  const text = existsSync(path) ? readInputText('configuration', file, path) : '';
+  const document: Document = parseDocument(text, { prettyErrors: false });
+  const mistakes = document.errors.map((error) => syntaxMistakeOf(text, error, 'configuration'));
+  if (mistakes.length > 0) throw invalidFileError('configuration', file, mistakes);
   if (document.toJS() === null) document.contents = document.createNode({});
   if (isMap(document.contents)) return document;
   throw new CommandError('configuration', `it must be a map with the keys ${KEYS.join(', ')}`, {

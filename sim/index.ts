@@ -197,6 +197,7 @@ export type {
 export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './results/system-run.ts';
 export { AttemptCounter } from './results/attempts.ts';
 export type { AlikeAttempts, AttemptKind, Attempts, FailedAttempts } from './results/attempts.ts';
+export type { Activity, ExpectedService, Features, ServedCount } from './results/activity.ts';
 export type { Finding, FindingSection, RunAccount, RunCounts } from './results/finding.ts';
 export type {
   Attention,

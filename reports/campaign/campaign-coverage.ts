@@ -60,6 +60,8 @@ export interface CampaignProperty {
   readonly runs: number;
   /** The number of runs that ended before the property could be decided. Absent if there are none. */
   readonly undecidedRuns?: number;
+  /** The settings that rule out what the property promises, if no run has exercised it. */
+  readonly exemption?: string;
   /** Whether the scenario requires a campaign to exercise the property. */
   readonly required: boolean;
 }

@@ -6,6 +6,7 @@ import type { Coverage, StatesSeen, CampaignProperty } from './campaign-coverage
 import type { Evidence } from './evidence.ts';
 import type { FailureKind, CampaignFailure } from './failure-list.ts';
 import type { Histogram } from './histogram.ts';
+import type { RunTotals } from './run-totals.ts';
 
 /** How a campaign stopped. Only a campaign that `ended` has completed all requested runs. */
 export type CampaignEnd = 'ended' | 'interrupted' | 'broken-off';
@@ -48,6 +49,8 @@ export interface CampaignSummary {
    * The injected faults of all runs. Null if some runs come from an older release, which did not count them.
    */
   readonly injected: Injected | null;
+  /** Empty if some runs come from an older release. */
+  readonly totals: RunTotals;
   readonly sentences: ReadonlyMap<string, string>;
   /** The first 10,000 failures, in seed order. */
   readonly failures: readonly CampaignFailure[];

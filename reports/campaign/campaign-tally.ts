@@ -21,6 +21,8 @@ import { NOTHING_TESTED, nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
+import { NO_TOTALS, addTotals, totalsOf } from './run-totals.ts';
+import type { RunTotals } from './run-totals.ts';
 
 /** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends RunEvidence {
@@ -75,6 +77,7 @@ export interface CampaignState {
   readonly attention?: AttentionSummary;
   readonly evidence?: Evidence;
   readonly injected?: Injected;
+  readonly totals?: RunTotals;
   /** The number of runs whose findings are all expected effects of generated faults. */
   readonly routineRuns?: number;
 }
@@ -89,6 +92,8 @@ interface PropertyTally {
   readonly isWaived?: true;
   /** Absent if there are none. */
   readonly undecidedRuns?: number;
+  /** The settings that exempted the first exempt run, if there was one. */
+  readonly exemption?: string;
 }
 
 const NOT_EXERCISED: PropertyTally = { exercised: 0, runs: 0, violated: false };
@@ -127,6 +132,8 @@ export class CampaignTally {
    * counts; once one is restored or appended, this stays null instead of holding a partial sum.
    */
   private injected: Injected | null = { faults: {} };
+  /** Null if they are unknown, for the same reason. */
+  private totals: RunTotals | null = NO_TOTALS;
   private routineRuns = 0;
   private done = 0;
   private events = 0;
@@ -151,6 +158,7 @@ export class CampaignTally {
     if (state.attention !== undefined) tally.attention = state.attention;
     if (state.evidence !== undefined) tally.evidence.append(state.evidence);
     tally.injected = state.injected ?? null;
+    tally.totals = state.totals ?? null;
     tally.routineRuns = state.routineRuns ?? 0;
     return tally;
   }
@@ -176,6 +184,7 @@ export class CampaignTally {
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
     this.failed.append(state.failures, adopt);
     this.countInjected(state.injected);
+    this.countTotals(state.totals);
     this.routineRuns += state.routineRuns ?? 0;
     if (state.attention !== undefined) this.attention = mergeAttention(this.attention, state.attention);
     if (state.evidence !== undefined) this.evidence.append(state.evidence);
@@ -198,6 +207,7 @@ export class CampaignTally {
       attention: this.attention,
       evidence: this.evidence.evidence,
       ...(this.injected !== null && { injected: this.injected }),
+      ...(this.totals !== null && { totals: this.totals }),
       routineRuns: this.routineRuns,
     };
   }
@@ -247,19 +257,21 @@ export class CampaignTally {
     this.attention = mergeAttention(this.attention, attentionOf(seed, findingsOf(run), run.counts));
     this.evidence.add(run);
     this.countInjected(runInjected(run));
+    this.countTotals(totalsOf(run));
     if (run.isRoutine === true) this.routineRuns += 1;
     this.skippedItems += skipped;
     if (skipped > 0) this.skippedRuns += 1;
     this.events += result.events;
     this.virtualMicros += result.virtualMicros;
     this.link(result.hash);
-    for (const { id, exercised, status, isWaived, undecided } of result.properties)
+    for (const { id, exercised, status, isWaived, undecided, exemption } of result.properties)
       this.addProperty(id, {
         exercised,
         runs: exercised > 0 ? 1 : 0,
         violated: status === 'violated',
         ...(isWaived && { isWaived }),
         ...(undecided !== undefined && { undecidedRuns: 1 }),
+        ...(exemption !== undefined && { exemption }),
       });
     for (const [name, values] of observations) this.pooledMeasureOf(name).add(values);
     for (const [name, measure] of Object.entries(result.measures)) {
@@ -307,6 +319,7 @@ export class CampaignTally {
       properties,
       checklist,
       injected: this.injected,
+      totals: this.totals ?? NO_TOTALS,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
       failures,
       failed: this.failed.count,
@@ -336,7 +349,8 @@ export class CampaignTally {
 
   private properties(): CampaignProperty[] {
     const known = new Map(this.frame.properties.map((info) => [info.id, info]));
-    return [...this.byProperty].flatMap(([id, { exercised, runs, violated, isWaived, undecidedRuns }]) => {
+    return [...this.byProperty].flatMap(([id, tally]) => {
+      const { exercised, runs, violated, isWaived, undecidedRuns, exemption } = tally;
       const info = known.get(id);
       if (info === undefined) return [];
       const status = violated ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
@@ -351,6 +365,7 @@ export class CampaignTally {
           runs,
           required,
           ...(undecidedRuns !== undefined && { undecidedRuns }),
+          ...(status === 'not-exercised' && exemption !== undefined && { exemption }),
         },
       ];
     });
@@ -384,17 +399,23 @@ export class CampaignTally {
   private addProperty(id: string, more: PropertyTally): void {
     const before = this.byProperty.get(id) ?? NOT_EXERCISED;
     const undecidedRuns = (before.undecidedRuns ?? 0) + (more.undecidedRuns ?? 0);
+    const exemption = before.exemption ?? more.exemption;
     this.byProperty.set(id, {
       exercised: before.exercised + more.exercised,
       runs: before.runs + more.runs,
       violated: before.violated || more.violated,
       ...((before.isWaived ?? more.isWaived) && { isWaived: true }),
       ...(undecidedRuns > 0 && { undecidedRuns }),
+      ...(exemption !== undefined && { exemption }),
     });
   }
 
   private countInjected(more: Injected | undefined): void {
     this.injected = this.injected === null || more === undefined ? null : addInjected(this.injected, more);
+  }
+
+  private countTotals(more: RunTotals | undefined): void {
+    this.totals = this.totals === null || more === undefined ? null : addTotals(this.totals, more);
   }
 
   private link(runHash: string): void {

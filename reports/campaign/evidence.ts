@@ -22,12 +22,22 @@ export interface Evidence {
 /** The observer's findings about one run that a campaign needs, as plain data. */
 export type RunEvidence = Pick<
   RunFindings,
-  'attempts' | 'programs' | 'findings' | 'counts' | 'service' | 'isRoutine' | 'latency' | 'duration'
+  | 'attempts'
+  | 'programs'
+  | 'findings'
+  | 'counts'
+  | 'service'
+  | 'isRoutine'
+  | 'latency'
+  | 'duration'
+  | 'features'
+  | 'initialMembers'
 >;
 
 /** Copies only the {@link RunEvidence} fields of an object, omitting those that are not set. */
 export function evidenceIn(run: RunEvidence): RunEvidence {
   const { attempts, programs, findings, counts, service, isRoutine, latency, duration } = run;
+  const { features, initialMembers } = run;
   return {
     ...(attempts && { attempts }),
     ...(programs && { programs }),
@@ -37,6 +47,8 @@ export function evidenceIn(run: RunEvidence): RunEvidence {
     ...(isRoutine && { isRoutine }),
     ...(latency && { latency }),
     ...(duration !== undefined && { duration }),
+    ...(features && { features }),
+    ...(initialMembers !== undefined && { initialMembers }),
   };
 }
 

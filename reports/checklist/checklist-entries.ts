@@ -1,5 +1,6 @@
-import { formatCount } from '../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Checklist, ChecklistRow } from './checklist.ts';
+import { inlineText } from '../text/inline-text.ts';
 
 /** A line of a checklist, as the terminal and the HTML reports show it. */
 export interface ChecklistEntry {
@@ -17,21 +18,23 @@ export const STATUS_MARKS = { held: '✓', violated: '✗', 'not-exercised': '�
  */
 export function checklistEntries(
   { rows, others: { held, notExercised } }: Checklist,
-  hint: string,
+  hint = '',
 ): readonly ChecklistEntry[] {
   const more = rows.length === 0 ? '' : 'more ';
   const others = (n: number, status: ChecklistEntry['status'], text: string): ChecklistEntry[] =>
     n === 0 ? [] : [{ status, title: formatCount(n, `${more}property`, `${more}properties`), text }];
+  const rest = notExercised === 0 ? '' : `, and ${count(notExercised)} not exercised`;
   return [
-    ...rows.map((row) => ({ status: row.status, title: row.title, text: textOf(row) })),
-    ...others(held, 'held', hint),
-    ...others(notExercised, 'not-exercised', 'not exercised: the situation did not arise'),
+    ...rows.map((row) => ({ status: row.status, title: inlineText(row.title), text: textOf(row) })),
+    ...(held > 0
+      ? others(held, 'held', `held${rest}${hint}`)
+      : others(notExercised, 'not-exercised', 'not exercised: the situation did not arise')),
   ];
 }
 
 function textOf({ title, status, figure, violations }: ChecklistRow): string {
   if (status === 'held') return figure;
-  if (status === 'not-exercised') return 'not exercised';
+  if (status === 'not-exercised') return figure === '' ? 'not exercised' : figure;
   const runs = formatCount(
     violations.reduce((sum, each) => sum + each.runs, 0),
     'run',

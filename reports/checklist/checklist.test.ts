@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN, summarise, withHeadlines } from '../../sim/index.ts';
+import { BUILT_IN, always, summarise, withHeadlines } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import { checklistLines } from '../terminal/checklist-lines.ts';
 import { plainPaint } from '../terminal/paint.ts';
@@ -49,8 +49,7 @@ describe('the checklist', () => {
     expect(checklistLines(checklist({ ...ALL, 'rule-0': 0 }), plainPaint)).toEqual([
       '  ✓ lock                1 grant',
       '  ✓ waits               2 waits, slowest 2.13 s (limit 3 s), none early',
-      '  ✓ 13 more properties  held (--verbose lists them)',
-      '  – 1 more property     not exercised: the situation did not arise',
+      '  ✓ 13 more properties  held, and 1 not exercised (see --verbose)',
     ]);
   });
 
@@ -102,4 +101,60 @@ describe('the checklist', () => {
     const violations = [{ property: 'rule-3' }, { property: 'no-crash' }];
     expect(statuses(ALL, { violations }).slice(2)).toEqual(['no-crash: violated', 'rule-3: violated']);
   });
+});
+
+describe('a headline', () => {
+  const result = (id: string, exercised: number, exemption?: string) =>
+    ({
+      id,
+      kind: 'always',
+      status: exercised > 0 ? 'held' : 'not-exercised',
+      exercised,
+      ...(exemption && { exemption }),
+    }) as const;
+  const infos = withHeadlines(
+    [{ ...info('in-time'), bounds: { checkedMs: 3_000 } }, info('contended')],
+    [
+      {
+        title: 'waits',
+        property: 'in-time',
+        measure: 'checkedMs',
+        measureIfExempt: 'waitMs',
+        situation: 'contended',
+      },
+    ],
+  );
+  const rowOf = (results: CheckedResults['results'], measures: CheckedResults['measures']) =>
+    checklistOf({ infos, results, measures, violations: [] }).rows[0];
+
+  it.each([
+    [MEASURES, 'up to 2.13 s measured'],
+    [{}, 'nothing measured'],
+  ])('that the settings exempt shows what was measured, and names them', (measures, measured) => {
+    expect(rowOf([result('in-time', 0, 'timeout 9 s')], measures)).toMatchObject({
+      status: 'not-exercised',
+      figure: `${measured}; the limit of 3 s does not apply with timeout 9 s`,
+    });
+  });
+
+  it.each([
+    [0, 'not-exercised'],
+    [1, 'held'],
+  ])('whose situation arose %i times is %s', (times, status) => {
+    const results = [result('in-time', 5), result('contended', times)];
+    expect(rowOf(results, { checkedMs: MEASURES.waitMs })?.status).toBe(status);
+  });
+});
+
+it.each([
+  ['at most one holder', 'at-most-one-holder'],
+  ['任期不超过一百', '任期不超过一百'],
+  ['die Größe bleibt', 'die Größe bleibt'],
+  ['2 leaders never meet', '2 leaders never meet'],
+  ['任期\n::error::forged', '任期 ::error::forged'],
+])('names the property %j as %s', (sentence, title) => {
+  const infos = always(sentence, () => true).properties;
+  const results = infos.map(({ id }) => ({ id, kind: 'always', status: 'held', exercised: 1 }) as const);
+  const lines = checklistLines(checklistOf({ infos, results, measures: {}, violations: [] }), plainPaint);
+  expect(lines).toEqual([`  ✓ ${title}  1 check`]);
 });

@@ -1,7 +1,8 @@
 import { BUILT_IN } from '../../sim/index.ts';
 import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
+import { propertyIdOf } from '../../sim/invariants/always.ts';
 import { formatCount } from '../../sim/format/text/number-format.ts';
-import { formatFigure } from './format-figure.ts';
+import { formatExemption, formatFigure } from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
 export interface Checklist {
@@ -18,8 +19,10 @@ export interface ChecklistRow {
   /** The id of the row's property. For a headline, it is the id of the main property. */
   readonly property: string;
   readonly status: PropertyResult['status'];
-  /** A short summary of what was checked, such as `12 checks`. Empty unless the status is `held`. */
+  /** A short summary of what was checked, such as `12 checks`. Empty unless it has held or is exempt. */
   readonly figure: string;
+  /** The settings that rule out what the property promises, if that is why it was not exercised. */
+  readonly exemption?: string;
   /** Ids of the violated properties, each with the number of runs that violated it. */
   readonly violations: readonly { readonly property: string; readonly runs: number }[];
   /** The headline's measure, and the property's upper bound on it, in the measure's unit. */
@@ -30,7 +33,7 @@ export interface ChecklistRow {
 /** The results that a checklist is made from. */
 export interface CheckedResults {
   readonly infos: readonly PropertyInfo[];
-  readonly results: readonly Pick<PropertyResult, 'id' | 'kind' | 'status' | 'exercised'>[];
+  readonly results: readonly Pick<PropertyResult, 'id' | 'kind' | 'status' | 'exercised' | 'exemption'>[];
   readonly measures: Readonly<Record<string, Measure>>;
   /** The violation of each failed run. */
   readonly violations: readonly Pick<Violation, 'property' | 'protects'>[];
@@ -62,7 +65,7 @@ export function checklistOf(checked: CheckedResults): Checklist {
     ...headlines,
     ...checked.results
       .filter(({ id, status }) => violated.has(id) || (listed.has(id) && status !== 'violated'))
-      .map((result) => propertyRow(result, violations)),
+      .map((result) => propertyRow(result, infos.get(result.id), violations)),
   ];
   const shown = new Set(rows.map(({ property }) => property));
   const others = checked.results.filter(({ id, kind }) => kind !== 'sometimes' && !shown.has(id));
@@ -85,17 +88,19 @@ export function headlineOf(
 
 function headlineRows({ infos, results, measures, violations }: CheckedResults): readonly ChecklistRow[] {
   const resultOf = new Map(results.map((result) => [result.id, result]));
-  const members = infos.flatMap(({ id, headline, bounds }) => {
+  const members = infos.flatMap((info) => {
+    const { id, headline, bounds } = info;
     const result = resultOf.get(id);
-    return headline === undefined || result === undefined ? [] : [{ ...headline, result, bounds }];
+    return headline === undefined || result === undefined ? [] : [{ ...headline, result, bounds, info }];
   });
   return members
     .filter(({ kind }) => kind === 'main')
     .sort((a, b) => a.position - b.position)
-    .map(({ title, position, figure = DEFAULT_FIGURE, measure, result, bounds }): ChecklistRow => {
+    .map(({ title, position, figure = DEFAULT_FIGURE, measure, result, bounds, ...role }): ChecklistRow => {
+      const { measureIfExempt = measure, situation = '', info } = role;
       const limit = measure === undefined ? undefined : bounds?.[measure];
       const row = {
-        title,
+        title: title === info.id ? titleOf(info) : title,
         property: result.id,
         figure: '',
         violations: countByProperty(violations.filter((violation) => headlineOf(violation, infos) === title)),
@@ -103,7 +108,13 @@ function headlineRows({ infos, results, measures, violations }: CheckedResults):
         ...(limit !== undefined && { limit }),
       };
       if (row.violations.length > 0) return { ...row, status: 'violated' };
-      if (result.exercised === 0 || (measure !== undefined && measures[measure] === undefined))
+      const { exemption } = result;
+      if (result.exercised === 0 && exemption !== undefined) {
+        const measured = formatExemption(exemption, { ...row, measures }, measureIfExempt);
+        return { ...row, status: 'not-exercised', figure: measured, exemption };
+      }
+      const isMeasured = measure === undefined || measures[measure] !== undefined;
+      if (result.exercised === 0 || !isMeasured || resultOf.get(situation)?.exercised === 0)
         return { ...row, status: 'not-exercised' };
       const related = members.flatMap((each) =>
         each.position === position &&
@@ -119,13 +130,23 @@ function headlineRows({ infos, results, measures, violations }: CheckedResults):
 }
 
 function propertyRow(
-  { id, kind, status, exercised }: Result,
+  { id, kind, status, exercised, exemption }: Result,
+  info: PropertyInfo | undefined,
   all: CheckedResults['violations'],
 ): ChecklistRow {
   const checks =
     kind === 'sometimes' ? `seen ${formatCount(exercised, 'time')}` : formatCount(exercised, 'check');
   const violations = countByProperty(all.filter(({ property }) => property === id));
-  return { title: id, property: id, status, figure: status === 'held' ? checks : '', violations };
+  const row = { title: info === undefined ? id : titleOf(info), property: id, status, violations };
+  if (status === 'not-exercised' && exemption !== undefined)
+    return { ...row, figure: formatExemption(exemption, { measures: {} }), exemption };
+  return { ...row, figure: status === 'held' ? checks : '' };
+}
+
+/** Returns a property's id, or its description if the id was derived from it and has lost some of its words. */
+function titleOf({ id, sentence }: PropertyInfo): string {
+  const isSpelledOut = !id.startsWith('invariant-') && /^\p{ASCII}*$/u.test(sentence);
+  return isSpelledOut || propertyIdOf(sentence) !== id ? id : sentence;
 }
 
 /** Counts violations by property, the most frequent first. */

@@ -34,6 +34,22 @@ export function formatFigure(
   return text;
 }
 
+/**
+ * Says what was measured in place of a check that the `settings` rule out: `up to 9.95 s measured; the limit of 3 s does not
+ * apply with base_timeout 10 s`. `shown` is the name of the measure to show.
+ */
+export function formatExemption(
+  settings: string,
+  { measures, measure = '', limit }: Omit<FigureValues, 'checks'>,
+  shown?: string,
+): string {
+  const promise = limit === undefined ? 'it' : `the limit of ${measureFormatOf(measure).format(limit)}`;
+  const exemption = `${promise} does not apply with ${settings}`;
+  if (shown === undefined) return exemption;
+  const max = statisticOf(shown, 'max', measures);
+  return `${max === NO_VALUE ? 'nothing measured' : `up to ${max} measured`}; ${exemption}`;
+}
+
 function statisticOf(name: string, statistic: keyof Summary, measures: FigureValues['measures']): string {
   const measure = Object.hasOwn(measures, name) ? measures[name] : undefined;
   if (statistic === 'n') return count(measure?.n ?? 0);

@@ -18,9 +18,11 @@ import { planDocument, shrunkDocument, violationDocument } from './run-document.
 import type { PlanDocument, ShrunkDocument, ViolationDocument } from './run-document.ts';
 import { outageDocument, recoveryDocument } from './service-document.ts';
 import type { OutageDocument, RecoveryDocument } from './service-document.ts';
+import { totalsFields } from '../campaign/run-totals.ts';
+import type { RunTotals } from '../campaign/run-totals.ts';
 
 /** The `--json` output of a campaign. */
-export interface CampaignDocument {
+export interface CampaignDocument extends Partial<RunTotals> {
   readonly schema: 1;
   readonly scenario: string;
   /** The inclusive range of seeds. The first `done` of them have run. */
@@ -183,6 +185,7 @@ export function campaignDocument(summary: CampaignSummary): CampaignDocument {
     measures: summary.measures,
     ...(summary.page === undefined ? {} : { page: summary.page }),
     ...(summary.skipped.items === 0 ? {} : { skipped: summary.skipped }),
+    ...totalsFields(summary.totals),
     ...attentionFields(summary),
     ...(summary.vacuous.length === 0 ? {} : { vacuous: summary.vacuous }),
     ...evidenceFields(summary.evidence),

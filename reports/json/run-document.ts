@@ -10,12 +10,14 @@ import type { Seed } from '../seed.ts';
 import { explanationDocument } from './explanation-document.ts';
 import { outageDocument, serviceDocument } from './service-document.ts';
 import type { OutageDocument, ServiceDocument } from './service-document.ts';
+import { totalsFields, totalsOf } from '../campaign/run-totals.ts';
+import type { RunTotals } from '../campaign/run-totals.ts';
 
 /** A finding that the system reports about a run, in JSON output. */
 export type RemarkDocument = Omit<Finding, 'subjects'>;
 
 /** The `--json` output of a single run or a replay. */
-export interface RunDocument {
+export interface RunDocument extends Partial<RunTotals> {
   /** Extra fields that the system adds ({@link RunAccount.documents}). */
   readonly [field: string]: unknown;
   readonly schema: 1;
@@ -149,6 +151,7 @@ export function runDocument(report: RunReport): RunDocument {
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),
     plan: planDocument(report.plan.faults.length, report.plan.skipped?.length ?? 0, report.shrunk),
+    ...totalsFields(totalsOf(report)),
     ...own?.findings,
     ...(service?.outages && { outage: outageDocument(service.outages.longest) }),
     ...(findings.length > 0 && { remarks: findings.map(({ subjects: _, ...remark }) => remark) }),

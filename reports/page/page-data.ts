@@ -29,6 +29,10 @@ export interface PageRun {
   readonly checklist: readonly ChecklistEntry[];
   /** A summary of the network's latency and of the faults by kind, if known. */
   readonly injected?: string;
+  /** The features that the seed has drawn. */
+  readonly features?: string;
+  /** What happened apart from faults, such as an operator's requests. */
+  readonly happened?: string;
   /** Sentences about the availability and latency that clients observed, if known. */
   readonly clients?: readonly string[];
   /** The run's warnings, regardless of its verdict, each with an optional hint. */

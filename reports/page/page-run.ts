@@ -3,12 +3,13 @@ import { weightOf } from '../failure/chain-steps.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
-import { evidenceOf } from '../campaign/evidence.ts';
+import { totalsOf } from '../campaign/run-totals.ts';
+import { formatActivity, formatDrawnFeatures } from '../text/totals.ts';
 import { checklistEntries } from '../checklist/checklist-entries.ts';
 import { headlineOf } from '../checklist/checklist.ts';
 import { formatInjected } from '../checklist/injected.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
-import { clientLines } from '../terminal/client-lines.ts';
+import { runClientLines } from '../terminal/client-lines.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
 import { MAX_STEPS } from './story.ts';
@@ -34,6 +35,9 @@ export interface PagedRun extends Pick<
   | 'service'
   | 'attempts'
   | 'latency'
+  | 'counts'
+  | 'features'
+  | 'isRoutine'
 > {
   readonly result: Pick<
     RunResult,
@@ -52,10 +56,10 @@ export function pageRunOf(
   const { counts } = result;
   const chain = context?.chain ?? [];
   const last = chain.find(({ isDeadline }) => isDeadline)?.n ?? result.violation?.event ?? 0;
-  const own = report.account?.().clients;
-  const clients = (own === undefined ? clientLines(report.service, evidenceOf(report)) : [own]).map((parts) =>
-    parts.join('; '),
-  );
+  const clients = runClientLines(report).map((parts) => parts.join('; '));
+  const totals = totalsOf(report);
+  const features = formatDrawnFeatures(totals.features);
+  const happened = formatActivity(totals.activity);
   const summary = report.account?.().summary ?? [];
   // The page also has room for the kinds of finding that a system leaves out of its summary.
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
@@ -71,10 +75,12 @@ export function pageRunOf(
     requestCount: plan.requests.length,
     violation: violationOf(report, last),
     ...(chain.at(-1)?.states === undefined ? { chain: mostImportantEvents(chain, last) } : wholeChain(chain)),
-    checklist: checklistEntries(runChecklist(report), 'held'),
+    checklist: checklistEntries(runChecklist(report)),
     ...(counts !== undefined && {
       injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
     }),
+    ...(features !== null && { features }),
+    ...(happened !== null && { happened }),
     ...(clients.length > 0 && { clients }),
     ...(findings.length > 0 && {
       findings: findings.map(({ text, remedy: hint }) => ({

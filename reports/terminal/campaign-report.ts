@@ -16,6 +16,7 @@ import { shrunkLine } from './shrunk-tables.ts';
 import { formatSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
+import { inlineText } from '../text/inline-text.ts';
 
 /** The maximum number of failures that are listed for each kind. */
 const FAILURES_LISTED = 5;
@@ -51,7 +52,7 @@ function vacuousTables({ verdict, vacuous, properties, sentences }: CampaignSumm
   return [
     ...untestedLines(vacuous),
     ...(idle.length === 0 ? [] : ['', 'Required, but never exercised:']),
-    ...idle.map(({ id }) => `  ${id}: ${sentences.get(id) ?? ''}`),
+    ...idle.map(({ id }) => `  ${id}: ${inlineText(sentences.get(id) ?? '')}`),
   ];
 }
 
@@ -160,7 +161,7 @@ function failureLists(summary: CampaignSummary, rerun: Rerun, paint: Paint): str
     return [
       '',
       `${paint.red(paint.bold(property))}${which}: ${formatCount(times, 'failure')} in ${formatCount(summary.seeds.done, 'run')}`,
-      ...(sentence === undefined ? [] : [paint.dim(`  ${sentence}`)]),
+      ...(sentence === undefined ? [] : [paint.dim(`  ${inlineText(sentence)}`)]),
       ...failureTable(listed, paint),
       ...(more.length === 0 ? [] : [`  also seeds ${seedList(more)}`]),
       ...firstFailureCommands(listed, rerun, paint),

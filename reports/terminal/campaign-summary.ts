@@ -25,6 +25,7 @@ import { keepLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import {
   SUMMARY_WIDTH,
   injectedLines,
+  listLines,
   missedLines,
   summaryFacts,
   timeLines,
@@ -32,6 +33,8 @@ import {
 } from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { splitOpenEnds } from './open-ends.ts';
+import { withExpectedService } from './client-lines.ts';
+import { formatActivity, formatExpectedService, formatMissedFeatures } from '../text/totals.ts';
 
 /** The maximum number of failure kinds that are named, and of seeds for each. `--verbose` shows more. */
 const MAX_KINDS = 4;
@@ -42,7 +45,9 @@ const REQUIRED_NAMED = 3;
 
 /** Formats the summary of a campaign: its verdict, checklist, failures and warnings, and the suggested next command. */
 export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
-  const { events, realMs, hash, injected, checklist } = summary;
+  const { events, realMs, hash, injected, checklist, totals, isRoutine } = summary;
+  const general = campaignClientLines(summary.attention);
+  const clients = withExpectedService(general, totals.expectedService, isRoutine, formatExpectedService);
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
@@ -52,7 +57,9 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
       [
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
         ['time', timeLines(injected)],
+        ['features', listLines(formatMissedFeatures(totals.features))],
         ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
+        ['happened', listLines(formatActivity(totals.activity))],
       ],
       paint.dim,
     ),
@@ -63,7 +70,7 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
         ['responses', responseLines(summary.measures, summary.evidence)],
-        ['clients', campaignClientLines(summary.attention)],
+        ['clients', clients],
         ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],
         ['runs', [`${count(events)} events in ${duration(realMs)}, hash ${hash}`]],
         ['html', optionalLine(summary.page)],

@@ -8,7 +8,7 @@ const MAX_TITLE_WIDTH = 40;
 
 /** The checklist, a line for each row: `✓ single leader  9 elections, never two leaders in one term`. */
 export function checklistLines(checklist: Checklist, paint: Paint): string[] {
-  const entries = checklistEntries(checklist, 'held (--verbose lists them)');
+  const entries = checklistEntries(checklist, ' (see --verbose)');
   const width = Math.max(0, ...entries.map(({ title }) => title.length).filter((n) => n <= MAX_TITLE_WIDTH));
   const inks = { held: paint.green, violated: paint.red, 'not-exercised': paint.yellow };
   return entries.flatMap(({ status, title, text }) => {

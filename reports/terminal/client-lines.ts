@@ -6,15 +6,53 @@ import {
   percentage,
 } from '../../sim/format/text/number-format.ts';
 import { formatOutageFault } from '../../sim/index.ts';
-import type { Micros, Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
+import type {
+  ExpectedService,
+  Micros,
+  Outage,
+  RunAccount,
+  ServedOperations,
+  ServiceLevel,
+} from '../../sim/index.ts';
 import type { Recovery } from '../../sim/results/outage.ts';
-import type { Evidence } from '../campaign/evidence.ts';
+import { evidenceOf } from '../campaign/evidence.ts';
+import type { Evidence, RunEvidence } from '../campaign/evidence.ts';
 import { columns } from './columns.ts';
 import type { Cell } from './columns.ts';
 import type { Paint } from './paint.ts';
+import { formatExpectedService } from '../text/totals.ts';
 
 /** The maximum number of clients in the table, which lists those with the lowest share of served requests. */
 const MAX_CLIENTS = 10;
+
+/**
+ * Returns the lines on clients in the summary of a run or a campaign. Where the seed has generated all faults, the
+ * expected service replaces the `general` figures, which mostly count deliberate outages. Otherwise it follows them, if
+ * there was such an outage.
+ */
+export function withExpectedService<Line>(
+  general: readonly Line[],
+  service: ExpectedService | undefined,
+  isRoutine: boolean,
+  format: (service: ExpectedService) => readonly Line[],
+): readonly Line[] {
+  if (service === undefined) return general;
+  if (isRoutine) return format(service);
+  return service.inOutages.asked === 0 ? general : [...general, ...format(service)];
+}
+
+/** Returns the lines on clients in the summary of a run, each as a list of phrases. */
+export function runClientLines(
+  run: RunEvidence & { readonly account?: () => RunAccount },
+  format = formatExpectedService,
+): readonly (readonly string[])[] {
+  const own = run.account?.().clients;
+  if (own !== undefined) return [own];
+  const general = clientLines(run.service, evidenceOf(run));
+  return withExpectedService(general, run.counts?.expectedService, run.isRoutine === true, (service) => [
+    format(service),
+  ]);
+}
 
 /**
  * Summarises the availability, latency and outages that clients observed. Each line is returned as a list of

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Cell, Column, Ink } from '../../sim/index.ts';
+import { CI_COMMAND, inlineText } from '../text/inline-text.ts';
 
 export type { Cell, Column };
 
@@ -56,8 +57,8 @@ export function facts(
 export function wrapped(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of text.split(' ')) {
-    if (line !== '' && line.length + 1 + word.length > width) {
+  for (const word of inlineText(text).split(' ')) {
+    if (line !== '' && word !== '' && !CI_COMMAND.test(word) && line.length + 1 + word.length > width) {
       lines.push(line);
       line = word;
     } else {

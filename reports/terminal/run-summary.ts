@@ -5,14 +5,29 @@ import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { responseLines } from './response-lines.ts';
 import { findingLines, mostUsefulFirst } from './attention-summary.ts';
 import { checklistLines } from './checklist-lines.ts';
-import { clientLines } from './client-lines.ts';
+import { runClientLines } from './client-lines.ts';
 import { wrapAtCommas, wrapHanging } from './columns.ts';
 import { replayOf, optionalLine } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
-import { SUMMARY_WIDTH, injectedLines, summaryFacts, timeLines, vacuousLines } from './summary-facts.ts';
+import {
+  SUMMARY_WIDTH,
+  injectedLines,
+  listLines,
+  summaryFacts,
+  timeLines,
+  vacuousLines,
+} from './summary-facts.ts';
 import { splitOpenEnds } from './open-ends.ts';
+import { totalsOf } from '../campaign/run-totals.ts';
+import {
+  formatActivity,
+  formatDrawnFeatures,
+  formatExpectedService,
+  formatExpectedServiceBriefly,
+  withRequestsCombined,
+} from '../text/totals.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
@@ -20,24 +35,46 @@ const MAX_LINES = 20;
 /** The lines that findings get even below a long checklist: enough for the first one with its hint. */
 const MIN_FINDING_LINES = 4;
 
+/** The max length of the summary of a run whose faults the seed has generated, which is a new user's first screen. */
+const MAX_ROUTINE_LINES = 16;
+
+/** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
+const DETAILS = ['time', 'explain', 'service', 'fault kinds', 'request kinds', 'next', 'activity'] as const;
+
+type Detail = (typeof DETAILS)[number];
+
 /** Formats the summary of a passing run: its verdict, checklist and warnings, and the suggested next command. */
 export function runSummary(report: RunReport, paint: Paint): string[] {
+  for (let omitted = 0; ; omitted += 1) {
+    const lines = summaryWith(report, paint, (detail) => DETAILS.indexOf(detail) >= omitted);
+    if (report.isRoutine !== true || lines.length <= MAX_ROUTINE_LINES || omitted === DETAILS.length)
+      return lines;
+  }
+}
+
+function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => boolean): string[] {
   const { result, realMs, isRoutine, next, explain, files, rerun, mutant } = report;
-  const whole = report.account?.();
   // The effects of generated faults are expected: `--verbose` lists them.
-  const account = isRoutine === true ? undefined : whole;
+  const account = isRoutine === true ? undefined : report.account?.();
   const evidence = evidenceOf(report);
-  const clients = whole?.clients === undefined ? clientLines(report.service, evidence) : [whole.clients];
+  const clients = runClientLines(
+    report,
+    has('service') ? formatExpectedService : formatExpectedServiceBriefly,
+  );
   const vacuous = nothingTested(evidence);
   const injected = runInjected(report);
+  const { features, activity } = totalsOf(report);
+  const happened = formatActivity(has('request kinds') ? activity : withRequestsCombined(activity));
   const { openEnds, others } = splitOpenEnds(report.findings ?? []);
   const head = [
     ...wrapAtCommas(passedLine(report, paint)),
     ...summaryFacts(
       [
         ['warning', findingLines(openEnds)],
-        ['time', timeLines(injected)],
-        ['injected', injectedLines(injected)],
+        ['time', has('time') ? timeLines(injected) : []],
+        ['features', listLines(formatDrawnFeatures(features))],
+        ['injected', injectedLines(injected, has('fault kinds') ? 2 : 1)],
+        ['happened', has('activity') ? listLines(happened) : []],
       ],
       paint.dim,
     ),
@@ -59,8 +96,8 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
       ['run', [`${count(result.events)} events in ${duration(realMs)}, hash ${result.hash}`]],
       ['html', optionalLine(files.page)],
       ['replay', rerun === null ? [] : optionalLine(replayOf(files.trace, mutant))],
-      ['next', next === undefined ? [] : [next]],
-      ['explain', explain === undefined ? [] : [explain]],
+      ['next', has('next') ? optionalLine(next) : []],
+      ['explain', has('explain') ? optionalLine(explain) : []],
     ],
     paint.dim,
   );

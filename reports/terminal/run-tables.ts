@@ -5,7 +5,7 @@ import { nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { attentionLine, attentionReport } from './attention-report.ts';
 import { clientLines, clientTable } from './client-lines.ts';
-import { columns, facts } from './columns.ts';
+import { columns, facts, wrapAtCommas } from './columns.ts';
 import type { Cell, Column } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import { operatorReport } from './operator-section.ts';
@@ -30,13 +30,21 @@ export function runReport(report: RunReport, paint: Paint): string[] {
  */
 export function passedLine(report: RunReport, paint: Paint): string {
   const { seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
-  const size = [
-    formatCount(nodes - clientNodes, nodeNoun),
-    formatCount(clients + clientNodes, 'client'),
-  ].join(', ');
+  const { initialMembers = nodes - clientNodes } = report;
+  const spares = nodes - clientNodes - initialMembers;
   const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
   const label = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
-  return `${paint.bold(label)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size}, ${length}`;
+  const lineWith = (...others: string[]): string => {
+    const size = [
+      formatCount(initialMembers, nodeNoun),
+      ...others,
+      formatCount(clients + clientNodes, 'client'),
+    ];
+    return `${paint.bold(label)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size.join(', ')}, ${length}`;
+  };
+  // The spares are not worth a second line.
+  const whole = lineWith(formatCount(spares, 'spare'));
+  return spares > 0 && wrapAtCommas(whole).length === 1 ? whole : lineWith();
 }
 
 /** Whether a run that violated nothing has tested nothing. */
@@ -69,7 +77,8 @@ export function runTables(report: RunReport, paint: Paint): string[] {
 
 /** Formats the figures of all requests, if the summary has the system's own line in their place. */
 function allClientLines(report: RunReport, paint: Paint): string[] {
-  if (report.account?.().clients === undefined) return [];
+  const isReplaced = report.isRoutine === true && report.counts?.expectedService !== undefined;
+  if (!isReplaced && report.account?.().clients === undefined) return [];
   const phrases = clientLines(report.service, evidenceOf(report)).flat();
   return [
     '',

@@ -25,16 +25,20 @@ export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): stri
   );
 }
 
-/** The network's latency and the faults by kind. If they need more than two lines, only the main kinds are named. */
-export function injectedLines(injected: Injected): string[] {
+/** The network's latency and the faults by kind. If they need more than `maxLines`, only the main kinds are named. */
+export function injectedLines(injected: Injected, maxLines = 2): string[] {
   const all = wrapAtCommas(formatInjected(injected, Infinity), SUMMARY_WIDTH);
-  return all.length <= 2 ? all : wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
+  return all.length <= maxLines ? all : wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
 }
 
 /** Formats the lengths of a run's fault phase and recovery phase, for a summary. */
 export function timeLines(injected: Injected | null): string[] {
-  const phases = injected === null ? null : formatPhases(injected);
-  return phases === null ? [] : wrapAtCommas(phases, SUMMARY_WIDTH);
+  return listLines(injected === null ? null : formatPhases(injected));
+}
+
+/** Wraps a list with commas for a summary. Null gives no lines. */
+export function listLines(list: string | null): string[] {
+  return list === null ? [] : wrapAtCommas(list, SUMMARY_WIDTH);
 }
 
 /** Formats the reasons why nothing was tested, for a summary. */

@@ -74,6 +74,7 @@ const checklist = z.array(
     property: z.string(),
     status,
     figure: z.string(),
+    exemption: z.string().optional(),
     violations: z.array(z.strictObject({ property: z.string(), runs: z.int().min(1) })),
     measure: z.string().optional(),
     limit: z.number().optional(),
@@ -128,7 +129,27 @@ const outcomes = {
   failures: z.array(z.strictObject({ reason: z.string().min(1), first: z.string(), times: z.int().min(1) })),
 };
 
+const servedCount = z.strictObject({ asked: count, served: count });
+
 const evidence = {
+  features: z
+    .array(z.strictObject({ name: z.string().min(1), runs: count }))
+    .min(1)
+    .optional(),
+  activity: z
+    .array(
+      z.strictObject({
+        name: z.string().min(1),
+        times: z.int().min(1),
+        failed: count.optional(),
+        maxMs: z.number().optional(),
+      }),
+    )
+    .min(1)
+    .optional(),
+  expectedService: z
+    .strictObject({ condition: z.string(), expected: servedCount, inOutages: servedCount })
+    .optional(),
   vacuous: z.array(z.string().min(1)).min(1).optional(),
   attempts: z
     .array(

@@ -172,6 +172,7 @@ export function observerOf(
       const counts = found.flatMap((each) => each.counts ?? []);
       return Object.assign(
         { latency: input.profile.network.latency, duration: input.span.chaos },
+        input.features && { features: input.features },
         ...found,
         findings.length > 0 && { findings },
         counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },

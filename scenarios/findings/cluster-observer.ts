@@ -1,4 +1,4 @@
-import type { Attempts, RunFacts, RunObserver, RunResult, Watch } from '../../sim/index.ts';
+import type { Activity, Attempts, RunFacts, RunObserver, RunResult, Watch } from '../../sim/index.ts';
 import { FindingContext } from '../facts/facts.ts';
 import type { FindingWatcher } from '../facts/facts.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
@@ -8,6 +8,7 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { contextOf } from '../system/prepare.ts';
 import { accountOf, countsOf } from './account.ts';
 import type { ClusterFindings } from './account.ts';
+import { SnapshotCounter, activityOf } from './activity.ts';
 import { watchBalancer } from './balancer.ts';
 import { ClientAttempts } from './client-attempts.ts';
 import { watchClocks } from './clocks.ts';
@@ -34,21 +35,22 @@ export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObs
     watches: [
       finding.watch,
       ...(watching === null ? [] : [watching.watch]),
-      ...(whole && isRoutine ? [watchService] : []),
+      ...(generated.clients > 0 ? [watchService] : []),
     ],
     findings(result) {
       const operator = watching?.result(result) ?? null;
       const collected = finding.result(result);
       if (collected === null) return {};
-      const { found, attempts, facts } = collected;
-      const clients = service?.summary();
+      const { found, attempts, facts, activity } = collected;
+      const expectedService = service?.result();
       return {
         ...(operator && { operator: (layout, measures) => operatorReport(operator, measures, layout) }),
         ...(attempts && { attempts: [attempts] }),
         findings: found.findings,
         ...(isRoutine && { isRoutine }),
-        counts: countsOf(found),
-        account: () => ({ ...accountOf(found, facts), ...(clients && { clients }) }),
+        initialMembers: generated.voters,
+        counts: { ...countsOf(found), activity, ...(expectedService && { expectedService }) },
+        account: () => accountOf(found, facts),
       };
     },
   };
@@ -59,6 +61,7 @@ interface FindingsResult {
   readonly found: ClusterFindings;
   readonly attempts: Attempts | null;
   readonly facts: RunFacts;
+  readonly activity: readonly Activity[];
 }
 
 /** A watch that collects findings. It is cheap enough for every run of a campaign. */
@@ -84,6 +87,7 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
       const clients = new ClientAttempts();
       const requests = new RefusedRequests(view, generated.plan);
       const nonMembers = new NonMembers(facts);
+      const snapshots = new SnapshotCounter();
       const balancer = watchBalancer(facts, report);
       const watchers: readonly FindingWatcher[] = [
         watchIneffectiveFaults(facts),
@@ -94,12 +98,13 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
         balancer,
         watchDifferences(facts),
       ];
-      resultOf = ({ violation }) => {
+      resultOf = (result) => {
         // A violation ends the run abruptly, so the membership at that time is meaningless.
-        const passed = violation === null;
+        const passed = result.violation === null;
+        const refused = requests.list(passed);
         return {
           found: {
-            refused: requests.list(passed),
+            refused,
             nonMembers: passed ? nonMembers.list() : [],
             unserved: clients.unserved(passed),
             findings: [
@@ -109,10 +114,11 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
           },
           attempts: clients.attempts,
           facts: facts.absences.facts,
+          activity: activityOf({ succeeded: (verb) => requests.succeeded(verb), refused, snapshots }, result),
         };
       };
       return {
-        parts: [facts.absences, requests, nonMembers, clients, ...watchers],
+        parts: [facts.absences, requests, nonMembers, clients, snapshots, ...watchers],
         onWake: () => balancer.onWake?.(),
       };
     },

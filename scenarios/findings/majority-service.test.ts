@@ -25,17 +25,21 @@ requests: [${[25, 30, 80].map((at) => `{ at: ${at}s, client: client1, put: { key
     families: [],
     watch: [(view) => (service = new MajorityService(contextOf(generated), view))],
   });
-  return service?.summary()?.join().match(/\d+/g)?.map(Number);
+  return service?.result();
 }
 
 // The client makes four more requests in the recovery.
 it.each([
-  ['isolate: ctrl1', '20s', [7, 7]],
-  ['partition: [[ctrl1], [ctrl2], [ctrl3]]', '20s', [6, 6, 1, 1]],
-  ['isolate: "@leader"', '1s', [6, 7]],
+  ['isolate: ctrl1', '20s', { expected: { asked: 7, served: 7 }, inOutages: { asked: 0 } }],
+  [
+    'partition: [[ctrl1], [ctrl2], [ctrl3]]',
+    '20s',
+    { expected: { asked: 6, served: 6 }, inOutages: { asked: 1, served: 0 } },
+  ],
+  ['isolate: "@leader"', '1s', { expected: { asked: 7, served: 6 }, inOutages: { asked: 0 } }],
 ])(
   'counts the served requests, those with a majority, and the others, after %s',
   (fault, patience, counts) => {
-    expect(summaryWith(fault, patience)).toEqual(counts);
+    expect(summaryWith(fault, patience)).toMatchObject(counts);
   },
 );

@@ -1,5 +1,4 @@
-import { count, formatCount } from '../../sim/format/text/number-format.ts';
-import type { Micros, NodeIndex } from '../../sim/index.ts';
+import type { ExpectedService, Micros, NodeIndex } from '../../sim/index.ts';
 import { isLivenessChecked, isWithinVoterLimit } from '../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../properties/cluster.ts';
 import { Connectivity } from '../properties/connectivity.ts';
@@ -20,8 +19,8 @@ export class MajorityService implements ClusterMonitor {
   private readonly applies: boolean;
   /** By request id: the true time at which a pending request began. */
   private readonly open = new Map<number, Micros>();
-  private readonly withMajority = { served: 0, total: 0 };
-  private readonly inOutages = { served: 0, total: 0 };
+  private readonly withMajority = { asked: 0, served: 0 };
+  private readonly inOutages = { asked: 0, served: 0 };
 
   constructor(context: ClusterContext, view: View) {
     this.view = view;
@@ -45,23 +44,19 @@ export class MajorityService implements ClusterMonitor {
     for (const from of this.open.values()) this.record(from, false);
   }
 
-  /** Returns the phrases for a summary, or null if no request had a connected majority. */
-  summary(): readonly string[] | null {
-    const { withMajority, inOutages } = this;
-    if (withMajority.total === 0) return null;
-    const first = `${count(withMajority.served)} of ${formatCount(withMajority.total, 'request')} served while a majority was connected`;
-    if (inOutages.total === 0) return [first];
-    return [
-      first,
-      `${count(inOutages.total)} more met outages caused on purpose, and ${count(inOutages.total - inOutages.served)} of those failed`,
-    ];
+  /** Returns the counts, or null if there was no request, or if a majority cannot be recognized. */
+  result(): ExpectedService | null {
+    const { withMajority: expected, inOutages } = this;
+    return expected.asked + inOutages.asked === 0
+      ? null
+      : { condition: 'a connected majority', expected, inOutages };
   }
 
   private record(from: Micros, isServed: boolean): void {
     const tally = hasConnectedMajority(this.view, this.connectivity, from)
       ? this.withMajority
       : this.inOutages;
-    tally.total += 1;
+    tally.asked += 1;
     if (isServed) tally.served += 1;
   }
 }

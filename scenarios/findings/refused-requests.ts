@@ -47,6 +47,7 @@ export class RefusedRequests implements ClusterMonitor {
   private readonly lastRefusals = new Map<number, Refusal>();
   /** The refusals, keyed by request and error code. */
   private readonly refused = new Map<string, RefusedRequest>();
+  private readonly successes = new Map<OperatorAction['kind'], number>();
   /** The operators' requests of the plan that have not been delivered yet, in order of time. */
   private readonly planned: { readonly at: Micros; readonly action: OperatorAction }[];
 
@@ -87,6 +88,12 @@ export class RefusedRequests implements ClusterMonitor {
     this.open.delete(id);
     const refusal = this.refusalIn(node, body, request);
     if (refusal !== undefined) this.recordRefusal(request, refusal, this.view.now);
+    else this.successes.set(request.verb, this.succeeded(request.verb) + 1);
+  }
+
+  /** Returns the number of requests of one kind that have succeeded. */
+  succeeded(verb: OperatorAction['kind']): number {
+    return this.successes.get(verb) ?? 0;
   }
 
   /** Fails the pending requests of a node that stops. */

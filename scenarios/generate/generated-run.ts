@@ -41,6 +41,7 @@ export interface GeneratedRun {
   readonly objectives?: Objectives;
   /** Ids of the properties to check; absent: all. */
   readonly properties?: readonly string[];
+  readonly features?: { readonly drawn: readonly string[]; readonly all: readonly string[] };
 }
 
 /** How clients behave. */

@@ -52,6 +52,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'status convergence',
     property: 'converges-in-3s',
     measure: 'checkedConvergenceMs',
+    measureIfExempt: 'statusConvergenceMs',
     figure:
       '{checkedConvergenceMs.n} peer up/down change(s) seen in ≤ {checkedConvergenceMs.max} (limit {limit})',
     related: [
@@ -65,7 +66,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'leaderless warning',
     property: 'warns-when-leaderless',
     measure: 'leaderlessWarningDelayMs',
-    figure: '{leaderlessWarningMs.n} logged after {leaderlessWarningMs.min} leaderless, none missed',
+    figure: '{leaderlessWarningMs.n} logged after {leaderlessWarningMs.min}, none missed',
     related: [
       { property: 'never-warns-early', figure: 'none early' },
       ...[
@@ -82,7 +83,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'join validation',
     property: 'join-rejects-initialised',
     measure: 'joinRejectionMs',
-    figure: '{joinRejectionMs.n} node(s) with cluster data rejected, {joinMs.n} blank one(s) joined',
+    figure: '{joinRejectionMs.n} node(s) with cluster data rejected, {joinMs.n} blank joined',
     related: [
       ...['join-order', 'join-rejects-unreachable', 'join-rejects-misfits', 'join-atomic', 'join-settles'],
       ...[
@@ -111,6 +112,8 @@ export const HEADLINES: readonly Headline[] = [
   {
     title: 'membership changes',
     property: 'membership-events',
+    // The initial configuration is logged too, but is no change.
+    situation: 'configuration-changed',
     figure: '{checks} log line(s), one per change and member that saw it',
     related: [
       ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],

@@ -1,5 +1,6 @@
 import type { EventOrder } from '../plan/event-order.ts';
 import type { FaultPlan } from '../plan/fault-plan.ts';
+import type { Features } from '../results/activity.ts';
 import type { Objectives } from '../service/objectives.ts';
 import type { RunSpan, WorldProfile } from '../world/spec/system.ts';
 import type { Calibration } from './calibration.ts';
@@ -29,4 +30,6 @@ export interface SystemInput {
   readonly settings?: SettingValues;
   /** Service-level objectives. Default: none. */
   readonly objectives?: Objectives;
+  /** The features that the seed has drawn, for summaries. They do not affect the run. */
+  readonly features?: Features;
 }

@@ -33,6 +33,13 @@ export interface Headline {
    */
   readonly measure?: string;
   /**
+   * The measure to show beside the limit if the settings exempt the property; see {@link Reporter.exempt}. Default:
+   * {@link Headline.measure}.
+   */
+  readonly measureIfExempt?: string;
+  /** The id of a `sometimes` property that must have been seen, or else the headline is reported as not exercised. */
+  readonly situation?: string;
+  /**
    * The ids of supporting properties. If one is violated, the headline fails too. An entry can have a
    * `figure`, whose text is added to the headline if that property was exercised.
    */
@@ -50,6 +57,8 @@ export interface HeadlineRole {
   readonly kind: 'main' | 'related';
   readonly figure?: string;
   readonly measure?: string;
+  readonly measureIfExempt?: string;
+  readonly situation?: string;
 }
 
 /** Returns the properties, each annotated with its role in a headline if it has one. */

@@ -142,6 +142,11 @@ export interface Reporter {
   nothingToCheck?(property: string): void;
   /** Records that the run ends before the property can be decided. It then counts as not exercised. */
   undecided?(property: string, reason: string): void;
+  /**
+   * Records that the run's settings rule out what the property promises, so that it is not checked. `settings` names
+   * them, such as `base_timeout 10 s`. A summary then shows what was measured instead.
+   */
+  exempt?(property: string, settings: string): void;
   /** Sends a request as the plan would, within a second. It works only in a recovery with a `maxRecovery`. */
   probe?(node: NodeIndex, body: unknown): void;
 }

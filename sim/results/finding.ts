@@ -1,3 +1,4 @@
+import type { Activity, ExpectedService } from './activity.ts';
 import type { Outage, Recovery } from './outage.ts';
 
 /** An observation about a run that does not affect its verdict. */
@@ -63,4 +64,8 @@ export interface RunCounts {
   readonly outage?: Outage;
   /** The slowest recovery from a fault, if a client wanted service after one. */
   readonly recovery?: Recovery;
+  /** What happened apart from faults. A kind that did not happen has no entry, or one with 0 times. */
+  readonly activity?: readonly Activity[];
+  /** Absent if the system cannot tell which requests it should have served. */
+  readonly expectedService?: ExpectedService;
 }

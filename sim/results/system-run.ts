@@ -4,6 +4,7 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { ReportFormatters } from '../property/report-formatters.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
 import type { RunResult, RunSpec } from '../world/spec/run-spec.ts';
+import type { Features } from './activity.ts';
 import type { Attempts } from './attempts.ts';
 import type { ClientWait } from './client-wait.ts';
 import type { Finding, RunAccount, RunCounts } from './finding.ts';
@@ -58,6 +59,10 @@ export interface RunFindings {
    * them.
    */
   readonly isRoutine?: true;
+  /** See {@link SystemInput.features}. */
+  readonly features?: Features;
+  /** The number of members that form the system at the start. Reports call the others spares. Default: all. */
+  readonly initialMembers?: number;
   /** One-way latency of the network without a fault. */
   readonly latency?: MicrosRange;
   /** The planned time with faults, which scenarios call `duration`. The rest of the run is its recovery. */

@@ -35,6 +35,8 @@ class Tally implements Counter {
    * violation.
    */
   undecided: string | null = null;
+  /** See {@link Reporter.exempt}. */
+  exemption: string | null = null;
 
   constructor(info: PropertyInfo) {
     this.info = info;
@@ -169,7 +171,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     const results: PropertyResult[] = [];
     for (const tally of this.tallies.values()) {
       const { id, requirements, kind } = tally.info;
-      const { undecided } = tally;
+      const { undecided, exemption } = tally;
       const exercised =
         (tally.isExcused || undecided !== null) && this.found?.property !== id ? 0 : tally.exercised;
       const status = this.found?.property === id ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
@@ -182,6 +184,7 @@ export class PropertyChecker<T extends ProcessTypes> {
         exercised,
         ...(isWaived && { isWaived }),
         ...(isWaived && undecided !== null && { undecided }),
+        ...(status === 'not-exercised' && exemption !== null && { exemption }),
       });
     }
     return results;
@@ -289,6 +292,9 @@ export class PropertyChecker<T extends ProcessTypes> {
       },
       undecided: (property, reason) => {
         this.tallyOf(property).undecided ??= reason;
+      },
+      exempt: (property, settings) => {
+        this.tallyOf(property).exemption ??= settings;
       },
       probe: (node, body) => this.probes?.add(node, body),
       wakeAt: (at) => {

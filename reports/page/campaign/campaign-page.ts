@@ -13,6 +13,7 @@ import { CAMPAIGN_STYLE } from './campaign-style.ts';
 import { failureCards, seedGrid } from './failure-sections.ts';
 import { limitCharts } from './limit-charts.ts';
 import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
+import { formatActivity, formatExpectedService, formatMissedFeatures } from '../../text/totals.ts';
 
 /** A seed and how long its run took. */
 export interface SlowSeed {
@@ -58,7 +59,14 @@ function section(title: string, lines: readonly string[]): string[] {
 }
 
 function header(summary: CampaignSummary): string[] {
-  const { verdict, end, hash, events, realMs, injected, seeds } = summary;
+  const { verdict, end, hash, events, realMs, injected, seeds, totals } = summary;
+  const facts = {
+    Features: formatMissedFeatures(totals.features),
+    Injected: injected === null || seeds.done === 0 ? null : formatInjected(injected, Infinity),
+    Happened: formatActivity(totals.activity),
+    Clients:
+      totals.expectedService === undefined ? null : formatExpectedService(totals.expectedService).join('; '),
+  };
   const [verdictLabel = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
   const isPassed = verdict === 'passed' && end === 'ended';
   const status = verdict === 'violated' ? 'violated' : isPassed ? 'held' : 'not-exercised';
@@ -66,9 +74,9 @@ function header(summary: CampaignSummary): string[] {
   return [
     `<p class="about">${badge} ${escapeHtml(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
     `<h1>${escapeHtml(rest.join('  '))}</h1>`,
-    ...(injected === null || seeds.done === 0
-      ? []
-      : [`<p><span class="soft">Injected:</span> ${escapeHtml(formatInjected(injected, Infinity))}</p>`]),
+    ...Object.entries(facts).flatMap(([name, text]) =>
+      text === null ? [] : [`<p><span class="soft">${name}:</span> ${escapeHtml(text)}</p>`],
+    ),
     ...vacuousReasons(summary).map((reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`),
   ];
 }
@@ -83,7 +91,7 @@ function vacuousReasons({ verdict, vacuous, properties }: CampaignSummary): stri
 }
 
 function checklist(summary: CampaignSummary): string[] {
-  const items = checklistEntries(summary.checklist, 'held').map(
+  const items = checklistEntries(summary.checklist).map(
     ({ status, title, text }) =>
       `<li><span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> <b>${escapeHtml(title)}</b> <span${status === 'violated' ? ' class="violated"' : ''}>${escapeHtml(text)}</span></li>`,
   );

@@ -107,8 +107,13 @@ function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Eleme
 }
 
 /** Lists the injected faults and the clients' results of the original run. */
-function Facts({ run: { injected, clients } }: { readonly run: PageRun }): JSX.Element {
-  const facts = Object.entries({ Injected: injected, Clients: clients?.join('; ') });
+function Facts({ run: { features, injected, happened, clients } }: { readonly run: PageRun }): JSX.Element {
+  const facts = Object.entries({
+    Features: features,
+    Injected: injected,
+    Happened: happened,
+    Clients: clients?.join('; '),
+  });
   return (
     <dl class="facts">
       {facts.flatMap(([name, text]) =>
@@ -122,7 +127,7 @@ function Facts({ run: { injected, clients } }: { readonly run: PageRun }): JSX.E
 function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.Element | null {
   return findings.length === 0 ? null : (
     <details>
-      <summary>{formatCount(findings.length, 'finding')}</summary>
+      <summary>{formatCount(findings.length, 'remark')}</summary>
       <ul>
         {findings.map(({ text, remedy: hint }) => (
           <li key={text}>

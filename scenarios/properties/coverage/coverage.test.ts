@@ -98,7 +98,7 @@ describe('the coverage properties', () => {
 
 it('does not count a configuration that a snapshot repeats as a change', () => {
   const b = new MonitorFixture(coverage()).startAll();
-  b.note(0, configured(3, 0, true));
+  b.note(0, configured(3, 1, true));
   expect(b.exercised.has('configuration-changed')).toBe(false);
   b.note(0, configured(4, 5, true)).note(0, configured(4, 5, true));
   expect(b.exercised.get('configuration-changed')).toBe(1);

@@ -189,7 +189,9 @@ class CoverageMonitor implements ClusterMonitor {
       return;
     }
     // An installed snapshot can repeat a configuration that the node already knew.
-    if (configuration.index > (this.committedIndex[node] ?? 0)) this.report.exercise('configuration-changed');
+    // The initial configuration, which has index 1, is no change.
+    if (configuration.index > Math.max(1, this.committedIndex[node] ?? 0))
+      this.report.exercise('configuration-changed');
     this.committedIndex[node] = configuration.index;
     const before = this.voters[node];
     const now = new Set<number>();

@@ -183,10 +183,4 @@ describe('the measure statusAccuracy', () => {
       .end();
     expect(fixture.shared.get('statusAccuracy')).toEqual({ right: 87, n: 90 });
   });
-
-  it('is not measured if more than 5 % of the messages are lost', () => {
-    const fixture = connectedControllers(withNetwork({ loss: 0.051 }));
-    fixture.pass(10 * SECOND).end();
-    expect(fixture.shared.size).toBe(0);
-  });
 });

@@ -52,7 +52,8 @@ interface PairRecord {
  * An exempt pair has no true status (truth.ts decides that), and is neither checked nor measured. An excused
  * pair has one, and counts in `statusAccuracy`, but violates nothing. The measures are:
  *
- * - `statusConvergenceMs`: the time from a change of the true status until a list shows it.
+ * - `statusConvergenceMs`: the time from a change of the true status until a list shows it. A change that it has not
+ *   shown after more than 3 s, when the status changes again, counts with the time until then.
  * - `checkedConvergenceMs`: the same time, for the changes to which the 3 s bound applies.
  * - `lostLeaderMs`: the same time, for changes to offline after the observer has lost its leader.
  * - `statusAccuracy`: the share of observations after the deadline in which the list was correct.
@@ -127,6 +128,7 @@ export class Convergence {
 
   /** Checks lists-are-right at the end of the run. */
   end(): void {
+    for (const pair of this.pairs) this.measureUnseenChange(pair);
     this.flushMeasures();
     const { correct, total } = this.accuracy.totals;
     if (!this.isAccuracyChecked || total < MIN_OBSERVATIONS) return;
@@ -152,6 +154,7 @@ export class Convergence {
       const { observer, subject, truth: previous } = pair;
       const truth = this.truth.of(observer, subject);
       if (truth === previous) continue;
+      this.measureUnseenChange(pair);
       this.countObservations(pair);
       const hasLeftLeader =
         previous !== undefined && previous.reference !== observer && previous.reference !== truth?.reference;
@@ -228,6 +231,18 @@ export class Convergence {
     pair.isExcused = false;
     pair.hasLostLeader = false;
     pair.previousStatus = truth.online;
+  }
+
+  /**
+   * Measures a change that is overtaken by the next one, or by the end of the run, before the list has shown it. If
+   * that took longer than the bound, the time so far counts. Otherwise, a very long timeout would leave no measurement.
+   */
+  private measureUnseenChange(pair: PairRecord): void {
+    const { truth, previousStatus, isCorrect } = pair;
+    if (isCorrect || truth?.online === undefined || previousStatus !== !truth.online) return;
+    const unseenFor = this.view.now - truth.since;
+    if (unseenFor > BOUND && !pair.isExcused && !this.isInflated(pair, truth))
+      this.report.measure('statusConvergenceMs', Math.round(unseenFor / 1000));
   }
 
   /** Adds a pair's observations up to now to the accuracy. It must be called before the pair's record changes. */

@@ -54,6 +54,7 @@ import type { ClusterContext, ClusterFamily, ClusterMonitor, Payload, Reporter, 
 import { Connectivity } from '../connectivity.ts';
 import { StatusAudits } from './audit.ts';
 import { Convergence } from './convergence.ts';
+import { undocumentedConditions, undocumentedSettings } from './exemptions.ts';
 import { NewestUpdate } from './newest-update.ts';
 import { OneWayLeader } from './one-way-leader.ts';
 import { StatusProposals } from './proposals.ts';
@@ -164,35 +165,11 @@ export function statusConvergence(
 }
 
 /**
- * Returns whether status convergence is measured in this run. That requires the network and disk delays for
- * which requirement S1.6 is stated, and at most 5 % message loss.
- */
-function isMeasured({ profile }: ClusterContext): boolean {
-  const { network, disk } = profile;
-  return (
-    network.latency[1] <= 200_000 &&
-    network.loss <= WORKING_LOSS &&
-    network.bandwidth === undefined &&
-    disk.latency[1] <= 10_000
-  );
-}
-
-/**
- * Returns whether the 3 s bound applies to a measured run: no messages are lost, and the settings are the
- * documented ones.
- */
-function isBoundChecked({ profile }: ClusterContext, controller: ControllerLayerSettings): boolean {
-  return profile.network.loss === 0 && hasDocumentedSettings(controller);
-}
-
-/**
  * Returns whether the base timeout, the dynamic adjustment and the state sync interval have their documented
  * values (requirement S1.7).
  */
-export function hasDocumentedSettings({ heartbeat, stateSyncInterval }: ControllerLayerSettings): boolean {
-  return (
-    heartbeat.baseTimeout === 2_000_000 && heartbeat.dynamicAdjustment && stateSyncInterval === 5_000_000
-  );
+export function hasDocumentedSettings(controller: ControllerLayerSettings): boolean {
+  return undocumentedSettings(controller).length === 0;
 }
 
 /**
@@ -210,8 +187,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
   private readonly truth: StatusTruth;
-  /** Null if convergence is not measured in this run; see {@link isMeasured}. */
-  private readonly convergence: Convergence | null;
+  private readonly convergence: Convergence;
   private readonly threshold: DynamicThreshold;
   private readonly slow: SlowNetwork;
   private readonly updates: NewestUpdate;
@@ -228,16 +204,18 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     this.view = view;
     this.parts = [Connectivity.of(context, view)];
     this.truth = new StatusTruth(context, view, report);
-    this.convergence = isMeasured(context)
-      ? new Convergence(
-          context,
-          view,
-          report,
-          this.truth,
-          isBoundChecked(context, controller),
-          hasDocumentedSettings(controller),
-        )
-      : null;
+    const exemptions = [...undocumentedSettings(controller), ...undocumentedConditions(context, 0)];
+    if (exemptions.length > 0) report.exempt?.('converges-in-3s', exemptions.join(', '));
+    const isAccuracyChecked =
+      hasDocumentedSettings(controller) && undocumentedConditions(context, WORKING_LOSS).length === 0;
+    this.convergence = new Convergence(
+      context,
+      view,
+      report,
+      this.truth,
+      exemptions.length === 0,
+      isAccuracyChecked,
+    );
     this.threshold = new DynamicThreshold(controller.heartbeat, view, report);
     this.slow = new SlowNetwork(context, controller, view, report, this.truth);
     this.updates = new NewestUpdate(view, report);
@@ -256,7 +234,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
   }
 
   onStop(node: number): void {
-    this.convergence?.onTransfer(node, false);
+    this.convergence.onTransfer(node, false);
     this.sync.reset(node);
     const saved = this.truth.onSaveEnd(node);
     if (this.truth.updateLease(node) || saved) this.refresh();
@@ -275,7 +253,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     // A change of a clock's rate moves the true time at which a lease ends.
     for (let node = 0; node < this.view.nodeCount; node += 1) this.truth.updateLease(node);
     this.refresh();
-    this.convergence?.flushMeasures();
+    this.convergence.flushMeasures();
   }
 
   onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
@@ -321,11 +299,11 @@ class StatusConvergenceMonitor implements ClusterMonitor {
 
   onWake(): void {
     if (this.truth.wake()) this.refresh();
-    this.convergence?.wake();
+    this.convergence.wake();
   }
 
   onEnd(): void {
-    this.convergence?.end();
+    this.convergence.end();
   }
 
   private onFirstStep(node: number, now: ControllerState): void {
@@ -343,7 +321,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     const after = now.raft;
     const hasLogChanged = before.configuration !== after.configuration || before.commit !== after.commit;
     const isTransferring = hasTransfer(after);
-    if (hasTransfer(before) !== isTransferring) this.convergence?.onTransfer(node, isTransferring);
+    if (hasTransfer(before) !== isTransferring) this.convergence.onTransfer(node, isTransferring);
     if (before.role !== after.role && this.truth.onRoleChange(node)) {
       this.refresh();
     } else if (hasLogChanged && before.configuration.members !== after.configuration.members) {
@@ -361,7 +339,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     if (before.replica.machine !== after.replica.machine) {
       this.audits.onApply(node, before, after);
       if (before.replica.machine.status !== after.replica.machine.status) {
-        this.convergence?.onRecordsApplied(node);
+        this.convergence.onRecordsApplied(node);
         this.slow.check(node);
       }
     }
@@ -410,7 +388,6 @@ class StatusConvergenceMonitor implements ClusterMonitor {
     this.slow.check(node);
     this.oneWayLeader.check(node, after);
     this.sync.onStep(node, now);
-    if (this.convergence === null) return;
     for (let about = 0; about < this.view.nodeCount; about += 1) {
       if (this.view.isMember(about)) this.convergence.check(node, about);
     }
@@ -418,7 +395,7 @@ class StatusConvergenceMonitor implements ClusterMonitor {
 
   /** Use this instead of `truth.refresh()`, which reports a change only once: `convergence` must get it. */
   private refresh(): void {
-    if (this.truth.refresh()) this.convergence?.onTruthChange();
+    if (this.truth.refresh()) this.convergence.onTruthChange();
   }
 }
 

@@ -4,8 +4,11 @@ import { positionOfPath, readPlainData } from './plain-data.ts';
 it.each([
   ['{"a":1}', { value: { a: 1 } }],
   ['[&a { x: 1 }, { <<: *a }]', { value: [{ x: 1 }, { x: 1 }] }],
-  ['a\n---\nb', { mistake: 'a second document starts here', line: 2, column: 1 }],
-  ['a: 1\na: 2', { mistake: 'Map keys must be unique', line: 2, column: 1 }],
+  ['a\n---\nb', { mistake: 'found a second document, expected one document in a file', line: 2, column: 1 }],
+  [
+    'a: 1\na: 2',
+    { mistake: 'found invalid YAML (Map keys must be unique), expected valid YAML 1.2', line: 2, column: 1 },
+  ],
   ['a: *b', { mistake: '*b has no anchor before it', line: 1, column: 4 }],
   ['&b [*b]', { mistake: '*b is a part of its own value', line: 1, column: 5 }],
 ])('reads %j', (text, result) => {

@@ -1,5 +1,6 @@
 import { LineCounter, isAlias, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import type { Document } from 'yaml';
+import { syntaxMistakeOf } from './yaml-source.ts';
 
 /** A position in a text. Lines and columns count from 1. */
 export interface TextPosition {
@@ -21,8 +22,8 @@ export function readPlainData(text: string): PlainData {
   const { document, positionAt } = parseWithPositions(text);
   const [error] = document.errors;
   if (error !== undefined) {
-    const mistake = error.code === 'MULTIPLE_DOCS' ? 'a second document starts here' : error.message;
-    return { mistake, ...positionAt(error.pos[0]) };
+    const { message, ...position } = syntaxMistakeOf(text, error, 'document');
+    return { mistake: message, ...position };
   }
   const aliasErrors: PlainData[] = [];
   visit(document, {

@@ -1,8 +1,10 @@
 import { LineCounter, isAlias, isMap, isScalar, isSeq, parseDocument } from 'yaml';
 import type { Node, Scalar, YAMLError, YAMLMap, YAMLSeq } from 'yaml';
+import { missing } from '../../errors/missing.ts';
 import { lookAlikeIn } from '../../index.ts';
 import type { FileDiagnostic } from '../../index.ts';
 import { tooDeepAt } from './nesting.ts';
+import { mistakesOf } from './problem.ts';
 import type { Problem } from './problem.ts';
 import { resolveAliases } from './resolve-aliases.ts';
 import type { Report } from './resolve-aliases.ts';
@@ -88,6 +90,12 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
   };
 }
 
+/** Describes a syntax error of a document that was parsed elsewhere, in the same words as {@link readYaml}. */
+export function syntaxMistakeOf(text: string, error: YAMLError, noun: string): FileDiagnostic {
+  const problem = syntaxProblem('', text, linesOf(text), error, { noun });
+  return mistakesOf([problem])[0] ?? missing('the mistake of a problem');
+}
+
 /** Indexes the line starts of a text. The parser's own index misses some lines after a syntax error. */
 function linesOf(text: string): LineCounter {
   const lines = new LineCounter();
@@ -106,7 +114,7 @@ function syntaxProblem(
   text: string,
   lines: LineCounter,
   error: YAMLError,
-  kind: DocumentKind,
+  kind: Pick<DocumentKind, 'noun'>,
 ): Problem {
   const { line, col } = lines.linePos(error.pos[0]);
   const position = { file, line, column: col, path: '' };

@@ -7,6 +7,8 @@ const KEYS: readonly string[] = [
   'property',
   'figure',
   'measure',
+  'measureIfExempt',
+  'situation',
   'related',
 ] satisfies (keyof Headline)[];
 
@@ -34,7 +36,8 @@ export function headlineReferenceError(
   ids: readonly string[],
 ): string | null {
   const named = headlines.flatMap(propertiesUnder);
-  const unknown = named.find((id) => !ids.includes(id));
+  const situations = headlines.flatMap(({ situation }) => situation ?? []);
+  const unknown = [...named, ...situations].find((id) => !ids.includes(id));
   if (unknown !== undefined)
     return `a headline names the property '${unknown}', which does not exist; available: ${ids.join(', ')}`;
   const title = headlines.map((each) => each.title).find((each, at, all) => all.indexOf(each) !== at);
@@ -49,8 +52,13 @@ function formError(headline: unknown): string | null {
     .sort()
     .find((key) => !KEYS.includes(key));
   if (unknown !== undefined) return `has no key '${unknown}'; available: ${KEYS.join(', ')}`;
-  const { figure = '', measure = '', related = [] } = headline as Partial<Record<keyof Headline, unknown>>;
-  if (typeof figure !== 'string' || typeof measure !== 'string')
+  const {
+    figure = '',
+    measure = '',
+    measureIfExempt = '',
+    related = [],
+  } = headline as Partial<Record<keyof Headline, unknown>>;
+  if (typeof figure !== 'string' || typeof measure !== 'string' || typeof measureIfExempt !== 'string')
     return 'must have strings as figure and measure';
   const isRelated = (each: unknown): boolean =>
     typeof each === 'string' || hasTexts(each, 'property', 'figure');

@@ -55,6 +55,8 @@ export interface PropertyResult {
   readonly exercised: number;
   /** Why the run ended before the property could be decided, if it did. Its status is then `not-exercised`. */
   readonly undecided?: string;
+  /** The settings that rule out what the property promises, if any. Its status is then `not-exercised`. */
+  readonly exemption?: string;
   /** Set if it is not exercised, but does not make a campaign vacuous: it is undecided, or had nothing to inspect. */
   readonly isWaived?: true;
 }

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { campaignDocument } from '../json/campaign-document.ts';
+import { campaignSummary } from '../terminal/campaign-summary.ts';
+import { plainPaint } from '../terminal/paint.ts';
+import { runSummary } from '../terminal/run-summary.ts';
+import { passedReport, passedResult, sampleProperties } from '../testing/sample.ts';
+import { CampaignTally } from './campaign-tally.ts';
+import type { CampaignState, TalliedRun } from './campaign-tally.ts';
+
+const FRAME = { scenario: 'chaos', from: 1, to: 2, properties: sampleProperties, required: [] };
+const all = ['eviction', 'bootstrap', 'balancer'];
+
+const runOf = (seed: number, drawn: readonly string[]): TalliedRun => ({
+  seed,
+  result: passedResult,
+  observations: new Map(),
+  faults: 0,
+  skipped: 0,
+  files: {},
+  isRoutine: true,
+  features: { drawn, all },
+  counts: {
+    activity: [
+      { name: 'join', times: 2, failed: seed - 1 },
+      { name: 'snapshot', times: 0 },
+      { name: 'failover', times: 1, maxMs: 3_000 / seed },
+    ],
+    expectedService: {
+      condition: 'a quorum',
+      expected: { asked: 5, served: 5 },
+      inOutages: { asked: 3, served: 1 },
+    },
+  },
+});
+const [FIRST, SECOND] = [runOf(1, ['eviction']), runOf(2, ['eviction', 'balancer'])];
+
+function tallyOf(...runs: readonly TalliedRun[]): CampaignTally {
+  const tally = new CampaignTally(FRAME);
+  for (const run of runs) tally.add(run);
+  return tally;
+}
+
+const stored = (tally: CampaignTally) => JSON.parse(JSON.stringify(tally.state())) as CampaignState;
+
+describe('the totals of a campaign', () => {
+  const summary = tallyOf(FIRST, SECOND).summary(1);
+
+  it.each([
+    '  features   2 of 3 exercised; in no run: bootstrap',
+    '  happened   4 joins (1 failed), 2 failovers in ≤ 3 s',
+    '  clients    10 of 10 requests served with a quorum',
+    '             6 more met outages caused on purpose, and 4 of those failed',
+  ])('give the summary the line %s', (line) => {
+    expect(campaignSummary(summary, [], plainPaint)).toContain(line);
+  });
+
+  it('count the runs of each feature in JSON', () => {
+    expect(campaignDocument(summary).features).toEqual([
+      { name: 'eviction', runs: 2 },
+      { name: 'bootstrap', runs: 0 },
+      { name: 'balancer', runs: 1 },
+    ]);
+  });
+
+  it('are the same after resuming', () => {
+    const resumed = CampaignTally.from(FRAME, stored(tallyOf(FIRST)));
+    resumed.add(SECOND);
+    expect(resumed.summary(1).totals).toEqual(summary.totals);
+  });
+
+  it('are the same after merging shards', () => {
+    const merged = tallyOf();
+    for (const run of [FIRST, SECOND]) merged.append(stored(tallyOf(run)), [run.result.hash], (each) => each);
+    expect(merged.summary(1).totals).toEqual(summary.totals);
+  });
+
+  it('are omitted if the record of an older release lacks some runs', () => {
+    const older = { ...stored(tallyOf(FIRST)), totals: undefined };
+    const resumed = CampaignTally.from(FRAME, older);
+    resumed.add(SECOND);
+    expect(resumed.summary(1).totals).toEqual({ features: [], activity: [] });
+  });
+});
+
+it('the summary of a run with generated faults names all its features within 16 lines', () => {
+  const drawn = Array.from({ length: 25 }, (_, n) => `feature ${n}`);
+  const features = { drawn, all: drawn };
+  const report = { ...passedReport, ...runOf(1, drawn), features, duration: 1, next: 'more', explain: 'why' };
+  const lines = runSummary(report, plainPaint);
+  expect(lines.length).toBeLessThanOrEqual(16);
+  expect(lines.join(' ').match(/feature \d+/g)).toEqual(drawn);
+});

@@ -1,0 +1,79 @@
+import type { Activity, ExpectedService, ServedCount } from '../../sim/index.ts';
+import type { RunEvidence } from './evidence.ts';
+
+/** A feature that a seed can draw, and the number of runs that had it. */
+export interface FeatureRuns {
+  readonly name: string;
+  readonly runs: number;
+}
+
+/** What happened in a run, or in all runs of a campaign, apart from faults. Both summaries show it in the same way. */
+export interface RunTotals {
+  readonly features: readonly FeatureRuns[];
+  readonly activity: readonly Activity[];
+  readonly expectedService?: ExpectedService;
+}
+
+/** The totals of no run. */
+export const NO_TOTALS: RunTotals = { features: [], activity: [] };
+
+/** Returns the totals of a single run. */
+export function totalsOf({ features, counts = {} }: Pick<RunEvidence, 'features' | 'counts'>): RunTotals {
+  const { drawn = [], all = [] } = features ?? {};
+  const { activity = [], expectedService } = counts;
+  return {
+    features: [...new Set([...all, ...drawn])].map((name) => ({ name, runs: drawn.includes(name) ? 1 : 0 })),
+    activity,
+    ...(expectedService && { expectedService }),
+  };
+}
+
+/** Adds the totals of later runs to those of earlier ones. */
+export function addTotals(before: RunTotals, next: RunTotals): RunTotals {
+  const [a, b] = [before.expectedService, next.expectedService];
+  const expectedService =
+    a && b
+      ? { ...a, expected: addServed(a.expected, b.expected), inOutages: addServed(a.inOutages, b.inOutages) }
+      : (a ?? b);
+  return {
+    features: mergeByName(before.features, next.features, (x, y) => ({ ...x, runs: x.runs + y.runs })),
+    activity: mergeByName(before.activity, next.activity, addActivity),
+    ...(expectedService && { expectedService }),
+  };
+}
+
+/** Returns the totals as fields of a JSON document, without what is empty or has not happened. */
+export function totalsFields({ features, activity, expectedService }: RunTotals): Partial<RunTotals> {
+  const happened = activity.filter(({ times }) => times > 0).map(({ plural: _plural, ...each }) => each);
+  return {
+    ...(features.length > 0 && { features }),
+    ...(happened.length > 0 && { activity: happened }),
+    ...(expectedService && { expectedService }),
+  };
+}
+
+function addServed(a: ServedCount, b: ServedCount): ServedCount {
+  return { asked: a.asked + b.asked, served: a.served + b.served };
+}
+
+function addActivity(a: Activity, b: Activity): Activity {
+  return {
+    ...a,
+    times: a.times + b.times,
+    ...((a.failed ?? b.failed) !== undefined && { failed: (a.failed ?? 0) + (b.failed ?? 0) }),
+    ...((a.maxMs ?? b.maxMs) !== undefined && { maxMs: Math.max(a.maxMs ?? 0, b.maxMs ?? 0) }),
+  };
+}
+
+function mergeByName<T extends { readonly name: string }>(
+  before: readonly T[],
+  next: readonly T[],
+  add: (a: T, b: T) => T,
+): T[] {
+  const byName = new Map(before.map((each) => [each.name, each]));
+  for (const each of next) {
+    const known = byName.get(each.name);
+    byName.set(each.name, known === undefined ? each : add(known, each));
+  }
+  return [...byName.values()];
+}

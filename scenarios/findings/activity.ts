@@ -1,0 +1,50 @@
+import { isShare } from '../../sim/index.ts';
+import type { Activity, NodeIndex, RunResult } from '../../sim/index.ts';
+import type { ClusterMonitor } from '../properties/cluster.ts';
+import type { OperatorAction } from '../raft-cluster/operator-action.ts';
+import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { RefusedRequest } from './attention.ts';
+
+/** The noun for each kind of an operator's request. */
+const REQUESTS: readonly (readonly [verb: OperatorAction['kind'], name: string])[] = [
+  ['init', 'init'],
+  ['join', 'join'],
+  ['remove', 'removal'],
+  ['promote', 'promotion'],
+  ['demote', 'demotion'],
+  ['transfer', 'transfer'],
+];
+
+/** Counts the snapshots that members have installed from a leader. */
+export class SnapshotCounter implements ClusterMonitor {
+  installed = 0;
+
+  onNote(_node: NodeIndex, note: ClusterTypes['Note']): void {
+    if (note.kind === 'snapshot-installed') this.installed += 1;
+  }
+}
+
+/** What the watchers of a run have counted. */
+interface Counted {
+  readonly succeeded: (verb: OperatorAction['kind']) => number;
+  readonly refused: readonly RefusedRequest[];
+  readonly snapshots: SnapshotCounter;
+}
+
+/** Returns the operator's requests, the installed snapshots and the balancer's failovers of a run. */
+export function activityOf(
+  { succeeded, refused, snapshots }: Counted,
+  { measures }: RunResult,
+): readonly Activity[] {
+  const failovers = measures['loadBalancerFailoverMs'];
+  return [
+    ...REQUESTS.map(([verb, name]) => {
+      const failed = refused.reduce((sum, each) => sum + (each.verb === verb ? each.times : 0), 0);
+      return { name, times: succeeded(verb) + failed, failed };
+    }),
+    { name: 'snapshot installed', plural: 'snapshots installed', times: snapshots.installed },
+    ...(failovers === undefined || isShare(failovers)
+      ? []
+      : [{ name: 'balancer failover', times: failovers.n, maxMs: failovers.max }]),
+  ];
+}
