@@ -46,7 +46,7 @@ const ALLOWED_IMPORTS = {
   runner: {
     // The runner imports `exports` to provide this same code to a user's system as `lockstep`.
     modules: ['sim', 'sim/format', 'programs', 'reports', 'exports'],
-    packages: ['bullmq', 'esbuild', 'piscina', 'yaml'],
+    packages: ['bullmq', 'esbuild', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
     node: true,
   },
   cli: {

@@ -5,7 +5,7 @@ import { setFlagsFromString } from 'node:v8';
  * `node cli/launch.mjs ENTRY …` runs an entry point (`sim` or `bench`) with the remaining arguments. It runs
  * in this same process, so that the streams, signals and exit code are its own.
  *
- * A checkout bundles its sources on first use, while an installed package has one prebuilt bundle and no
+ * A checkout bundles its sources on first use, while an installed package has prebuilt bundles and no
  * sources. Any error before the entry point runs, or that it does not catch, is an internal error with exit
  * code 5.
  */
@@ -20,9 +20,10 @@ setInterval(() => stat('.', () => undefined), 1_000).unref();
 try {
   const [entry = ''] = process.argv.splice(2, 1);
   const isCheckout = existsSync(new URL('../dev/bundle/build.mjs', import.meta.url));
+  const coverage = wantsCoverage(process.argv.slice(2));
   const program = isCheckout
-    ? await fromSources(entry)
-    : new URL('../dist/command.mjs', import.meta.url).href;
+    ? await fromSources(entry, coverage)
+    : new URL(`../dist/command${coverage ? '+coverage' : ''}.mjs`, import.meta.url).href;
   // The commands take over these signals once they can handle them. The listeners stay, because a signal can
   // be lost while one is removed. The benchmark uses the default handling.
   if (entry === 'bench') for (const signal of STOPS) process.off(signal, interrupted);
@@ -32,16 +33,26 @@ try {
 }
 
 /**
+ * Whether the arguments ask for the bundle with probes. Those after `--` belong to the user's tests.
+ *
+ * @param {readonly string[]} argv
+ */
+function wantsCoverage(argv) {
+  return argv.find((word) => word === '--' || word === '--coverage') === '--coverage';
+}
+
+/**
  * Bundles an entry point from the checkout's sources, and returns the bundle's URL.
  *
  * @param {string} entry
+ * @param {boolean} coverage
  */
-async function fromSources(entry) {
+async function fromSources(entry, coverage) {
   const [{ bundleOf }, { mutantAskedFor }] = await Promise.all([
     import('../dev/bundle/build.mjs'),
     import('../dev/bundle/mutate.mjs'),
   ]);
-  return bundleOf(entry, mutantAskedFor(process.argv.slice(2)));
+  return bundleOf(entry, mutantAskedFor(process.argv.slice(2)), coverage);
 }
 
 /**

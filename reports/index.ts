@@ -109,3 +109,16 @@ export { formatLeft } from './text/time-left.ts';
 export { fitLine } from './text/fitted-line.ts';
 export { keptTestLines } from './terminal/kept-test.ts';
 export type { KeptTest } from './run/shrunk-report.ts';
+export { PointTally } from './coverage/code-point.ts';
+export type {
+  CodeCoverage,
+  CodePoint,
+  PointCounts,
+  PointKind,
+  ReachedPoints,
+} from './coverage/code-point.ts';
+export { coverageFileLines, coverageReport } from './coverage/coverage-report.ts';
+export type { CoverageFiles } from './coverage/coverage-report.ts';
+export { coverageSummary } from './coverage/coverage-summary.ts';
+export type { CoverageSummary } from './coverage/coverage-summary.ts';
+export { lcovOf } from './coverage/lcov.ts';

@@ -23,8 +23,8 @@ export function createBackend(host: Host): SimulationBackend {
   const { loaded, form, catalogue, properties } = DEFAULT_SYSTEM;
   const { knownBugs } = loaded.system;
   const backend: SimulationBackend = {
-    backendFor: (nameOrPath, mutant, upgradeFrom) =>
-      backendFor(nameOrPath, mutant, backend, host, upgradeFrom),
+    backendFor: (nameOrPath, mutant, upgradeFrom, coverage) =>
+      backendFor(nameOrPath, mutant, backend, host, upgradeFrom, coverage),
     scenarios: () => catalogue.list(),
     // Include the service-level objectives that scenarios can declare.
     properties: () => [...properties, ...objectiveProperties()],

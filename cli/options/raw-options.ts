@@ -29,6 +29,7 @@ export interface RawOptions {
   readonly config?: string;
   readonly mutant?: string;
   readonly upgradeFrom?: string;
+  readonly coverage?: true;
   readonly trace?: true;
   readonly report?: true;
   readonly out?: string;

@@ -78,6 +78,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
     'Options for output:': [
       new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),
       new Option('--trace', 'write the trace even if the run passes'),
+      new Option(
+        '--coverage',
+        'report the code that no run has reached, and write LCOV (see docs/coverage.md)',
+      ),
       new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
       new Option('--json', 'print only one JSON document on stdout (with npm run -s)'),
       new Option('--quiet', 'print only the verdict'),

@@ -44,6 +44,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     shrinkMs: shrinkTimeOf(raw),
     ...((raw.shrinkFor !== undefined || raw.keep === true) && { shrinksAgain: true }),
     ...(raw.keep === true && { keeps: true }),
+    ...(raw.coverage === true && { coverage: true }),
     junit: junitOf(raw),
     ...showOptionsOf(raw),
   };
@@ -112,6 +113,8 @@ function openEndOf(raw: RawOptions): string | undefined {
 function expectQueueable(raw: RawOptions): void {
   if (raw.jobs !== undefined)
     throw new CommandError('usage', '--jobs cannot be used with --queue: pass it to the workers');
+  if (raw.coverage === true)
+    throw new CommandError('usage', '--coverage cannot be used with --queue: divide the seeds with --shard');
   const other = raw.shard === undefined ? openEndOf(raw) : '--shard';
   const why = other !== undefined ? `cannot be used with ${other}` : 'needs --seeds';
   if (other !== undefined || raw.seeds === undefined)

@@ -12,7 +12,7 @@ import { JunitFile } from './junit-file.ts';
 export class Printer {
   readonly json: boolean;
   readonly quiet: boolean;
-  private readonly verbose: boolean;
+  readonly verbose: boolean;
   /** Colours of stdout. */
   readonly paint: Paint;
   private readonly stdout: Output;

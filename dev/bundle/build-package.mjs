@@ -6,7 +6,8 @@ import { bundleOf } from './build.mjs';
 import { ROOT, bundled, codeDigest, viewerCode } from './bundle.mjs';
 
 /**
- * Builds dist/, which holds the package's exports as JavaScript with declarations, and the CLI as one bundle.
+ * Builds dist/, which holds the package's exports as JavaScript with declarations, and the CLI as a bundle.
+ * A second bundle has the probes for `--coverage`.
  * `npm ci`, `npm pack` and an installation from a git URL run this script. It also builds the checkout's own
  * bundle, so that the first `npm run sim` does not need to write anything.
  */
@@ -21,10 +22,11 @@ if (compiler !== undefined) {
   });
   if (status !== 0) process.exit(status ?? 5);
   const setting = { mutant: null, command: 'npx lockstep', imported: /** @type {const} */ ('all') };
-  for (const { path, contents } of await bundled('cli/main.ts', {
-    ...setting,
-    file: join(DIST, 'command.mjs'),
-  })) {
+  const bundles = await Promise.all([
+    bundled('cli/main.ts', { ...setting, file: join(DIST, 'command.mjs') }),
+    bundled('cli/main.ts', { ...setting, file: join(DIST, 'command+coverage.mjs'), coverage: true }),
+  ]);
+  for (const { path, contents } of bundles.flat()) {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, contents);
   }

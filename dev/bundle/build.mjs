@@ -37,6 +37,7 @@ const SETTINGS = [
   'dev/bundle/as-script.mjs',
   'dev/bundle/build.mjs',
   'dev/bundle/bundle.mjs',
+  'dev/bundle/coverage.mjs',
   'dev/bundle/mutate.mjs',
 ];
 
@@ -54,21 +55,22 @@ const UNWRITABLE = ['EROFS', 'EACCES', 'EPERM'];
 /**
  * Returns the URL of an entry's bundle, and rebuilds it first if the sources have changed. With `mutant`, the
  * bundle contains that known bug. For an unknown id, the ordinary bundle is returned, and its command reports
- * the error.
+ * the error. With `coverage`, the built-in system's code has probes.
  *
  * @param {string} entry
  * @param {string} [mutant]
+ * @param {boolean} [coverage]
  * @returns {Promise<string>}
  * @throws {Error} if bundling fails, the mutant does not apply, or a required bundle cannot be written
  */
-export async function bundleOf(entry, mutant) {
+export async function bundleOf(entry, mutant, coverage = false) {
   const main = ENTRIES.get(entry);
   if (main === undefined) throw new Error(`no entry '${entry}': ${[...ENTRIES.keys()].join(' or ')}`);
   const made = [...allSources(), ...SETTINGS];
   if (mutant !== undefined) made.push(...descriptionOf(mutant));
   const fingerprint = fingerprintOf(made);
   const mutated = mutant === undefined ? null : mutatedSources(mutant);
-  const name = mutated === null ? entry : `${entry}+${mutant}`;
+  const name = [entry, ...(mutated === null ? [] : [mutant]), ...(coverage ? ['coverage'] : [])].join('+');
   const stampFile = join(BUILD, `${name}.json`);
   const stamp = readStamp(stampFile);
   if (stamp?.fingerprint === fingerprint && existsSync(join(BUILD, stamp.bundle))) {
@@ -83,14 +85,19 @@ export async function bundleOf(entry, mutant) {
     if (!isThere) {
       accessSync(BUILD, constants.W_OK);
       const bug = mutated === null ? null : { id: String(mutant), sources: mutated };
-      for (const { path, contents } of await bundled(main, { file, mutant: bug, imported: 'few' })) {
+      for (const { path, contents } of await bundled(main, {
+        file,
+        mutant: bug,
+        coverage,
+        imported: 'few',
+      })) {
         writeAtomically(path, contents);
       }
     }
     // If a source changed during the build, the earlier fingerprint no longer matches, and the next use
     // rebuilds.
     writeAtomically(stampFile, JSON.stringify({ fingerprint, bundle }));
-    prune(mutated === null ? `${entry}-` : `${entry}+`, bundle);
+    prune(name === entry ? `${entry}-` : `${entry}+`, bundle);
   } catch (error) {
     const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
     if (!UNWRITABLE.includes(code)) throw error;

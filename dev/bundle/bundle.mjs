@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { asScript } from './as-script.mjs';
+import { instrumentedSources } from './coverage.mjs';
 import { descriptionOf, mutating } from './mutate.mjs';
 
 /** The absolute path of the repository's root folder. */
@@ -42,6 +43,7 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
  * @typedef {object} Setting
  * @property {string} file the absolute path of the bundle
  * @property {Mutant | null} mutant
+ * @property {boolean} [coverage] whether the built-in system's code gets probes. Default: false.
  * @property {'few' | 'all'} imported the packages that stay external: all, or only those in {@link IMPORTED}
  * @property {string} [command] the command's name in messages. Default: the command of a checkout.
  */
@@ -69,10 +71,12 @@ export function codeDigest(mutantFiles = []) {
  * @returns {Promise<{ path: string, contents: string }[]>} the scripts, their source maps, and the module that
  *   loads them. Write them in this order, so that the module never exists without the others.
  */
-export async function bundled(main, { file, mutant, imported, command }) {
+export async function bundled(main, { file, mutant, coverage = false, imported, command }) {
   const esbuild = await import('esbuild');
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   const description = mutant === null ? [] : descriptionOf(mutant.id);
+  const patched = mutant?.sources ?? new Map();
+  const instrumented = coverage ? await instrumentedSources(ROOT, patched) : null;
   const result = await esbuild
     .build({
       absWorkingDir: ROOT,
@@ -94,13 +98,16 @@ export async function bundled(main, { file, mutant, imported, command }) {
       ...(imported === 'all' ? { packages: 'external' } : { external: IMPORTED }),
       logLevel: 'silent',
       banner: { js: "'use strict';" },
-      plugins: [withViewer(), ...(mutant === null ? [] : [mutating(mutant.sources)])],
+      plugins: [withViewer(), mutating(instrumented?.sources ?? patched)],
       define: {
         'import.meta': 'lockstep_import_meta',
         __LOCKSTEP_CODE_DIGEST__: JSON.stringify(codeDigest(description)),
         __LOCKSTEP_PROGRAM_DIGEST__: JSON.stringify(digestOf([...allSources(), ...description])),
         __LOCKSTEP_VERSION__: JSON.stringify(version),
         ...(mutant === null ? {} : { __LOCKSTEP_MUTANT__: JSON.stringify(mutant.id) }),
+        ...(instrumented && {
+          __LOCKSTEP_CODE_POINTS__: JSON.stringify(JSON.stringify(instrumented.points)),
+        }),
         ...(command === undefined ? {} : { __LOCKSTEP_COMMAND__: JSON.stringify(command) }),
       },
     })

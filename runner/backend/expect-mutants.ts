@@ -82,11 +82,16 @@ export function expectBundledWith(
  * @throws {CommandError} if the system cannot be loaded, or the known bug does not exist
  */
 export async function openSystemOf<H extends Host>(
-  { scenario, mutant, upgradeFrom }: Pick<RunOptions, 'scenario' | 'mutant' | 'upgradeFrom'>,
+  {
+    scenario,
+    mutant,
+    upgradeFrom,
+    coverage,
+  }: Pick<RunOptions, 'scenario' | 'mutant' | 'upgradeFrom' | 'coverage'>,
   host: H,
   builtIn: SimulationBackend,
 ): Promise<{ readonly backend: SimulationBackend; readonly host: H }> {
-  const backend = await builtIn.backendFor(scenario, mutant, upgradeFrom);
+  const backend = await builtIn.backendFor(scenario, mutant, upgradeFrom, coverage);
   if (backend !== builtIn && mutant !== null) return { backend, host: { ...host, mutant } };
   expectBundledWith(mutant, host, builtIn);
   return { backend, host };

@@ -1,6 +1,7 @@
 import type { Flow } from '../../exports/index.ts';
 import type { DefinedSystem, ProcessTypes, RunObserver, RunSpec } from '../../sim/index.ts';
 import type { ExternalInputs } from './external-inputs.ts';
+import type { Probes } from '../coverage/probes.ts';
 import type { StackOf } from '../host/stack-locations.ts';
 
 /**
@@ -39,6 +40,8 @@ export interface LoadedSystem {
    * test.
    */
   readonly inputs?: () => ExternalInputs;
+  /** The probes in the code of the nodes. Absent unless coverage is measured. */
+  readonly probes?: Probes;
   /** Finds the source locations of an error in the user's code. */
   readonly stackOf: StackOf;
   /**

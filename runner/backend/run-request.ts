@@ -30,6 +30,8 @@ export interface RunOptions {
   readonly shrinksAgain?: boolean;
   /** Whether each shrunk failure is stored as a regression test. Default: false. */
   readonly keeps?: boolean;
+  /** Whether to report the code that the runs have not reached. Default: false. */
+  readonly coverage?: boolean;
 }
 
 /**

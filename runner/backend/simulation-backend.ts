@@ -1,5 +1,7 @@
 import type {
+  CodePoint,
   FinalNodeState,
+  ReachedPoints,
   RecheckReport,
   RecordedRun,
   RunEvidence,
@@ -43,11 +45,16 @@ export interface SimulationBackend {
   /**
    * Returns the backend for a name or path. That is a new backend if the path is a module that defines a
    * system, or a scenario of such a system. The system is loaded with its known bug `mutant`, and its
-   * programs start with the release `upgradeFrom`.
+   * programs start with the release `upgradeFrom`. With `coverage`, its code gets probes.
    *
    * @throws {CommandError} of kind `system` if the module is invalid
    */
-  backendFor(nameOrPath: string, mutant: string | null, upgradeFrom?: string): Promise<SimulationBackend>;
+  backendFor(
+    nameOrPath: string,
+    mutant: string | null,
+    upgradeFrom?: string,
+    coverage?: boolean,
+  ): Promise<SimulationBackend>;
   /** The scenarios that come with Lockstep. */
   scenarios(): readonly CatalogueEntry[];
   /** Returns the known bugs that can be patched into the system. */
@@ -106,6 +113,8 @@ export interface OpenScenario {
   readonly notes?: readonly string[];
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
+  /** The points of the system's code. Absent unless it has probes. */
+  readonly codePoints?: readonly CodePoint[];
   /** The ids of the properties that a campaign must exercise. */
   readonly required: readonly string[];
   /**
@@ -240,6 +249,8 @@ export interface Outcome extends RunEvidence {
   readonly operator?: ReportText;
   /** The waits of clients. Absent if they made no requests, or if the run was not watched. */
   readonly waits?: readonly ClientWait[];
+  /** The points that the run has reached. Absent unless the system's code has probes. */
+  readonly reached?: ReachedPoints;
   /** Returns the system's own presentation of the run's findings. */
   readonly account?: () => RunAccount;
 }

@@ -6,6 +6,7 @@ import {
 import * as controllers from '../../exports/controllers.ts';
 import controllerCluster from '../../scenarios/index.ts';
 import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/search/raft-systems.ts';
+import { BUILT_IN_PROBES } from '../coverage/built-in-probes.ts';
 import { scenarioFolder } from './scenario-folder.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 
@@ -22,6 +23,7 @@ const loaded: LoadedSystem = {
   reload: null,
   stackOf: () => [],
   isShipped: true,
+  ...(BUILT_IN_PROBES && { probes: BUILT_IN_PROBES }),
 };
 
 /** The system that the command runs when no other is named. Only this file of the command imports it. */

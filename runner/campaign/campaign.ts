@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import {
   CampaignTally,
   MAX_SEED,
+  PointTally,
   STALE_CAMPAIGN_NOTE,
   campaignSummary,
   formatCount,
@@ -13,6 +14,8 @@ import { InputCollector } from '../backend/external-inputs.ts';
 import { changesOf } from '../backend/run-request.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
 import type { SimulationBackend } from '../backend/simulation-backend.ts';
+import { pointsToMeasure, writeCoverage } from '../coverage/coverage-result.ts';
+import type { CoverageResult } from '../coverage/coverage-result.ts';
 import { inputsOfRun } from '../files/inputs.ts';
 import { expectWritable } from '../files/output-file.ts';
 import { addStepSummary } from '../files/step-summary.ts';
@@ -33,6 +36,8 @@ import type { CampaignSetup } from './workers/worker-pool.ts';
 export interface CampaignOutcome {
   readonly summary: CampaignSummary;
   readonly rerun: Rerun;
+  /** Absent unless it was requested, and for a shard, whose coverage `merge` reports. */
+  readonly coverage?: CoverageResult;
 }
 
 /** The result of a campaign. */
@@ -111,9 +116,13 @@ async function executeCampaign(
   const inputs = new InputCollector(request.scenario, before?.inputs);
   /** The hashes of the runs so far. Only a shard needs them, for merging. */
   const hashes = shard === undefined ? undefined : [...(before?.hashes ?? [])];
-  const extraFields = (): Pick<CampaignProgressFile, 'hashes' | 'inputs'> => ({
+  const points = pointsToMeasure(request, scenario);
+  const pointTally = points && new PointTally(points);
+  if (before?.pointCounts !== undefined) pointTally?.append(before.pointCounts);
+  const extraFields = (): Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts'> => ({
     ...(hashes === undefined ? {} : { hashes }),
     inputs: inputs.all,
+    ...(pointTally && { pointCounts: pointTally.counts }),
   });
   const start = host.clock() - (before?.elapsedMs ?? 0);
   const elapsed = (): number => host.clock() - start;
@@ -133,6 +142,7 @@ async function executeCampaign(
     digest: scenario.digest,
     ...(request.mutant !== null && { mutant: request.mutant }),
     ...(request.upgradeFrom !== undefined && { upgradeFrom: request.upgradeFrom }),
+    ...(points && { coverage: true }),
     out: request.out,
     rerun,
   };
@@ -149,6 +159,7 @@ async function executeCampaign(
     isSatisfied,
     seeds: { from: from + tally.runs, to: to ?? MAX_SEED },
     ...(hashes === undefined ? {} : { hashes }),
+    ...(pointTally && { pointTally }),
     saveIfDue: () => record.saveIfDue(tally, elapsed(), extraFields()),
     close: () => {
       record.close(tally, elapsed(), extraFields());
@@ -187,13 +198,24 @@ async function executeCampaign(
         rerun,
         elapsedMs: elapsed(),
         state,
+        ...extraFields(),
         hashes,
         slowest,
-        inputs: inputs.all,
+        // The points are the same in every shard, and there are thousands.
+        ...(points && shard.number === 1 && { points }),
       };
       shardFile = writeShard(content, request.out, host);
     }
-    return { summary, rerun, isCutShort: cut, record: cut && record.exists ? record.shown : null, shardFile };
+    const result = {
+      summary,
+      rerun,
+      isCutShort: cut,
+      record: cut && record.exists ? record.shown : null,
+      shardFile,
+    };
+    if (pointTally === undefined || shard !== undefined || tally.runs === 0) return result;
+    const output = { scenario: scenario.name, out: request.out, inputs: inputFiles };
+    return { ...result, coverage: writeCoverage(pointTally, output, host) };
   } finally {
     await source.close();
   }

@@ -1,4 +1,4 @@
-import type { CampaignSummary, CampaignTally, SlowSeed } from '../../reports/index.ts';
+import type { CampaignSummary, CampaignTally, PointTally, SlowSeed } from '../../reports/index.ts';
 import type { InputCollector } from '../backend/external-inputs.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
@@ -18,6 +18,8 @@ export interface RunningCampaign {
   readonly inputs: InputCollector;
   /** The hashes of the runs, if the campaign is a shard that will be merged. */
   readonly hashes?: string[];
+  /** The code that the runs have reached. Absent without `--coverage`. */
+  readonly pointTally?: PointTally;
   readonly progress: Progress;
   readonly host: Host;
   readonly interrupt: Interrupt;

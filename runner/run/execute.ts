@@ -43,6 +43,7 @@ export interface ExecutedRun {
   readonly observations: Outcome['observations'];
   /** The waits of clients up to the planned end of the run, if known. */
   readonly waits?: Outcome['waits'];
+  readonly reached?: Outcome['reached'];
   /**
    * The explanation of the violation. Null if there was none, if its files were not wanted, or if Ctrl-C came
    * first.
@@ -102,19 +103,24 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const outcome: Outcome =
     traced ?? (await guarded(execution, () => prepared.run(execution.yieldNow, execution.watched)));
   const realMs = host.clock() - start;
-  const { result, observations } = outcome;
+  const { result, observations, reached } = outcome;
   const report = { ...reportOf(prepared, outcome, realMs, execution), files: traced?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
     const files = { ...report.files, ...page };
     const waits = result.violation === null ? outcome.waits : undefined;
-    return { prepared, report: { ...report, files }, observations, waits, context: null };
+    return { prepared, report: { ...report, files }, observations, reached, waits, context: null };
   }
   try {
-    return { prepared, ...(await writeFailureFiles(report, prepared, execution, traced)), observations };
+    return {
+      prepared,
+      ...(await writeFailureFiles(report, prepared, execution, traced)),
+      observations,
+      reached,
+    };
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind !== 'interrupted') throw error;
-    return { prepared, report, observations, context: null };
+    return { prepared, report, observations, reached, context: null };
   }
 }
 

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import {
+  PointTally,
   campaignCommand,
   failureSummary,
   nextAfterRun,
@@ -11,6 +12,8 @@ import { isShrunk } from '../../sim/index.ts';
 import { DEFAULT_OUT } from '../backend/run-request.ts';
 import type { RunRequest } from '../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
+import { pointsToMeasure, writeCoverage } from '../coverage/coverage-result.ts';
+import type { CoverageResult } from '../coverage/coverage-result.ts';
 import { waitsAfterRun } from '../explain/after-run.ts';
 import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
 import { expectWritable } from '../files/output-file.ts';
@@ -32,7 +35,10 @@ import { recheckedRun } from './rechecked-run.ts';
  * is null for a run that passes. Only `SeedListener.executed` can get a violation with a null `context`,
  * which means that Ctrl-C came before the report was written.
  */
-export type SeedResult = Pick<ExecutedRun, 'report' | 'context'>;
+export interface SeedResult extends Pick<ExecutedRun, 'report' | 'context'> {
+  /** Absent unless it was requested. */
+  readonly coverage?: CoverageResult;
+}
 
 /** Receives what is known of a run before {@link runSeed} returns or throws. */
 export interface SeedListener {
@@ -67,8 +73,9 @@ export async function runSeed(
 ): Promise<SeedResult> {
   const scenario = backend.open(request.scenario, request);
   host.progress.notes(scenario.notes);
+  const points = pointsToMeasure(request, scenario);
   // Most runs pass and write nothing, so a read-only folder is fine unless files are requested.
-  if (request.trace || request.page === true || request.out !== DEFAULT_OUT) {
+  if (request.trace || request.page === true || points !== undefined || request.out !== DEFAULT_OUT) {
     expectWritable(resolve(host.directory, request.out));
   }
   const rerun = rerunOptions(request);
@@ -137,7 +144,11 @@ export async function runSeed(
     }
     if (context !== null)
       addStepSummary(failureMessage(result.report, context, plainPaint), host, inputsOfRun(request));
-    return result;
+    if (points === undefined || found.reached === undefined) return result;
+    const tally = new PointTally(points);
+    tally.add(found.reached);
+    const output = { scenario: scenario.name, out: request.out, inputs: inputsOfRun(request) };
+    return { ...result, coverage: writeCoverage(tally, output, host) };
   } finally {
     interrupt.stopListening();
   }

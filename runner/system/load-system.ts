@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, parse, relative, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
@@ -15,6 +15,7 @@ import { CommandError, messageOf } from '../host/command-error.ts';
 import type { FilePosition } from '../host/command-error.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { expectMutants } from '../backend/expect-mutants.ts';
+import { PROBES, Probes } from '../coverage/probes.ts';
 import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
 import { describeUpgradedNodes } from '../upgrade/upgraded-nodes.ts';
@@ -58,8 +59,7 @@ export async function loadSystem(
   if (!existsSync(file)) throw systemError(`there is no such file (looked for ${file})`, { file: path });
   if (statSync(file).isDirectory())
     throw systemError('it is a folder: name the file of the module', { file: path });
-  const changed = mutant === null ? new Map<string, string>() : await patchedFiles(path, directory, mutant);
-  const { code, map } = await bundledModule(file, path, changed);
+  const { code, map } = await bundledModule(file, path, await patchedFiles(path, directory, mutant));
   const places = new ModuleSourceMap({ file, path, map });
   const inputs = new InputRecorder(directory, (at) => places.isOwnCode(at));
   const load = (): ModuleExports => evaluateModule(code, { file, path, places, inputs });
@@ -94,6 +94,55 @@ export async function loadSystem(
 }
 
 /**
+ * Loads a system as {@link loadSystem} does, with probes in the code of its nodes. The digest stays that of the plain
+ * code, so that traces do not depend on `--coverage`.
+ *
+ * @throws {CommandError} as {@link loadSystem} does, or of kind `usage` if the system has programs
+ */
+export async function loadMeasuredSystem(
+  path: string,
+  directory: string,
+  mutant: string | null,
+  from?: UpgradeFrom,
+): Promise<LoadedSystem> {
+  const plain = await loadSystem(path, directory, mutant, from, refusePrograms);
+  if (plain.isShipped === true) return plain;
+  const builtIn = DEFAULT_SYSTEM.loaded.probes;
+  // A module that extends the built-in system has no nodes of its own.
+  if (plain.system.form?.extendsSystem !== undefined)
+    return { ...plain, ...(builtIn && { probes: builtIn }) };
+  const file = resolve(directory, path);
+  const { instrumentSystem } = await import('../coverage/instrument-system.ts');
+  const { sources, points } = await instrumentSystem({
+    module: file,
+    exported: 'default',
+    directory: realpathSync(directory),
+    changed: await patchedFiles(path, directory, mutant),
+    isMeasured: (source) => !/[\\/]node_modules[\\/]/.test(source),
+  });
+  const { code, map } = await bundledModule(file, path, sources);
+  const places = new ModuleSourceMap({ file, path, map });
+  const inputs = new InputRecorder(directory, (at) => places.isOwnCode(at));
+  const probes = new Probes(points);
+  const load = (): LoadedSystem['system'] =>
+    evaluateModule(code, { file, path, places, inputs, probes }).system;
+  return {
+    ...plain,
+    system: load(),
+    reload: load,
+    inputs: () => inputs.all,
+    stackOf: (error) => places.stackOf(error),
+    probes,
+  };
+}
+
+const refusePrograms: typeof loadPrograms = (system, ...rest) => {
+  if (system.programs === undefined) return loadPrograms(system, ...rest);
+  const message = '--coverage measures state machines (see docs/systems.md), and this system has programs';
+  return Promise.reject(new CommandError('usage', message));
+};
+
+/**
  * Returns a built-in system for searches, such as `lockstep:raft`. Its known bugs are bundled into this
  * program.
  */
@@ -113,8 +162,9 @@ function shippedSystem(path: string): LoadedSystem {
 async function patchedFiles(
   path: string,
   directory: string,
-  mutant: string,
+  mutant: string | null,
 ): Promise<ReadonlyMap<string, string>> {
+  if (mutant === null) return new Map();
   const bugs = bugsOf(await loadSystem(path, directory), directory);
   const [bug] = expectMutants([mutant], '--mutant', [...bugs.values()]);
   const changed = new Map<string, string>();
@@ -190,11 +240,12 @@ interface ModuleContext {
   readonly path: string;
   readonly places: ModuleSourceMap;
   readonly inputs: InputRecorder;
+  readonly probes?: Probes;
 }
 
 type ModuleExports = Pick<LoadedSystem, 'system' | 'flow'>;
 
-function evaluateModule(code: string, { file, path, places, inputs }: ModuleContext): ModuleExports {
+function evaluateModule(code: string, { file, path, places, inputs, probes }: ModuleContext): ModuleExports {
   const own = createRequire(file);
   const module: { exports: { readonly default?: unknown; readonly flow?: unknown } } = { exports: {} };
   const provide = (name: string): unknown => {
@@ -206,13 +257,13 @@ function evaluateModule(code: string, { file, path, places, inputs }: ModuleCont
   };
   try {
     // Evaluate in strict mode like an ES module, so that a write to a frozen object throws.
-    const names = ['require', 'module', 'exports', 'process', MODULE_META];
+    const names = ['require', 'module', 'exports', 'process', MODULE_META, PROBES];
     // Turn a shebang line into a comment.
     const evaluate = compileFunction(`'use strict';${code.replace(/^#!/, '//')}`, names, {
       filename: places.script,
     });
     const meta = metaOf(dirname(file));
-    Reflect.apply(evaluate, undefined, [provide, module, module.exports, inputs.process, meta]);
+    Reflect.apply(evaluate, undefined, [provide, module, module.exports, inputs.process, meta, probes]);
   } catch (error) {
     const position = places.stackOf(error)[0]?.position ?? { file: path };
     const text = messageOf(error);

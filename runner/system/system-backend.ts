@@ -49,8 +49,9 @@ export async function backendFor(
   shipped: SimulationBackend,
   host: Host,
   upgradeFrom?: string,
+  coverage = false,
 ): Promise<SimulationBackend> {
-  const opened = await openedSystem(nameOrPath, mutant, host, upgradeFrom);
+  const opened = await openedSystem(nameOrPath, mutant, host, upgradeFrom, coverage);
   if (opened === null && upgradeFrom !== undefined)
     throw new CommandError('usage', '--upgrade-from requires your own system: name it with --system');
   if (opened === null) return shipped;
@@ -75,10 +76,12 @@ async function openedSystem(
   mutant: string | null,
   host: Host,
   upgradeFrom: string | undefined,
+  coverage: boolean,
 ): Promise<OpenedSystem | null> {
   const load = async (path: string, ref: string | undefined): Promise<LoadedSystem> => {
-    const { loadSystem } = await import('./load-system.ts');
-    return loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
+    const { loadMeasuredSystem, loadSystem } = await import('./load-system.ts');
+    const from = ref === undefined ? undefined : { ref, host };
+    return (coverage ? loadMeasuredSystem : loadSystem)(path, host.directory, mutant, from);
   };
   if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
   if (!isScenarioPath(nameOrPath)) return null;
@@ -133,10 +136,12 @@ export function openSystem(
     inputs: () => loaded.inputs?.() ?? {},
     ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
     properties,
+    ...(loaded.probes && { codePoints: loaded.probes.points }),
     required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
     ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
-    prepare: (seed, quick) =>
-      systemRun(
+    prepare(seed, quick) {
+      loaded.probes?.prepareRun();
+      return systemRun(
         loaded,
         {
           scenario: name,
@@ -148,7 +153,8 @@ export function openSystem(
         },
         host,
         quick,
-      ),
+      );
+    },
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
       const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());

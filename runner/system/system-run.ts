@@ -26,6 +26,7 @@ import type {
 import type { LoadedSystem, ProgramSupport } from '../backend/loaded-system.ts';
 import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
 import { sourceMapper } from '../code/source-lines.ts';
+import { withMeasuredSteps } from '../coverage/measured-run.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices } from '../run/run-world.ts';
@@ -158,7 +159,8 @@ export function observerOf(
   whole: boolean,
   isHandWritten = false,
 ): RunObserver<ProcessTypes> {
-  const { system } = loaded;
+  const { system, probes } = loaded;
+  probes?.startRun();
   const observers = [
     clientObserver(input.plan, system.clientTerms, whole),
     ...(system.programs === undefined ? [] : programSupportOf(loaded).observers(isHandWritten)),
@@ -167,6 +169,7 @@ export function observerOf(
   return {
     watches: observers.flatMap(({ watches }) => watches),
     findings(result) {
+      const reached = probes?.reached();
       const found = observers.map((observer) => observer.findings(result));
       const findings = [...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
@@ -174,6 +177,7 @@ export function observerOf(
         { latency: input.profile.network.latency, duration: input.span.chaos },
         input.features && { features: input.features },
         ...found,
+        reached && { reached },
         findings.length > 0 && { findings },
         counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },
       ) as RunFindings;
@@ -197,11 +201,12 @@ function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
  * see {@link systemRun}.
  */
 export function specOf(
-  { system, stackOf, isShipped }: LoadedSystem,
+  { system, stackOf, isShipped, probes }: LoadedSystem,
   { input, selected }: ChosenInput<SystemInput>,
   quick = true,
 ): RunSpec<ProcessTypes> {
-  const spec = system.build(input, true);
+  const built = system.build(input, true);
+  const spec = probes === undefined ? built : withMeasuredSteps(built, probes);
   const own = isShipped === true ? spec : withErrorLocations(quick ? spec : strictRun(spec), stackOf);
   if (selected === null) return own;
   // A scenario may name properties that do not apply to the nodes that its seed has generated.

@@ -32,7 +32,7 @@ export async function executeCampaign(
     },
   };
   const sourceFor = queue && ((course: RunningCampaign) => runsByWorkers(course, queue, backend));
-  const { summary, rerun, isCutShort, record, shardFile } = await runCampaign(
+  const { summary, rerun, isCutShort, record, shardFile, coverage } = await runCampaign(
     request,
     host,
     backend,
@@ -40,7 +40,7 @@ export async function executeCampaign(
     sourceFor,
   );
   show.suite(() => campaignSuite(summary, rerun));
-  showCampaign(summary, rerun, show);
+  showCampaign(summary, rerun, show, coverage);
   for (const { shrunk } of summary.failures) showKept(shrunk?.kept, show);
   if (!show.json && !show.quiet) {
     const command = queue === undefined ? 'The same command with --resume' : 'The same command';

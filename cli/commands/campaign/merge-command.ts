@@ -30,16 +30,20 @@ function executeMerge(request: MergeRequest, show: Printer, host: CommandHost): 
 
 function showMerged(merged: readonly MergedCampaign[], show: Printer): void {
   const [only, ...others] = merged;
-  if (only !== undefined && others.length === 0) showCampaign(only.summary, only.rerun, show);
+  if (only !== undefined && others.length === 0) showCampaign(only.summary, only.rerun, show, only.coverage);
   else if (show.json)
     show.document({
       schema: 1,
-      campaigns: merged.map(({ gate, summary }) => ({ gate, ...campaignDocument(summary) })),
+      campaigns: merged.map(({ gate, summary, coverage }) => ({
+        gate,
+        ...campaignDocument(summary),
+        ...(coverage && { coverage }),
+      })),
     });
   else
-    for (const [at, { gate, summary, rerun }] of merged.entries()) {
+    for (const [at, { gate, summary, rerun, coverage }] of merged.entries()) {
       show.lines([...(at === 0 || show.quiet ? [] : ['']), show.paint.bold(gate ?? summary.scenario)]);
-      showCampaign(summary, rerun, show);
+      showCampaign(summary, rerun, show, coverage);
     }
 }
 

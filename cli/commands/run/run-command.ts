@@ -9,6 +9,7 @@ import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { RunCommand, ShowOptions } from '../../options/command-request.ts';
 import type { Printer } from '../../output/printer.ts';
+import { showCoverage } from '../../output/show-coverage.ts';
 import type { Action } from '../../subcommand.ts';
 import { showKept, showRun, showShrunk } from './show-run.ts';
 
@@ -36,6 +37,7 @@ export async function executeRun(
   if (!isShown) showRun(result, show);
   else if (report.shrunk !== undefined) showShrunk(report.shrunk, show, host);
   showKept(report.shrunk?.kept ?? report.kept, show);
+  showCoverage(result.coverage, show);
   if (context !== null) return EXIT.violated;
   if (report.result.neverStarted !== undefined) return EXIT.vacuous;
   return report.explanation?.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;

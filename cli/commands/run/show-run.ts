@@ -18,8 +18,8 @@ import type { CommandHost } from '../../command-host.ts';
 import type { Printer } from '../../output/printer.ts';
 
 /** Prints a run as JSON, as one line or as a summary, according to the options. */
-export function showRun({ report, context }: SeedResult, show: Printer): void {
-  if (show.json) show.document(runDocument(report));
+export function showRun({ report, context, coverage }: SeedResult, show: Printer): void {
+  if (show.json) show.document({ ...runDocument(report), ...(coverage && { coverage }) });
   else if (show.quiet) show.lines(quietLines(report, show.paint));
   else if (context === null) show.result(runSummary(report, show.paint), () => runTables(report, show.paint));
   else {

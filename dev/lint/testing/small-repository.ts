@@ -25,6 +25,7 @@ const TOOLING = [
     'cli/lockstep.mjs',
     'cli/source-stacks.mjs',
     'dev/bundle/as-script.mjs',
+    'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',
     'dev/released/open-unions.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),

@@ -15,7 +15,7 @@ import type { CampaignProgressFile } from './progress-file.ts';
 import { parseProgress, serializeProgress } from './progress-file.ts';
 
 /** The fields of a record besides the tally's state. */
-type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs'>;
+type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts'>;
 
 /** The interval at which the record is saved. A campaign that ends sooner has no record. */
 const WRITE_EVERY_MS = 2_000;
@@ -202,6 +202,7 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
     '--properties': optionText(properties),
     '--mutant': optionText(mutant),
     ...(request.upgradeFrom === undefined ? {} : { '--upgrade-from': request.upgradeFrom }),
+    ...(request.coverage === true && { '--coverage': 'given' }),
   };
 }
 

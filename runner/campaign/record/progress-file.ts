@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { CampaignState, SlowSeed } from '../../../reports/index.ts';
+import type { CampaignState, PointCounts, SlowSeed } from '../../../reports/index.ts';
 import type { ExternalInputs } from '../../backend/external-inputs.ts';
 
 /**
@@ -25,6 +25,8 @@ export interface CampaignProgressFile extends CountedRuns {
   readonly options: Readonly<Record<string, string>>;
   /** The wall-clock time that the campaign has taken so far, in milliseconds. */
   readonly elapsedMs: number;
+  /** The code that the runs have reached. Absent without `--coverage`. */
+  readonly pointCounts?: PointCounts;
 }
 
 /** `campaign` is a record for `--resume`, and `shard` is a result for `merge`. */

@@ -84,10 +84,14 @@ function differenceOf(one: ShardContent, other: ShardContent): string | null {
   if (one.shard.of !== other.shard.of)
     return `one campaign has ${other.shard.of} shards, the other ${one.shard.of}`;
   if (one.code !== other.code) return 'they were written by different builds of Lockstep';
-  const option = Object.keys(one.options).find((name) => one.options[name] !== other.options[name]);
+  const option = Object.keys({ ...one.options, ...other.options }).find(
+    (name) => one.options[name] !== other.options[name],
+  );
   if (option !== undefined)
     return `${option} was ${other.options[option] ?? 'not given'} for one, and ${one.options[option] ?? 'not given'} for the other`;
   if (one.scenario !== other.scenario) return 'the scenario or the system has changed between them';
+  if (one.pointCounts?.runs.length !== other.pointCounts?.runs.length)
+    return 'they have measured different code';
   const input = differingInput(one.inputs ?? {}, other.inputs ?? {});
   return input === null ? null : `${input}, which the system reads, differed between them`;
 }

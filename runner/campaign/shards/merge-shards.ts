@@ -1,5 +1,7 @@
-import { CampaignTally, campaignSummary, plainPaint } from '../../../reports/index.ts';
+import { CampaignTally, PointTally, campaignSummary, plainPaint } from '../../../reports/index.ts';
 import type { CampaignFailure, CampaignSummary, Rerun } from '../../../reports/index.ts';
+import { writeCoverage } from '../../coverage/coverage-result.ts';
+import type { CoverageResult } from '../../coverage/coverage-result.ts';
 import { addStepSummary } from '../../files/step-summary.ts';
 import type { Host } from '../../host/host.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
@@ -23,6 +25,8 @@ export interface MergedCampaign {
   readonly gate: string | null;
   readonly summary: CampaignSummary;
   readonly rerun: Rerun;
+  /** Absent unless the shards ran with `--coverage`. */
+  readonly coverage?: CoverageResult;
 }
 
 /**
@@ -32,7 +36,10 @@ export interface MergedCampaign {
 export function mergeShards(request: MergeRequest, host: Host): readonly MergedCampaign[] {
   const files = partFilesOf(request.files, host);
   const campaigns = groupShards(files.map((file) => ({ file, content: readShard(file, host) })));
-  const merged = campaigns.map((campaign) => mergedCampaign(campaign, { ...request, files }, host));
+  const merged = campaigns.map((campaign) => ({
+    ...mergedCampaign(campaign, { ...request, files }, host),
+    ...mergedCoverage(campaign, { ...request, files }, host),
+  }));
   for (const { summary, rerun } of merged)
     addStepSummary(campaignSummary(summary, rerun, plainPaint), host, files);
   return merged;
@@ -49,6 +56,18 @@ function withSoonestShrunk(summary: CampaignSummary): CampaignSummary {
     return shrunk === undefined || soonest.has(failure) ? failure : rest;
   });
   return { ...summary, failures };
+}
+
+function mergedCoverage(
+  { parts }: GatheredCampaign,
+  { out, files }: MergeRequest,
+  host: Host,
+): Pick<MergedCampaign, 'coverage'> {
+  const [{ points, frame }] = parts;
+  if (points === undefined) return {};
+  const tally = new PointTally(points);
+  for (const { pointCounts } of parts) if (pointCounts !== undefined) tally.append(pointCounts);
+  return { coverage: writeCoverage(tally, { scenario: frame.scenario, out, inputs: files }, host) };
 }
 
 function mergedCampaign(

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { runDirectory, substituteOf } from '../../../reports/index.ts';
-import type { CampaignSettings, Rerun, SlowSeed } from '../../../reports/index.ts';
+import type { CampaignSettings, CodePoint, Rerun, SlowSeed } from '../../../reports/index.ts';
 import type { CampaignRequest, GateIdentity } from '../../backend/run-request.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
 import { MAX_LINES_BYTES, readInputFile } from '../../files/input-file.ts';
@@ -25,6 +25,8 @@ export interface ShardContent extends CampaignProgressFile {
   readonly rerun: Rerun;
   readonly hashes: readonly string[];
   readonly slowest: readonly SlowSeed[];
+  /** With `--coverage`, the first shard has the points that all shards have counted. */
+  readonly points?: readonly CodePoint[];
 }
 
 /** Returns the fields that identify a shard and its campaign. */

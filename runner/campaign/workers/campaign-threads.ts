@@ -40,12 +40,12 @@ type Task =
 export const CAMPAIGN_JOB: ThreadJob<CampaignSetup, Task, Results[keyof Results]> = {
   name: 'campaign',
   async start(setup, { host: machine, backend, isStopped }) {
-    const { mutant = null, upgradeFrom } = setup;
+    const { mutant = null, upgradeFrom, coverage } = setup;
     const host = mutant === null ? machine : { ...machine, mutant };
     // The stop flag is the thread's only input, so there is nothing to wait for.
     const yieldNow: YieldNow = (position) =>
       isStopped() ? Promise.reject(interruptedAt(position)) : Promise.resolve();
-    const system = await backend.backendFor(setup.scenario, mutant, upgradeFrom);
+    const system = await backend.backendFor(setup.scenario, mutant, upgradeFrom, coverage);
     const tasks = new WorkerTasks(setup, host, system, yieldNow);
     const ranges = new RangeRunner(setup, tasks, host);
     return async (task) => {

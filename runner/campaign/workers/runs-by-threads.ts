@@ -48,6 +48,7 @@ export async function runsByThreads(
             if (files === null) course.close();
             slowest.add(run);
             tally.add({ ...run, files: files ?? {} });
+            if (run.reached !== undefined) course.pointTally?.add(run.reached);
             course.hashes?.push(run.result.hash);
             course.saveIfDue();
           },

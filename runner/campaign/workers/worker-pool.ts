@@ -25,6 +25,8 @@ export interface CampaignSetup {
   readonly mutant?: string;
   /** The release that the programs start with. Absent if there is none, or if the scenario names it. */
   readonly upgradeFrom?: string;
+  /** Set if the system's code gets probes. */
+  readonly coverage?: true;
   /** Directory for traces and reports, as given. */
   readonly out: string;
   /** The options that, together with a seed, repeat one of the runs. */
@@ -36,6 +38,7 @@ export interface CompletedRun extends RunEvidence {
   readonly seed: number;
   readonly result: RunResult;
   readonly observations: Outcome['observations'];
+  readonly reached?: Outcome['reached'];
   /** The number of faults in the run's plan. */
   readonly faults: number;
   /** The number of faults and requests that were skipped. */

@@ -83,13 +83,14 @@ export class WorkerTasks {
 
   private async run(seed: number): Promise<CompletedRun> {
     const executed = await execute(() => this.scenario.prepare(seed, true), this.execution(seed));
-    const { report, observations } = executed;
+    const { report, observations, reached } = executed;
     const { plan, result, realMs } = report;
     const inputs = this.scenario.inputs();
     return {
       seed,
       result,
       observations,
+      ...(reached && { reached }),
       faults: plan.faults.length,
       skipped: plan.skipped?.length ?? 0,
       ...evidenceIn(report),

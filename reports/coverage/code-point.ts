@@ -1,0 +1,83 @@
+/**
+ * What must happen for a point to be reached.
+ *
+ * - `function`, `statement`, `case`: the code starts to run.
+ * - `true`, `false`: the condition of a branch has this outcome.
+ * - `operand-false`, `operand-true`: an operand decides its `&&` or its `||`.
+ * - `equal`, `off-by-one`: the sides of an ordering comparison are equal, or are the nearest pair with the other result.
+ */
+export type PointKind =
+  | 'function'
+  | 'statement'
+  | 'case'
+  | 'true'
+  | 'false'
+  | 'operand-false'
+  | 'operand-true'
+  | 'equal'
+  | 'off-by-one';
+
+/** Something in the code under test that a run can reach. Points refer to each other by their index in one list. */
+export interface CodePoint {
+  readonly kind: PointKind;
+  /** The file's path, with forward slashes. */
+  readonly file: string;
+  readonly line: number;
+  /** The start of the source text on one line, or the name of a function. */
+  readonly text: string;
+  /** The innermost function that contains the point. A function names itself. */
+  readonly owner: number;
+  /** An earlier point that is reached whenever this one is, if there is any. */
+  readonly within?: number;
+  /** Set for a function to which the nodes' code has no reference. */
+  readonly isUnreferenced?: true;
+}
+
+/** The points that one run has reached, by index. */
+export interface ReachedPoints {
+  readonly byNodes: readonly number[];
+  /** The functions that ran outside the nodes' steps, for the setup or for a property. */
+  readonly byOthers: readonly number[];
+}
+
+/** The points that any number of runs have reached. */
+export interface PointCounts {
+  /** For each point, the number of runs in which a node reached it. */
+  readonly runs: readonly number[];
+  /** See {@link ReachedPoints.byOthers}. It is in ascending order. */
+  readonly byOthers: readonly number[];
+}
+
+/** The points of the code under test, and what the runs have reached. */
+export interface CodeCoverage {
+  readonly points: readonly CodePoint[];
+  readonly counts: PointCounts;
+}
+
+/** Adds up the points that runs have reached. The result does not depend on their order. */
+export class PointTally implements CodeCoverage {
+  readonly points: readonly CodePoint[];
+  private readonly runs: number[];
+  private readonly byOthers = new Set<number>();
+
+  constructor(points: readonly CodePoint[]) {
+    this.points = points;
+    this.runs = points.map(() => 0);
+  }
+
+  get counts(): PointCounts {
+    return { runs: [...this.runs], byOthers: [...this.byOthers].sort((a, b) => a - b) };
+  }
+
+  /** Counts one run. */
+  add({ byNodes, byOthers }: ReachedPoints): void {
+    for (const index of byNodes) this.runs[index] = (this.runs[index] ?? 0) + 1;
+    for (const index of byOthers) this.byOthers.add(index);
+  }
+
+  /** Counts the runs of another tally of the same points. */
+  append({ runs, byOthers }: PointCounts): void {
+    for (const [index, count] of runs.entries()) this.runs[index] = (this.runs[index] ?? 0) + count;
+    for (const index of byOthers) this.byOthers.add(index);
+  }
+}

@@ -1,0 +1,105 @@
+import { posix } from 'node:path';
+import type { CodeCoverage, PointKind } from './code-point.ts';
+import { countedPoints, isOutcome } from './counted-points.ts';
+import type { CountedPoint } from './counted-points.ts';
+
+/** How many of some points were reached. */
+export interface ReachedShare {
+  readonly reached: number;
+  readonly total: number;
+}
+
+/** The coverage of a part of the code. `outcomes` are those of branches, operands and boundaries. */
+export interface CoverageTotals {
+  readonly outcomes: ReachedShare;
+  readonly functions: ReachedShare;
+  readonly statements: ReachedShare;
+}
+
+/** The coverage of one file, or of the files that are directly in one folder. */
+export interface PathCoverage extends CoverageTotals {
+  readonly path: string;
+}
+
+/** A point that the report names. */
+export interface ListedPoint {
+  readonly file: string;
+  readonly line: number;
+  readonly function: string;
+  readonly kind: PointKind;
+  readonly text: string;
+  /** The number of outcomes that the entry stands for: the point itself, and those that depend on it. */
+  readonly outcomes: number;
+}
+
+/** What runs have reached and missed. It is also the field `coverage` of the JSON output. */
+export interface CoverageSummary extends CoverageTotals {
+  readonly folders: readonly PathCoverage[];
+  readonly files: readonly PathCoverage[];
+  /** The outermost points that no run has reached, in the order of the source. */
+  readonly missed: readonly ListedPoint[];
+  /** The functions that do not count, because only the setup or a property has called them. */
+  readonly excluded: readonly ListedPoint[];
+}
+
+/** Summarises the coverage of some runs. */
+export function coverageSummary(coverage: CodeCoverage): CoverageSummary {
+  const { counted, excluded } = countedPoints(coverage);
+  const all = [...counted.values()];
+  const listed = (groups: ReadonlyMap<number, readonly CountedPoint[]>): ListedPoint[] =>
+    [...groups]
+      .flatMap(([index, members]) => {
+        const point = coverage.points[index];
+        if (point === undefined) return [];
+        const { file, line, owner, kind, text } = point;
+        const name = coverage.points[owner]?.text ?? '';
+        return { file, line, function: name, kind, text, outcomes: members.filter(isOutcome).length };
+      })
+      .sort((a, b) => compareText(a.file, b.file) || a.line - b.line);
+  const outermost = (point: CountedPoint): number => {
+    const outer = point.within === undefined ? undefined : counted.get(point.within);
+    return outer?.runs === 0 ? outermost(outer) : point.index;
+  };
+  const missed = all.filter(({ runs }) => runs === 0);
+  return {
+    ...totalsOf(all),
+    folders: byPath(all, ({ file }) => posix.dirname(file)),
+    files: byPath(all, ({ file }) => file),
+    missed: listed(grouped(missed, outermost)),
+    excluded: listed(grouped(excluded, ({ owner }) => owner)),
+  };
+}
+
+function byPath(points: readonly CountedPoint[], pathOf: (point: CountedPoint) => string): PathCoverage[] {
+  return [...grouped(points, pathOf)]
+    .map(([path, own]) => ({ path, ...totalsOf(own) }))
+    .sort((a, b) => compareText(a.path, b.path));
+}
+
+function totalsOf(points: readonly CountedPoint[]): CoverageTotals {
+  const shareOf = (some: readonly CountedPoint[]): ReachedShare => ({
+    reached: some.filter(({ runs }) => runs > 0).length,
+    total: some.length,
+  });
+  return {
+    outcomes: shareOf(points.filter(isOutcome)),
+    functions: shareOf(points.filter(({ kind }) => kind === 'function')),
+    statements: shareOf(points.filter(({ kind }) => kind === 'statement')),
+  };
+}
+
+/** Groups items by a key, in the order in which the keys first occur. */
+export function grouped<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
+
+function compareText(a: string, b: string): number {
+  return a < b ? -1 : Number(a > b);
+}

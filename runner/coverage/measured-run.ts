@@ -1,0 +1,14 @@
+import { withProcesses } from '../../sim/index.ts';
+import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
+import type { Probes } from './probes.ts';
+
+/** Wraps the processes of a run, so that the probes can tell their steps from all other code. */
+export function withMeasuredSteps<T extends ProcessTypes>(spec: RunSpec<T>, probes: Probes): RunSpec<T> {
+  const measured = (process: Process<T>): Process<T> => ({
+    timers: process.timers,
+    start: (...input) => probes.inStep(() => process.start(...input)),
+    step: (state, input, now, out) => probes.inStep(() => process.step(state, input, now, out)),
+  });
+  const nodes = spec.system.nodes.map((node) => withProcesses(node, measured));
+  return { ...spec, system: { ...spec.system, nodes } };
+}
