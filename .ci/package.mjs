@@ -113,6 +113,25 @@ try {
   const app = run('npx', ['lockstep', '--system', 'app-system.mjs', '--seed', '1', '--json'], environment);
   assert.equal(run('node', ['app-script.mjs'], environment).stdout.trim(), JSON.parse(app.stdout).hash);
 
+  // `--coverage` runs a second bundle, and instruments a user's system in each thread.
+  const measured = JSON.parse(
+    run('npx', ['lockstep', '--seed', '42', '--coverage', '--json'], environment).stdout,
+  );
+  assert.equal(measured.hash, hash);
+  assert.ok(measured.coverage.outcomes.reached > 1000, 'the run has reached too little of the cluster');
+  const ring = [
+    'lockstep',
+    '--system',
+    './ring.ts',
+    '--seeds',
+    '1..20',
+    '--no-shrink',
+    '--jobs',
+    '2',
+    '--coverage',
+  ];
+  assert.match(run('npx', ring, environment, 1).stdout, /^Code coverage {2}[1-9]\d* of \d+ outcomes/m);
+
   const gate = run('npx', ['vitest', 'run', 'ring.test.ts'], environment, 1);
   assert.match(gate.stdout + gate.stderr, /VIOLATED {2}one-holder/);
   assert.match(gate.stdout + gate.stderr, /LOCKSTEP_REPLAY=\S+ npx vitest run ring\.test\.ts/);

@@ -4,7 +4,7 @@ import type { Cell, Column } from '../terminal/columns.ts';
 import type { Paint } from '../terminal/paint.ts';
 import type { PointKind } from './code-point.ts';
 import { grouped } from './coverage-summary.ts';
-import type { CoverageSummary, ListedPoint, ReachedShare } from './coverage-summary.ts';
+import type { CoverageSummary, CoverageTotals, ListedPoint, ReachedShare } from './coverage-summary.ts';
 
 /** The paths of the files that `--coverage` writes. */
 export interface CoverageFiles {
@@ -32,7 +32,7 @@ const LABELS: Readonly<Record<PointKind, string>> = {
  * A `short` report lists only the entries that stand for the most code.
  */
 export function coverageReport(summary: CoverageSummary, length: 'short' | 'full', paint: Paint): string[] {
-  const { outcomes, functions, missed, excluded } = summary;
+  const { missed, excluded } = summary;
   const isFull = length === 'full';
   const section = (title: string, points: readonly ListedPoint[], rowOf: RowOf): string[] =>
     points.length === 0 ? [] : ['', paint.bold(title), ...listLines(points, rowOf, isFull, paint)];
@@ -40,7 +40,7 @@ export function coverageReport(summary: CoverageSummary, length: 'short' | 'full
   const others = missed.filter(({ kind }) => kind !== 'function');
   const functionRow: RowOf = (point) => [point.function, sizeOf(point)];
   return [
-    `${paint.bold('Coverage')}  ${formatShare(outcomes)} outcomes (${formatPercent(outcomes)}), ${formatShare(functions)} functions`,
+    `${paint.bold('Code coverage')}  ${formatTotals(summary)}`,
     ...pathTable(summary, paint),
     ...section('Functions that no run has called', uncalled, functionRow),
     ...section('Branches, operands and boundaries that no run has reached', others, (point) => [
@@ -60,6 +60,14 @@ export function coverageFileLines({ report, lcov }: CoverageFiles, paint: Paint)
     ['lcov', lcov],
   ] as const;
   return facts(rows, paint.dim, 'copied');
+}
+
+function formatTotals({ outcomes, functions }: CoverageTotals): string {
+  if (functions.total === 0) return 'nothing was measured: the nodes have no code outside packages';
+  const called = `${formatShare(functions)} functions`;
+  return outcomes.total === 0
+    ? called
+    : `${formatShare(outcomes)} outcomes (${formatPercent(outcomes)}), ${called}`;
 }
 
 /** Lists the folders, or the files if they are all in one folder. */

@@ -31,6 +31,8 @@ export interface InstrumentedSystem {
  * Adds probes to the files that a system's nodes import. The same sources give the same points in the same order.
  *
  * To find the functions that the nodes refer to, esbuild bundles the nodes alone. Its tree shaking removes all others.
+ *
+ * @throws {Error} esbuild's `BuildFailure` if a file cannot be parsed
  */
 export async function instrumentSystem(system: SystemSources): Promise<InstrumentedSystem> {
   const { module, exported, directory, changed } = system;
@@ -53,7 +55,7 @@ export async function instrumentSystem(system: SystemSources): Promise<Instrumen
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
     stdin: {
-      contents: `export { ${exported} } from ${JSON.stringify(`./${basename(module)}`)};`,
+      contents: `import * as all from ${JSON.stringify(`./${basename(module)}`)}; export default all.${exported};`,
       resolveDir: dirname(module),
     },
     absWorkingDir: dirname(module),

@@ -178,6 +178,8 @@ class Instrumenter {
       if (operator === '??') this.visit(operand, chain, scope);
       else if (operand.type === 'LogicalExpression' && operand.operator === operator)
         this.operands(operand, scope, decided);
+      // In `a && {}` and `a || 0`, the second operand can never decide.
+      else if (constantTruth(operand) === (operator === '&&')) this.visit(operand, chain, scope);
       else {
         const [kind, probe] =
           operator === '&&' ? (['operand-false', 'and'] as const) : (['operand-true', 'or'] as const);
@@ -247,6 +249,13 @@ function isAssertion(node: Node): boolean {
   if (node.type === 'IfStatement') return node.alternate === null && onlyThrows(node.consequent);
   if (node.type !== 'CallExpression') return node.type === 'ThrowStatement';
   return node.callee.type === 'Identifier' && node.callee.name.startsWith('assert');
+}
+
+/** Whether a literal is truthy, or undefined for any other expression. */
+function constantTruth(node: Node): boolean | undefined {
+  if (node.type === 'Literal') return Boolean(node.value);
+  if (node.type === 'Identifier' && node.name === 'undefined') return false;
+  return node.type === 'ObjectExpression' || node.type === 'ArrayExpression' ? true : undefined;
 }
 
 function onlyThrows(node: Node | undefined): boolean {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, parse, relative, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
@@ -15,7 +15,9 @@ import { CommandError, messageOf } from '../host/command-error.ts';
 import type { FilePosition } from '../host/command-error.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { expectMutants } from '../backend/expect-mutants.ts';
-import { PROBES, Probes } from '../coverage/probes.ts';
+import { PROBES } from '../coverage/probes.ts';
+import type { Probes } from '../coverage/probes.ts';
+import { instrumentModule, probesOf } from '../coverage/measured-module.ts';
 import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
 import { describeUpgradedNodes } from '../upgrade/upgraded-nodes.ts';
@@ -45,6 +47,7 @@ const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
  * @param mutant the id of a known bug to patch in
  * @param from the release that the programs start with
  * @param prepare loads the system's programs
+ * @param coverage whether the code of the nodes gets probes
  * @throws {CommandError} of kind `system`, with the position in the user's code
  */
 export async function loadSystem(
@@ -53,17 +56,23 @@ export async function loadSystem(
   mutant: string | null = null,
   from?: UpgradeFrom,
   prepare: typeof loadPrograms = loadPrograms,
+  coverage = false,
 ): Promise<LoadedSystem> {
   if (path.startsWith(SHIPPED)) return shippedSystem(path);
   const file = resolve(directory, path);
   if (!existsSync(file)) throw systemError(`there is no such file (looked for ${file})`, { file: path });
   if (statSync(file).isDirectory())
     throw systemError('it is a folder: name the file of the module', { file: path });
-  const { code, map } = await bundledModule(file, path, await patchedFiles(path, directory, mutant));
+  const changed = mutant === null ? new Map<string, string>() : await patchedFiles(path, directory, mutant);
+  const plain = await bundledModule(file, path, changed);
+  const measured = coverage ? await instrumentModule(path, directory, changed) : undefined;
+  const { code, map } = measured === undefined ? plain : await bundledModule(file, path, measured.sources);
   const places = new ModuleSourceMap({ file, path, map });
   const inputs = new InputRecorder(directory, (at) => places.isOwnCode(at));
-  const load = (): ModuleExports => evaluateModule(code, { file, path, places, inputs });
+  const load = (): ModuleExports =>
+    evaluateModule(code, { file, path, places, inputs, probes: measured?.probes });
   const { system, flow } = load();
+  const probes = measured && probesOf(system, measured.probes);
   const release = from === undefined ? undefined : await Release.of(from, dirname(file));
   const folderOf: FolderOf = (error) => {
     const [place] = places.stackOf(error);
@@ -78,11 +87,13 @@ export async function loadSystem(
   return {
     path,
     name: parse(file).name,
-    digest: createHash('sha256').update(code).update(programs).digest('hex').slice(0, 16),
+    // Traces and campaign records hold the digest, so it must not depend on the probes.
+    digest: createHash('sha256').update(plain.code).update(programs).digest('hex').slice(0, 16),
     system,
     programSupport: PROGRAM_SUPPORT,
     ...(release && { upgrade: { commit: release.commit.id, note: describeUpgradedNodes(system, release) } }),
     ...(flow !== undefined && { flow }),
+    ...(probes && { probes }),
     reload: () => load().system,
     inputs: () => inputs.all,
     stackOf(error) {
@@ -92,55 +103,6 @@ export async function loadSystem(
     },
   };
 }
-
-/**
- * Loads a system as {@link loadSystem} does, with probes in the code of its nodes. The digest stays that of the plain
- * code, so that traces do not depend on `--coverage`.
- *
- * @throws {CommandError} as {@link loadSystem} does, or of kind `usage` if the system has programs
- */
-export async function loadMeasuredSystem(
-  path: string,
-  directory: string,
-  mutant: string | null,
-  from?: UpgradeFrom,
-): Promise<LoadedSystem> {
-  const plain = await loadSystem(path, directory, mutant, from, refusePrograms);
-  if (plain.isShipped === true) return plain;
-  const builtIn = DEFAULT_SYSTEM.loaded.probes;
-  // A module that extends the built-in system has no nodes of its own.
-  if (plain.system.form?.extendsSystem !== undefined)
-    return { ...plain, ...(builtIn && { probes: builtIn }) };
-  const file = resolve(directory, path);
-  const { instrumentSystem } = await import('../coverage/instrument-system.ts');
-  const { sources, points } = await instrumentSystem({
-    module: file,
-    exported: 'default',
-    directory: realpathSync(directory),
-    changed: await patchedFiles(path, directory, mutant),
-    isMeasured: (source) => !/[\\/]node_modules[\\/]/.test(source),
-  });
-  const { code, map } = await bundledModule(file, path, sources);
-  const places = new ModuleSourceMap({ file, path, map });
-  const inputs = new InputRecorder(directory, (at) => places.isOwnCode(at));
-  const probes = new Probes(points);
-  const load = (): LoadedSystem['system'] =>
-    evaluateModule(code, { file, path, places, inputs, probes }).system;
-  return {
-    ...plain,
-    system: load(),
-    reload: load,
-    inputs: () => inputs.all,
-    stackOf: (error) => places.stackOf(error),
-    probes,
-  };
-}
-
-const refusePrograms: typeof loadPrograms = (system, ...rest) => {
-  if (system.programs === undefined) return loadPrograms(system, ...rest);
-  const message = '--coverage measures state machines (see docs/systems.md), and this system has programs';
-  return Promise.reject(new CommandError('usage', message));
-};
 
 /**
  * Returns a built-in system for searches, such as `lockstep:raft`. Its known bugs are bundled into this
@@ -162,9 +124,8 @@ function shippedSystem(path: string): LoadedSystem {
 async function patchedFiles(
   path: string,
   directory: string,
-  mutant: string | null,
+  mutant: string,
 ): Promise<ReadonlyMap<string, string>> {
-  if (mutant === null) return new Map();
   const bugs = bugsOf(await loadSystem(path, directory), directory);
   const [bug] = expectMutants([mutant], '--mutant', [...bugs.values()]);
   const changed = new Map<string, string>();
@@ -240,7 +201,7 @@ interface ModuleContext {
   readonly path: string;
   readonly places: ModuleSourceMap;
   readonly inputs: InputRecorder;
-  readonly probes?: Probes;
+  readonly probes: Probes | undefined;
 }
 
 type ModuleExports = Pick<LoadedSystem, 'system' | 'flow'>;

@@ -79,9 +79,9 @@ async function openedSystem(
   coverage: boolean,
 ): Promise<OpenedSystem | null> {
   const load = async (path: string, ref: string | undefined): Promise<LoadedSystem> => {
-    const { loadMeasuredSystem, loadSystem } = await import('./load-system.ts');
+    const { loadSystem } = await import('./load-system.ts');
     const from = ref === undefined ? undefined : { ref, host };
-    return (coverage ? loadMeasuredSystem : loadSystem)(path, host.directory, mutant, from);
+    return loadSystem(path, host.directory, mutant, from, undefined, coverage);
   };
   if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
   if (!isScenarioPath(nameOrPath)) return null;

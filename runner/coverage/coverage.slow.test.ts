@@ -1,0 +1,161 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { createBackend } from '../create-backend.ts';
+import type { CoverageResult } from './coverage-result.ts';
+
+const FILES = {
+  'counter/counter.ts': `import { isHigh } from '../rules/rules.ts';
+
+export function counter(limit: number) {
+  const max = limit > 0 ? limit : 1;
+  return {
+    timers: [],
+    start: () => 0,
+    step(count: number, input: any, now: number) {
+      if (input.body === 'reset') return reset(count);
+      if (input.body === 'fail') return input.body.missing.field;
+      if (now % 7 === 0 && isHigh(count)) return count;
+      return count >= max ? count : count + 1;
+    },
+  };
+}
+
+function reset(count: number) {
+  return count > 0 ? 0 : count;
+}
+`,
+  'rules/rules.ts': `export const isHigh = (count: number) => count > 1000;
+export const isValid = (count: number) => count >= 0 || count === -1;
+export const describe = (count: number) => (count > 1 ? 'many' : 'few');
+`,
+  'system.ts': `import { always, defineSystem } from 'lockstep';
+import { counter } from './counter/counter.ts';
+import { describe, isHigh, isValid } from './rules/rules.ts';
+
+const valid = always('the count is valid', (world) => {
+  const count = world.state('a') ?? 0;
+  return (isValid(count) && !isHigh(count)) || { seen: describe(count) };
+});
+
+export const systemOf = (request: string) =>
+  defineSystem({ nodes: { a: counter(3) }, requests: { a: [request] }, faults: [], properties: [valid] });
+
+export default systemOf('add');
+`,
+  'failing.ts': `import { systemOf } from './system.ts';\nexport default systemOf('fail');\n`,
+  'no-system.ts': 'export const a = 1;\n',
+  'programs.ts': `import { always, defineSystem, program } from 'lockstep';
+export default defineSystem({ nodes: { app: program('./no-system.ts') }, properties: [always('it holds', () => true)] });
+`,
+  'node_modules/idle/index.js': 'exports.idle = { timers: [], start: () => 0, step: (state) => state };\n',
+  'packaged.ts': `import { always, defineSystem } from 'lockstep';
+import { idle } from 'idle';
+export default defineSystem({ nodes: { a: idle }, properties: [always('it holds', () => true)] });
+`,
+};
+
+const sandbox = new Sandbox();
+for (const [name, text] of Object.entries(FILES)) {
+  mkdirSync(dirname(join(sandbox.directory, name)), { recursive: true });
+  writeFileSync(join(sandbox.directory, name), text);
+}
+afterAll(() => {
+  sandbox.remove();
+});
+
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+const read = (path: string): string => readFileSync(join(sandbox.directory, path), 'utf8');
+
+interface Document {
+  readonly hash: string;
+  readonly violation?: object;
+  readonly coverage: CoverageResult;
+}
+
+async function documentOf(...argv: string[]): Promise<Document> {
+  await run(...argv, '--json');
+  return JSON.parse(sandbox.stdout) as Document;
+}
+
+const CAMPAIGN = ['--system', './system.ts', '--seeds', '1..6', '--jobs', '1'];
+
+describe('a campaign', () => {
+  let whole: Document;
+  let lcov: string;
+  beforeAll(async () => {
+    whole = await documentOf(...CAMPAIGN, '--coverage');
+    lcov = read(whole.coverage.written.lcov);
+  });
+
+  it('reports the outermost misses of the nodes, and nothing that only properties call', async () => {
+    await run(...CAMPAIGN, '--coverage', '--verbose');
+    await expect(sandbox.stdout.slice(sandbox.stdout.indexOf('Code coverage'))).toMatchFileSnapshot(
+      'golden/report.txt',
+    );
+  });
+
+  it('writes LCOV', () => expect(lcov).toMatchFileSnapshot('golden/lcov.txt'));
+
+  it('has the same hash without --coverage, and no such field', async () => {
+    const plain = await documentOf(...CAMPAIGN);
+    expect(plain.hash).toBe(whole.hash);
+    expect(plain).not.toHaveProperty('coverage');
+  });
+
+  it('gives the same counts when it is merged from shards', async () => {
+    for (const shard of ['1/2', '2/2'])
+      await run(...CAMPAIGN, '--coverage', '--shard', shard, '--out', 'shards');
+    const { coverage } = await documentOf('merge', 'shards', '--out', 'merged');
+    expect(read(coverage.written.lcov)).toBe(lcov);
+    expect(coverage.excluded).toEqual(whole.coverage.excluded);
+  });
+
+  it('is not merged if only some shards have measured coverage', async () => {
+    await run(...CAMPAIGN, '--shard', '1/2', '--out', 'mixed');
+    await run(...CAMPAIGN, '--coverage', '--shard', '2/2', '--out', 'mixed');
+    expect(await run('merge', 'mixed')).toBe(2);
+    expect(sandbox.stderr).toContain('--coverage was');
+  });
+
+  it('gives the same counts when it is interrupted and resumed', async () => {
+    const options = [...CAMPAIGN, '--coverage', '--out', 'resumed'];
+    // With a slow clock, the campaign yields before each run.
+    sandbox.tickMs = 200;
+    let yields = 0;
+    sandbox.onYield = () => void ((yields += 1) === 4 && sandbox.pressCtrlC());
+    expect(await run(...options)).toBe(130);
+    sandbox.onYield = () => undefined;
+    const { coverage } = await documentOf(...options, '--resume');
+    expect(sandbox.stderr).toMatch(/resuming after [1-5] run/);
+    expect(read(coverage.written.lcov)).toBe(lcov);
+  });
+});
+
+it('a process that throws gives the same position and trace as without --coverage', async () => {
+  const options = ['--system', './failing.ts', '--seed', '1', '--no-shrink'];
+  const plain = await documentOf(...options, '--out', 'plain');
+  const measured = await documentOf(...options, '--out', 'measured', '--coverage');
+  const positionsIn = (out: string): string[] =>
+    read(`${out}/failing-1/report.txt`).match(/counter\.ts:[\d:]+/g) ?? [];
+  expect(positionsIn('plain')).toContain('counter.ts:10:60');
+  expect(positionsIn('measured')).toEqual(positionsIn('plain'));
+  expect(measured.violation).toEqual(plain.violation);
+  expect(read('measured/failing-1/trace.jsonl')).toBe(read('plain/failing-1/trace.jsonl'));
+  expect(measured.coverage.missed).toContainEqual(expect.objectContaining({ line: 10, kind: 'false' }));
+});
+
+it('says that nothing was measured if all nodes come from packages', async () => {
+  await run('--system', './packaged.ts', '--seed', '1', '--coverage');
+  expect(sandbox.stdout).toContain('nothing was measured');
+});
+
+it.each([
+  ['a system of programs', ['--system', './programs.ts'], 'this system has programs'],
+  ['a module without a system', ['--system', './no-system.ts'], 'it has no default export'],
+  ['a queue', ['--seeds', '1..2', '--queue', 'redis://queue.invalid'], 'cannot be used with --queue'],
+])('refuses %s', async (_name, argv, message) => {
+  expect(await run(...argv, '--coverage')).toBe(2);
+  expect(sandbox.stderr).toContain(message);
+});

@@ -1,0 +1,52 @@
+import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { BuildFailure } from 'esbuild';
+import type { DefinedSystem } from '../../sim/index.ts';
+import { CommandError } from '../host/command-error.ts';
+import { BUILT_IN_PROBES } from './built-in-probes.ts';
+import type { InstrumentedSystem } from './instrument-system.ts';
+import { Probes } from './probes.ts';
+
+/** The sources of a user's system with probes, and the object that they call. */
+interface MeasuredModule extends Pick<InstrumentedSystem, 'sources'> {
+  readonly probes: Probes;
+}
+
+/**
+ * Adds probes to the files of a user's system, except those of packages. `changed` has the patches of a known bug.
+ *
+ * @throws {CommandError} of kind `system` if a file cannot be parsed
+ */
+export async function instrumentModule(
+  path: string,
+  directory: string,
+  changed: ReadonlyMap<string, string>,
+): Promise<MeasuredModule> {
+  const { instrumentSystem } = await import('./instrument-system.ts');
+  const { sources, points } = await instrumentSystem({
+    module: resolve(directory, path),
+    exported: 'default',
+    // esbuild resolves symbolic links in the paths of the files.
+    directory: realpathSync(directory),
+    changed,
+    isMeasured: (source) => !/[\\/]node_modules[\\/]/.test(source),
+  }).catch((cause: unknown) => {
+    const [first] = (cause as Partial<BuildFailure>).errors ?? [];
+    if (first === undefined) throw cause;
+    const message = `--coverage cannot instrument it: ${first.text}`;
+    throw new CommandError('system', message, { position: { file: path }, cause });
+  });
+  return { sources, probes: new Probes(points) };
+}
+
+/**
+ * Returns the probes in the nodes of a user's system: its own, unless it only adds properties to the built-in system.
+ *
+ * @throws {CommandError} of kind `usage` if the system has programs
+ */
+export function probesOf({ programs, form }: DefinedSystem, own: Probes): Probes | null {
+  if (programs === undefined) return form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
+  throw new CommandError('usage', '--coverage measures state machines, and this system has programs', {
+    notes: ['See docs/coverage.md.'],
+  });
+}
