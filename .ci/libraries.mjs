@@ -15,7 +15,11 @@ const INSTALLED = 'build/ci/libraries';
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
-/** Programs whose runs change from a certain Node version on, with that version. See docs/determinism.md. */
+/**
+ * Programs whose runs change from a certain Node version on, with that version. There are three causes: `Intl`
+ * formats differently, Node 24 sends the parts of a streamed HTTP body together, and the clients of Stripe and AWS
+ * send `process.version`.
+ */
 const OTHER_RUNS_FROM = new Map([['aws-s3.mjs', 24]]);
 /** Programs that must fail in every run, because their system lacks their server. The job `mongodb` has it. */
 const WITHOUT_SERVER = new Set(['mongodb.mjs']);

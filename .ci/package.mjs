@@ -54,6 +54,17 @@ import { runSystem } from 'lockstep';
 import system from './app-system.mjs';
 console.log((await runSystem(system, 1)).hash);
 `;
+/** A script that runs a specification without a test runner. */
+const RING_SEEDS = `
+import { run } from 'lockstep';
+import { specOf } from './run-spec.js';
+for (let seed = 1; seed <= 100; seed++) {
+  const { violation } = run(specOf(seed));
+  if (violation === null) continue;
+  console.log(\`seed \${seed}: \${violation.message} (at \${violation.atMicros} µs)\`);
+  break;
+}
+`;
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
 const project = join(folder, 'project');
 const started = performance.now();
@@ -80,12 +91,12 @@ try {
     (entry, i) => `import * as entry${i} from '${entry.replace('.', 'lockstep')}';\n`,
   );
   writeIn('entries.ts', `${imports.join('')}\nexport default [${entries.map((_, i) => `entry${i}`)}];\n`);
-  writeIn('ring.ts', pageBlock('ring.ts'));
+  writeIn('run-spec.ts', readFileSync('examples/run-spec.ts', 'utf8'));
   writeIn('ring.test.ts', pageBlock('ring.test.ts'));
-  writeIn('ring-seeds.ts', pageBlock('ring-seeds.ts'));
+  writeIn('ring-seeds.ts', RING_SEEDS);
   writeIn('member.ts', MEMBER);
   for (const file of ['leader-online.ts', 'leader-online.test.ts'])
-    writeIn(file, pageBlock(file, 'docs/cluster-properties.md'));
+    writeIn(file, pageBlock(file, 'docs/controllers.md'));
   const compilerOptions = {
     strict: true,
     skipLibCheck: false,
@@ -97,7 +108,10 @@ try {
   };
   writeIn(
     'tsconfig.json',
-    JSON.stringify({ compilerOptions, files: ['entries.ts', 'ring.ts', 'member.ts', 'leader-online.ts'] }),
+    JSON.stringify({
+      compilerOptions,
+      files: ['entries.ts', 'run-spec.ts', 'member.ts', 'leader-online.ts'],
+    }),
   );
   run('npx', ['tsc', '--project', '.'], environment);
 

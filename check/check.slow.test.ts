@@ -5,7 +5,7 @@ import { temporaryProject } from '../programs/testing/temporary-project.ts';
 import { ROOT, timeless, transcript } from '../dev/documents/testing/readme.ts';
 import { checked, lockstep, serviceProject } from './testing/projects.ts';
 
-it("finds the shop's race without an invariant, as the README shows, and replays it in a new process", async () => {
+it("finds the shop's race without an invariant, as the manual shows, and replays it in a new process", async () => {
   const directory = temporaryProject({});
   const outputs = ['--out', directory, '--junit', join(directory, 'check.xml')];
   const { code, stdout } = await lockstep(ROOT, 'check', '--system', 'examples/shop/system.ts', ...outputs);

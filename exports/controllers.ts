@@ -1,5 +1,5 @@
 /**
- * The built-in cluster of controllers, for properties of your own. See docs/cluster-properties.md.
+ * The built-in cluster of controllers, for properties of your own. See docs/controllers.md.
  *
  * ```ts
  * import { always } from 'lockstep';

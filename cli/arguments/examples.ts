@@ -28,7 +28,7 @@ export const EXAMPLES = withActualCommand(`More examples:
   npm run sim -- check-config ctrl1.yaml           validate that file and print its settings
   npm run sim -- check-history h.jsonl --model kv  check a client history for linearizability
   npm run -s sim -- --seeds 1..200 --json          machine-readable output
-  npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/ci.md)
+  npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/testing.md)
   npm run sim -- --seeds 1..50 --mutant no-noop    check that a known bug is found
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
                                                    replay a failure, event by event

@@ -53,7 +53,7 @@ Without a test command, the requests are those of the system's flow, of the last
 the system's requests. See docs/check.md.
 
 With --in-place, nothing is simulated, no system is needed, and --for is 5m by default. See
-docs/check-in-place.md.
+docs/check.md.
 
 Examples:
   npm run sim -- check --in-place -- npm test

@@ -71,7 +71,7 @@ Example:
 Reads an unmodified OpenZiti file. If it is valid, the exit code is 0, and the effective settings are
 printed: those of the file, and the defaults for the rest. Otherwise the exit code is 2, and each
 error is reported with its line and column, the value found, the value expected, and a suggestion.
-docs/configuration.md lists every key. To see the effect of the settings, run a scenario with them:
+docs/configuration-reference.md lists every key. To see their effect, run a scenario with them:
 --scenario slow-network --config /etc/ziti/ctrl1.yaml
 `),
   read: ({ positionals: [file = ''] }) => ({ file: pathValue('check-config', file) }),

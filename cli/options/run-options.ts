@@ -63,7 +63,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),
       new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge), or of a check'),
-      new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/campaigns.md)'),
+      new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/testing.md)'),
     ],
     'Options for failures and outages:': [
       new Option('--no-shrink', 'do not shrink failures to a minimal run'),

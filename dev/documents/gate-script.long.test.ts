@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { outcomes, schemaErrors } from '../../reports/testing/junit-reader.ts';
-import { EXIT } from '../../cli/exit-code.ts';
 import { readArguments } from '../../cli/testing/read-arguments.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -201,19 +200,12 @@ describe('the example gate script, docs/examples/gate.sh (C5),', () => {
     });
   });
 
-  it('has accurate documentation of its settings, their defaults and every exit code', () => {
+  it('describes each of its settings at its top', () => {
     const script = readFileSync(GATE, 'utf8');
-    const guide = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8');
-    const settings = [...guide.matchAll(/^\| `([A-Z_]+)` +\| (?:`(.*?)`|[^|]*) +\|/gm)];
-    const named = settings.map(([, name]) => name ?? '');
-    const read = [...script.matchAll(/\$\{([A-Z_]+):-/g)].map(([, name]) => name ?? '');
-    expect(named.toSorted()).toEqual(read.toSorted());
-    for (const [, name = '', value] of settings) {
-      if (value !== undefined && value !== 'regressions.txt')
-        expect(script).toContain(`\${${name}:-${value}}`);
-    }
-    const codes = [...guide.matchAll(/^\| `(\d+)` /gm)].map(([, code]) => Number(code));
-    expect(codes.toSorted((a, b) => a - b)).toEqual(Object.values(EXIT).toSorted((a, b) => a - b));
+    const described = [...script.matchAll(/^# {3}([A-Z_]+) /gm)].map(([, name = '']) => name);
+    const read = [...script.matchAll(/\$\{([A-Z_]+):-/g)].map(([, name = '']) => name);
+    expect(read).not.toEqual([]);
+    expect(described.toSorted()).toEqual(read.toSorted());
   });
 
   it('lists regressions that the CLI accepts, each with a reason', () => {

@@ -2,17 +2,15 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { STARTER_FILES } from '../../cli/commands/init/starter-files.ts';
+import { EXIT } from '../../cli/exit-code.ts';
 import { readArguments } from '../../cli/testing/read-arguments.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
-import { ROOT, SOURCE_FOLDERS, block, manual, readme, timeless, transcript } from './testing/readme.ts';
+import { projectFiles } from './testing/project-files.ts';
+import { ROOT, block, manual, readme, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-const FOLDER_READMES = SOURCE_FOLDERS.map((folder) => `${folder}/README.md`).map(
-  (path) => [path, readFileSync(join(ROOT, path), 'utf8')] as const,
-);
-
-const PAGES = new Map([['README.md', readme], ...manual, ...FOLDER_READMES]);
+const PAGES = new Map([['README.md', readme], ...manual, ...projectFiles(/\.md$/)]);
 
 /**
  * Commands that have their own tests, because they start processes, need a failed run, run until they are
@@ -21,8 +19,7 @@ const PAGES = new Map([['README.md', readme], ...manual, ...FOLDER_READMES]);
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
-  ...['system.ts', 'scenarios/two-leaders.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
-  ...['examples/etcd/system.ts', 'examples/nats/outages.ts'],
+  ...['system.ts', 'scenarios/term-decreases.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
   'check',
   'service',
 ]);
@@ -133,6 +130,11 @@ describe('the README and the manual', () => {
     );
     const missing = paths.filter((path) => !existsSync(join(ROOT, path)));
     expect(missing.filter((path) => !path.startsWith('reports/out'))).toEqual([]);
+  });
+
+  it('list every exit code', () => {
+    const rows = [...(manual.get('docs/testing.md') ?? '').matchAll(/^\| `(\d+)` /gm)];
+    expect(new Set(rows.map(([, code]) => Number(code)))).toEqual(new Set(Object.values(EXIT)));
   });
 
   const commands = new Map(

@@ -1,16 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT, block } from './testing/readme.ts';
+import { ROOT, block, example, pages } from './testing/readme.ts';
 
 it('the manual shows a script that is identical to a test in examples/', () => {
-  const example = readFileSync(join(ROOT, 'examples/lock-service/lock.slow.test.ts'), 'utf8');
-  expect(block('lock.test.ts')).toBe(example);
+  expect(block('lock.test.ts')).toBe(example('lock-service/lock.slow.test.ts'));
 });
 
-it.each(['store.ts', 'keys.ts', 'recover.ts'])(
-  'the manual shows a service that is identical to an example: %s',
-  (file) => {
-    expect(block(file)).toBe(readFileSync(join(ROOT, 'examples/key-value', file), 'utf8'));
-  },
-);
+it('the manual shows a property that is identical to an example', () => {
+  expect(block('leader-online.ts')).toBe(example('leader-online.ts'));
+});
+
+it('the manual shows excerpts that their files contain', () => {
+  const excerpts = [...pages.matchAll(/<!-- excerpt: (\S+) -->\n\n```\w+\n([^]*?)```/g)];
+  expect(excerpts).not.toEqual([]);
+  for (const [, file = '', text = ''] of excerpts) {
+    const whole = readFileSync(join(ROOT, file), 'utf8');
+    for (const part of text.split(/^ *\/\/ …\n/m)) expect(whole).toContain(part);
+  }
+});

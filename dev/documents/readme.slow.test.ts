@@ -8,14 +8,14 @@ import { describe, expect, it } from 'vitest';
 import { campaignDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { brokenTypedRules } from '../lint/testing/lint.ts';
 import { createBackend } from '../../runner/create-backend.ts';
-import { ROOT, block, manual, pages, timeless, transcript } from './testing/readme.ts';
+import { ROOT, block, example, manual, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
 /**
  * Returns the compiler's errors for the README's files, each compiled in its folder with that module's
  * options.
  */
-function complaints(files: readonly string[]): string[] {
+function complaints(files: ReadonlyMap<string, string>): string[] {
   const { options } = ts.parseJsonConfigFileContent(
     {
       extends: './dev/tsconfig/base.json',
@@ -32,7 +32,9 @@ function complaints(files: readonly string[]): string[] {
     ROOT,
   );
   // A checkout has no folder `lockstep`, and the compiler resolves no import in one that is missing.
-  const texts = new Map(files.map((file) => [join(ROOT, file.replace(/^lockstep\//, '')), block(file)]));
+  const texts = new Map(
+    [...files].map(([file, text]) => [join(ROOT, file.replace(/^lockstep\//, '')), text]),
+  );
   const host = ts.createCompilerHost(options);
   const fromDisk = host.getSourceFile.bind(host);
   host.fileExists = (path) => texts.has(path) || ts.sys.fileExists(path);
@@ -76,17 +78,26 @@ describe('the README and the manual', () => {
 
   it('have examples that compile in their intended folders', () => {
     const files = [
-      ...['ring.ts', 'ring-seeds.ts', 'ring.test.ts', 'history.ts'],
-      ...['lockstep/tickets.ts', 'lockstep/tickets.test.ts', 'unique-tickets.ts'],
-      'scenarios/properties/log-size.ts',
+      ...['ring.ts', 'history.ts', 'unique-tickets.ts', 'lockstep/tickets.ts', 'lockstep/tickets.test.ts'],
+      ...['leader-online.ts', 'leader-online.test.ts', 'ring.test.ts'],
     ];
-    expect(complaints(files)).toEqual([]);
+    const recipe = readFileSync(join(ROOT, 'scenarios/properties/README.md'), 'utf8');
+    const texts = new Map([
+      ...files.map((file) => [file, block(file)] as const),
+      ['run-spec.ts', example('run-spec.ts')],
+      ['scenarios/properties/log-size.ts', block('scenarios/properties/log-size.ts', recipe)],
+    ]);
+    expect(complaints(texts)).toEqual([]);
   });
 
   it('have examples that pass lint in their intended folders', async () => {
-    const files = ['ring.ts', 'ring-seeds.ts', 'ring.test.ts'];
-    const broken = await Promise.all(files.map((file) => brokenTypedRules(file, block(file))));
-    expect(broken).toEqual([[], [], []]);
+    // These are linted together, because the test imports the specification.
+    const [ring, test] = await Promise.all([
+      brokenTypedRules('ring.ts', block('ring.ts')),
+      brokenTypedRules('ring.test.ts', block('ring.test.ts')),
+      brokenTypedRules('run-spec.ts', example('run-spec.ts')),
+    ]);
+    expect({ ring, test }).toEqual({ ring: [], test: [] });
   });
 
   it('introduce a bug in a unique line, whose failure is found and reported as shown', async () => {
@@ -155,40 +166,11 @@ describe('the README and the manual', () => {
         encoding: 'utf8',
       },
     );
-    // This bundle has no source map, so it cannot name the code.
-    const withoutCode = (lines: string[]): string =>
-      lines.join('\n').replace(/ {2}Code that ran[^]*?\n\n/, '');
-    // A line with only an ellipsis stands for omitted steps.
-    const printed = withoutCode(timeless(report.stdout));
-    for (const excerpt of withoutCode(transcript('failure')).split('\n  …\n'))
+    // A line with only an ellipsis stands for omitted lines.
+    const printed = timeless(report.stdout).join('\n');
+    for (const excerpt of transcript('failure').join('\n').split('\n  …\n'))
       expect(printed).toContain(excerpt);
     sandbox.remove();
-  });
-
-  it('have an example of another protocol whose bug is found as shown', async () => {
-    const { outputFiles } = await build({
-      stdin: { contents: block('ring-seeds.ts'), resolveDir: ROOT, loader: 'ts' },
-      plugins: [
-        {
-          name: 'beside it',
-          setup(beside) {
-            beside.onResolve({ filter: /^\.\/ring\.js$/ }, () => ({ path: 'ring.ts', namespace: 'readme' }));
-            beside.onLoad({ filter: /./, namespace: 'readme' }, () => {
-              return { contents: block('ring.ts'), resolveDir: ROOT, loader: 'ts' };
-            });
-          },
-        },
-      ],
-      bundle: true,
-      platform: 'node',
-      write: false,
-    });
-    const { stdout } = spawnSync(process.execPath, ['-'], {
-      input: outputFiles[0]?.text ?? '',
-      encoding: 'utf8',
-    });
-    expect(stdout).toMatch(/^seed \d+: [abc] and [abc] hold the token\. /);
-    expect(pages).toContain(stdout.trim());
   });
 
   it('have a system whose bug is found, shrunk and fixed as shown', async () => {

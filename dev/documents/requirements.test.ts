@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import { readRequirements } from './testing/requirements-document.ts';
 
-const REQUIREMENTS = readRequirements(readFileSync('docs/requirements.md', 'utf8'));
+const REQUIREMENTS = readRequirements(readFileSync('scenarios/requirements.md', 'utf8'));
 
-describe('docs/requirements.md', () => {
+describe('scenarios/requirements.md', () => {
   it('has every requirement that a property states', () => {
     const stated = DEFAULT_SYSTEM.properties.flatMap(({ requirements }) => requirements);
     expect(REQUIREMENTS.map(({ id }) => id)).toEqual(expect.arrayContaining(stated));

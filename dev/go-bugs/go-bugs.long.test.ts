@@ -7,7 +7,7 @@ import outages from '../../examples/nats/outages.ts';
 import oldOneMember from './etcd-3.5.0/one-member.ts';
 import oldNats from './nats-2.10.20/system.ts';
 
-/** The rows of the table in docs/go-servers.md. */
+/** The rows of the table in README.md. */
 const BUGS = [
   ['etcd 18089', oldOneMember, oneMember, 2, /a watch skips no event/],
   ['etcd 15220', oldOneMember, oneMember, 4, /notification follows all earlier events/],

@@ -1,20 +1,32 @@
 #!/usr/bin/env bash
-# A gate for CI, to be copied and changed: docs/ci.md explains it.
+# A gate for CI, to be copied and changed: docs/testing.md explains it.
 #
 #   gate.sh commit   for each commit: what has failed before, then fresh seeds that the commit's hash decides
 #   gate.sh night    for each night: as many more seeds as the time allows
 #
 # It is started in the top folder. It continues after a failure, so that one build reports everything, and ends with the
-# most severe exit code.
+# most severe exit code: 130, 5, 3, 2, 1 and 4, in this order. Keep the folder of results as a build artifact.
+#
+# These environment variables change what it does. Their defaults are in the code below.
+#
+#   SIM           the command that starts Lockstep; in your own project, set it to `npx lockstep`
+#   SCENARIOS     the scenarios to run
+#   SEEDS         fresh seeds for each scenario
+#   NIGHT_TIME    real time for each scenario at night
+#   SHRINK_TIME   time limit for shrinking each kind of failure
+#   REGRESSIONS   the list of earlier failures: on each line the options of one run, and its cause after ` #`
+#   RESULTS       the folder of results, with JUnit XML in junit/, and traces and reports in out/
+#   COMMIT        decides the fresh seeds; for a pull request, set it to the last commit of the branch, because
+#                 the merge commit changes whenever the target branch does
+#   DAY           decides the nightly seeds, such as 20261130
 set -euo pipefail
 
-# Which runs; each can be set from outside.
 scenarios=${SCENARIOS:-chaos swarm membership dynamic-membership status-convergence}
-seeds=${SEEDS:-50}                                 # fresh seeds for each scenario
-night_time=${NIGHT_TIME:-30m}                      # for each scenario
-shrink_time=${SHRINK_TIME:-60s}                    # for each kind of failure
+seeds=${SEEDS:-50}
+night_time=${NIGHT_TIME:-30m}
+shrink_time=${SHRINK_TIME:-60s}
 regressions=${REGRESSIONS:-$(dirname "$0")/regressions.txt}
-results=${RESULTS:-results}                        # JUnit XML in results/junit; traces and reports in results/out
+results=${RESULTS:-results}
 read -r -a sim <<<"${SIM:-npm run -s sim --}"
 
 worst=0

@@ -1,4 +1,4 @@
-# To be copied to .github/workflows/lockstep.yml: docs/ci.md explains it.
+# To be copied to .github/workflows/lockstep.yml: docs/testing.md explains it.
 name: Lockstep
 
 on:

@@ -1,4 +1,4 @@
-# To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/ci.md explains it.
+# To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/testing.md explains it.
 .lockstep:
   image: node:24
   before_script:

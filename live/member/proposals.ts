@@ -61,7 +61,7 @@ export function readIndexExecutor<M extends MachineTypes>(
 export function noLeaderError(): RaftError {
   return new RaftError(
     'NO_LEADER',
-    'no leader responded in time, and nothing was written: try again, and check that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/recovery.md)',
+    'no leader responded in time, and nothing was written: try again, and check that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/live.md)',
   );
 }
 

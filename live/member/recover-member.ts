@@ -17,7 +17,7 @@ export type RecoverySettings = Pick<MemberSettings<MachineTypes>, 'folder' | 'id
 /**
  * Recovers from the permanent loss of the quorum: makes a stopped member the only member of a new cluster, with its
  * data. `confirm` receives what may be lost; if it returns false, nothing changes and the result is null. See
- * docs/recovery.md.
+ * docs/live.md.
  *
  * ```ts
  * await recoverMember(settings, ({ text }) => askOperator(text));

@@ -129,5 +129,5 @@ export async function successorIn(folder: string): Promise<Generation | null> {
 }
 
 function replacedText(folder: string, successor: Generation): string {
-  return `${folder} belongs to a cluster that ${generationText(successor)} has replaced. Keep the folder: it may hold writes that the new cluster lacks. To join the new cluster, give it another name and start again (docs/recovery.md)`;
+  return `${folder} belongs to a cluster that ${generationText(successor)} has replaced. Keep the folder: it may hold writes that the new cluster lacks. To join the new cluster, give it another name and start again (docs/live.md)`;
 }

@@ -21,7 +21,6 @@ const HEAD = `${PAGE.slice(0, PAGE.indexOf('## Packages'))}## Packages
 
 const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
-/** The page's last section is written by hand. */
 const TAIL = `
 ## Node's modules
 
@@ -34,8 +33,7 @@ ${unsupportedModuleHints()
   .join('\n')}
 
 New keys, and the random parts of signatures and encryption, follow from the seed.
-
-${/^## What differs from Node\n[^]*/m.exec(PAGE)?.[0] ?? ''}`;
+`;
 
 const INSTALLED = resolve('build/compatibility');
 beforeAll(() => {

@@ -128,7 +128,7 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
       `  in this run   ${seen}`,
       ...(event === null
         ? []
-        : ['For programs, use the version of Node that wrote the trace. Other causes: docs/determinism.md.']),
+        : ['For programs, use the version of Node that wrote the trace. Other causes: docs/debugging.md.']),
     ],
   });
 }

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { createBackend } from '../create-backend.ts';
-import { ROOT, block } from '../../dev/documents/testing/readme.ts';
+import { example } from '../../dev/documents/testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-/** The example of the documentation, which generates and simplifies its requests. */
-const ACCOUNT = block('account.ts', readFileSync(join(ROOT, 'docs/systems.md'), 'utf8'));
+/** An example that generates and simplifies its requests. */
+const ACCOUNT = example('account.ts');
 
 let sandbox: Sandbox;
 

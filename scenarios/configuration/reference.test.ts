@@ -2,13 +2,19 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import type { JsonSchema, Plain } from '../../sim/format/yaml/schema.ts';
+import { configurationReference } from '../schema/testing/scenario-reference.ts';
 import { plainConfiguration } from './configuration-schema.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 
-const REFERENCE = readFileSync(new URL('../../docs/configuration.md', import.meta.url), 'utf8');
-const EXAMPLES = [...REFERENCE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
+const REFERENCE = configurationReference(plainConfiguration.jsonSchema());
+const GUIDE = readFileSync(new URL('../../docs/configuration.md', import.meta.url), 'utf8');
+const EXAMPLES = [...GUIDE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
 
-describe('the reference of controllers’ files (docs/configuration.md)', () => {
+describe('the manual of controllers’ files', () => {
+  it('has a reference that matches the schema', async () => {
+    await expect(REFERENCE).toMatchFileSnapshot('../../docs/configuration-reference.md');
+  });
+
   it.each(keysOf(plainConfiguration.jsonSchema()))('lists the key %s in a table', (key) => {
     const rows = REFERENCE.split('\n').filter((line) => line.startsWith('|'));
     expect(rows.join('\n')).toMatch(new RegExp(`[\`.]${key}\\b`));

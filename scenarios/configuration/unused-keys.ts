@@ -51,7 +51,7 @@ export const UNUSED_RAFT_KEYS: readonly AnyField[] = [
     record('the queue of commands: { maxQueueSize }', [
       optional('maxQueueSize', count(1, 65_535), 'No effect: see maxPending. Default 250.'),
     ]),
-    "OpenZiti's queue of commands. No effect.",
+    "OpenZiti's queue of commands, with the key `maxQueueSize`. No effect.",
   ),
   optional('rateLimiter', anything, "OpenZiti's limit on commands. No effect."),
   optional('dialer', anything, 'How OpenZiti dials peers. No effect: messages need no connection here.'),

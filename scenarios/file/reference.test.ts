@@ -10,7 +10,7 @@ import type { JsonSchema, Plain } from '../../sim/format/yaml/schema.ts';
 const page = (name: string): string =>
   readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
 const GUIDE = page('scenario-format');
-const REFERENCE = page('scenario-reference') + page('configuration');
+const REFERENCE = page('scenario-reference') + page('configuration-reference');
 
 const EXAMPLES = [...GUIDE.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
 

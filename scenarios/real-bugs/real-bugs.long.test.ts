@@ -3,9 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isDetectedBy } from './testing/with-mutant.ts';
 
 const folder = new URL('.', import.meta.url);
-const [provoked = ''] = readFileSync(new URL('../../docs/real-bugs.md', import.meta.url), 'utf8').split(
-  '## Not yet',
-);
+const [provoked = ''] = readFileSync(new URL('README.md', import.meta.url), 'utf8').split('## Not yet');
 const rows = tableOf(provoked).map(([, , , properties = '', bugs = '', file = '']) => {
   return {
     properties: unquoted(properties).split(', '),
@@ -18,7 +16,7 @@ const breaks = rows.flatMap(({ properties, bugs, file }) =>
   properties.map((property, at) => ({ property, bug: bugs[at] ?? 'no bug', file })),
 );
 
-describe('docs/real-bugs.md', () => {
+describe('the table of real bugs in README.md', () => {
   it('has a table row for each test file that reproduces a real bug, and a test file for each row', () => {
     const cases = readdirSync(folder).filter(
       (name) => name.endsWith('.test.ts') && name !== 'real-bugs.long.test.ts',

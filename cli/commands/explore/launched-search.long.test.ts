@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { searchDocumentSchema } from '../../../reports/testing/search-schema.ts';
 import { LAUNCHER } from '../../process-host.ts';
-import { ROOT, manual } from '../../../dev/documents/testing/readme.ts';
+import { ROOT } from '../../../dev/documents/testing/readme.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'lockstep-search-'));
 afterAll(() => {
@@ -64,26 +64,47 @@ describe('Viewstamped Replication', { timeout: 0 }, () => {
   );
 });
 
+/** The known bugs that a search finds, each with its scenario and the steps of its counterexample. */
+const FOUND_BY_SEARCH = [
+  ['vote-twice-same-term', 'raft', 9],
+  ['vote-not-persisted', 'raft-restarts', 6],
+  ['vote-reset-on-same-term-stepdown', 'raft-restarts', 7],
+  ['stale-vote-response-counted', 'raft-restarts', 7],
+  ['prevote-counted-as-vote', 'raft', 4],
+  ['no-up-to-date-check', 'raft-restarts', 12],
+  ['reply-before-persist', 'raft-restarts', 8],
+  ['accept-lower-term-append', 'raft-restarts', 21],
+  ['no-prev-term-check', 'raft-restarts', 15],
+  ['truncate-on-match', 'raft-restarts', 13],
+  ['no-truncate-on-conflict', 'raft-restarts', 12],
+  ['append-without-skip', 'raft-restarts', 8],
+  ['append-vouches-for-own-tail', 'raft-restarts', 13],
+  ['commit-beyond-agreed', 'raft-restarts', 19],
+  ['leader-commits-alone', 'raft', 6],
+  ['leader-counts-unsynced-self', 'raft-restarts', 14],
+  ['install-older-snapshot', 'raft-snapshots', 22],
+  ['append-instead-of-snapshot-at-boundary', 'raft-snapshots', 12],
+  ['snapshot-loses-config', 'raft-membership', 27],
+  ['single-change-without-own-term-commit', 'raft-membership', 6],
+  ['two-changes-in-flight', 'raft-membership', 9],
+  ['config-not-rolled-back', 'raft-membership', 18],
+  ['learner-campaigns', 'raft-membership', 1],
+  ['lease-survives-transfer', 'raft-leases', 11],
+  ['lease-without-vote-guard', 'raft-leases', 21],
+  ['lease-starts-at-ack', 'raft-leases', 12],
+] as const;
+
 describe('the Raft core', { timeout: 0 }, () => {
-  const section = /## Found by search[^#]*/.exec(manual.get('docs/known-bugs.md') ?? '')?.[0] ?? '';
-  const rows = [...section.matchAll(/^\| `([\w-]+)` +\| `(raft[\w-]*)` +\| +(\d+) \|/gm)].map(
-    ([, ...cells]) => cells,
-  );
-
-  it("has at least twenty known bugs in the documentation's table of search results", () => {
-    expect(rows.length).toBeGreaterThanOrEqual(20);
-  });
-
-  it.each(rows)(
+  it.each(FOUND_BY_SEARCH)(
     'with the known bug %s fails in a search of the scenario %s after %s steps',
     async (mutant, scenario, steps) => {
       const found = await explored('--scenario', scenario, '--mutant', mutant);
-      expect(found.counterexample?.steps).toHaveLength(Number(steps));
+      expect(found.counterexample?.steps).toHaveLength(steps);
       await expectReplays(found, mutant);
     },
   );
 
-  it.each([...new Set(rows.map(([, scenario]) => scenario ?? ''))])(
+  it.each([...new Set(FOUND_BY_SEARCH.map(([, scenario]) => scenario))])(
     'without a bug shows no violation in a search of the scenario %s',
     async (scenario) => {
       const { document } = await launched('explore', '--out', out, '--scenario', scenario, '--for', '8s');

@@ -12,7 +12,7 @@ const sandbox = new Sandbox();
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
 const pathOf = (file: string): string => join(sandbox.directory, file);
 
-it('writes a service with PostgreSQL, beside the other example, whose bug is found as the README shows', async () => {
+it('writes a service with PostgreSQL, beside the other example, whose bug is found as the manual shows', async () => {
   await run('init', '--quiet');
   expect(await run('init', 'postgres')).toBe(0);
   expect(sandbox.stdout).toContain('npm install pg');

@@ -78,9 +78,7 @@ export async function sendControllerRequest(
   );
   if ('error' in response) {
     const { code, message } = response.error;
-    const notes = code.endsWith('NO_LEADER')
-      ? ['If most members are lost for good, see docs/recovery.md.']
-      : [];
+    const notes = code.endsWith('NO_LEADER') ? ['If most members are lost for good, see docs/live.md.'] : [];
     throw new CommandError('usage', message.startsWith(`${code}:`) ? message : `${code}: ${message}`, {
       notes,
     });
@@ -167,7 +165,7 @@ Examples:
 Any member accepts requests. If the cluster refuses, the exit code is 2. See docs/live.md.
 
 recover and restore make a stopped controller the only member of a new cluster: with its own
-data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/recovery.md.
+data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/live.md.
 `),
   read({ positionals: [name = '', controller], own: { learner, yes }, raw: { config } }) {
     if (config === undefined)

@@ -9,12 +9,9 @@ export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 /** The text of README.md. */
 export const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
 
-/**
- * The text of each manual page and of CONTRIBUTING.md, by path. docs/testing.md comes first, because another
- * page also shows a file `ring.ts`.
- */
+/** The text of each manual page and of CONTRIBUTING.md, by path. */
 export const manual: ReadonlyMap<string, string> = new Map(
-  ['docs/testing.md', ...readdirSync(join(ROOT, 'docs')).map((file) => `docs/${file}`), 'CONTRIBUTING.md']
+  [...readdirSync(join(ROOT, 'docs')).map((file) => `docs/${file}`), 'CONTRIBUTING.md']
     .filter((path) => path.endsWith('.md'))
     .map((path) => [path, readFileSync(join(ROOT, path), 'utf8')]),
 );
@@ -32,6 +29,11 @@ export function block(file: string, page = pages): string {
   );
   if (match?.[1] === undefined) throw new Error(`no page has a block for ${file}`);
   return match[1];
+}
+
+/** Returns the text of a file in `examples/`. */
+export function example(file: string): string {
+  return readFileSync(join(ROOT, 'examples', file), 'utf8');
 }
 
 /** Returns the lines of a named command transcript in the manual, without elapsed times. */

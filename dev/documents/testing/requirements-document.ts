@@ -1,4 +1,4 @@
-/** One requirement from docs/requirements.md. */
+/** One requirement from scenarios/requirements.md. */
 interface Requirement {
   readonly id: string;
   /** The files and folders that implement the requirement, as paths from the repository's root. */
@@ -12,7 +12,7 @@ interface Requirement {
 const ID = /^(?:S\d\.\d|C\d)$/;
 
 /**
- * Parses the tables of docs/requirements.md. Each row has an id, the implementing files, and the properties
+ * Parses the tables of scenarios/requirements.md. Each row has an id, the implementing files, and the properties
  * and tests that check it.
  */
 export function readRequirements(text: string): readonly Requirement[] {

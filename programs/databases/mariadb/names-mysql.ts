@@ -41,7 +41,7 @@ export function warnOfMysql(root: string, schema: readonly SchemaFile[]): void {
   if (evidence === null) return;
   warned.add(root);
   process.emitWarning(
-    `${evidence}, but Lockstep runs MariaDB, not MySQL. They differ in JSON, collations, some syntax and details of locking, so confirm a finding on MySQL. See docs/mariadb.md`,
+    `${evidence}, but Lockstep runs MariaDB, not MySQL. They differ in JSON, collations, some syntax and details of locking, so confirm a finding on MySQL. See docs/databases.md`,
     { code: 'LOCKSTEP_MYSQL' },
   );
 }

@@ -32,7 +32,7 @@ type SchemaNodes = Readonly<Record<string, SchemaNode>>;
 
 /** The keys that another page describes, with links to it. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
-  'cluster.config': '[settings](configuration.md)',
+  'cluster.config': '[settings](configuration-reference.md)',
 };
 
 /** The display names of the values whose schema is a regular expression. */
@@ -61,6 +61,7 @@ export function scenarioReference(schema: JsonSchema): string {
   const keys = Object.entries((schema as SchemaNode).properties ?? {});
   const sections = keys.filter(([, part]) => isSection(part));
   return [
+    generatedBy('scenarios/schema'),
     '# Reference of scenario files',
     'Every key of a [scenario file](scenario-format.md), which explains how values are written. The page is generated from the [schema](../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
     '## The file',
@@ -82,6 +83,36 @@ export function scenarioReference(schema: JsonSchema): string {
   ]
     .join('\n\n')
     .concat('\n');
+}
+
+/** Generates `docs/configuration-reference.md`, which lists every key of a controller's file. */
+export function configurationReference(schema: JsonSchema): string {
+  const rowsOf = (path: string, parts: SchemaNodes): string[][] =>
+    Object.entries(parts).flatMap(([key, part]) => {
+      if (part.properties !== undefined) return rowsOf(`${path}${key}.`, part.properties);
+      // A key without a type is validated by OpenZiti's rules, and not by the schema.
+      const hasType = (part.type ?? part.enum ?? part.anyOf) !== undefined;
+      return [row(`${path}${key}`, part, hasType ? describeValues(part) : 'as in OpenZiti')];
+    });
+  // `cluster` is another name of `raft`.
+  const keys = Object.entries((schema as SchemaNode).properties ?? {}).filter(([key]) => key !== 'cluster');
+  const head = ['key', 'takes', 'meaning', 'default'];
+  return [
+    generatedBy('scenarios/configuration/reference'),
+    "# Reference of controllers' files",
+    "Every key of a [controller's configuration](configuration.md). The section `raft` can also be called `cluster`. The defaults and effects are those of a simulation; [real controllers](live.md) also use their addresses, certificates and data directory. OpenZiti ignores [some of these keys](openziti.md).",
+    ...keys.flatMap(([key, { properties }]) =>
+      properties === undefined ? [] : [`## ${key}`, table(head, rowsOf('', properties))],
+    ),
+    '## Other sections',
+    table(head, rowsOf('', Object.fromEntries(keys.filter(([, part]) => part.properties === undefined)))),
+  ]
+    .join('\n\n')
+    .concat('\n');
+}
+
+function generatedBy(tests: string): string {
+  return `<!-- Generated from the source; do not edit. To renew: npx vitest run ${tests} --update -->`;
 }
 
 function isSection({ properties, items }: SchemaNode): boolean {
