@@ -49,7 +49,9 @@ export interface Subcommand<R extends Request = Request> extends Action<R> {
   readonly options?: readonly (readonly [flags: string, about: string])[];
   /** The top-level options that the subcommand accepts. */
   readonly accepts: readonly (keyof RawOptions)[];
-  /** The text below the subcommand's help: further options, examples and exit codes. */
+  /** The descriptions of those top-level options that mean something else here than in a run. */
+  readonly describes?: Readonly<Partial<Record<keyof RawOptions, string>>>;
+  /** The text below the subcommand's options: examples and exit codes. */
   readonly help?: string;
   /**
    * Converts the raw arguments to a request.

@@ -1,19 +1,20 @@
 import { withActualCommand } from '../../reports/index.ts';
 
-/** The commands for the main uses, with which `--help` begins. */
-export const MAIN_USES = withActualCommand(`Test the built-in controller cluster (docs/getting-started.md):
-  npm run sim -- --seed 42                         one run with faults, and its verdict
-Test your Node service (docs/test-a-service.md):
-  npm run sim -- check -- npm run test:e2e         find races, with the requests of your tests
-  npm run sim -- init postgres                     create an example service with PostgreSQL
-Test your protocol (docs/test-a-protocol.md):
-  npm run sim -- init                              create an example, lockstep/tickets.ts
-  npm run sim -- --system FILE --seeds 1..200      run it, or your own system, with 200 seeds
-After a failure (docs/debugging.md):
-  npm run sim -- replay FILE                       repeat the run from its trace, event by event`);
+/** The introduction with which `--help` begins. */
+export const MAIN_USES =
+  withActualCommand(`Runs a system on a virtual clock, injects faults, and checks properties. One seed gives one run.
 
-/** The examples and exit codes that follow the options in `--help`. */
-export const EXAMPLES = withActualCommand(`More examples:
+Examples:
+  npm run sim -- --seed 42                         test the built-in Raft cluster
+  npm run sim -- check --in-place -- npm test      find races in your Node service
+  npm run sim -- init                              create an example of a protocol`);
+
+/** The last lines of `--help`. */
+export const MORE_HELP = `The command "help run" prints all options of runs and campaigns, and the exit codes.
+"help COMMAND" prints those of a command. The manual starts at docs/README.md.`;
+
+/** The examples and exit codes that follow the options in `help run`. */
+export const EXAMPLES = withActualCommand(`Examples:
   npm run sim -- --seed 42 --scenario isolation    another scenario of the controller cluster
   npm run sim -- --scenario ./mine.yaml --trace    your own scenario, with a random seed and a trace
   npm run sim -- --seeds 1..2000                   a campaign over two thousand fault plans, on all
@@ -25,13 +26,9 @@ export const EXAMPLES = withActualCommand(`More examples:
                                                    sometimes in list properties)
   npm run sim -- --seed 1 --scenario slow-network --config ctrl1.yaml
                                                    test your controllers' settings
-  npm run sim -- check-config ctrl1.yaml           validate that file and print its settings
-  npm run sim -- check-history h.jsonl --model kv  check a client history for linearizability
   npm run -s sim -- --seeds 1..200 --json          machine-readable output
   npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/testing.md)
   npm run sim -- --seeds 1..50 --mutant no-noop    check that a known bug is found
-  npm run sim -- replay reports/out/chaos-17/trace.jsonl
-                                                   replay a failure, event by event
 
 When a property is violated, Lockstep prints the expected and actual values, the events that led to
 the violation and the replay command, and saves the report and the trace in reports/out.

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { ParsedArguments } from './read-request.ts';
-import { readArguments } from '../testing/read-arguments.ts';
+import { runOptions } from '../options/run-options.ts';
+import { SUBCOMMANDS, readArguments } from '../testing/read-arguments.ts';
 
 const conditions = { version: '1.2.3', colours: false };
 const run = {
@@ -266,24 +267,39 @@ describe('help and version', () => {
     await expect(reading.kind === 'help' ? reading.text : '').toMatchFileSnapshot(`../golden/${name}.txt`);
   });
 
-  it('shows the main uses and their options in the first 25 lines', () => {
-    const reading = read('--help');
-    const firstScreen = reading.kind === 'help' ? reading.text.split('\n').slice(0, 25).join('\n') : '';
-    for (const text of [
-      '--seed 42',
-      'check -- ',
-      ' init ',
-      'replay FILE',
-      '--seeds <A..B>',
-      '--system <FILE>',
-    ])
-      expect(firstScreen).toContain(text);
+  const helpText = (...argv: string[]): string => {
+    const reading = read(...argv);
+    if (reading.kind !== 'help') throw new Error(`${argv.join(' ')} prints no help`);
+    return reading.text;
+  };
+  const flagsIn = (text: string): string[] =>
+    [...text.matchAll(/^ {2}(--[a-z-]+)(?: [<[]\S+)?(?: {2}|$)/gm)].map(([, flag = '']) => flag);
+
+  it('fits into 40 lines of 100 columns, and names every command', () => {
+    const lines = helpText('--help').trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(40);
+    expect(lines.filter((line) => line.length > 100)).toEqual([]);
+    for (const { name } of SUBCOMMANDS) expect(lines).toContainEqual(expect.stringMatching(`^  ${name} `));
   });
 
-  it('fits into 100 columns', () => {
-    const reading = read('--help');
-    const lines = reading.kind === 'help' ? reading.text.split('\n') : [];
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
+  it('prints the other options of a run for help run', async () => {
+    const text = helpText('help', 'run');
+    const visible = runOptions().filter(({ hidden }) => !hidden);
+    expect(flagsIn(text)).toEqual(visible.map(({ long }) => long));
+    await expect(text).toMatchFileSnapshot('../golden/help-run.txt');
+  });
+
+  it('prints the same text for the command help as for the option', () => {
+    expect(helpText('help')).toBe(helpText('--help'));
+    expect(helpText('help', 'check')).toBe(helpText('check', '--help'));
+  });
+
+  it.each(SUBCOMMANDS)('lists each option that $name accepts', ({ name, options = [], accepts }) => {
+    const own = options.map(([flags]) => flags.split(' ')[0]);
+    const shared = runOptions()
+      .filter((option) => !option.hidden && accepts.some((key) => key === option.attributeName()))
+      .map(({ long }) => long);
+    expect(new Set(flagsIn(helpText(name, '--help')))).toEqual(new Set([...own, ...shared]));
   });
 
   it('prints the version', () => {
@@ -350,6 +366,9 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['--seed', '1', '--resume'], /^--resume requires a campaign: add its --seeds or --for$/],
     [['--seeds', '1..2', '--trace'], /^--trace is for one run, not for --seeds/],
     [['--for', '1m', '--trace'], /^--trace is for one run, not for --for/],
+    [['help', 'chek'], /^help takes a command: did you mean check\?$/],
+    [['help', 'xyzzy'], /^help takes one of run, campaign, init, check, /],
+    [['help', 'ctl', 'list'], /^help takes one command/],
     [['lst'], /^unknown command 'lst': did you mean list\?$/],
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
     [

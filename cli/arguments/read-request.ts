@@ -4,8 +4,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { CAMPAIGN } from '../commands/campaign/campaign-command.ts';
 import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
-import type { ListedSubcommand } from './subcommands.ts';
-import { EXAMPLES, MAIN_USES } from './examples.ts';
+import { configureOverview, configureSubcommandHelp, writeHelp } from './help.ts';
 import {
   rejectOtherOptions,
   rejectRepeatedOptions,
@@ -37,7 +36,7 @@ export interface ParserOptions {
   /** Whether help may be coloured. */
   readonly colours: boolean;
   /** The result of `loadSubcommands` for the arguments. */
-  readonly subcommands: readonly ListedSubcommand[];
+  readonly subcommands: readonly Subcommand[];
 }
 
 /**
@@ -73,7 +72,8 @@ export function readRequest(argv: readonly string[], conditions: ParserOptions):
       json: argv.includes('--json'),
     };
   }
-  if (found.parsed === undefined) throw new Error('no command handled the arguments');
+  // Only the command `help` ends without a request.
+  if (found.parsed === undefined) return { kind: 'help', text, json: argv.includes('--json') };
   return { kind: 'request', ...found.parsed };
 }
 
@@ -82,16 +82,10 @@ function commandLine(
   take: (parsed: ParsedRequest) => void,
 ): Command {
   const program = new Command(COMMAND)
-    .description(
-      'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +
-        'injects faults, and checks every property after every event. The same seed gives the same run.\n\n' +
-        MAIN_USES,
-    )
-    .usage('[options] | COMMAND [FILE]')
+    .usage('[options] | COMMAND [options]')
     .helpCommand(false)
-    .argument('[word...]')
-    .configureHelp({ visibleArguments: () => [], styleTitle: bold, subcommandTerm: nameAndArguments })
-    .addHelpText('after', `\n${EXAMPLES}`);
+    .argument('[word...]');
+  configureOverview(program);
   for (const option of runOptions()) program.addOption(option);
   program
     .optionsGroup('Other options:')
@@ -99,6 +93,10 @@ function commandLine(
     .helpOption('-h, --help', 'print this help');
   rejectRepeatedOptions(program);
   program.action((args: string[]) => {
+    if (args[0] === 'help') {
+      writeHelp(program, args.slice(1));
+      return;
+    }
     const raw = program.opts<RawOptions>();
     // The word `campaign` is optional, because the options already imply it.
     const [first] = args[0] === 'campaign' ? args.slice(1) : args;
@@ -109,10 +107,7 @@ function commandLine(
     take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
   });
 
-  for (const subcommand of subcommands) {
-    program.commandsGroup(subcommand.heading);
-    addSubcommand(subcommand, program, take);
-  }
+  for (const subcommand of subcommands) addSubcommand(subcommand, program, take);
   return program;
 }
 
@@ -121,15 +116,11 @@ function addSubcommand(
   program: Command,
   take: (parsed: ParsedRequest) => void,
 ): void {
-  const { name, about, positionals = [], options = [], accepts, help } = subcommand;
-  const command = program
-    .command(name)
-    .description(about)
-    .helpOption('-h, --help', 'print this help')
-    .configureHelp({ styleTitle: bold });
+  const { name, about, positionals = [], options = [], accepts } = subcommand;
+  const command = program.command(name).description(about);
   for (const argument of positionals) command.argument(...argument);
   for (const option of options) command.option(...option);
-  if (help !== undefined) command.addHelpText('after', `\n${help}`);
+  configureSubcommandHelp(command, subcommand, program);
   rejectRepeatedOptions(command);
   command.action(() => {
     rejectOtherOptions(name, program, accepts);
@@ -137,16 +128,4 @@ function addSubcommand(
     const parsed = subcommand.read({ positionals: command.args, own: command.opts(), raw });
     take({ request: { command: name, ...parsed, ...showOptionsOf(raw) }, action: subcommand });
   });
-}
-
-/** Formats a subcommand's name and arguments for the list in `--help`. */
-function nameAndArguments(command: Command): string {
-  const named = command.registeredArguments.map((each) =>
-    each.required ? `<${each.name()}>` : `[${each.name()}]`,
-  );
-  return [command.name(), ...named].join(' ');
-}
-
-function bold(title: string): string {
-  return `\u001b[1m${title}\u001b[22m`;
 }

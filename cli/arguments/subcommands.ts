@@ -1,55 +1,45 @@
 import type { Subcommand } from '../subcommand.ts';
 
-/** A subcommand, with the heading under which the help lists it. */
-export interface ListedSubcommand extends Subcommand {
-  readonly heading: string;
-}
-
-/** The function that loads each subcommand, by heading and name. The most common ones come first. */
-const LOADERS: Readonly<Record<string, Readonly<Record<string, () => Promise<Subcommand>>>>> = {
-  'Commands that set up and run tests:': {
-    init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
-    check: async () => (await import('../commands/check-command.ts')).CHECK,
-    list: async () => (await import('../commands/list.ts')).LIST,
-    explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
-    try: async () => (await import('../commands/try/try-package.ts')).TRY,
-    'check-history': async () => (await import('../commands/history/check-history.ts')).CHECK_HISTORY,
-    mutants: async () => (await import('../commands/mutants/find-mutants.ts')).MUTANTS,
-  },
-  'Commands that examine a failure:': {
-    replay: async () => (await import('../commands/replay/replay-command.ts')).REPLAY,
-    show: async () => (await import('../commands/replay/show-trace.ts')).SHOW,
-    why: async () => (await import('../commands/replay/why-command.ts')).WHY,
-    explain: async () => (await import('../commands/explain/explain-command.ts')).EXPLAIN,
-  },
-  'Commands for campaigns on several machines:': {
-    merge: async () => (await import('../commands/campaign/merge-command.ts')).MERGE,
-    worker: async () => (await import('../commands/campaign/worker-command.ts')).WORKER,
-  },
-  'Commands for controllers on real machines:': {
-    'check-config': async () => (await import('../commands/check-config.ts')).CHECK_CONFIG,
-    cluster: async () => (await import('../commands/live/run-cluster.ts')).CLUSTER,
-    controller: async () => (await import('../commands/live/run-controller.ts')).CONTROLLER,
-    ctl: async () => (await import('../commands/live/controller-request.ts')).CTL,
-    'replay-recording': async () => (await import('../commands/live/replay-recordings.ts')).REPLAY_RECORDING,
-  },
+/** The function that loads each subcommand, by name. The most common ones come first. */
+const LOADERS: Readonly<Record<string, () => Promise<Subcommand>>> = {
+  // Commands that set up and run tests.
+  init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
+  check: async () => (await import('../commands/check-command.ts')).CHECK,
+  list: async () => (await import('../commands/list.ts')).LIST,
+  explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
+  try: async () => (await import('../commands/try/try-package.ts')).TRY,
+  'check-history': async () => (await import('../commands/history/check-history.ts')).CHECK_HISTORY,
+  mutants: async () => (await import('../commands/mutants/find-mutants.ts')).MUTANTS,
+  // Commands that examine a failure.
+  replay: async () => (await import('../commands/replay/replay-command.ts')).REPLAY,
+  show: async () => (await import('../commands/replay/show-trace.ts')).SHOW,
+  why: async () => (await import('../commands/replay/why-command.ts')).WHY,
+  explain: async () => (await import('../commands/explain/explain-command.ts')).EXPLAIN,
+  // Commands for campaigns on several machines.
+  merge: async () => (await import('../commands/campaign/merge-command.ts')).MERGE,
+  worker: async () => (await import('../commands/campaign/worker-command.ts')).WORKER,
+  // Commands for controllers on real machines.
+  'check-config': async () => (await import('../commands/check-config.ts')).CHECK_CONFIG,
+  cluster: async () => (await import('../commands/live/run-cluster.ts')).CLUSTER,
+  controller: async () => (await import('../commands/live/run-controller.ts')).CONTROLLER,
+  ctl: async () => (await import('../commands/live/controller-request.ts')).CTL,
+  'replay-recording': async () => (await import('../commands/live/replay-recordings.ts')).REPLAY_RECORDING,
 };
 
 /** The names of all subcommands, in the order of the help. */
-export const SUBCOMMAND_NAMES: readonly string[] = Object.values(LOADERS).flatMap(Object.keys);
+export const SUBCOMMAND_NAMES: readonly string[] = Object.keys(LOADERS);
 
-/** Matches the help option. Its short form may begin a group of options, as in `-hV`. */
-const HELP = /^(?:-h|--help$)/;
+/** Matches the help command or option. Its short form may begin a group of options, as in `-hV`. */
+const HELP = /^(?:-h|(?:--)?help$)/;
 
 /**
  * Loads the subcommands that are needed to parse these arguments: all for the help, and otherwise those whose
  * name occurs. If that name is only the value of an option, the subcommand is loaded but not used.
  */
-export async function loadSubcommands(argv: readonly string[]): Promise<readonly ListedSubcommand[]> {
+export async function loadSubcommands(argv: readonly string[]): Promise<readonly Subcommand[]> {
   const needsAll = argv.some((argument) => HELP.test(argument));
-  const loaded: ListedSubcommand[] = [];
-  for (const [heading, loaders] of Object.entries(LOADERS))
-    for (const [name, load] of Object.entries(loaders))
-      if (needsAll || argv.includes(name)) loaded.push({ ...(await load()), heading });
+  const loaded: Subcommand[] = [];
+  for (const [name, load] of Object.entries(LOADERS))
+    if (needsAll || argv.includes(name)) loaded.push(await load());
   return loaded;
 }

@@ -43,17 +43,21 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
     ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
   ],
-  accepts: [...OUTPUT_OPTIONS, 'system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep'],
-  help: withActualCommand(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
---junit, --json, --quiet, --verbose (with minor findings), --keep (write the experiment of each
-finding beside the system, as a regression test).
-
-Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
+  accepts: ['system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep', ...OUTPUT_OPTIONS],
+  describes: {
+    system: `the system's module (default: ${USUAL_SYSTEM})`,
+    for: 'time limit (default: 2m; with --in-place, 5m)',
+    jobs: 'parallel experiments (default: number of processors)',
+    shard: 'run only shard K of N of the experiments',
+    verbose: 'also print the minor findings, and all calls of each finding',
+    keep: 'write the experiment of each finding beside the system, as a regression test',
+  },
+  help: withActualCommand(`Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
 Without a test command, the requests are those of the system's flow, of the last recording, or of
 the system's requests. See docs/check.md.
 
-With --in-place, nothing is simulated, no system is needed, and --for is 5m by default. See
-docs/check.md.
+With --in-place, nothing is simulated, and no system is needed. First read docs/check-data.md,
+which says what can reach your data.
 
 Examples:
   npm run sim -- check --in-place -- npm test

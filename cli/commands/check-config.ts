@@ -63,9 +63,7 @@ export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
   positionals: [['<file>', "a controller's YAML"]],
   takes: "the controller's configuration: check-config ctrl1.yaml",
   accepts: OUTPUT_OPTIONS,
-  help: withActualCommand(`Also accepted: --json, --quiet, --verbose.
-
-Example:
+  help: withActualCommand(`Example:
   npm run sim -- check-config /etc/ziti/ctrl1.yaml
 
 Reads an unmodified OpenZiti file. If it is valid, the exit code is 0, and the effective settings are

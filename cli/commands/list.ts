@@ -60,11 +60,9 @@ export const LIST: Subcommand<ListRequest> = {
   name: 'list',
   about: 'list scenarios, properties and mutants',
   positionals: [['[subject]', 'scenarios, properties or mutants']],
-  accepts: [...OUTPUT_OPTIONS, 'system'],
-  help: withActualCommand(`Also accepted: --system (list those of your own system), --json, --quiet (names only),
---verbose.
-
-Examples:
+  accepts: ['system', ...OUTPUT_OPTIONS],
+  describes: { system: 'list those of your own system', quiet: 'print only the names' },
+  help: withActualCommand(`Examples:
   npm run sim -- list
   npm run -s sim -- list properties --json
 `),

@@ -3,6 +3,9 @@ import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import { DEFAULT_SEEDS } from './run-or-campaign.ts';
 
+/** The heading of the few options that `--help` lists, each in one line. `help run` lists all. */
+export const COMMON_OPTIONS = 'Common options:';
+
 /** Returns the options of the top-level command, in the order of the help. Each subcommand accepts some of them. */
 export function runOptions(): Option[] {
   return Object.entries(optionsByHeading()).flatMap(([heading, options]) =>
@@ -12,24 +15,18 @@ export function runOptions(): Option[] {
 
 function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
   return {
-    'Common options:': [
+    [COMMON_OPTIONS]: [
       new Option(
         '--seed [SEED]',
-        "one run; an integer from 0 to 2^53−1 or any string (default: the scenario's seed, or random)",
+        "one run, from an integer or any string (default: the scenario's, or random)",
       ),
       new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
-      new Option(
-        '--system <FILE>',
-        'your own system: a module such as ./lock.ts (see docs/systems.md; docs/programs.md for a Node service)',
-      ),
+      new Option('--system <FILE>', 'your own system: a module such as ./lock.ts (see docs/systems.md)'),
       new Option(
         '--scenario <NAME>',
         `a name from list scenarios, or the path of a YAML file (default: ${DEFAULT_SYSTEM.catalogue.standard})`,
       ),
-      new Option(
-        '--report',
-        'write the HTML report and trace even if the run passes; or the HTML report of a campaign',
-      ),
+      new Option('--report', 'write the HTML report, also of a passing run or of a campaign'),
       new Option('--verbose', 'print detailed tables before the summary'),
     ],
     'Options that change a run:': [
@@ -62,18 +59,19 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       ),
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),
-      new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge), or of a check'),
+      new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge)'),
       new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/testing.md)'),
     ],
-    'Options for failures and outages:': [
+    'Options for failures:': [
       new Option('--no-shrink', 'do not shrink failures to a minimal run'),
       new Option(
         '--shrink-for <TIME>',
         'time limit for shrinking each failure (default: a fixed amount of simulated work; 60s with a database)',
       ),
       new Option('--keep', 'store each shrunk failure as a regression test that your test runner finds'),
-      new Option('--explain', 'find the faults that made clients wait (see explain)'),
-      new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)'),
+      // The command `explain` replaces these two.
+      new Option('--explain', 'find the faults that made clients wait (see explain)').hideHelp(),
+      new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)').hideHelp(),
     ],
     'Options for output:': [
       new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),

@@ -50,7 +50,7 @@ function brokenLinks(path: string, page: string): readonly string[] {
 
 /** Reduces a command to one short run, so that the test is fast. */
 function shortened(argv: readonly string[]): string[] {
-  if (/^(?:list|check-|replay|show|init|--help)/.test(argv[0] ?? '')) return [...argv];
+  if (/^(?:list|check-|replay|show|init|help|--help)/.test(argv[0] ?? '')) return [...argv];
   if (argv[0] === 'explain') return [...argv, '--duration', '1s'];
   if (argv[0] === 'explore')
     return argv.includes('--depth') ? argv.with(argv.indexOf('--depth') + 1, '3') : [...argv, '--depth', '5'];

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { command } from '../../cli/command.ts';
+import { readArguments } from '../../cli/testing/read-arguments.ts';
 import { commandLine } from '../../live/testing/long-command.ts';
 import { inRepository } from '../../live/testing/repository.ts';
 import { createBackend } from '../../runner/create-backend.ts';
@@ -77,14 +78,19 @@ it('the exit code is 130 after Ctrl-C, and 5 for an internal error', async () =>
   expect(await command(['--scenario', './raft.yaml'], host, createBackend(host))).toBe(5);
 });
 
-it('each command still has every released option', async () => {
-  const missing: string[] = [];
-  for (const line of linesOf('../options.txt')) {
-    const [, name = '', option = ''] = /^([a-z-]* ?)(--.*)$/.exec(line) ?? [];
-    await typed([...name.split(' ').filter(Boolean), '--help']);
-    if (!sandbox.stdout.includes(option)) missing.push(line);
-  }
-  expect(missing).toEqual([]);
+it('each command still has every released option', () => {
+  // The help omits some options, so ask the parser. Another error, such as a missing value, shows that it knows one.
+  const isUnknown = (line: string): boolean => {
+    try {
+      readArguments(line.replace(/ [<[].*/, '').split(' '), { version: '', colours: false });
+      return false;
+    } catch (error) {
+      return /unknown (?:option|command)|cannot be used with/.test(String(error));
+    }
+  };
+  const released = linesOf('../options.txt').filter((line) => line.includes('--'));
+  expect(isUnknown('check --no-such-option')).toBe(true);
+  expect(released.filter(isUnknown)).toEqual([]);
 });
 
 it('the package has every entry point, and the command', () => {

@@ -53,10 +53,9 @@ export const MERGE: Subcommand<Request & MergeRequest & JunitOptions> = {
   about: 'combine the results of a campaign split with --shard',
   positionals: [['<file...>', 'the shard files, or a folder that contains them']],
   takes: 'the files that --shard has written: merge reports/out/*-of-16.json',
-  accepts: [...OUTPUT_OPTIONS, 'junit', 'report', 'out'],
-  help: withActualCommand(`Also accepted: --report (HTML report of the whole campaign), --out, --junit, --json, --quiet, --verbose.
-
-Example:
+  accepts: ['junit', 'report', 'out', ...OUTPUT_OPTIONS],
+  describes: { report: 'write the HTML report of the whole campaign' },
+  help: withActualCommand(`Example:
   npm run sim -- --seeds 1..1600 --shard 3/16      on the third of sixteen machines
   npm run sim -- merge reports/out/*-of-16.json    the same result as on one machine
 `),

@@ -13,9 +13,8 @@ export const WORKER: Subcommand<Request & WorkerRequest & { readonly mutant: str
   name: 'worker',
   about: 'execute runs for campaigns started with --queue',
   accepts: ['queue', 'jobs', 'mutant', 'quiet'],
-  help: withActualCommand(`Also accepted: --queue (required), --jobs (default: all processors), --mutant, --quiet.
-
-Example:
+  describes: { queue: 'the URL of the queue (required)' },
+  help: withActualCommand(`Example:
   npm run sim -- --seeds 1..1000000 --queue redis://server:6379     on one machine
   npm run sim -- worker --queue redis://server:6379                 on any number of others
 

@@ -59,7 +59,6 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
   about: 'find the faults that made clients wait in a run',
   positionals: [['[run]', 'its trace.jsonl, its scenario, or a module that defines a system']],
   accepts: [
-    ...OUTPUT_OPTIONS,
     'seed',
     'scenario',
     'system',
@@ -72,12 +71,13 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'explainFor',
     'out',
     'report',
+    ...OUTPUT_OPTIONS,
   ],
-  help: withActualCommand(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config, --mutant and --upgrade-from,
-as for a run; --for or --explain-for (time limit; default: 30s), --report (write the HTML report
-of the run, with the explanation), --out, --json, --quiet.
-
-Examples:
+  describes: {
+    for: 'time limit (default: 30s)',
+    report: 'write the HTML report of the run, with the explanation',
+  },
+  help: withActualCommand(`Examples:
   npm run sim -- explain --seed 42
   npm run sim -- explain ./mine.yaml --seed 1 --for 1m
   npm run sim -- explain reports/out/chaos-17/trace.jsonl

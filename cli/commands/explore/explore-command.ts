@@ -43,9 +43,14 @@ export const EXPLORE: Subcommand<Request & ExploreRequest> = {
     ['--strategy <NAME>', 'breadth, walks, or both (default)'],
     ['--no-reduction', 'disable symmetry and partial-order reduction'],
   ],
-  accepts: [...OUTPUT_OPTIONS, 'system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out'],
-  help: withActualCommand(`Also accepted: --system, --scenario, --for (default: 60s), --jobs, --seed (of the walks; default: 1),
---properties, --mutant, --out, --json, --quiet. A system can have other defaults: see docs/explore.md.
+  accepts: ['system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out', ...OUTPUT_OPTIONS],
+  describes: {
+    scenario: 'a scenario file of your own system, or a search of the Raft core (see below)',
+    seed: 'the seed of the random walks (default: 1)',
+    for: 'time limit (default: 60s)',
+    jobs: 'threads of the search (default: number of processors)',
+  },
+  help: withActualCommand(`A system can have other defaults: see docs/explore.md.
 
 --scenario takes a scenario file of your own system, or one of these, for the Raft core:
   ${NAMES.join(', ')}

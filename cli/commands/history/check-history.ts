@@ -162,9 +162,7 @@ export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
     ['--steps <N>', 'max steps of the search (default: 50,000,000)'],
   ],
   accepts: OUTPUT_OPTIONS,
-  help: withActualCommand(`Also accepted: --json, --quiet, --verbose.
-
-Example:
+  help: withActualCommand(`Example:
   npm run sim -- check-history history.jsonl --model cas-register
 
 The file lists the events in order. As JSON, one per line:

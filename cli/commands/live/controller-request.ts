@@ -153,10 +153,9 @@ export const CTL: Subcommand<CtlRequest> = {
     ['--learner', 'with add: add it as a non-voter'],
     ['--yes', 'with recover and restore: skip the confirmation'],
   ],
-  accepts: [...OUTPUT_OPTIONS, 'config'],
-  help: withActualCommand(`It needs --config: the YAML of a controller that runs on this machine. Also accepted: --json, --quiet.
-
-Examples:
+  accepts: ['config', ...OUTPUT_OPTIONS],
+  describes: { config: 'the YAML of a controller that runs on this machine (required)' },
+  help: withActualCommand(`Examples:
   npm run sim -- ctl list --config ctrl1.yml
   npm run sim -- ctl add tls:ctrl4.example:6262 --config ctrl1.yml
   npm run sim -- ctl transfer-leadership ctrl2 --config ctrl1.yml

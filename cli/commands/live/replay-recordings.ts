@@ -161,10 +161,9 @@ export const REPLAY_RECORDING: Subcommand<ReplayRecordingRequest> = {
   about: 'replay the recordings of live controllers and compare step by step',
   positionals: [['<file...>', 'files written by controller --record']],
   takes: 'files written by controller --record: replay-recording ctrl1.jsonl',
-  accepts: [...OUTPUT_OPTIONS, 'trace', 'out'],
-  help: withActualCommand(`Also accepted: --trace (one trace of all of them, for the command show), --out, --json, --quiet.
-
-Example:
+  accepts: ['trace', 'out', ...OUTPUT_OPTIONS],
+  describes: { trace: 'write one trace of all recordings, for the command show' },
+  help: withActualCommand(`Example:
   npm run sim -- controller --config ctrl1.yml --record ctrl1.jsonl
   npm run sim -- replay-recording ctrl1.jsonl ctrl2.jsonl ctrl3.jsonl --trace
 

@@ -71,9 +71,8 @@ export const CONTROLLER: Subcommand<ControllerRequest> = {
   about: 'run one controller of a cluster on this machine, until Ctrl-C',
   options: [['--record <FILE>', 'record each of its steps, for replay-recording']],
   accepts: ['config'],
-  help: withActualCommand(`It needs --config: the controller's YAML, which is OpenZiti's.
-
-Example:
+  describes: { config: "the controller's YAML, in OpenZiti's format (required)" },
+  help: withActualCommand(`Example:
   npm run sim -- controller --config ctrl1.yml
 
 The controller is the one that is simulated, on real sockets, clocks and disks. See docs/live.md.

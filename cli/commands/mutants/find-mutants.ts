@@ -199,11 +199,13 @@ export const MUTANTS: Subcommand<MutantsRequest> = {
     ['--only <ID,ID>', 'only these bugs (see list mutants)'],
     ['--shrink', 'shrink the first failure of each (up to a minute per bug)'],
   ],
-  accepts: [...OUTPUT_OPTIONS, 'system', 'junit', 'seeds', 'jobs'],
-  help: withActualCommand(`Also accepted: --system (the bugs of your own system), --seeds (default: 1..200), --jobs
-(default: all processors), --junit, --json, --quiet, --verbose.
-
-Examples:
+  accepts: ['system', 'junit', 'seeds', 'jobs', ...OUTPUT_OPTIONS],
+  describes: {
+    system: 'search for the known bugs of your own system',
+    seeds: `the seeds of each bug's campaign (default: ${DEFAULT_SEEDS})`,
+    jobs: 'parallel campaigns (default: number of processors)',
+  },
+  help: withActualCommand(`Examples:
   npm run sim -- mutants                           every known bug: an hour
   npm run sim -- mutants --only no-noop,apply-twice --seeds 1..20 --shrink
   npm run sim -- --mutant no-noop --seed 1         one run with the bug in the code

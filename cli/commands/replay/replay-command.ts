@@ -16,11 +16,9 @@ export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
   about: 'replay a trace and compare event by event',
   positionals: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
-  accepts: [...OUTPUT_OPTIONS, 'junit', 'mutant'],
-  help: withActualCommand(`Also accepted: --mutant (the one that the trace was written with), --junit, --json, --quiet,
---verbose.
-
-Example:
+  accepts: ['junit', 'mutant', ...OUTPUT_OPTIONS],
+  describes: { mutant: 'the known bug that the trace was written with' },
+  help: withActualCommand(`Example:
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
 
 Repeats the run in the trace's header and compares each event with the trace. If all match, the exit

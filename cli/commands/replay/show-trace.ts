@@ -82,10 +82,9 @@ export const SHOW: Subcommand<ShowTraceRequest> = {
     ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text)'],
     ['--node <NAME,NAME>', 'print only events of these nodes (with --text)'],
   ],
-  accepts: [...OUTPUT_OPTIONS, 'mutant'],
-  help: withActualCommand(`Also accepted: --mutant (the one that the trace was written with), --json, --quiet.
-
-Examples:
+  accepts: ['mutant', ...OUTPUT_OPTIONS],
+  describes: { mutant: 'the known bug that the trace was written with' },
+  help: withActualCommand(`Examples:
   npm run sim -- show reports/out/chaos-17/trace.jsonl
   npm run sim -- show reports/out/chaos-17/trace.jsonl --text --from 0:57 --to 0:58 --node ctrl3
   npm run sim -- show reports/out/chaos-17/shrunk/trace.jsonl --export mermaid --text

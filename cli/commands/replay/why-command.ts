@@ -17,11 +17,13 @@ export const WHY: Subcommand<Request & TraceAnalysis> = {
   about: 'find the event after which the failure of a trace became likely',
   positionals: [['<file>', 'the trace.jsonl of a failed run']],
   takes: 'the trace of a failed run: why reports/out/…/shrunk/trace.jsonl',
-  accepts: [...OUTPUT_OPTIONS, 'mutant', 'for', 'report'],
-  help: withActualCommand(`Also accepted: --for (time limit; default: 60s), --report (write an HTML report that shows
-the result along the run), --mutant (the one that the trace was written with), --json, --quiet.
-
-Examples:
+  accepts: ['mutant', 'for', 'report', ...OUTPUT_OPTIONS],
+  describes: {
+    mutant: 'the known bug that the trace was written with',
+    for: 'time limit (default: 60s)',
+    report: 'write an HTML report that shows the result along the run',
+  },
+  help: withActualCommand(`Examples:
   npm run sim -- why reports/out/chaos-17/shrunk/trace.jsonl
   npm run sim -- why reports/out/chaos-17/shrunk/trace.jsonl --for 5m --report
 

@@ -180,11 +180,9 @@ export const TRY: Subcommand<TryRequest> = {
       `its methods, for ${PACKAGE_KINDS.map(({ name: kind, calls }) => `a ${kind} ${calls}`).join(', ')} (default: the usual names)`,
     ],
   ],
-  accepts: [...OUTPUT_OPTIONS, 'seeds', 'jobs', 'out', 'shrink', 'shrinkFor'],
-  help: withActualCommand(`Also accepted: --seeds (default: ${DEFAULT_SEEDS}), --jobs, --out, --no-shrink and --shrink-for, as for a campaign;
---json, --quiet, --verbose.
-
-Examples:
+  accepts: ['seeds', 'jobs', 'out', 'shrink', 'shrinkFor', ...OUTPUT_OPTIONS],
+  describes: { seeds: `the seeds to try (default: ${DEFAULT_SEEDS})` },
+  help: withActualCommand(`Examples:
   npm run sim -- try keyv-file
   npm run sim -- try node-persist --property confirmedIsKept --call setItem,getItem
   npm run sim -- try proper-lockfile --property oneOwner --call lock

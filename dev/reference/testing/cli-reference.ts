@@ -11,15 +11,17 @@ export function cliReference(): string {
       '- [no command](#runs-and-campaigns): one run, or a campaign',
       ...SUBCOMMANDS.map(({ name, about }) => `- [${name}](#${name}): ${about}`),
     ].join('\n'),
-    '## Runs and campaigns',
+    '## Overview',
     helpOf([]),
+    '## Runs and campaigns',
+    helpOf(['run']),
     ...SUBCOMMANDS.flatMap(({ name }) => [`## ${name}`, helpOf([name])]),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
 function helpOf(command: readonly string[]): string {
-  const reading = readArguments([...command, '--help'], { version: '', colours: false });
+  const reading = readArguments(['help', ...command], { version: '', colours: false });
   if (reading.kind !== 'help') throw new Error(`${command.join(' ')} has no help`);
   return `\`\`\`text\n${asInstalled(reading.text).trimEnd()}\n\`\`\``;
 }
