@@ -119,10 +119,8 @@ describe('the launcher', () => {
     const patches = [{ file: 'core/vote.ts', find: "'once'", replace: "'twice'" }];
     repository.write('scenarios/mutants/vote-twice.json', JSON.stringify({ id: 'vote-twice', patches }));
     const { status, stderr } = await sim('--mutant', 'vote-twice');
-    expect(status).toBe(5);
-    expect(stderr).toContain(
-      'the mutant vote-twice does not apply to core/vote.ts: found 2 matches, not one',
-    );
+    expect(status).toBe(2);
+    expect(stderr).toContain('the mutant vote-twice does not apply: core/vote.ts has 2 matches, not one');
   });
 
   test('rebuilds the bundle when a source is added or removed', async () => {

@@ -7,7 +7,7 @@ import { setFlagsFromString } from 'node:v8';
  *
  * A checkout bundles its sources on first use, while an installed package has prebuilt bundles and no
  * sources. Any error before the entry point runs, or that it does not catch, is an internal error with exit
- * code 5.
+ * code 5, except for a known bug whose patch does not apply.
  */
 // Node 20 has one optimising compiler, and it is slow: this limit saves a tenth of the processor time of the first runs.
 if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
@@ -29,6 +29,7 @@ try {
   if (entry === 'bench') for (const signal of STOPS) process.off(signal, interrupted);
   await import(program);
 } catch (error) {
+  if (error instanceof Error && error.name === 'InvalidMutantError') end('system', error.message, 2);
   fail(error);
 }
 

@@ -37,25 +37,41 @@ export function descriptionOf(id) {
   return /^[a-z0-9-]+$/.test(id) && existsSync(join(ROOT, path)) ? [path] : [];
 }
 
+/** The error for a known bug that cannot be applied, which is a mistake in its file or in the changed sources. */
+class InvalidMutantError extends Error {
+  /** @override */
+  name = 'InvalidMutantError';
+}
+
 /**
  * Returns the sources that a known bug patches, by path from the root, or null if there is no such bug.
  *
  * @param {string} id
  * @returns {ReadonlyMap<string, string> | null}
- * @throws {Error} if the search text of a patch does not occur exactly once
+ * @throws {InvalidMutantError} if a file is missing or invalid, or a search text does not occur exactly once
  */
 export function mutatedSources(id) {
   const [description] = descriptionOf(id);
   if (description === undefined) return null;
+  try {
+    return patched(JSON.parse(readFileSync(join(ROOT, description), 'utf8')).patches);
+  } catch (error) {
+    throw new InvalidMutantError(`the mutant ${id} does not apply: ${/** @type {Error} */ (error).message}`);
+  }
+}
+
+/**
+ * Applies patches in order, and returns the changed sources by path.
+ *
+ * @param {readonly { file: string, find: string, replace: string }[]} patches
+ * @returns {ReadonlyMap<string, string>}
+ */
+function patched(patches) {
   const sources = new Map();
-  for (const { file, find, replace } of JSON.parse(readFileSync(join(ROOT, description), 'utf8')).patches) {
+  for (const { file, find, replace } of patches) {
     const text = sources.get(file) ?? readFileSync(join(ROOT, file), 'utf8');
     const places = text.split(find).length - 1;
-    if (places !== 1) {
-      throw new Error(
-        `the mutant ${id} does not apply to ${file}: found ${places} matches, not one, of\n${find}`,
-      );
-    }
+    if (places !== 1) throw new Error(`${file} has ${places} matches, not one, of\n${find}`);
     sources.set(
       file,
       text.replace(find, () => replace),

@@ -1,4 +1,4 @@
-import type { MutantFinding } from '../../reports/index.ts';
+import type { ErrorDocument, MutantFinding } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { ProcessResult, Host } from '../host/host.ts';
@@ -25,7 +25,7 @@ interface CampaignOutcome {
     readonly events: number;
     readonly violation: { readonly property: string };
   }[];
-  readonly error?: { readonly message: string };
+  readonly error?: ErrorDocument['error'];
 }
 
 /** The result for one known bug, and the hash of its campaign. */
@@ -37,7 +37,7 @@ export interface MutantResult {
 /**
  * Runs one campaign with a known bug in a child process, checking the properties that should find it.
  *
- * @throws {CommandError} of kind `internal` if the campaign could not run
+ * @throws {CommandError} if the campaign could not run, of the kind that it has reported
  */
 export async function searchForMutant(
   mutant: Mutant,
@@ -140,8 +140,11 @@ async function campaignOf(
   const launched = await host.launch([...what, ...range, ...alone], interrupt);
   const document = parseOutcome(launched);
   if (document !== null && document.error === undefined) return document;
-  const why = document?.error?.message ?? launched.stderr.trim();
-  throw new CommandError('internal', `the campaign ${what.join(' ')} failed: ${why}`);
+  // The campaign knows whether its error is the user's, such as a patch that no longer applies.
+  const { kind = 'internal', message = launched.stderr.trim(), file, line, column } = document?.error ?? {};
+  const position = [file, line, column].filter((part) => part !== undefined).join(':');
+  const why = position === '' ? message : `${position}: ${message}`;
+  throw new CommandError(kind, `the campaign ${what.join(' ')} failed: ${why}`);
 }
 
 function parseOutcome({ stdout }: ProcessResult): CampaignOutcome | null {

@@ -82,13 +82,33 @@ it('applies the patches of a known bug in turn, if each matches once', async () 
     ['raft.yml', 'names no module'],
   ])
     expect(() =>
-      mutantsOf(loaded, temporaryProject({ 'bugs/a.json': { scenario }, 'raft.yml': 'system: raft' })),
+      mutantsOf(
+        loaded,
+        temporaryProject({ 'bugs/a.json': { id: 'a', scenario }, 'raft.yml': 'system: raft' }),
+      ),
     ).toThrow(message);
   const bare = { ...loaded, system: {} } as never;
   expect([mutantsOf(bare, directory), scenariosOf(bare, plainForm(loaded, directory), directory)]).toEqual([
     [],
     [],
   ]);
+});
+
+it.each([
+  ['null', 'must be an object with the string id'],
+  ['{ "summary": "no id" }', 'must be an object with the string id'],
+  ['{ "id": "a", "patches": 3 }', 'patches must be a list'],
+  ['{ "id": "a", "patches": [{ "file": "own.ts", "find": "x" }] }', 'patches must be a list'],
+  ['{ "id": "a", "family": 3 }', 'family must be a list'],
+  ['{ "id": "a", "patches": [{ "file": "gone.ts", "find": "x", "replace": "" }] }', 'gone.ts: no such file'],
+  // A byte order mark is no mistake, so this file gets as far as its patch.
+  ['\ufeff{ "id": "a", "patches": [{ "file": "own.ts", "find": "§", "replace": "" }] }', '0 matches of §'],
+])("reports the known bug %s as the user's mistake", async (text, message) => {
+  const directory = temporaryProject({ 'own.ts': systemWith(`knownBugs: 'bugs'`), 'bugs/a.json': text });
+  await expect(loadSystem('own.ts', directory, 'a')).rejects.toMatchObject({
+    kind: 'system',
+    message: expect.stringContaining(message) as string,
+  });
 });
 
 it('loads a built-in system by its name', async () => {

@@ -11,7 +11,7 @@ import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import type { FolderOf } from '../../programs/runtime/loadable-process.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
-import { CommandError, messageOf } from '../host/command-error.ts';
+import { CommandError, messageOf, reasonOf } from '../host/command-error.ts';
 import type { FilePosition } from '../host/command-error.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { expectMutants } from '../backend/expect-mutants.ts';
@@ -131,14 +131,16 @@ async function patchedFiles(
   const changed = new Map<string, string>();
   for (const { file, find, replace } of bug?.patches ?? []) {
     const source = resolve(directory, dirname(path), file);
-    const parts = (changed.get(source) ?? readFileSync(source, 'utf8')).split(find);
-    if (parts.length !== 2)
-      throw systemError(
-        `the bug ${mutant} does not apply to ${file}: ${parts.length - 1} matches of ${find}`,
-        {
-          file: path,
-        },
-      );
+    const refusal = (why: string): CommandError =>
+      systemError(`the bug ${mutant} does not apply to ${file}: ${why}`, { file: path });
+    let text = changed.get(source);
+    try {
+      text ??= readFileSync(source, 'utf8');
+    } catch (error) {
+      throw refusal(reasonOf(error));
+    }
+    const parts = text.split(find);
+    if (parts.length !== 2) throw refusal(`${parts.length - 1} matches of ${find}`);
     changed.set(source, parts.join(replace));
   }
   return changed;

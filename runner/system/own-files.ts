@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
 import { CommandError, reasonOf } from '../host/command-error.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
+import { MAX_YAML_BYTES, readInputFile } from '../files/input-file.ts';
 import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { isSystemPath } from '../files/system-path.ts';
@@ -32,7 +33,7 @@ type StatedBug = Omit<Mutant, 'scenario'> & { readonly scenario?: unknown };
 /**
  * The known bugs of the folder that the system names, by the paths of their files.
  *
- * @throws {CommandError} of kind `system` if a file cannot be read
+ * @throws {CommandError} of kind `system` if a file cannot be read, or is no known bug
  */
 export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<string, StatedBug> {
   const { path, system } = loaded;
@@ -43,7 +44,7 @@ export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<str
     names.map((name) => {
       const file = join(folder, name);
       try {
-        return [file, JSON.parse(readFileSync(resolve(directory, file), 'utf8')) as StatedBug];
+        return [file, parseBug(readInputFile(resolve(directory, file), MAX_YAML_BYTES).toString())];
       } catch (error) {
         throw new CommandError('system', `cannot read the known bug: ${reasonOf(error)}`, {
           position: { file },
@@ -51,6 +52,21 @@ export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<str
       }
     }),
   );
+}
+
+/** Parses the file of a known bug, and throws an error that says what it lacks. */
+function parseBug(text: string): StatedBug {
+  const bug: unknown = JSON.parse(text);
+  const hasString = (value: unknown, key: string): boolean =>
+    typeof value === 'object' && value !== null && typeof Reflect.get(value, key) === 'string';
+  if (!hasString(bug, 'id')) throw new Error('it must be an object with the string id');
+  const { patches = [], family = [] } = bug as { readonly patches?: unknown; readonly family?: unknown };
+  const isPatch = (patch: unknown): boolean =>
+    ['file', 'find', 'replace'].every((key) => hasString(patch, key));
+  if (!Array.isArray(patches) || !patches.every(isPatch))
+    throw new Error('patches must be a list of objects with the strings file, find and replace');
+  if (!Array.isArray(family)) throw new Error("family must be a list of properties' ids");
+  return bug as StatedBug;
 }
 
 /**

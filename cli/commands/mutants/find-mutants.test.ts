@@ -1,7 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { outcomes } from '../../../reports/testing/junit-reader.ts';
+import { command } from '../../command.ts';
+import type { CommandHost } from '../../command-host.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { FakeBackend } from '../../testing/fake-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
@@ -149,9 +151,43 @@ describe('mutants', () => {
     expect(sandbox.stderr).toContain('npm run sim -- --scenario calm --seed 2');
   });
 
+  it("reports invalid input if the user's unmodified system fails with the same seeds", async () => {
+    expect(await run(() => campaignOf(2), '--system', './own.ts', '--only', 'no-noop')).toBe(2);
+    expect(sandbox.stderr).toContain('the unmodified code violates a property');
+  });
+
   it('reports a campaign that could not run', async () => {
     expect(await run(() => '', '--only', 'no-noop')).toBe(5);
     expect(sandbox.stderr).toContain('failed: it broke');
+  });
+
+  it("reports a campaign's error about the user's files as invalid input, with its position", async () => {
+    const error = { kind: 'system', message: 'the patch does not apply', file: 'bugs/a.json', line: 3 };
+    expect(await run(() => JSON.stringify({ schema: 1, error }), '--only', 'no-noop')).toBe(2);
+    expect(sandbox.stderr).toContain('failed: bugs/a.json:3: the patch does not apply');
+  });
+
+  it('ends the other campaigns after an error, and removes their folder only when they have exited', async () => {
+    const slow = { folder: '', hadFolderAtExit: false };
+    const launch: CommandHost['launch'] = (argv, interrupt) => {
+      if (argv.includes('no-noop')) return Promise.resolve({ code: 5, stdout: '', stderr: 'it broke' });
+      slow.folder = argv[argv.indexOf('--out') + 1] ?? '';
+      // This campaign runs until it is stopped, and exits a little later.
+      return new Promise((resolve) => {
+        interrupt?.onPress(() => {
+          setImmediate(() => {
+            slow.hadFolderAtExit = existsSync(slow.folder);
+            resolve({ code: 130, stdout: '', stderr: 'interrupted' });
+          });
+        });
+      });
+    };
+    expect(await command(['mutants', '--jobs', '2'], { ...sandbox.host(), launch }, new FakeBackend())).toBe(
+      5,
+    );
+    expect(sandbox.stderr).toContain('failed: it broke');
+    expect(slow.hadFolderAtExit).toBe(true);
+    expect(existsSync(slow.folder)).toBe(false);
   });
 
   it('still prints its earlier results after an error', async () => {

@@ -12,8 +12,10 @@ import type { JunitSuite, MutantFinding, MutantsSummary } from '../../../reports
 import { expectMutants } from '../../../runner/backend/expect-mutants.ts';
 import type { Mutant } from '../../../runner/backend/mutant-catalogue.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
-import { CommandError } from '../../../runner/host/command-error.ts';
+import { CommandError, reasonOf } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
+import { forEachParallel } from '../../../runner/mutants/for-each-parallel.ts';
+import type { Stop } from '../../../runner/mutants/for-each-parallel.ts';
 import {
   hashWithoutBug,
   searchForMutant,
@@ -63,7 +65,7 @@ export async function findMutants(
   backend: SimulationBackend,
 ): Promise<ExitCode> {
   const chosen = expectMutants(request.only, '--only', backend.mutants());
-  const out = mkdtempSync(join(tmpdir(), 'lockstep-mutants-'));
+  const out = temporaryFolder();
   const { from, to, shrink } = request;
   const jobs = request.jobs ?? host.processors;
   const progress = workProgress(
@@ -86,36 +88,25 @@ export async function findMutants(
   };
   try {
     interrupted = await interruptible(host, async (interrupt) => {
-      const pressed = (): boolean => interrupt.pressed();
-      // A campaign that Ctrl-C ended has not tried every seed, so its result or error is discarded.
-      const unlessPressed = async <T>(work: Promise<T>): Promise<T | null> => {
-        try {
-          const result = await work;
-          return pressed() ? null : result;
-        } catch (error) {
-          if (pressed()) return null;
-          throw error;
-        }
-      };
       const search = { from, to, out, shrink };
       // Missed bugs with the same scenario and properties share one campaign without a bug.
       const hashes = new Map<string, Promise<string>>();
-      const correctHash = (options: readonly string[]): Promise<string> => {
+      const correctHash = (options: readonly string[], stop: Stop): Promise<string> => {
         const key = options.join(' ');
-        const hash = hashes.get(key) ?? hashWithoutBug(options, search, host, interrupt);
+        const hash = hashes.get(key) ?? hashWithoutBug(options, search, host, stop);
         hashes.set(key, hash);
         return hash;
       };
-      await forEachParallel(chosen, jobs, pressed, async (mutant) => {
+      await forEachParallel(chosen, jobs, interrupt, async (mutant, stop) => {
         const properties = propertiesOf(mutant);
-        const outcome = await unlessPressed(searchForMutant(mutant, properties, search, host, interrupt));
+        const outcome = await unlessStopped(stop, searchForMutant(mutant, properties, search, host, stop));
         if (outcome === null) return;
         const { finding, hash } = outcome;
         findings.set(mutant.id, finding);
         if (finding.first === null) missed += 1;
         progress.update({ done: findings.size, failures: missed, elapsedMs: elapsed() });
         if (finding.first !== null || finding.miss !== undefined) return;
-        const correct = await unlessPressed(correctHash(searchOptions(mutant, properties)));
+        const correct = await unlessStopped(stop, correctHash(searchOptions(mutant, properties), stop));
         if (correct === null) return;
         findings.set(mutant.id, {
           ...finding,
@@ -127,11 +118,11 @@ export async function findMutants(
         if (first !== null) needed.set(scenario, Math.max(needed.get(scenario) ?? from, first.seed));
       }
       let compared = 0;
-      await forEachParallel([...needed], jobs, pressed, async ([scenario, last]) => {
-        const anyway = seedsFailingWithoutBug(scenario, { from, to: last, out }, host, interrupt);
-        const wrong = await unlessPressed(anyway);
+      await forEachParallel([...needed], jobs, interrupt, async ([scenario, last], stop) => {
+        const anyway = seedsFailingWithoutBug(scenario, { from, to: last, out }, host, stop);
+        const wrong = await unlessStopped(stop, anyway);
         if (wrong === null) return;
-        if (wrong.length > 0) throw unmodifiedFailureError(scenario, wrong);
+        if (wrong.length > 0) throw unmodifiedFailureError(request, scenario, wrong);
         compared += 1;
       });
       const isUnexplained = [...findings.values()].some(
@@ -164,9 +155,14 @@ function propertiesOf({ family, property }: Mutant): readonly string[] | null {
   return ids.length === 0 ? null : [...new Set(ids)].sort();
 }
 
-function unmodifiedFailureError(scenario: string, seeds: readonly number[]): CommandError {
+function unmodifiedFailureError(
+  { system }: MutantsRequest,
+  scenario: string,
+  seeds: readonly number[],
+): CommandError {
   return new CommandError(
-    'internal',
+    // Only a failure of the built-in system is a bug in Lockstep.
+    system === undefined ? 'internal' : 'system',
     `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for known bugs with these seeds are meaningless`,
     {
       notes: [`Reproduce it: ${COMMAND} ${scenarioOption(scenario).join(' ')} --seed ${String(seeds[0])}`],
@@ -174,18 +170,24 @@ function unmodifiedFailureError(scenario: string, seeds: readonly number[]): Com
   );
 }
 
-/** Calls a function for each item, at most `jobs` at a time, until all are done or Ctrl-C was pressed. */
-async function forEachParallel<T>(
-  all: readonly T[],
-  jobs: number,
-  pressed: () => boolean,
-  work: (each: T) => Promise<void>,
-): Promise<void> {
-  const queue = [...all];
-  const worker = async (): Promise<void> => {
-    for (let next = queue.shift(); next !== undefined && !pressed(); next = queue.shift()) await work(next);
-  };
-  await Promise.all(Array.from({ length: Math.min(jobs, queue.length) }, worker));
+/** Returns null for a campaign that was stopped: it has not tried every seed, so its result or error is discarded. */
+async function unlessStopped<T>(stop: Stop, campaign: Promise<T>): Promise<T | null> {
+  try {
+    const result = await campaign;
+    return stop.pressed() ? null : result;
+  } catch (error) {
+    if (stop.pressed()) return null;
+    throw error;
+  }
+}
+
+/** Creates the folder for the campaigns' output. */
+function temporaryFolder(): string {
+  try {
+    return mkdtempSync(join(tmpdir(), 'lockstep-mutants-'));
+  } catch (error) {
+    throw new CommandError('output', `cannot create a folder in ${tmpdir()}: ${reasonOf(error)}`);
+  }
 }
 
 /** The default seed range for each known bug. */
@@ -211,7 +213,7 @@ export const MUTANTS: Subcommand<MutantsRequest> = {
   npm run sim -- --mutant no-noop --seed 1         one run with the bug in the code
   npm run sim -- list mutants
 
-A known bug is a small patch to core's sources, applied during bundling. Each has a scenario
+A known bug is a small patch to the system's sources, applied in memory. Each has a scenario
 and the properties that are meant to find it: a campaign with these runs on the patched code.
 Then the unmodified code runs with the same seeds, and must violate nothing. Exit code 1: a bug was
 missed. The report then says whether no run reached it, or no property noticed it.
