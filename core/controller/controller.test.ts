@@ -281,3 +281,26 @@ describe('a controller', () => {
     expect(images).toMatchObject([{ raft: { incarnation: 4 }, membership: { joining: { incarnation: 4 } } }]);
   });
 });
+
+describe('a session', () => {
+  const responsesTo = (cluster: number): readonly unknown[] => {
+    const opened = forwarding(soleLeader(), {
+      kind: 'request',
+      id: 1,
+      body: { kind: 'open-session', tag: 1 },
+    });
+    const session = opened.next.raft.commit;
+    expect(opened.answers).toEqual([{ kind: 'session', tag: 1, session, cluster: CHARTER.cluster }]);
+    const command = { kind: 'put', key: 1, value: 1 } as const;
+    const body = { kind: 'command', tag: 2, session, sequence: 1, command, cluster } as const;
+    return forwarding(opened.next, { kind: 'request', id: 2, body }).answers;
+  };
+
+  it('is valid in the cluster that has opened it', () => {
+    expect(responsesTo(CHARTER.cluster)).toMatchObject([{ kind: 'result' }]);
+  });
+
+  it('is refused by another cluster that has a session with the same id', () => {
+    expect(responsesTo(CHARTER.cluster + 1)).toMatchObject([{ kind: 'refused', reason: 'SESSION_EXPIRED' }]);
+  });
+});

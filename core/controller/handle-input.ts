@@ -170,8 +170,14 @@ function onRequest(
     case 'list-members':
       out.respond(id, { kind: 'members', tag: body.tag, members: listMembers(state) });
       return state;
+    case 'command': {
+      const { tag, cluster = state.cluster } = body;
+      if (cluster === state.cluster || state.raft.role.kind !== 'leader')
+        return stepRaft(state, { kind: 'request', id, body }, now, port);
+      out.respond(id, { kind: 'refused', tag, reason: 'SESSION_EXPIRED', leader: state.raft.leader });
+      return state;
+    }
     case 'open-session':
-    case 'command':
     case 'read':
       return stepRaft(state, { kind: 'request', id, body }, now, port);
     case 'change':

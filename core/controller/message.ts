@@ -16,9 +16,18 @@ import type { LeaderlessEpisode } from './leaderless/leaderless.ts';
 /** A message between controllers. */
 export type ControllerMessage = RaftMessage<Replicated> | StatusMessage | MembershipMessage;
 
+/**
+ * The cluster that has opened a session. Session ids are log indices, so another cluster may have given the same id
+ * to another client. A leader refuses a command that names another cluster with `SESSION_EXPIRED`.
+ */
+interface SessionCluster {
+  readonly cluster?: number;
+}
+
 /** A request from a client, load balancer or operator. */
 export type ControllerRequest =
-  | RaftRequest<Replicated>
+  | Exclude<RaftRequest<Replicated>, { readonly kind: 'command' }>
+  | (Extract<RaftRequest<Replicated>, { readonly kind: 'command' }> & SessionCluster)
   | ConnectRequest
   | HttpRequest
   | ListRequest
@@ -41,7 +50,8 @@ export type MembershipResponse = BootstrapResponse | JoinResponse | OperateRespo
 
 /** A controller's response. */
 export type ControllerResponse =
-  | RaftResponse<Replicated>
+  | Exclude<RaftResponse<Replicated>, { readonly kind: 'session' }>
+  | (Extract<RaftResponse<Replicated>, { readonly kind: 'session' }> & SessionCluster)
   | ConnectResponse
   | HttpResponse
   | ListResponse

@@ -16,6 +16,7 @@ import type { InitialConfiguration, BootstrapDurable, BootstrapOutbox } from './
 import type { GossipOutbox } from './gossip/index.ts';
 import type { BoundRecord, JoinOutbox, JoinDurable } from './joining/index.ts';
 import type { LeaderlessEpisode, LeaderlessOutbox } from './leaderless/leaderless.ts';
+import { clusterOf } from './membership/controller-context.ts';
 import type { MembershipDurable } from './membership/membership-state.ts';
 import type {
   ControllerMessage,
@@ -240,7 +241,11 @@ export class Port
   respond(request: number, body: RaftResponse<Replicated> | MembershipResponse): void {
     const component = COMPONENTS[request - INTERNAL];
     if (request === OWN_JOIN) this.events.emit({ kind: 'own-join-completed' });
-    else if (component === undefined) this.out.respond(request, body);
+    else if (body.kind === 'session') {
+      const { joining, founding } = this.saved;
+      const cluster = clusterOf(joining, founding?.decided ?? null, this.self);
+      this.out.respond(request, { kind: 'session', tag: body.tag, session: body.session, cluster });
+    } else if (component === undefined) this.out.respond(request, body);
     else if (body.kind === 'changed' || body.kind === 'transferred' || body.kind === 'refused') {
       this.events.emit({ kind: 'raft-response', component, token: body.tag, response: body });
     }

@@ -30,6 +30,9 @@ export function requestFor(method: string, target: string, body: string): Contro
   const value = wholeNumber(body);
   const session = wholeNumber(searchParams.get('session') ?? '0');
   const sequence = wholeNumber(searchParams.get('sequence') ?? '0');
+  const cluster = wholeNumber(searchParams.get('cluster') ?? '0');
+  if (cluster === undefined)
+    return { status: 400, code: 'INVALID_NUMBER', message: 'cluster is a whole number' };
   const expected = searchParams.get('expected');
   const before = expected === null || expected === 'null' ? null : wholeNumber(expected);
   if (value === undefined || session === undefined || sequence === undefined || before === undefined) {
@@ -40,7 +43,7 @@ export function requestFor(method: string, target: string, body: string): Contro
     expected === null
       ? ({ kind: 'put', key, value } as const)
       : ({ kind: 'cas', key, expected: before, value } as const);
-  return { kind: 'command', tag: 0, session, sequence, command };
+  return { kind: 'command', tag: 0, session, sequence, command, ...(cluster !== 0 && { cluster }) };
 }
 
 function wholeNumber(text: string): number | undefined {

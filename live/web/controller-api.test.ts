@@ -61,13 +61,14 @@ const port = (isComplete = true): number => servers[isComplete ? 0 : 1]?.port ??
 
 it('forwards client requests to the controller, and returns its responses', async () => {
   response = { kind: 'result', tag: 0, index: 7, result: { kind: 'cas', swapped: true, previous: 4 } };
-  const path = '/store/12?session=3&sequence=2&expected=4';
+  const path = '/store/12?session=3&sequence=2&cluster=9&expected=4';
   const answer = await client.send(port(), path, { method: 'PUT', body: '5' });
   expect(lastRequest).toEqual({
     kind: 'command',
     tag: 0,
     session: 3,
     sequence: 2,
+    cluster: 9,
     command: { kind: 'cas', key: 12, expected: 4, value: 5 },
   });
   expect(answer).toMatchObject({

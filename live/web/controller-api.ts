@@ -148,7 +148,7 @@ function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: C
     case 'members':
       return okResponse(JSON.parse(memberListJson(heardLeader(response.members), nameOf)));
     case 'session':
-      return okResponse({ session: response.session });
+      return okResponse({ session: response.session, cluster: response.cluster });
     case 'result':
       return okResponse({ index: response.index, ...response.result });
     case 'answer':

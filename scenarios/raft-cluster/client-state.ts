@@ -80,6 +80,8 @@ export interface ClientState {
   readonly server: number;
   /** The id of the open session, or 0. */
   readonly session: number;
+  /** The cluster that has opened the session. It is 0 or absent if plain Raft members have. */
+  readonly cluster?: number;
   /** The sequence number of the last command in the session. */
   readonly sequence: number;
   /**

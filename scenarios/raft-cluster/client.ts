@@ -1,4 +1,9 @@
-import type { JoinRequest, OperateRequest, Replicated } from '../../core/controller/index.ts';
+import type {
+  ControllerRequest,
+  JoinRequest,
+  OperateRequest,
+  Replicated,
+} from '../../core/controller/index.ts';
 import type { RaftRequest, Refusal } from '../../core/raft/index.ts';
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
 import type {
@@ -8,7 +13,7 @@ import type {
   ClientState,
   PendingOperation,
 } from './client-state.ts';
-import { asClient, asRaftResponse } from './types.ts';
+import { asClient, asRaftResponse, sessionClusterOf } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
 /** The index of the client's timer for the response to one attempt; see {@link clientProcess}. */
@@ -38,7 +43,17 @@ export function clientProcess(settings: Omit<ClientFixed, 'self' | 'incarnation'
       };
       // Spread the clients' first requests over the servers.
       const server = incarnation % settings.servers.length;
-      return { fixed, operations: [], server, session: 0, sequence: 0, tag: 0, sends: 0, phase: 'idle' };
+      return {
+        fixed,
+        operations: [],
+        server,
+        session: 0,
+        cluster: 0,
+        sequence: 0,
+        tag: 0,
+        sends: 0,
+        phase: 'idle',
+      };
     },
     step(
       state: ClusterTypes['State'],
@@ -133,16 +148,12 @@ function requestFor(
   const tag = client.tag;
   if (client.phase === 'opening-session')
     return { kind: 'open-session', tag, client: client.fixed.incarnation };
-  const session = client.session;
-  const sequence = client.sequence;
   switch (operation.op) {
-    case 'put': {
-      const command = { kind: 'put' as const, key: operation.key, value: operation.value };
-      return { kind: 'command', tag, session, sequence, command };
-    }
+    case 'put':
+      return commandFor(client, { kind: 'put', key: operation.key, value: operation.value });
     case 'cas': {
       const { key, expected, value } = operation;
-      return { kind: 'command', tag, session, sequence, command: { kind: 'cas', key, expected, value } };
+      return commandFor(client, { kind: 'cas', key, expected, value });
     }
     case 'get':
       return { kind: 'read', tag, query: { kind: 'get', key: operation.key } };
@@ -159,6 +170,15 @@ function requestFor(
   }
 }
 
+function commandFor(
+  { tag, session, cluster = 0, sequence }: ClientState,
+  command: Replicated['Command'],
+): Extract<ControllerRequest, { kind: 'command' }> {
+  return cluster === 0
+    ? { kind: 'command', tag, session, sequence, command }
+    : { kind: 'command', tag, session, sequence, command, cluster };
+}
+
 function receive(client: ClientState, received: ClusterTypes['Message'], now: Micros, out: Out): ClientState {
   if (received.kind === 'balancer-refusal') {
     return client.phase === 'idle' || received.tag !== client.tag ? client : backOff(client, out);
@@ -173,7 +193,7 @@ function receive(client: ClientState, received: ClusterTypes['Message'], now: Mi
   switch (message.kind) {
     case 'session':
       return client.phase === 'opening-session'
-        ? begin(withSession(client, message.session), now, out)
+        ? begin(withSession(client, message.session, sessionClusterOf(message)), now, out)
         : client;
     case 'result':
       return finish(
@@ -241,7 +261,7 @@ function onRefusal(
     case 'SESSION_EXPIRED':
     case 'STALE_SEQUENCE':
       // An earlier send or a duplicate of the command may have been applied before the session expired.
-      return giveUp(withSession(client, 0), reason, now, out);
+      return giveUp(withSession(client, 0, 0), reason, now, out);
   }
 }
 
@@ -273,19 +293,19 @@ function isWrite(operation: ClientOperation): boolean {
 }
 
 function withOperations(client: ClientState, operations: readonly PendingOperation[]): ClientState {
-  const { fixed, server, session, sequence, tag, sends, phase } = client;
-  return { fixed, operations, server, session, sequence, tag, sends, phase };
+  const { fixed, server, session, cluster = 0, sequence, tag, sends, phase } = client;
+  return { fixed, operations, server, session, cluster, sequence, tag, sends, phase };
 }
 
 function withServer(client: ClientState, server: number): ClientState {
-  const { fixed, operations, session, sequence, tag, sends, phase } = client;
-  return { fixed, operations, server, session, sequence, tag, sends, phase };
+  const { fixed, operations, session, cluster = 0, sequence, tag, sends, phase } = client;
+  return { fixed, operations, server, session, cluster, sequence, tag, sends, phase };
 }
 
 /** Returns the client with a new session. Sequence numbers restart in each session. */
-function withSession(client: ClientState, session: number): ClientState {
+function withSession(client: ClientState, session: number, cluster: number): ClientState {
   const { fixed, operations, server, tag, sends, phase } = client;
-  return { fixed, operations, server, session, sequence: 0, tag, sends, phase };
+  return { fixed, operations, server, session, cluster, sequence: 0, tag, sends, phase };
 }
 
 function withPhase(
@@ -295,6 +315,6 @@ function withPhase(
   tag: number,
   sends: number,
 ): ClientState {
-  const { fixed, operations, server, session } = client;
-  return { fixed, operations, server, session, sequence, tag, sends, phase };
+  const { fixed, operations, server, session, cluster = 0 } = client;
+  return { fixed, operations, server, session, cluster, sequence, tag, sends, phase };
 }

@@ -170,6 +170,14 @@ export function diskOf(durable: ClusterTypes['Durable'] | undefined): Controller
   return durable !== undefined && 'membership' in durable ? durable : undefined;
 }
 
+/** Returns the cluster that a command or a new session names, or 0 if it names none, as among plain members. */
+export function sessionClusterOf(payload: {
+  readonly kind: 'command' | 'session';
+  readonly cluster?: number;
+}): number {
+  return payload.cluster ?? 0;
+}
+
 /** Returns the body if it is a Raft request, or else undefined. */
 export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replicated> | undefined {
   if (isMembershipPayload(body)) return undefined;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  isAddressedTo,
   takeDueRequests,
   MAX_PENDING,
   NO_FORWARDED_REQUESTS,
@@ -67,7 +68,7 @@ describe('a node that forwards requests to the leader', () => {
     const hinted = onRedirect(
       second.forwarding,
       { ask: askOf(second.forwarding), leader: 4, term: 9, cluster: 7 },
-      1500,
+      context({ now: 1500, cluster: 0 }),
     );
     const third = takeDueRequests(hinted, settings, context({ now: 1500, contacts, cluster: 0 }));
     expect(third.dispatches).toMatchObject([{ to: 4, term: 9, cluster: 7, firstLeader: 4 }]);
@@ -79,10 +80,25 @@ describe('a node that forwards requests to the leader', () => {
     const own = { leader: 3, term: 5 };
     let forwarding = takeDueRequests(asking(), settings, context(own)).forwarding;
     for (const term of [8, 8, 8]) {
-      forwarding = onRedirect(forwarding, { ask: askOf(forwarding), leader: 3, term, cluster: 7 }, 10);
+      forwarding = onRedirect(
+        forwarding,
+        { ask: askOf(forwarding), leader: 3, term, cluster: 7 },
+        context({ now: 10 }),
+      );
       forwarding = takeDueRequests(forwarding, settings, context({ ...own, now: 10 })).forwarding;
       expect(forwarding.pending[0]).toMatchObject({ sentTerm: 8, retryAt: 1010 });
     }
+  });
+
+  it('ignores a redirect to the leader of another cluster than its own', () => {
+    const { forwarding } = takeDueRequests(asking(), settings, context({ contacts: [1] }));
+    const redirect = { ask: askOf(forwarding), leader: 4, term: 9, cluster: 8 };
+    expect(onRedirect(forwarding, redirect, context({ now: 10 }))).toEqual(forwarding);
+  });
+
+  it('is not the addressee of a request for the same term of another cluster', () => {
+    expect(isAddressedTo(context({}), { term: 1, cluster: 7 })).toBe(true);
+    expect(isAddressedTo(context({}), { term: 1, cluster: 8 })).toBe(false);
   });
 
   it('limits the number of pending requests, and gives each a unique id', () => {

@@ -248,13 +248,28 @@ export function redirect<Kind extends string>(
   return { kind, ask: forwardId, leader, term, cluster };
 }
 
-/** Handles a redirect: the request is resent at once if the leader's term is later than any tried. */
+/**
+ * Returns whether a forwarded request is meant for a leader of this node's term and cluster. A node that was wiped
+ * can lead another cluster in the same term.
+ */
+export function isAddressedTo(
+  { term, cluster }: ForwardingContext,
+  request: { readonly term: number; readonly cluster?: number },
+): boolean {
+  return request.term === term && (request.cluster ?? cluster) === cluster;
+}
+
+/**
+ * Handles a redirect: the request is resent at once if the leader's term is later than any tried. Contacts may
+ * belong to other clusters, whose leaders only a blank node may choose.
+ */
 export function onRedirect<Payload>(
   forwarding: ForwardingState<Payload>,
   { ask: forwardId, leader, term, cluster }: Redirect,
-  now: Micros,
+  { now, cluster: own }: ForwardingContext,
 ): ForwardingState<Payload> {
   return updatePending(forwarding, forwardId, (each) => {
+    if (each.cluster === 0 && own !== 0 && own !== cluster) return each;
     if (leader < 0 || !mayReceive(each, cluster, term) || each.succeededAt >= 0) return each;
     return {
       ...each,

@@ -4,6 +4,7 @@ import {
   nextForwardingDeadline,
   takeDueRequests,
   NO_FORWARDED_REQUESTS,
+  isAddressedTo,
   onRedirect,
   findRefusedRequest,
   recordSuccess,
@@ -142,7 +143,7 @@ function dispatchMessage(
     case 'join-ask':
       return onForwardedRequest(state, from, message, context, out);
     case 'join-redirect':
-      return makeState(onRedirect(forwarding, message, context.now), leading, target, wakeAt);
+      return makeState(onRedirect(forwarding, message, context), leading, target, wakeAt);
     case 'join-done':
       return withForwarding(
         state,
@@ -191,7 +192,7 @@ function onForwardedRequest(
   out: JoinOutbox,
 ): JoiningState {
   const { ask: forwardId, question: params } = message;
-  if (!context.leads || message.term !== context.term) {
+  if (!context.leads || !isAddressedTo(context, message)) {
     out.send(from, redirect('join-redirect', forwardId, context));
     return state;
   }
@@ -298,8 +299,8 @@ function forwardDueRequests(state: JoiningState, context: JoinContext, out: Join
   const { forwarding, dispatches } = takeDueRequests(state.forwarding, context.settings, context);
   const disk = state.target.durable.incarnation;
   let next = withForwarding(state, forwarding);
-  for (const { to, forwardId, term, payload } of dispatches) {
-    const message = { kind: 'join-ask', ask: forwardId, term, question: payload, disk } as const;
+  for (const { to, forwardId, term, cluster, payload } of dispatches) {
+    const message = { kind: 'join-ask', ask: forwardId, term, cluster, question: payload, disk } as const;
     if (to !== context.self) out.send(to, message);
     else if (context.leads) next = onForwardedRequest(next, to, message, context, out);
   }

@@ -33,7 +33,7 @@ export interface ControllerContext {
 }
 
 /** The id of the cluster that a node bootstrapped or joined; 0 for none. */
-function clusterOf(
+export function clusterOf(
   joinDurable: JoinDurable,
   initialConfig: InitialConfiguration | null,
   self: NodeId,

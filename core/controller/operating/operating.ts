@@ -4,6 +4,7 @@ import {
   nextForwardingDeadline,
   takeDueRequests,
   NO_FORWARDED_REQUESTS,
+  isAddressedTo,
   onRedirect,
   findRefusedRequest,
   recordSuccess,
@@ -133,7 +134,7 @@ function dispatchMessage(
     case 'operate-ask':
       return onForwardedRequest(state, from, message, context, out);
     case 'operate-redirect':
-      return makeState(onRedirect(state.forwarding, message, context.now), state.serving, state.wakeAt);
+      return makeState(onRedirect(state.forwarding, message, context), state.serving, state.wakeAt);
     case 'operate-done':
       return onDone(state, message.ask, message.index, message.unchanged, context, out);
     case 'operate-refused':
@@ -149,7 +150,7 @@ function onForwardedRequest(
   out: OperateOutbox,
 ): OperatingState {
   const { ask: forwardId, wish: operation, firstLeader } = message;
-  if (!context.leads || message.term !== context.term) {
+  if (!context.leads || !isAddressedTo(context, message)) {
     out.send(from, redirect('operate-redirect', forwardId, context));
     return state;
   }
@@ -247,8 +248,15 @@ function sendOperatorRequests(
 ): OperatingState {
   const { forwarding, dispatches } = takeDueRequests(state.forwarding, context.settings, context);
   let next = forwarding === state.forwarding ? state : makeState(forwarding, state.serving, state.wakeAt);
-  for (const { to, forwardId, term, firstLeader, payload } of dispatches) {
-    const message = { kind: 'operate-ask', ask: forwardId, term, firstLeader, wish: payload } as const;
+  for (const { to, forwardId, term, cluster, firstLeader, payload } of dispatches) {
+    const message = {
+      kind: 'operate-ask',
+      ask: forwardId,
+      term,
+      cluster,
+      firstLeader,
+      wish: payload,
+    } as const;
     if (to !== context.self) out.send(to, message);
     else if (context.leads) next = onForwardedRequest(next, to, message, context, out);
   }

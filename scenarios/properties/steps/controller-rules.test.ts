@@ -117,6 +117,7 @@ testRule(
       'does not redirect',
       { 'message.ask': 8 },
       { before: LEADER, 'message.term': 1 },
+      { before: LEADER, 'message.cluster': 8, was: { cluster: 7 } },
       { 'before.durable.term': 3 },
       { 'message.kind': 'operate-ask' },
     ],

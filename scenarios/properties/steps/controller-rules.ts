@@ -163,10 +163,13 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'asks-are-redirected',
     sentence:
-      "A controller that does not lead the term for which a join or an operator's request was forwarded redirects the sender to the leader that it knows.",
+      "A controller that does not lead the cluster and term for which a join or an operator's request was forwarded redirects the sender to the leader that it knows.",
     requirements: ['S0.3', 'S2.7'],
     on: ['join-ask', 'operate-ask'],
-    when: ({ message, before }) => before.role.kind !== 'leader' || message.term !== before.durable.term,
+    when: ({ message, before, was }) =>
+      before.role.kind !== 'leader' ||
+      message.term !== before.durable.term ||
+      (message.cluster !== undefined && message.cluster !== was.cluster),
     check(step) {
       const { cause, from, message, before } = step;
       const response = sentTo(step, from, cause === 'join-ask' ? 'join-redirect' : 'operate-redirect');
