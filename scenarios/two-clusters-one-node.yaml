@@ -36,19 +36,6 @@ chaos:
   lasts: 500ms..30s
   kinds: { joinTrial: 12, isolate: 1, partition: 1, cut: 1, crash: 1, pause: 1 }
   atLeader: 40%
-properties:
-  - join-order
-  - join-rejects-initialised
-  - join-rejects-unreachable
-  - join-rejects-misfits
-  - join-atomic
-  - join-settles
-  - join-bounded
-  - join-enters-as-learner
-  - join-refusals-explained
-  - join-interrupted-at-reservation
-  - rival-cluster-met
-  - world-fidelity
 exercise:
   - join-order
   - join-rejects-initialised

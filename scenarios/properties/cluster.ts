@@ -79,6 +79,13 @@ export interface ClusterContext {
   readonly controller?: ControllerLayerSettings;
   /** The nodes that are configured to join as learners, regardless of the common settings. Default: none. */
   readonly learners?: readonly NodeIndex[];
+  /** Set if an operator may bootstrap a cluster during the run, so that there can be several. */
+  readonly hasInit?: true;
+  /**
+   * Set for the monitors of a cluster that was bootstrapped beside an existing one. Wiping its disks is the way
+   * to dissolve it, so it may lose its majority like that.
+   */
+  readonly isLaterCluster?: true;
   /** The settings of the load balancer in front of the members. Unset if there is none. */
   readonly balancer?: BalancerSettings;
   /** The time for which a client retries an operation before it gives up. Unset if there are no clients. */

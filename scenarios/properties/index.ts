@@ -19,6 +19,7 @@ import { membership } from './membership/membership.ts';
 import { oneCluster } from './one-cluster/one-cluster.ts';
 import { operating } from './operating/operating.ts';
 import { operatorsView } from './operators-view/operators-view.ts';
+import { perCluster } from './per-cluster/per-cluster.ts';
 import { preferredLeader } from './preferred-leader/preferred-leader.ts';
 import { raftSafety } from './raft-safety/raft-safety.ts';
 import { recovery } from './recovery/recovery.ts';
@@ -29,7 +30,11 @@ import { stepRules } from './steps/step-rules.ts';
 
 export type { ClusterContext } from './cluster.ts';
 
-/** Returns the families of built-in properties that apply to a run with these settings. */
+/**
+ * Returns the families of built-in properties that apply to a run with these settings. Those that compare the
+ * members of a cluster are {@link perCluster}. The others judge single nodes, or the relations between clusters,
+ * and see the whole run.
+ */
 export function clusterFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
   const { controller } = context;
   return controller === undefined
@@ -43,21 +48,21 @@ function controllerFamilies(
   controller: ControllerLayerSettings,
 ): readonly PropertyFamily<ClusterTypes>[] {
   return [
-    statusConvergence(context, controller),
+    perCluster(context, (own) => statusConvergence(own, controller)),
     oneCluster(context, controller),
     bootstrapAgreement(controller),
     quorums(),
     search(context),
     gossip(context, controller),
     failureDetection(context, controller),
-    eviction(context, controller),
+    perCluster(context, (own) => eviction(own, controller)),
     leaderlessWarning(context, controller),
     leaderEndpoint(context),
     clusterEventsFamily(),
     operatorsView(),
     joinValidation(context, controller),
-    operating(context, controller),
-    preferredLeader(context, controller),
+    perCluster(context, (own) => operating(own, controller)),
+    perCluster(context, (own) => preferredLeader(own, controller)),
     ...controllerCoverage(),
   ];
 }
@@ -68,14 +73,14 @@ function controllerFamilies(
  */
 export function raftFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
   return [
-    singleLeader(context),
-    raftSafety(context),
+    perCluster(context, singleLeader),
+    perCluster(context, raftSafety),
     stepRules(context),
-    catchingUp(context),
-    membership(context),
-    clientOperations(context),
-    recovery(context),
-    serving(context),
-    ...raftCoverage(context),
+    perCluster(context, catchingUp),
+    perCluster(context, membership),
+    perCluster(context, clientOperations),
+    perCluster(context, recovery),
+    perCluster(context, serving),
+    ...raftCoverage(context).map((family) => perCluster(context, () => family)),
   ];
 }

@@ -7,6 +7,7 @@ import { clientTerms } from '../raft-cluster/client-terms.ts';
 import { joinsForeign } from '../raft-cluster/foreign-controller.ts';
 import { plannedLearners } from '../raft-cluster/planned-learners.ts';
 import { raftCluster } from '../raft-cluster/system.ts';
+import type { ClusterRequest } from '../raft-cluster/system.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 
 /**
@@ -31,7 +32,8 @@ export function contextOf(generated: GeneratedRun): ClusterContext {
   const clientTimeouts = clients === 0 ? {} : { clientTimeout, clientAttemptTimeout };
   const before = balancer === undefined ? {} : { balancer };
   const chance = generated.drawnTimeouts === undefined ? {} : { drawnTimeouts: generated.drawnTimeouts };
-  return { options, profile, ...chance, ...above, ...before, ...clientTimeouts };
+  const hasInit = generated.plan.requests.some(({ body }) => (body as ClusterRequest).kind === 'init');
+  return { options, profile, ...(hasInit && { hasInit }), ...chance, ...above, ...before, ...clientTimeouts };
 }
 
 const clusters = new WeakMap<GeneratedRun, System<ClusterTypes>>();

@@ -85,10 +85,10 @@ class ClusterEventsMonitor implements ClusterMonitor {
   private readonly memory: MembershipMemory;
   private readonly reported: EventRecord[] = [];
   /**
-   * By node: the last term in which it reported gaining leadership. A node leads a term only once, even
-   * across restarts.
+   * By `node/cluster`: the last term in which the node reported gaining leadership. A node leads a term of a
+   * cluster only once, even across restarts.
    */
-  private readonly lastLedTerm: number[] = [];
+  private readonly lastLedTerm = new Map<string, number>();
 
   constructor(view: View, report: Reporter) {
     this.view = view;
@@ -96,7 +96,6 @@ class ClusterEventsMonitor implements ClusterMonitor {
     this.memory = new MembershipMemory(view, report);
     for (let node = 0; node < view.nodeCount; node += 1) {
       this.reported.push({ pending: [], pendingSince: -1, connected: new Set(), hasLeader: null });
-      this.lastLedTerm.push(-1);
     }
   }
 
@@ -210,8 +209,10 @@ class ClusterEventsMonitor implements ClusterMonitor {
   }
 
   private checkOncePerTerm(node: number): void {
-    const term = asController(this.view.state(node))?.raft.durable.term ?? -1;
-    if ((this.lastLedTerm[node] ?? -1) >= term) {
+    const state = asController(this.view.state(node));
+    const term = state?.raft.durable.term ?? -1;
+    const key = `${node}/${state?.cluster ?? 0}`;
+    if ((this.lastLedTerm.get(key) ?? -1) >= term) {
       this.violate(
         'leadership-events',
         node,
@@ -220,7 +221,7 @@ class ClusterEventsMonitor implements ClusterMonitor {
         `again in term ${term}`,
       );
     }
-    this.lastLedTerm[node] = term;
+    this.lastLedTerm.set(key, term);
   }
 
   private checkPeerEvent(node: number, { connected }: EventRecord, event: ClusterEvent): void {

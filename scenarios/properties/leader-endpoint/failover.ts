@@ -17,6 +17,8 @@ export class FailoverTimer {
   private readonly balancer: number;
   /** The heartbeat interval: the time after a quorum contact in which the next one is not overdue. */
   private readonly heartbeat: Micros;
+  /** The cluster that has had the first leader, or -1 before that. The leaders of others are not its successors. */
+  private cluster = -1;
   /** The last leader that has committed in its term, or -1 before the first. */
   private leader = -1;
   private term = -1;
@@ -37,11 +39,13 @@ export class FailoverTimer {
   }
 
   /** Tracks the current leader and its quorum contact after a member's step. */
-  onStep(node: number, { role, durable: { term }, commit }: MemberState): void {
+  onStep(node: number, { role, durable: { term }, commit }: MemberState, cluster = 0): void {
     if (role.kind !== 'leader') {
       if (node === this.leader) this.onLeaderEnd(node);
       return;
     }
+    if (this.cluster < 0) this.cluster = cluster;
+    if (cluster !== this.cluster) return;
     if (node !== this.leader || term !== this.term) {
       if (term <= this.term || commit < role.firstIndex) return;
       this.onFirstCommit(node, term);

@@ -2,7 +2,7 @@ import type { HttpRequest, HttpResponse } from '../../../core/controller/index.t
 import { kindOf, payloadKinds } from '../../raft-cluster/digest.ts';
 import type { BalancerState } from '../../balancer/balancer-state.ts';
 import { FORWARDED_KINDS, isReused } from '../../balancer/connections.ts';
-import { asBalancer, asMember } from '../../raft-cluster/types.ts';
+import { asBalancer, asController, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import { balancerNode } from '../balancer-of.ts';
@@ -122,7 +122,7 @@ class LeaderEndpointMonitor implements ClusterMonitor {
     }
     const now = asMember(after);
     if (now === undefined) return;
-    this.failover.onStep(node, now);
+    this.failover.onStep(node, now, asController(after)?.cluster);
     const was = asMember(before);
     if (was?.role === now.role) return;
     if (was !== undefined && was.role.kind !== 'leader' && now.role.kind !== 'leader') return;

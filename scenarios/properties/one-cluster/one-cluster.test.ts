@@ -22,6 +22,10 @@ function belongs(b: ControllerFixture, node: number, cluster: number): Controlle
   return b;
 }
 
+/** Makes a controller blank, and then a member of this cluster. */
+const moves = (b: ControllerFixture, node: number, cluster: number): ControllerFixture =>
+  belongs(b.stop(node).startController(node, 0), node, cluster);
+
 describe('the property one-cluster-id (S0.5, S2.8)', () => {
   it('passes if all nodes belong to one cluster or to none', () => {
     const b = fixture();
@@ -31,7 +35,7 @@ describe('the property one-cluster-id (S0.5, S2.8)', () => {
   });
 
   it('fails if a node belongs to a second cluster', () => {
-    const b = belongs(fixture(), 2, 77);
+    const b = moves(fixture(), 2, 77);
     expect(b.violated).toEqual(['one-cluster-id']);
   });
 
@@ -69,11 +73,21 @@ describe('the property one-cluster-id, with a second cluster', () => {
   }
 
   it('allows the second cluster if disjoint quorums have bootstrapped the two', () => {
-    expect(belongs(second(3), 2, 2).violated).toEqual([]);
+    expect(moves(second(3), 2, 2).violated).toEqual([]);
+  });
+
+  it('fails if a node goes over to the second cluster without becoming blank', () => {
+    expect(belongs(moves(second(3), 2, 2), 1, 2).violated).toEqual(['one-cluster-id']);
+  });
+
+  it('fails if a third cluster shares disks with the second', () => {
+    const b = moves(second(3), 2, 2);
+    for (const disk of [20, 30, 31]) accepts(b, disk, 3, 3);
+    expect(moves(b, 1, 3).violated).toEqual(['one-cluster-id']);
   });
 
   it('fails if less than a quorum has bootstrapped the first cluster', () => {
-    expect(belongs(second(2), 2, 2).violated).toEqual(['one-cluster-id']);
+    expect(moves(second(2), 2, 2).violated).toEqual(['one-cluster-id']);
   });
 
   it.each([1, 2])(
@@ -91,7 +105,7 @@ describe('the property one-cluster-id, with a second cluster', () => {
         settled,
       };
       b.request(0, { kind: 'init' });
-      expect(belongs(b.saveDisk(0, disk), 2, 2).violated).toEqual([]);
+      expect(moves(b.saveDisk(0, disk), 2, 2).violated).toEqual([]);
     },
   );
 });

@@ -1,4 +1,5 @@
 import type { PropertyInfo } from '../../../sim/index.ts';
+import type { ControllerState } from '../../../core/controller/index.ts';
 import { isMember } from '../../../core/raft/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
@@ -6,7 +7,12 @@ import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { leaderReturnsWithin, areTimeoutsSufficient } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { OperatorBootstraps, BootstrapHistory, bootstrapStateOf } from '../bootstrap-history.ts';
+import {
+  OperatorBootstraps,
+  BootstrapHistory,
+  bootstrapStateOf,
+  clusterOnDisk,
+} from '../bootstrap-history.ts';
 import { Connectivity } from '../connectivity.ts';
 import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
 
@@ -15,7 +21,7 @@ const ONE_CLUSTER: readonly PropertyInfo[] = [
   {
     id: 'one-cluster-id',
     sentence:
-      'However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one. As an exception, `bootstrapExpect` disks that took no part in bootstrapping the first cluster may bootstrap another, if as many disks, or an operator, bootstrapped the first.',
+      "However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one, with two exceptions. An operator's `init` may bootstrap another on a node that knows of none. So may `bootstrapExpect` disks that took no part in bootstrapping the earlier clusters, if as many disks, or an operator, bootstrapped each of those. A node changes its cluster only by becoming blank first, and never follows the leader of another.",
     requirements: ['S0.5', 'S2.8'],
     kind: 'always',
   },
@@ -70,10 +76,10 @@ class OneClusterMonitor implements ClusterMonitor {
    * nodes.
    */
   private readonly canHaveLeader: boolean;
-  /** The id of the first cluster to which any node belonged, or 0. */
-  private cluster = 0;
-  /** The first node that belonged to `cluster`, or -1 while that is 0. */
-  private first = -1;
+  /** By id, in the order of their appearance: the clusters, each with the first node that belonged to it. */
+  private readonly clusters = new Map<number, number>();
+  /** The pairs `node/cluster` of each node and each cluster to which it has ever belonged. */
+  private readonly memberships = new Set<string>();
   /** The true time of the last change of a link, a clock or a node. */
   private since = 0;
   /**
@@ -102,12 +108,12 @@ class OneClusterMonitor implements ClusterMonitor {
   }
 
   /**
-   * Records the bootstraps for `isExcused`. `isRequested` is called for its side effect: it remembers an
+   * Records the bootstraps. `isRequested` is called for its side effect: it remembers an
    * operator's cluster while the request is still open.
    */
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
     const now = bootstrapStateOf(after);
-    if (!this.isBootstrapping || now === null || !('membership' in after)) return;
+    if (now === null || !('membership' in after)) return;
     const was = bootstrapStateOf(before);
     if (now === was) return;
     this.history.record(after.membership.joining.incarnation, was, now);
@@ -123,21 +129,55 @@ class OneClusterMonitor implements ClusterMonitor {
       return;
     }
     this.report.exercise('one-cluster-id');
-    if (this.cluster === 0) {
-      this.cluster = now.cluster;
-      this.first = node;
-      if (this.isBootstrapping) this.report.measure('foundedMs', Math.round(this.view.now / 1000));
+    if (was !== 0) {
+      this.violate(node, 'has moved to another cluster without becoming blank', was, now.cluster);
+      return;
     }
-    if (now.cluster === this.cluster) return;
-    // A second cluster cannot be prevented if there are enough disks for disjoint quorums, or if an operator
-    // requests it.
-    if (this.isBootstrapping && this.isExcused(now.cluster)) return;
+    this.memberships.add(`${node}/${now.cluster}`);
+    if (this.clusters.has(now.cluster)) return;
+    if (this.clusters.size === 0 && this.isBootstrapping)
+      this.report.measure('foundedMs', Math.round(this.view.now / 1000));
+    if (this.byOperators.has(now.cluster)) this.checkInit(node, asController(before), now.cluster);
+    else this.checkUnrequested(node, now.cluster);
+    this.clusters.set(now.cluster, node);
+  }
+
+  /** Checks that clusters do not merge: the leader that a node learns of has belonged to the node's cluster. */
+  onNote(node: number, note: ClusterTypes['Note']): void {
+    if (this.clusters.size < 2 || note.kind !== 'leader-known' || note.leader < 0) return;
+    const { view } = this;
+    const own = clusterOnDisk(node, view.durable(node));
+    if (own === 0 || this.memberships.has(`${note.leader}/${own}`)) return;
+    const theirs = clusterOnDisk(note.leader, view.durable(note.leader));
+    this.violate(node, `follows ${view.name(note.leader)}, the leader of another cluster`, own, theirs);
+  }
+
+  /** Checks that a node knew of no cluster before the step in which it executed an operator's `init`. */
+  private checkInit(node: number, before: ControllerState | undefined, cluster: number): void {
+    const known = before === undefined ? 0 : knownCluster(before);
+    if (known !== 0) this.violate(node, 'bootstraps a cluster although it knows of another', known, cluster);
+  }
+
+  /**
+   * Checks a new cluster that no operator has requested. Nothing can prevent it if its quorum shares no disk with
+   * that of any earlier cluster.
+   */
+  private checkUnrequested(node: number, cluster: number): void {
+    for (const [earlier, first] of this.clusters) {
+      if (this.history.wasBootstrappedSeparately(cluster, earlier, this.byOperators.has(earlier))) continue;
+      this.violate(node, `belongs to a different cluster than ${this.view.name(first)}`, earlier, cluster);
+      return;
+    }
+  }
+
+  private violate(node: number, what: string, expected: number, seen: number): void {
+    const first = this.clusters.get(expected) ?? node;
     this.report.violate('one-cluster-id', {
       node,
-      others: [this.first],
-      message: `${this.view.name(node)} belongs to a different cluster than ${this.view.name(this.first)}.`,
-      expected: `cluster ${String(this.cluster)}`,
-      seen: `cluster ${String(now.cluster)}`,
+      others: first === node ? [] : [first],
+      message: `${this.view.name(node)} ${what}.`,
+      expected: `cluster ${String(expected)}`,
+      seen: `cluster ${String(seen)}`,
     });
   }
 
@@ -159,7 +199,7 @@ class OneClusterMonitor implements ClusterMonitor {
       this.connectivity.heldSince('works', a, b, since),
     );
     this.checkBootstrapped(candidates);
-    if (this.cluster !== 0 && !this.canHaveLeader) return;
+    if (this.clusters.size > 0 && !this.canHaveLeader) return;
     if (!this.connectivity.allWork(candidates.all, this.since) || !candidates.isConnected(candidates.all))
       return;
     this.report.exercise('forms');
@@ -182,7 +222,7 @@ class OneClusterMonitor implements ClusterMonitor {
     const initialMembers = candidates.findQuorum();
     if (initialMembers === null || !candidates.isConnected(initialMembers)) return;
     this.report.exercise('forms');
-    if (this.cluster !== 0) return;
+    if (this.clusters.size > 0) return;
     const [node = -1] = initialMembers;
     this.report.violate('forms', {
       node,
@@ -200,17 +240,18 @@ class OneClusterMonitor implements ClusterMonitor {
   private tooFewHint(): string {
     const { view, quorum } = this;
     const members = memberNodes(view).length;
-    return this.cluster === 0 && members < quorum
+    return this.clusters.size === 0 && members < quorum
       ? ` Bootstrap waits for bootstrapExpect: ${quorum} controllers, and there are ${members}.`
       : '';
   }
+}
 
-  /**
-   * Returns whether a second cluster is allowed, because an operator bootstrapped it, or because a quorum did
-   * that shares no disk with the first cluster's.
-   */
-  private isExcused(cluster: number): boolean {
-    if (this.byOperators.has(cluster)) return true;
-    return this.history.wasBootstrappedSeparately(cluster, this.cluster, this.byOperators.has(this.cluster));
-  }
+/** Returns a cluster of which a blank controller knows from a bootstrap, discovery or gossip, or 0 for none. */
+function knownCluster({ membership: { bootstrap, discovery, gossip } }: ControllerState): number {
+  const clusters = [
+    bootstrap.durable.decided?.cluster ?? 0,
+    ...discovery.known.map(({ contact }) => contact?.cluster ?? 0),
+    ...gossip.entries.map(({ update }) => (update.standing === 'alive' ? update.cluster : 0)),
+  ];
+  return clusters.find((cluster) => cluster !== 0) ?? 0;
 }

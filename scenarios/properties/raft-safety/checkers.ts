@@ -44,7 +44,7 @@ export class Checkers {
   readonly guarantees: ClientGuarantees;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
-    const safety = new SafetyContext(view, report);
+    const safety = new SafetyContext(view, report, context.isLaterCluster);
     this.safety = safety;
     this.history = new LogHistory(safety);
     this.committed = new CommittedLog(safety, this.history);

@@ -27,7 +27,11 @@ export class SafetyContext {
   /** By property: the counter of the checks in which its precondition was true. */
   readonly exercised: Readonly<Record<SafetyId, Counter>>;
 
-  constructor(view: View, report: Reporter) {
+  /** Whether the cluster may be dissolved by wiping its disks; see `ClusterContext.isLaterCluster`. */
+  readonly mayBeWiped: boolean;
+
+  constructor(view: View, report: Reporter, mayBeWiped = false) {
+    this.mayBeWiped = mayBeWiped;
     const counters = RAFT_SAFETY.map(({ id }) => [id, counterOf(report, id)]);
     this.exercised = Object.fromEntries(counters) as Record<SafetyId, Counter>;
     this.view = view;

@@ -146,8 +146,10 @@ class ServingMonitor implements ClusterMonitor {
       if (this.view.now >= this.view.recoveryFrom) this.failedSince += 1;
       return;
     }
-    this.everServed = true;
     this.restart();
+    // Another cluster has ended the operation, which says nothing about this one.
+    if (body.status === 'done') return;
+    this.everServed = true;
     this.served = this.view.now >= this.undisturbed.from;
   }
 
@@ -231,7 +233,7 @@ class ServingMonitor implements ClusterMonitor {
     const { view } = this;
     const waits = this.failedSince + this.open.size > 0;
     if (!this.everServed || !waits || view.now < view.recoveryFrom + this.bound) return false;
-    if (hasRunningMajority(view, () => true)) return false;
+    if (this.context.isLaterCluster === true || hasRunningMajority(view, () => true)) return false;
     this.report.exercise('serves');
     this.report.violate('serves', {
       node: null,

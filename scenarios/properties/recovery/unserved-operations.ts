@@ -125,8 +125,7 @@ export class UnservedOperations {
     // If clients outnumber the session limit, they evict each other's sessions. A swarm generates such
     // settings on purpose.
     const isSessionError = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
-    const served =
-      outcome.status === 'written' || outcome.status === 'read' || (isSessionError && this.isSwarm);
+    const served = !('reason' in outcome) || (isSessionError && this.isSwarm);
     const waiting = this.waiting.get(node) ?? this.view.now;
     if (!this.hasOpen(node)) this.waiting.delete(node);
     else if (served) this.waiting.set(node, this.view.now);

@@ -10,25 +10,12 @@ const SECOND_CLUSTER: readonly string[] = [
   '{ at: 8s, init: ctrl4 }',
 ];
 
-/**
- * Returns a reproduction with three controllers and that second cluster. It checks only the properties that
- * allow for several clusters.
- */
+/** Returns a reproduction with three controllers and that second cluster. */
 export function twoClusters(...faults: readonly string[]): Reproduction {
   return {
     nodes: 3,
     spares: 1,
     workload: '{ clients: 0 }',
-    properties: [
-      'join-order',
-      'join-rejects-initialised',
-      'join-rejects-unreachable',
-      'join-atomic',
-      'join-settles',
-      'join-bounded',
-      'join-enters-as-learner',
-      'join-refusals-explained',
-    ],
     faults: [...SECOND_CLUSTER, ...faults],
   };
 }

@@ -1,5 +1,5 @@
 import { MINUTE, run } from '../../../../sim/index.ts';
-import type { Outbox, Process, RunResult } from '../../../../sim/index.ts';
+import type { Outbox, Process, RunResult, RunSpec } from '../../../../sim/index.ts';
 import { generateRun } from '../../../generate/generate-run.ts';
 import { openScenario } from '../../../generate/testing/open-scenario.ts';
 import { prepare } from '../../../system/prepare.ts';
@@ -29,7 +29,11 @@ export function runSabotaged(
   const calm = openScenario('lying-discovery');
   const chaos = { kinds: { isolate: 1 }, every: [HOUR, HOUR] as const };
   const scenario = { ...calm, chaos, discovery, cluster: { ...calm.cluster, nodes: [3, 3] as const } };
-  const spec = prepare(generateRun(scenario, 1, { duration: 4 * MINUTE }), properties);
+  return runWithSabotage(prepare(generateRun(scenario, 1, { duration: 4 * MINUTE }), properties), sabotage);
+}
+
+/** Runs a specification with altered effects of its controllers. */
+export function runWithSabotage(spec: RunSpec<ClusterTypes>, sabotage: Sabotage): RunResult {
   const nodes = spec.system.nodes.map((node, index) => {
     return node.group === 'member' ? { ...node, process: withSabotage(node.process, index, sabotage) } : node;
   });

@@ -68,6 +68,7 @@ export class AcknowledgedWrites {
     const voters = configuration.members.filter(({ suffrage }) => suffrage === 'voter');
     const remaining = voters.filter((member) => hasOwnDisk(member, images));
     const withoutDisk = voters.filter((member) => images[member.id]?.incarnation !== member.incarnation);
+    if (this.safety.mayBeWiped && withoutDisk.length > 0) return;
     const copies = remaining.filter(({ id }) => {
       const image = images[id];
       return image !== undefined && hasEntry(image, this.last, this.lastTerm);
