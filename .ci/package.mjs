@@ -133,18 +133,11 @@ try {
   );
   assert.equal(measured.hash, hash);
   assert.ok(measured.coverage.outcomes.reached > 1000, 'the run has reached too little of the cluster');
-  const ring = [
-    'lockstep',
-    '--system',
-    './ring.ts',
-    '--seeds',
-    '1..20',
-    '--no-shrink',
-    '--jobs',
-    '2',
-    '--coverage',
-  ];
-  assert.match(run('npx', ring, environment, 1).stdout, /^Code coverage {2}[1-9]\d* of \d+ outcomes/m);
+  const lock = ['--system', 'node_modules/lockstep/examples/lock.ts', '--seeds', '1..20', '--jobs', '2'];
+  assert.match(
+    run('npx', ['lockstep', ...lock, '--no-shrink', '--coverage'], environment, 1).stdout,
+    /^Code coverage {2}[1-9]\d* of \d+ outcomes/m,
+  );
 
   const gate = run('npx', ['vitest', 'run', 'ring.test.ts'], environment, 1);
   assert.match(gate.stdout + gate.stderr, /VIOLATED {2}one-holder/);

@@ -22,9 +22,15 @@ if (compiler !== undefined) {
   });
   if (status !== 0) process.exit(status ?? 5);
   const setting = { mutant: null, command: 'npx lockstep', imported: /** @type {const} */ ('all') };
+  const command = join(DIST, 'command.mjs');
   const bundles = await Promise.all([
-    bundled('cli/main.ts', { ...setting, file: join(DIST, 'command.mjs') }),
-    bundled('cli/main.ts', { ...setting, file: join(DIST, 'command+coverage.mjs'), coverage: true }),
+    bundled('cli/main.ts', { ...setting, file: command }),
+    bundled('cli/main.ts', {
+      ...setting,
+      file: join(DIST, 'command+coverage.mjs'),
+      coverage: true,
+      sharesChunksWith: command,
+    }),
   ]);
   for (const { path, contents } of bundles.flat()) {
     mkdirSync(dirname(path), { recursive: true });

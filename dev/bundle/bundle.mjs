@@ -42,6 +42,7 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
  *
  * @typedef {object} Setting
  * @property {string} file the absolute path of the bundle
+ * @property {string} [sharesChunksWith] a bundle in the same folder. Chunks that both have are stored once.
  * @property {Mutant | null} mutant
  * @property {boolean} [coverage] whether the built-in system's code gets probes. Default: false.
  * @property {'few' | 'all'} imported the packages that stay external: all, or only those in {@link IMPORTED}
@@ -71,7 +72,7 @@ export function codeDigest(mutantFiles = []) {
  * @returns {Promise<{ path: string, contents: string }[]>} the scripts, their source maps, and the module that
  *   loads them. Write them in this order, so that the module never exists without the others.
  */
-export async function bundled(main, { file, mutant, coverage = false, imported, command }) {
+export async function bundled(main, { file, sharesChunksWith, mutant, coverage = false, imported, command }) {
   const esbuild = await import('esbuild');
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   const description = mutant === null ? [] : descriptionOf(mutant.id);
@@ -83,7 +84,7 @@ export async function bundled(main, { file, mutant, coverage = false, imported, 
       entryPoints: [{ in: main, out: basename(file) }],
       outdir: dirname(file),
       splitting: true,
-      chunkNames: `${basename(file)}.chunks/[hash]`,
+      chunkNames: `${basename(sharesChunksWith ?? file)}.chunks/[hash]`,
       write: false,
       bundle: true,
       platform: 'node',

@@ -50,6 +50,10 @@ export default systemOf('add');
 export default defineSystem({ nodes: { app: program('./no-system.ts') }, properties: [always('it holds', () => true)] });
 `,
   'node_modules/idle/index.js': 'exports.idle = { timers: [], start: () => 0, step: (state) => state };\n',
+  'node_modules/example/system.ts': `import { always, defineSystem } from 'lockstep';
+const a = { timers: [], start: () => 0, step: (state: number) => state };
+export default defineSystem({ nodes: { a }, properties: [always('it holds', () => true)] });
+`,
   'packaged.ts': `import { always, defineSystem } from 'lockstep';
 import { idle } from 'idle';
 export default defineSystem({ nodes: { a: idle }, properties: [always('it holds', () => true)] });
@@ -149,6 +153,17 @@ it('a process that throws gives the same position and trace as without --coverag
 it('says that nothing was measured if all nodes come from packages', async () => {
   await run('--system', './packaged.ts', '--seed', '1', '--coverage');
   expect(sandbox.stdout).toContain('nothing was measured');
+});
+
+it('measures a system whose module is itself in a package', async () => {
+  const { coverage } = await documentOf(
+    '--system',
+    'node_modules/example/system.ts',
+    '--seed',
+    '1',
+    '--coverage',
+  );
+  expect(coverage.functions).toEqual({ reached: 1, total: 2 });
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import { realpathSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
 import type { BuildFailure } from 'esbuild';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -23,13 +23,17 @@ export async function instrumentModule(
   changed: ReadonlyMap<string, string>,
 ): Promise<MeasuredModule> {
   const { instrumentSystem } = await import('./instrument-system.ts');
+  // esbuild resolves symbolic links in the paths of the files.
+  const module = realpathSync(resolve(directory, path));
+  // The system may itself be in a package, as Lockstep's examples are.
+  const folder = dirname(module) + sep;
   const { sources, points } = await instrumentSystem({
-    module: resolve(directory, path),
+    module,
     exported: 'default',
-    // esbuild resolves symbolic links in the paths of the files.
     directory: realpathSync(directory),
     changed,
-    isMeasured: (source) => !/[\\/]node_modules[\\/]/.test(source),
+    isMeasured: (source) =>
+      !(source.startsWith(folder) ? source.slice(folder.length) : source).split(sep).includes('node_modules'),
   }).catch((cause: unknown) => {
     const [first] = (cause as Partial<BuildFailure>).errors ?? [];
     if (first === undefined) throw cause;

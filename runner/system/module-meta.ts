@@ -27,7 +27,7 @@ export function moduleMeta(folder: string, changed: ReadonlyMap<string, string>)
     name: 'module-meta',
     setup(build) {
       build.onLoad({ filter: /\.[cm]?[jt]sx?$/ }, ({ path }) => {
-        if (/[\\/]node_modules[\\/]/.test(path)) return undefined;
+        if (/[\\/]node_modules[\\/]/.test(path) && !changed.has(path)) return undefined;
         const text = changed.get(path) ?? readFileSync(path, 'utf8');
         const name = JSON.stringify(relative(folder, path).split(sep).join('/'));
         const contents = text.replace(
