@@ -108,6 +108,10 @@ it('digests the whole content of a rare payload, but not the order of its keys',
   expect(digest({ kind: 'hello', a: 1, b: 2 })).toBe(digest({ b: 2, a: 1, kind: 'hello' }));
 });
 
+it.each(['join-ask', 'operate-ask'])('leaves the cluster of %s out of its digest', (kind) => {
+  expect(digest({ kind, ask: 1, cluster: 7 })).toBe(digest({ kind, ask: 1 }));
+});
+
 it('numbers the kinds in the order of their list', () => {
   const kinds = [...payloadKinds, 'unknown'];
   expect(kinds.map((kind) => kindOf({ kind } as never))).toEqual([...kinds.keys()]);

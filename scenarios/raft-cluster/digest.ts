@@ -170,6 +170,8 @@ export function digestOf(payload: Payload): number {
  */
 function digestOfMembership(payload: MembershipPayload): number {
   const { kind } = payload;
+  // The cluster that a forwarded request names shows in the response, and stored hashes do not include it.
+  if (kind === 'join-ask' || kind === 'operate-ask') return mixValue(29, payload, 'cluster');
   if (kind !== 'gossip-ping' && kind !== 'gossip-ack' && kind !== 'gossip-ping-request') {
     return mixValue(29, payload);
   }
@@ -228,9 +230,9 @@ function mix(digest: number, value: number): number {
 
 /**
  * Mixes any plain value into a digest, with object keys in sorted order. It is for rare messages; frequent
- * ones have faster digests.
+ * ones have faster digests. An object's own key `omitted` is left out.
  */
-function mixValue(digest: number, value: unknown): number {
+function mixValue(digest: number, value: unknown, omitted?: string): number {
   switch (typeof value) {
     case 'number':
       return mix(mix(digest, value | 0), Math.floor(value / 2 ** 32) | 0);
@@ -249,7 +251,7 @@ function mixValue(digest: number, value: unknown): number {
         return mix(mixed, value.length);
       }
       for (const key of Object.keys(value).sort())
-        mixed = mixValue(mixValue(mixed, key), Reflect.get(value, key));
+        if (key !== omitted) mixed = mixValue(mixValue(mixed, key), Reflect.get(value, key));
       return mixed;
     }
     case 'undefined':
