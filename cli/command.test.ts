@@ -21,8 +21,8 @@ const document = (): unknown => JSON.parse(sandbox.stdout);
 
 describe('the command reports an error', () => {
   it('in an option: exit code 2, one sentence, no stack', async () => {
-    expect(await run('--sed', '42')).toBe(2);
-    expect(sandbox.stderr).toBe("error: unknown option '--sed'; did you mean --seed?\n");
+    expect(await run('--seeed', '42')).toBe(2);
+    expect(sandbox.stderr).toBe("error: unknown option '--seeed'; did you mean --seed?\n");
     expect(sandbox.stdout).toBe('');
   });
 

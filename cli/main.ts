@@ -1,6 +1,7 @@
 import { isMainThread, workerData } from 'node:worker_threads';
 import { useNeutralLocale } from '../programs/node/globals/neutral-locale.ts';
 import { CAMPAIGN_JOB } from '../runner/campaign/workers/campaign-threads.ts';
+import { COMPARISON_JOB } from '../runner/comparison/comparison-pool.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { SEARCH_JOB } from '../runner/explore/search-threads.ts';
 import { SHRINK_JOB } from '../runner/shrink/shrink-threads.ts';
@@ -22,7 +23,7 @@ if (isMainThread) {
 /** Loads the jobs among which a worker thread finds the one with this name. */
 async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, unknown>[]> {
   if (name === 'check') return [(await import('../check/search/check-threads.ts')).CHECK_JOB];
-  return [CAMPAIGN_JOB, SHRINK_JOB, SEARCH_JOB];
+  return [CAMPAIGN_JOB, COMPARISON_JOB, SHRINK_JOB, SEARCH_JOB];
 }
 
 const thread = isMainThread ? null : (workerData as ThreadData);

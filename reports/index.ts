@@ -122,3 +122,12 @@ export type { CoverageFiles } from './coverage/coverage-report.ts';
 export { coverageSummary } from './coverage/coverage-summary.ts';
 export type { CoverageSummary } from './coverage/coverage-summary.ts';
 export { lcovOf } from './coverage/lcov.ts';
+
+// Comparisons of settings.
+export { compareRows } from './comparison/compare-rows.ts';
+export type { Comparison } from './comparison/comparison.ts';
+export { RowTally } from './comparison/row-tally.ts';
+export { comparisonDocument } from './json/comparison-document.ts';
+export { comparisonPage } from './page/comparison/comparison-page.ts';
+export { comparisonSummary, comparisonVerdictLine } from './terminal/comparison-summary.ts';
+export { roundStep } from './campaign/histogram.ts';

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { objectiveProperties } from '../sim/index.ts';
+import { isObjectiveId, objectiveProperties } from '../sim/index.ts';
 import type { Trace } from '../sim/index.ts';
 import { readMutants } from './backend/mutant-catalogue.ts';
 import type { OpenTrace, SimulationBackend } from './backend/simulation-backend.ts';
@@ -39,16 +39,20 @@ export function createBackend(host: Host): SimulationBackend {
       const { scenario, notes, ...named } = isDefault
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
-      if (changes.config === null)
-        return { ...openSystem({ loaded, scenario, ...named }, changes, host), notes };
-      const { value, ignored = [] } = configurationIn(changes.config, form, host, (configuration, ...file) =>
-        configuration.applied(scenario, ...file),
-      );
+      const { config, keys } = changes;
+      const { value, ignored = [] } =
+        config === null
+          ? { value: scenario }
+          : configurationIn(config, form, host, (configuration, ...file) =>
+              configuration.applied(scenario, ...file),
+            );
       const opened = openSystem({ loaded, scenario: value, ...named }, changes, host);
-      // The default scenario's required properties apply only to its own settings. Another configuration may,
-      // for example, promise no bound.
-      const required = isDefault ? (changes.properties ?? []) : opened.required;
-      return { ...opened, required, notes: [...notes, ...notesOf(changes.config, ignored)] };
+      // A scenario's required properties apply only to its own settings. Others may, for example, promise no bound.
+      const hasOtherSettings = keys !== undefined || (isDefault && config !== null);
+      const required = hasOtherSettings
+        ? [...new Set([...(changes.properties ?? []), ...opened.required.filter(isObjectiveId)])]
+        : opened.required;
+      return { ...opened, required, notes: [...notes, ...notesOf(config ?? '', ignored)] };
     },
     checkConfiguration(path) {
       const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>

@@ -127,12 +127,21 @@ export { objectiveFamily } from './service/objective-family.ts';
 export {
   SHARE_EXPECTED,
   SHARE_PATTERN,
+  isObjectiveId,
   objectiveId,
   objectiveProperties,
   objectivesOf,
   parseShare,
   readObjectives,
 } from './service/objectives.ts';
+export {
+  isLowerLimit,
+  limitsOf,
+  meets,
+  statisticOf,
+  withMeasuresCheckedAtEnd,
+} from './service/measure-objectives.ts';
+export type { LimitedStatistic, MeasureLimit } from './service/measure-objectives.ts';
 export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
 // User-defined systems.

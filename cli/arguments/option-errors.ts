@@ -7,8 +7,9 @@ import { withoutPasswords } from '../../runner/backend/queue-address.ts';
 
 /** Makes a command reject an option that is given twice, because it is unclear which value was meant. */
 export function rejectRepeatedOptions(program: Command): void {
-  for (const { long } of program.options) {
-    if (long === undefined || long === null) continue;
+  for (const { long, parseArg } of program.options) {
+    // An option with a parser collects its values.
+    if (long === undefined || long === null || parseArg !== undefined) continue;
     let seen = false;
     program.on(`option:${long.replace(/^--/, '')}`, () => {
       if (seen) throw new CommandError('usage', `${long} is given twice`);

@@ -309,7 +309,7 @@ describe('help and version', () => {
 
 describe('an invalid option gives one clear sentence with the closest valid name', () => {
   it.each<[string[], RegExp]>([
-    [['--sed', '42'], /^unknown option '--sed'; did you mean --seed\?$/],
+    [['--seeed', '42'], /^unknown option '--seeed'; did you mean --seed\?$/],
     [['--sceanrio', 'calm'], /did you mean --scenario\?/],
     [['--jsn'], /did you mean --json\?/],
     [['-x'], /^unknown option '-x'$/],
@@ -425,7 +425,7 @@ describe('an invalid option gives one clear sentence with the closest valid name
     ],
     [['list', 'cats'], /not 'cats'$/],
     [['list', 'scenarios', 'properties'], /^too many arguments for list/],
-    [['list', '--sed'], /^unknown option '--sed'/],
+    [['list', '--seeed'], /^unknown option '--seeed'/],
   ])('for the arguments %j', (argv, sentence) => {
     const message = problem(...argv);
     expect(message).toMatch(sentence);

@@ -2,6 +2,7 @@ import { Command, CommanderError } from 'commander';
 import { COMMAND } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { CAMPAIGN } from '../commands/campaign/campaign-command.ts';
+import { COMPARISON } from '../commands/campaign/comparison-command.ts';
 import { RUN } from '../commands/run/run-command.ts';
 import type { Action, Request, Subcommand } from '../subcommand.ts';
 import { configureOverview, configureSubcommandHelp, writeHelp } from './help.ts';
@@ -15,6 +16,7 @@ import { showOptionsOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import { runOptions } from '../options/run-options.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
+import { comparisonOf } from '../options/comparison.ts';
 
 /**
  * The result of parsing the arguments: a request to execute, or the help or version text. `json` says whether
@@ -101,6 +103,10 @@ function commandLine(
     // The word `campaign` is optional, because the options already imply it.
     const [first] = args[0] === 'campaign' ? args.slice(1) : args;
     if (first !== undefined) throw unknownCommandError(first);
+    if (raw.vary !== undefined) {
+      take({ request: comparisonOf(raw), action: COMPARISON });
+      return;
+    }
     const request = runOrCampaign(raw);
     if (args.length > 0 && request.command !== 'campaign')
       throw new CommandError('usage', 'campaign needs --seeds, such as 1..1000, or --for, such as 10m');

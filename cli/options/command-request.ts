@@ -1,4 +1,4 @@
-import type { CampaignRequest, RunRequest } from '../../runner/backend/run-request.ts';
+import type { CampaignRequest, ComparisonRequest, RunRequest } from '../../runner/backend/run-request.ts';
 
 /** The options that select the output format. */
 export interface ShowOptions {
@@ -22,4 +22,9 @@ export interface RunCommand extends Omit<RunRequest, 'detail'>, ShowOptions, Jun
 /** The command line of a campaign. */
 export interface CampaignCommand extends CampaignRequest, ShowOptions, JunitOptions {
   readonly command: 'campaign';
+}
+
+/** The command line of a comparison of settings. */
+export interface ComparisonCommand extends ComparisonRequest, ShowOptions {
+  readonly command: 'comparison';
 }

@@ -27,6 +27,9 @@ export interface RawOptions {
   readonly duration?: string;
   readonly properties?: string;
   readonly config?: string;
+  readonly set?: readonly string[];
+  readonly objective?: readonly string[];
+  readonly vary?: readonly string[];
   readonly mutant?: string;
   readonly upgradeFrom?: string;
   readonly coverage?: true;

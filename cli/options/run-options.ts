@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import { DEFAULT_SEEDS } from './run-or-campaign.ts';
+import { DEFAULT_COMPARED_SEEDS } from './comparison.ts';
 
 /** The heading of the few options that `--help` lists, each in one line. `help run` lists all. */
 export const COMMON_OPTIONS = 'Common options:';
@@ -11,6 +12,14 @@ export function runOptions(): Option[] {
   return Object.entries(optionsByHeading()).flatMap(([heading, options]) =>
     options.map((option) => option.helpGroup(heading)),
   );
+}
+
+/** Returns an option that can be given several times. */
+function repeatable(flags: string, description: string): Option {
+  return new Option(flags, description).argParser((value, earlier: readonly string[] = []) => [
+    ...earlier,
+    value,
+  ]);
 }
 
 function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
@@ -36,6 +45,11 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         'virtual time before the recovery phase, such as 5m (overrides the scenario)',
       ),
       new Option('--config <FILE>', 'controller configuration (YAML) for all nodes (overrides the scenario)'),
+      repeatable(
+        '--set <KEY=VALUE>',
+        'a value for a key of the scenario or the configuration, such as base_timeout=3s',
+      ),
+      repeatable('--objective <NAME=LIMIT>', 'an objective, such as failoverMs.max=10s or outage=5s'),
       new Option('--properties <ID,ID>', 'check only these (see list properties)'),
       new Option(
         '--upgrade-from <REF>',
@@ -56,6 +70,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       new Option(
         '--until-sure <K/N>',
         'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',
+      ),
+      repeatable(
+        '--vary <KEY=VALUES>',
+        `compare values of a key, such as fall=1,2,3 or inter=1s..3s:500ms (default: --seeds ${DEFAULT_COMPARED_SEEDS}; see docs/settings.md)`,
       ),
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),

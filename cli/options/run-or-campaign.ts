@@ -4,7 +4,9 @@ import { seedsOf, shardValue } from '../../runner/backend/shard.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
-import type { CampaignCommand, RunCommand } from './command-request.ts';
+import type { RunOptions } from '../../runner/backend/run-request.ts';
+import type { CampaignCommand, JunitOptions, RunCommand, ShowOptions } from './command-request.ts';
+import { keysOf } from './key-values.ts';
 import { explainTimeOf, jobsOf, junitOf, outOf, showOptionsOf, shrinkTimeOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
 import {
@@ -32,22 +34,7 @@ export const DEFAULT_SEEDS = '1..1000';
  * @throws {CommandError} of kind `usage` if the options are invalid or conflict
  */
 export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
-  const options = {
-    scenario: scenarioOf(raw),
-    nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
-    durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
-    config: raw.config === undefined ? null : pathValue('--config', raw.config),
-    properties: raw.properties === undefined ? null : nameListValue('--properties', raw.properties),
-    mutant: raw.mutant ?? null,
-    ...(raw.upgradeFrom === undefined ? {} : { upgradeFrom: raw.upgradeFrom }),
-    out: outOf(raw),
-    shrinkMs: shrinkTimeOf(raw),
-    ...((raw.shrinkFor !== undefined || raw.keep === true) && { shrinksAgain: true }),
-    ...(raw.keep === true && { keeps: true }),
-    ...(raw.coverage === true && { coverage: true }),
-    junit: junitOf(raw),
-    ...showOptionsOf(raw),
-  };
+  const options = sharedOptionsOf(raw);
   if (raw.explainFor !== undefined && raw.explain !== true)
     throw new CommandError('usage', '--explain-for requires --explain');
   if (raw.keep === true && raw.shrink === false)
@@ -100,6 +87,27 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     ...(raw.untilFailure === true ? { untilFailure: true } : {}),
     ...(raw.report === true ? { page: true } : {}),
     ...options,
+  };
+}
+
+/** Parses the options that runs, campaigns and comparisons have in common. */
+export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & JunitOptions {
+  return {
+    scenario: scenarioOf(raw),
+    nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
+    durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
+    config: raw.config === undefined ? null : pathValue('--config', raw.config),
+    properties: raw.properties === undefined ? null : nameListValue('--properties', raw.properties),
+    ...keysOf(raw),
+    mutant: raw.mutant ?? null,
+    ...(raw.upgradeFrom === undefined ? {} : { upgradeFrom: raw.upgradeFrom }),
+    out: outOf(raw),
+    shrinkMs: shrinkTimeOf(raw),
+    ...((raw.shrinkFor !== undefined || raw.keep === true) && { shrinksAgain: true }),
+    ...(raw.keep === true && { keeps: true }),
+    ...(raw.coverage === true && { coverage: true }),
+    junit: junitOf(raw),
+    ...showOptionsOf(raw),
   };
 }
 

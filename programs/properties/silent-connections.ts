@@ -1,5 +1,5 @@
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
-import { MINUTE, SECOND, objectiveProperties } from '../../sim/index.ts';
+import { MINUTE, SECOND, isObjectiveId } from '../../sim/index.ts';
 import type {
   Finding,
   Micros,
@@ -42,8 +42,6 @@ const MIN_WAIT = 150 * SECOND;
 const MAX_EXTRA_EVENTS = 5000;
 
 const CHECK_INTERVAL = SECOND;
-
-const OBJECTIVES = new Set(objectiveProperties().map(({ id }) => id));
 
 const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
 
@@ -156,7 +154,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
 
   excuses({ id, kind }: PropertyInfo, violation: ViolationDetail): boolean {
     if (this.silent.length === 0 || id === SURVIVES_BLACKHOLE) return false;
-    if (kind !== 'eventually') return OBJECTIVES.has(id) && !this.isNamed;
+    if (kind !== 'eventually') return isObjectiveId(id) && !this.isNamed;
     if (this.outlastsFaults) return true;
     if (this.isNamed) return false;
     this.stall ??= violation;

@@ -1,8 +1,8 @@
-import { BUILT_IN } from '../../sim/index.ts';
+import { BUILT_IN, isObjectiveId } from '../../sim/index.ts';
 import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
 import { propertyIdOf } from '../../sim/invariants/always.ts';
 import { formatCount } from '../../sim/format/text/number-format.ts';
-import { formatExemption, formatFigure } from './format-figure.ts';
+import { formatExemption, formatFigure, formatLimits } from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
 export interface Checklist {
@@ -61,11 +61,12 @@ export function checklistOf(checked: CheckedResults): Checklist {
     ({ id }) => !isUnderHeadline(id) && !BUILT_IN.some((info) => info.id === id),
   );
   const listed = new Set(headlines.length + own.length <= MAX_ROWS ? own.map(({ id }) => id) : []);
+  for (const { id } of own) if (isObjectiveId(id)) listed.add(id);
   const rows = [
     ...headlines,
     ...checked.results
       .filter(({ id, status }) => violated.has(id) || (listed.has(id) && status !== 'violated'))
-      .map((result) => propertyRow(result, infos.get(result.id), violations)),
+      .map((result) => propertyRow(result, infos.get(result.id), violations, checked.measures)),
   ];
   const shown = new Set(rows.map(({ property }) => property));
   const others = checked.results.filter(({ id, kind }) => kind !== 'sometimes' && !shown.has(id));
@@ -133,6 +134,7 @@ function propertyRow(
   { id, kind, status, exercised, exemption }: Result,
   info: PropertyInfo | undefined,
   all: CheckedResults['violations'],
+  measures: CheckedResults['measures'],
 ): ChecklistRow {
   const checks =
     kind === 'sometimes' ? `seen ${formatCount(exercised, 'time')}` : formatCount(exercised, 'check');
@@ -140,11 +142,13 @@ function propertyRow(
   const row = { title: info === undefined ? id : titleOf(info), property: id, status, violations };
   if (status === 'not-exercised' && exemption !== undefined)
     return { ...row, figure: formatExemption(exemption, { measures: {} }), exemption };
-  return { ...row, figure: status === 'held' ? checks : '' };
+  const figure = info?.objective === undefined ? checks : formatLimits(info, measures);
+  return { ...row, figure: status === 'held' ? figure : '' };
 }
 
-/** Returns a property's id, or its description if the id was derived from it and has lost some of its words. */
-function titleOf({ id, sentence }: PropertyInfo): string {
+/** Returns a property's id, or its description if the id was derived from it and has lost some of its words. An objective on a measure is named after the measure. */
+function titleOf({ id, sentence, objective }: PropertyInfo): string {
+  if (objective !== undefined) return objective.measure;
   const isSpelledOut = !id.startsWith('invariant-') && /^\p{ASCII}*$/u.test(sentence);
   return isSpelledOut || propertyIdOf(sentence) !== id ? id : sentence;
 }

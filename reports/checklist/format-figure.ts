@@ -1,6 +1,6 @@
-import { isShare, parseFigure } from '../../sim/index.ts';
-import type { Measure, Summary } from '../../sim/index.ts';
-import { measureFormatOf } from '../../sim/format/text/measure-name.ts';
+import { isShare, limitsOf, parseFigure, statisticOf } from '../../sim/index.ts';
+import type { Measure, PropertyInfo, Summary } from '../../sim/index.ts';
+import { formatStatistic, measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 
 /** The values for the placeholders in the text beside a headline, such as `{checks}` and `{limit}`. */
@@ -25,7 +25,7 @@ export function formatFigure(
   let text = '';
   for (const part of parseFigure(figure)) {
     if (part.kind === 'text' || part.kind === 'invalid') text += part.text;
-    else if (part.kind === 'statistic') text += statisticOf(part.measure, part.statistic, measures);
+    else if (part.kind === 'statistic') text += summaryText(part.measure, part.statistic, measures);
     else if (part.kind === 'checks') text += count(checks);
     else if (part.kind === 'limit')
       text += limit === undefined ? NO_VALUE : measureFormatOf(measure).format(limit);
@@ -46,11 +46,21 @@ export function formatExemption(
   const promise = limit === undefined ? 'it' : `the limit of ${measureFormatOf(measure).format(limit)}`;
   const exemption = `${promise} does not apply with ${settings}`;
   if (shown === undefined) return exemption;
-  const max = statisticOf(shown, 'max', measures);
+  const max = summaryText(shown, 'max', measures);
   return `${max === NO_VALUE ? 'nothing measured' : `up to ${max} measured`}; ${exemption}`;
 }
 
-function statisticOf(name: string, statistic: keyof Summary, measures: FigureValues['measures']): string {
+/** Formats the statistics that an objective limits: `max 2.7 s (objective 3 s)`. */
+export function formatLimits(info: PropertyInfo, measures: FigureValues['measures']): string {
+  const texts = limitsOf(info).map((limit) => {
+    const value = statisticOf(measures[limit.measure], limit.statistic);
+    const measured = value === undefined ? NO_VALUE : formatStatistic(limit, value);
+    return `${limit.statistic} ${measured} (objective ${formatStatistic(limit, limit.limit)})`;
+  });
+  return texts.join(', ');
+}
+
+function summaryText(name: string, statistic: keyof Summary, measures: FigureValues['measures']): string {
   const measure = Object.hasOwn(measures, name) ? measures[name] : undefined;
   if (statistic === 'n') return count(measure?.n ?? 0);
   return measure === undefined || isShare(measure)

@@ -3,6 +3,7 @@ import type { Micros } from '../../sim/index.ts';
 import type { QueueAddress } from './queue-address.ts';
 import type { Shard } from './shard.ts';
 import type { ScenarioChanges } from './simulation-backend.ts';
+import type { KeyValue } from './key-value.ts';
 
 /** The options that single runs and campaigns share. */
 export interface RunOptions {
@@ -14,6 +15,8 @@ export interface RunOptions {
   readonly durationMicros: Micros | null;
   /** The path of a controller configuration for all nodes that overrides the scenario's, or null. */
   readonly config: string | null;
+  /** Values that override keys of the scenario and of the configuration. Absent if there are none. */
+  readonly keys?: readonly KeyValue[];
   /** The ids of the properties to check instead of the scenario's, or null. */
   readonly properties: readonly string[] | null;
   /** The id of the known bug to patch into the code, or null. */
@@ -83,6 +86,21 @@ export interface CampaignRequest extends RunOptions {
   readonly gate?: GateIdentity;
 }
 
+/** A key of a scenario, with the values to compare. */
+export interface VariedKey {
+  readonly key: string;
+  readonly values: readonly string[];
+}
+
+/** A request to compare settings: the same seeds for each combination of values. */
+export interface ComparisonRequest extends RunOptions {
+  readonly varied: readonly VariedKey[];
+  readonly from: number;
+  readonly to: number;
+  /** Whether to write an HTML report of the comparison, and one of a failed run for each value. */
+  readonly page: boolean;
+}
+
 /** Identifies one gate among the tests of a project. */
 export interface GateIdentity {
   /** The test's file, suites and name, such as `ring.test.ts > has one token`. */
@@ -97,8 +115,8 @@ export interface GateIdentity {
 export const DEFAULT_OUT = 'reports/out';
 
 /** Returns the options that override settings of the scenario. */
-export function changesOf({ nodes, durationMicros, config, properties }: RunOptions): ScenarioChanges {
-  return { nodes, durationMicros, config, properties };
+export function changesOf({ nodes, durationMicros, config, properties, keys }: RunOptions): ScenarioChanges {
+  return { nodes, durationMicros, config, properties, ...(keys && { keys }) };
 }
 
 /** Identifies a trace file, and the code that it is to be run with. */

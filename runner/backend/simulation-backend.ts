@@ -39,6 +39,7 @@ import type { FailureAnalysis } from './failure-analysis.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { SearchOver } from './shrink-search.ts';
 import type { Mutant } from './mutant-catalogue.ts';
+import type { KeyValue } from './key-value.ts';
 
 /** The runner's interface to scenarios and the simulator. Tests replace it with a fake. */
 export interface SimulationBackend {
@@ -98,6 +99,10 @@ export interface CheckedConfiguration extends NodeSettings {
 export interface ScenarioChanges extends ScenarioChoices {
   /** Path of a configuration for the nodes. */
   readonly config: string | null;
+  /** Values for keys of the scenario, which override the configuration too. Absent if there are none. */
+  readonly keys?: readonly KeyValue[];
+  /** Set if a run continues after it has missed an objective on a measure, so that its measures are complete. */
+  readonly measuresToEnd?: true;
 }
 
 /** A scenario that was read and checked. */

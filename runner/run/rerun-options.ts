@@ -1,6 +1,8 @@
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import { isSystemPath } from '../files/system-path.ts';
+import { formatKeyValue } from '../backend/key-value.ts';
+import type { KeyValue } from '../backend/key-value.ts';
 
 /** Returns the command-line options that, together with a seed, repeat a run. */
 export function rerunOptions(request: RunOptions): string[] {
@@ -12,9 +14,20 @@ export function rerunOptions(request: RunOptions): string[] {
   if (request.nodes !== null) options.push('--nodes', String(request.nodes));
   if (request.durationMicros !== null) options.push('--duration', durationOption(request.durationMicros));
   if (request.config !== null) options.push('--config', request.config);
+  for (const each of request.keys ?? []) options.push(...optionOf(each));
   if (request.mutant !== null) options.push('--mutant', request.mutant);
   if (request.properties !== null) options.push('--properties', request.properties.join(','));
   return options;
+}
+
+/** Returns the shortest option that sets a key. */
+function optionOf({ key, value }: KeyValue): string[] {
+  const [, measure, service] = /^objectives\.(?:measures\.(.+\..+)|([^.]+))$/.exec(key) ?? [];
+  const objective = measure ?? service;
+  return [
+    objective === undefined ? '--set' : '--objective',
+    formatKeyValue({ key: objective ?? key, value }),
+  ];
 }
 
 function durationOption(micros: number): string {

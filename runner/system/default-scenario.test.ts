@@ -65,7 +65,6 @@ describe('the default scenario', () => {
     const options = ['--nodes', '1', '--duration', '5s'];
     expect(await run('--seed', '1', '--trace', ...options)).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED {2}swarm \(instead of chaos\), seed 1/m);
-    expect(sandbox.stdout).toMatch(/^ {2}time +duration 5 s, then .+ of recovery without faults$/m);
     expect(await run('replay', 'reports/out/chaos-1/trace.jsonl')).toBe(0);
     expect(sandbox.stdout).toContain('swarm (instead of chaos), seed 1');
     await run('--seeds', '1..2', '--jobs', '1', ...options);

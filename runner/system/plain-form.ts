@@ -7,6 +7,7 @@ import {
   REQUESTS_DELIVERED,
   inputShrinker,
   kindOfFailure,
+  isObjectiveId,
   objectiveProperties,
   objectivesOf,
   readObjectives,
@@ -26,7 +27,9 @@ import { pathFrom } from '../files/system-path.ts';
 import { callUserCode, generatedInput, simplerInputs } from './own-inputs.ts';
 import {
   inputOf,
+  jsonSchemaOf,
   objectivesIn,
+  withAllGenerated,
   parseSystemScenario,
   printSystemScenario,
   scenarioOf,
@@ -44,12 +47,11 @@ export function plainForm(
   const { system, path } = loaded;
   // Requirement ids only apply to the built-in clusters.
   const everywhere = BUILT_IN.map((info) => ({ ...info, requirements: [] }));
-  const promises = new Set(objectiveProperties().map(({ id }) => id));
   const properties = (objectives: Objectives = {}): readonly PropertyInfo[] => {
     const own = system.properties;
     return [
       ...everywhere,
-      ...own.filter(({ id }) => !promises.has(id)),
+      ...own.filter(({ id }) => !isObjectiveId(id)),
       // A scenario may state other objectives than the system; their headlines stay.
       ...objectiveProperties(objectives).map((info) => ({
         ...own.find(({ id }) => id === info.id),
@@ -61,6 +63,11 @@ export function plainForm(
   const plainest: SystemScenario = { name: loaded.name, summary: '', system: path };
   return {
     plainest,
+    editing: {
+      print: (scenario) =>
+        printSystemScenario(scenario === plainest ? withAllGenerated(plainest, system) : scenario, system),
+      schema: () => jsonSchemaOf(system),
+    },
     read(file, text) {
       const names = { system, properties: properties().map(({ id }) => id) };
       const scenario = callUserCode(loaded, () => parseSystemScenario(file, text, names));

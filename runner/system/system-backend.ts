@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { seedsOfScenario } from '../../sim/format/seed.ts';
 import { selectProperties } from '../../sim/property/headline.ts';
-import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
+import { BUILT_IN, REQUESTS_DELIVERED, isObjectiveId } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
@@ -27,6 +27,7 @@ import { withUserErrors } from './user-errors.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
+import { withKeysSet } from './set-keys.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
@@ -107,17 +108,22 @@ async function openedSystem(
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(
-  { loaded, scenario: stated, ...named }: OpenedSystem,
+  { loaded, scenario: original, ...named }: OpenedSystem,
   changes: ScenarioChanges,
   host: Host,
 ): OpenScenario {
   const form = formOf(loaded, host);
+  const { keys } = changes;
+  const stated = keys === undefined ? original : withKeysSet(original ?? form.plainest, keys, form);
   const scenario = stated ?? form.plainest;
   const problem = form.complaintAbout(scenario, changes);
   if (problem !== null) throw new CommandError('usage', problem);
   const { name } = scenario;
   const all = form.propertiesOf(scenario);
-  const selected = selectedOf(all, changes.properties ?? scenario.properties ?? 'all');
+  // An objective that an option states is checked even if `--properties` omits it.
+  const objectives = keys === undefined ? [] : all.map(({ id }) => id).filter(isObjectiveId);
+  const chosen = changes.properties && [...new Set([...changes.properties, ...objectives])];
+  const selected = selectedOf(all, chosen ?? scenario.properties ?? 'all');
   const properties = checkedOf(all, selected);
   const checked = new Set(properties.map(({ id }) => id));
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
@@ -128,7 +134,7 @@ export function openSystem(
       ? JSON.stringify(scenario, asFirstReleased('duration'))
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
-  const isHandWritten = stated !== null && !generated.includes('faults') && !('shrunkWith' in scenario);
+  const isHandWritten = original !== null && !generated.includes('faults') && !('shrunkWith' in scenario);
   const opened = (inputOf: typeof statedInput): OpenScenario => ({
     name,
     ...substituteOf(named),
@@ -150,6 +156,7 @@ export function openSystem(
           selected,
           properties,
           isHandWritten,
+          ...(changes.measuresToEnd && { measuresToEnd: true }),
         },
         host,
         quick,
@@ -178,7 +185,11 @@ export function openSystem(
     },
   });
   // With other nodes, settings or times, it is not the stored run. Steps in a given order have no times to vary.
-  const isChanged = changes.nodes !== null || changes.durationMicros !== null || changes.config !== null;
+  const isChanged =
+    changes.nodes !== null ||
+    changes.durationMicros !== null ||
+    changes.config !== null ||
+    keys !== undefined;
   const stale = isChanged || 'steps' in scenario ? null : stalenessOf(scenario, simulator);
   if (stale === null || !checked.has(stale.property)) return opened(statedInput);
   const varied = opened((seed, quick) => variedInput(statedInput(seed, quick)));

@@ -8,6 +8,7 @@ import {
   clientObserver,
   createWorld,
   run as runOf,
+  withMeasuresCheckedAtEnd,
 } from '../../sim/index.ts';
 import type {
   AnyForm,
@@ -44,6 +45,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly substitute?: string;
   /** Whether a user has written all faults of the run into a scenario file. Default: false. */
   readonly isHandWritten?: boolean;
+  /** See {@link ScenarioChanges.measuresToEnd}. */
+  readonly measuresToEnd?: true;
   /** The properties to check. */
   readonly properties: readonly PropertyInfo[];
 }
@@ -202,10 +205,11 @@ function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
  */
 export function specOf(
   { system, stackOf, isShipped, probes }: LoadedSystem,
-  { input, selected }: ChosenInput<SystemInput>,
+  { input, selected, measuresToEnd }: ChosenInput<SystemInput> & Pick<RunRecipe, 'measuresToEnd'>,
   quick = true,
 ): RunSpec<ProcessTypes> {
-  const built = system.build(input, true);
+  const plain = system.build(input, true);
+  const built = measuresToEnd ? { ...plain, families: plain.families.map(withMeasuresCheckedAtEnd) } : plain;
   const spec = probes === undefined ? built : withMeasuredSteps(built, probes);
   const own = isShipped === true ? spec : withErrorLocations(quick ? spec : strictRun(spec), stackOf);
   if (selected === null) return own;

@@ -205,7 +205,8 @@ export function parseSystemScenario(
         expected: 'steps alone: they define the whole run',
       });
     const nodes = scenario === null ? system.nodes : nodesOf(system, scenario);
-    const promised = scenario === null ? undefined : { ...system.objectives, ...scenario.objectives };
+    const promised =
+      scenario === null ? undefined : (objectivesOf(system.objectives, scenario.objectives) ?? {});
     const checked = [...properties, ...objectiveProperties(promised).map(({ id }) => id)];
     for (const mention of references) expectKnown(mention, mention.of === 'property' ? checked : nodes);
   });
@@ -214,6 +215,18 @@ export function parseSystemScenario(
 /** Writes a scenario as a file that is read as the same scenario. */
 export function printSystemScenario(scenario: SystemScenario, { settings = {} }: DefinedSystem): string {
   return formatYaml(schemaWith(settings).print(scenario));
+}
+
+/** Returns the JSON schema of a system's scenario files. */
+export function jsonSchemaOf({ settings = {} }: DefinedSystem): object {
+  return schemaWith(settings).jsonSchema();
+}
+
+/** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
+export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
+  const { chaos, recovery, maxRecovery } = (system.service?.uncalibrated ?? system).generate(0).span;
+  const durations = { duration: [chaos, chaos] as const, recovery, ...ifDefined('maxRecovery', maxRecovery) };
+  return { ...scenario, summary: scenario.name, generate: GENERATED, ...durations };
 }
 
 /** Returns a scenario's values for the system's own settings. */

@@ -10,6 +10,7 @@ export const HEADLINES: readonly Headline[] = [
   {
     title: 'single leader',
     property: 'one-leader-per-term',
+    compared: ['electionsWithoutFault'],
     figure: '{checks} election(s), never two leaders in one term',
     related: [
       // A voter votes once in a term, durably, and a majority of votes elects.
@@ -53,6 +54,7 @@ export const HEADLINES: readonly Headline[] = [
     property: 'converges-in-3s',
     measure: 'checkedConvergenceMs',
     measureIfExempt: 'statusConvergenceMs',
+    compared: ['statusConvergenceMs', 'falselyOffline'],
     figure:
       '{checkedConvergenceMs.n} peer up/down change(s) seen in ≤ {checkedConvergenceMs.max} (limit {limit})',
     related: [
@@ -66,6 +68,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'leaderless warning',
     property: 'warns-when-leaderless',
     measure: 'leaderlessWarningDelayMs',
+    compared: ['leaderlessMs', 'leaderlessWarnings'],
     figure: '{leaderlessWarningMs.n} logged after {leaderlessWarningMs.min}, none missed',
     related: [
       { property: 'never-warns-early', figure: 'none early' },
@@ -83,6 +86,7 @@ export const HEADLINES: readonly Headline[] = [
     title: 'join validation',
     property: 'join-rejects-initialised',
     measure: 'joinRejectionMs',
+    compared: [],
     figure: '{joinRejectionMs.n} node(s) with cluster data rejected, {joinMs.n} blank joined',
     related: [
       ...['join-order', 'join-rejects-unreachable', 'join-rejects-misfits', 'join-atomic', 'join-settles'],
@@ -125,6 +129,7 @@ export const HEADLINES: readonly Headline[] = [
   {
     title: 'leader endpoint',
     property: 'endpoint-exact',
+    compared: ['balancerSwitchMs'],
     figure: '{checks} HTTP check(s), only the leader claims to lead',
   },
 ];

@@ -5,6 +5,7 @@ import { catchingUp } from './catching-up/catching-up.ts';
 import { clusterEventsFamily } from './cluster-events/cluster-events.ts';
 import { clientOperations } from './client-operations/client-operations.ts';
 import type { ClusterContext } from './cluster.ts';
+import { costs } from './costs/costs.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
 import { bootstrapAgreement } from './discovery/bootstrap-agreement.ts';
 import { failureDetection } from './discovery/failure-detection.ts';
@@ -82,5 +83,6 @@ export function raftFamilies(context: ClusterContext): readonly PropertyFamily<C
     perCluster(context, recovery),
     perCluster(context, serving),
     ...raftCoverage(context).map((family) => perCluster(context, () => family)),
+    costs(context),
   ];
 }

@@ -26,6 +26,7 @@ describe('the built-in scenarios of the controller cluster', () => {
       'lying-discovery',
       'membership',
       'one-way',
+      'ordinary-failover',
       'partial-partition',
       'partition',
       'preferred-leader',

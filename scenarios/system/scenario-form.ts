@@ -11,6 +11,7 @@ import type {
 } from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { checkPlanSize } from '../file/plan-size.ts';
+import { printScenario, scenarioSchema } from '../file/scenario-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
@@ -21,6 +22,14 @@ import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
 import { VOCABULARY, propertiesOf, validatePropertyIds } from './known-properties.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { MEASURES } from '../properties/measures.ts';
+
+/** See `ScenarioForm.editing`. */
+const SYNONYMS = {
+  'cluster.config.cluster': 'cluster.config.raft',
+  'cluster.config.controller.heartbeat.state_sync_interval': 'cluster.config.controller.state_sync_interval',
+};
 
 /** The form of the built-in cluster, without any properties of a user. */
 export const scenarioForm = clusterForm({ name: 'cluster', summary: 'The defaults.', system: 'either' }, []);
@@ -47,6 +56,7 @@ export function clusterForm(
   return {
     configuration: configurationFiles,
     plainest,
+    editing: { print: printScenario, schema: () => scenarioSchema.jsonSchema(), synonyms: SYNONYMS },
     read(file, text) {
       const parsed = parseScenario(file, text, vocabulary);
       return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
@@ -88,6 +98,16 @@ function validateOptions(
   const { system = 'raft', objectives } = scenario;
   const propertyError = validatePropertyIds(properties ?? [], system, objectives, userProperties);
   if (propertyError !== null) return `--properties: ${propertyError}`;
+  // A user's monitors may record any measure.
+  const unknown = Object.keys(objectives?.measures ?? {})
+    .sort()
+    .find((name) => !Object.hasOwn(MEASURES, name));
+  if (unknown !== undefined && userProperties.length === 0) {
+    const names = Object.keys(MEASURES).sort();
+    const nearest = closestMatch(unknown, names) ?? names.find((name) => name === `${unknown}Ms`);
+    const hint = nearest === undefined ? `available: ${names.join(', ')}` : `did you mean ${nearest}?`;
+    return `objectives: there is no measure '${unknown}': ${hint}`;
+  }
   // A longer run has more generated faults and requests, and their number is limited.
   const excess = durationMicros === null ? null : checkPlanSize(scenario, durationMicros);
   if (excess === null) return null;

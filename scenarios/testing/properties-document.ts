@@ -3,6 +3,7 @@ import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { PropertyInfo, WorldProfile } from '../../sim/index.ts';
 import { BUILT_IN, objectiveProperties, worldFidelity } from '../../sim/index.ts';
+import { MEASURES } from '../properties/measures.ts';
 
 /** The introduction of each family's section in the document. */
 const ABOUT: Readonly<Record<string, string>> = {
@@ -59,7 +60,13 @@ export function propertiesDocument(): string {
     ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }),
     worldFidelity<ClusterTypes>(profile),
   ];
-  const sections = families.map(({ name, properties }) => section(name, properties));
+  const sections = families
+    .filter(({ properties }) => properties.length > 0)
+    .map(({ name, properties }) => section(name, properties));
+  const measures = Object.entries(MEASURES).map(([name, description]) => `- \`${name}\`: ${description}.\n`);
+  sections.push(
+    `## Measures\n\nAn [objective](settings.md#set-an-objective-on-a-measure) can limit each of these.\n\n${measures.join('')}`,
+  );
   return `${[HEAD, section('in every run', BUILT_IN), section('objectives', objectiveProperties()), ...sections].join('\n')}`;
 }
 

@@ -37,6 +37,8 @@ export interface Headline {
    * {@link Headline.measure}.
    */
   readonly measureIfExempt?: string;
+  /** The measures that `--vary` compares for this headline, including its costs. Default: {@link Headline.measure}. */
+  readonly compared?: readonly string[];
   /** The id of a `sometimes` property that must have been seen, or else the headline is reported as not exercised. */
   readonly situation?: string;
   /**
@@ -58,6 +60,7 @@ export interface HeadlineRole {
   readonly figure?: string;
   readonly measure?: string;
   readonly measureIfExempt?: string;
+  readonly compared?: readonly string[];
   readonly situation?: string;
 }
 

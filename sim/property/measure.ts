@@ -1,3 +1,5 @@
+import type { Micros } from '../clock/micros.ts';
+
 /** Summary statistics of a measure's observations. Percentiles use the nearest-rank method. */
 export interface Summary {
   readonly n: number;
@@ -17,6 +19,26 @@ export interface Share {
 
 /** The result of a measure: summary statistics of its values, or a share of successes. */
 export type Measure = Summary | Share;
+
+/** One value of a measure, with the true time and the number of the event at which it was recorded. */
+export interface Observation {
+  readonly value: number;
+  readonly at: Micros;
+  readonly event: number;
+}
+
+/** A measure during a run. A share has no single observations. */
+export interface MeasuredSoFar {
+  readonly measure: Measure;
+  readonly lowest?: Observation;
+  readonly highest?: Observation;
+}
+
+/**
+ * Limits on the statistics of a measure in each run. `min` and `share` are lower limits, and the others are upper ones.
+ * If the measure's name ends in `Ms` or `Micros`, they are times in microseconds.
+ */
+export type MeasureLimits = { readonly [S in 'max' | 'p99' | 'p50' | 'mean' | 'min' | 'share']?: number };
 
 /** Whether a measure is a {@link Share} and not a {@link Summary}. */
 export function isShare(measure: Measure): measure is Share {

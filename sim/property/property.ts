@@ -3,7 +3,7 @@ import type { ArmableFault, Fault } from '../plan/fault-plan.ts';
 import type { Clue } from '../process/clue.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { HeadlineRole } from './headline.ts';
-import type { Measure } from './measure.ts';
+import type { Measure, MeasureLimits, MeasuredSoFar, Observation } from './measure.ts';
 import type { WorldView } from './world-view.ts';
 
 /**
@@ -24,6 +24,8 @@ export interface PropertyInfo {
   readonly kind: PropertyKind;
   /** Upper bounds that it guarantees, by name of the measure, in the measure's unit. */
   readonly bounds?: Readonly<Record<string, number>>;
+  /** The measure that it limits, if it checks such an objective. Set by Lockstep. */
+  readonly objective?: { readonly measure: string; readonly limits: MeasureLimits };
   /** Descriptions of measures that it records, by name, for the HTML report of a campaign. */
   readonly measureDescriptions?: Readonly<Record<string, string>>;
   /**
@@ -134,6 +136,10 @@ export interface Reporter {
   measure(name: string, value: number): void;
   /** Records `right` successes in `n` observations, which are summarized as `{ n, right, share }`. */
   share(name: string, right: number, n: number): void;
+  /** Calls `listener` with each further observation of a measure, whichever monitor records it. */
+  onMeasure?(name: string, listener: (observation: Observation) => void): void;
+  /** Returns what the monitors have recorded of a measure so far, or null if they have recorded nothing. */
+  measured?(name: string): MeasuredSoFar | null;
   /** Schedules {@link Monitor.onWake} at this true time, or now if it has passed. Several times can be pending. */
   wakeAt(at: Micros): void;
   /** Ends the run without a violation, because the program of this node fails at every start. */

@@ -8,7 +8,8 @@ import { LatencyWatch } from './latency-watch.ts';
 import { ObjectiveReport } from './objective-report.ts';
 import type { ObjectiveWatch } from './objective-report.ts';
 import { objectiveId, objectiveProperties } from './objectives.ts';
-import type { Objectives } from './objectives.ts';
+import { checkMeasureObjective, watchMeasureObjective } from './measure-objectives.ts';
+import type { Objectives, ServiceObjective } from './objectives.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { recoveryWatch } from './recovery-watch.ts';
 import { ServedShareWatch } from './served-share-watch.ts';
@@ -24,9 +25,10 @@ export function objectiveFamily(
 ): PropertyFamily<ProcessTypes> {
   const { served, outage, recovery, p50, p95, p99 } = objectives;
   const planned = requests?.filter(({ body }) => terms.asks(body) !== null).length ?? Infinity;
+  const properties = objectiveProperties(objectives);
   return {
     name: 'objectives',
-    properties: objectiveProperties(objectives),
+    properties,
     monitor(view, report, selected) {
       const watches: ObjectiveWatch[] = [];
       const waits = new ClientWaits(view, terms, requests !== null, (wait) => {
@@ -37,7 +39,7 @@ export function objectiveFamily(
       });
       const faults = new FaultPeriods(view, terms);
       const add = <B>(
-        key: keyof Objectives,
+        key: ServiceObjective,
         bound: B | undefined,
         of: (own: ObjectiveReport, bound: B) => ObjectiveWatch,
       ) => {
@@ -51,6 +53,8 @@ export function objectiveFamily(
       add('p50', p50, (own, limit) => new LatencyWatch(own, 50, limit, planned));
       add('p95', p95, (own, limit) => new LatencyWatch(own, 95, limit, planned));
       add('p99', p99, (own, limit) => new LatencyWatch(own, 99, limit, planned));
+      const checked = properties.filter(({ id }) => selected.has(id));
+      for (const info of checked) watchMeasureObjective(info, report);
       return {
         parts: [waits, faults],
         onWake() {
@@ -58,6 +62,7 @@ export function objectiveFamily(
         },
         onEnd() {
           for (const watch of watches) watch.onEnd?.();
+          for (const info of checked) checkMeasureObjective(info, report);
         },
       };
     },

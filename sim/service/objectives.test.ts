@@ -227,7 +227,10 @@ describe('a stated objective', () => {
     [{ served: 99 }, 'objectives.served is 99, and must be a share such as 99%, 99.5 % or 0.995'],
     [{ outage: 'long' }, 'objectives.outage is "long", and must be a duration such as 200ms, 10s or 1m30s'],
     [{ p99: 0 }, 'objectives.p99 is 0, and must be a duration such as 200ms, 10s or 1m30s'],
-    [{ p90: '1s' }, "there is no objective 'p90'; available: served, outage, recovery, p50, p95, p99"],
+    [
+      { p90: '1s' },
+      "there is no objective 'p90'; available: served, outage, recovery, p50, p95, p99, measures",
+    ],
     ['99 %', "objectives must be an object such as { served: '99 %', outage: '10s' }"],
   ])('of %j is rejected', (stated, message) => {
     const define = (): unknown => office(stated as StatedObjectives);

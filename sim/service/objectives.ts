@@ -1,6 +1,16 @@
 import { LONGEST_DURATION, parseDuration } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { PropertyInfo } from '../property/property.ts';
+import {
+  LIMITED_STATISTICS,
+  MEASURE_OBJECTIVE_PREFIX,
+  byMeasure,
+  isTime,
+  measureObjectiveId,
+  measureObjectiveProperties,
+} from './measure-objectives.ts';
+import type { LimitedStatistic, MeasureObjectives } from './measure-objectives.ts';
+import type { MeasureLimits } from '../property/measure.ts';
 
 /** Service-level objectives. An omitted one is not checked. */
 export interface Objectives {
@@ -16,22 +26,29 @@ export interface Objectives {
   readonly p95?: Micros;
   /** The maximum 99th percentile of latency, in microseconds. */
   readonly p99?: Micros;
+  /** Limits on measures, by the name of the measure. */
+  readonly measures?: MeasureObjectives;
 }
+
+/** The key of an objective about the service that clients get. */
+export type ServiceObjective = Exclude<keyof Objectives, 'measures'>;
 
 /**
  * {@link Objectives} as a system states them: percentages such as `'99.5 %'`, durations such as `'10s'`, or numbers.
  *
  * ```ts
- * const objectives: StatedObjectives = { served: '99 %', outage: '10s', p99: '2s' };
+ * const objectives: StatedObjectives = { served: '99 %', outage: '10s', measures: { lockWaitMs: { p99: '2s' } } };
  * ```
  */
-export type StatedObjectives = { readonly [K in keyof Objectives]?: number | string };
+export type StatedObjectives = { readonly [K in ServiceObjective]?: number | string } & {
+  readonly measures?: Readonly<Record<string, { readonly [S in LimitedStatistic]?: number | string }>>;
+};
 
 /**
  * The descriptions of the objectives' properties. Campaigns print them and users write their keys, so they
  * are stable.
  */
-const SENTENCES: Readonly<Record<keyof Objectives, string>> = {
+const SENTENCES: Readonly<Record<ServiceObjective, string>> = {
   served: 'The share of requests that succeed is at least `served`.',
   outage: 'While clients send requests, no outage lasts longer than `outage`.',
   recovery: 'After each fault has ended, a request is served within `recovery`.',
@@ -47,23 +64,31 @@ const KEYS = [
   'p50',
   'p95',
   'p99',
-] as const satisfies readonly (keyof Objectives)[];
+] as const satisfies readonly ServiceObjective[];
 
 /** Returns the id of the property that checks an objective. */
-export function objectiveId(key: keyof Objectives): string {
+export function objectiveId(key: ServiceObjective): string {
   return `objective-${key}`;
 }
 
+/** Whether a property checks an objective. */
+export function isObjectiveId(id: string): boolean {
+  return id.startsWith(MEASURE_OBJECTIVE_PREFIX) || KEYS.some((key) => objectiveId(key) === id);
+}
+
 /**
- * Returns the properties for the stated objectives, or for all possible objectives if the argument is
+ * Returns the properties for the stated objectives, or for all objectives about the clients' service if the argument is
  * omitted.
  */
 export function objectiveProperties(
-  stated: { readonly [K in keyof Objectives]?: unknown } = SENTENCES,
+  stated?: { readonly [K in ServiceObjective]?: unknown } & Pick<Objectives, 'measures'>,
 ): readonly PropertyInfo[] {
-  return KEYS.filter((key) => stated[key] !== undefined).map((key) => {
-    return { id: objectiveId(key), sentence: SENTENCES[key], requirements: [], kind: 'always' };
-  });
+  return [
+    ...KEYS.filter((key) => stated === undefined || stated[key] !== undefined).map((key): PropertyInfo => {
+      return { id: objectiveId(key), sentence: SENTENCES[key], requirements: [], kind: 'always' };
+    }),
+    ...measureObjectiveProperties(stated?.measures ?? {}),
+  ];
 }
 
 /**
@@ -76,10 +101,16 @@ export function objectivesOf(
   ids: 'all' | readonly string[] = 'all',
 ): Objectives | undefined {
   const both = { ...ofSystem, ...stated };
-  const checked = KEYS.filter(
-    (key) => both[key] !== undefined && (ids === 'all' || ids.includes(objectiveId(key))),
-  );
-  return checked.length === 0 ? undefined : Object.fromEntries(checked.map((key) => [key, both[key]]));
+  const isChecked = (id: string): boolean => ids === 'all' || ids.includes(id);
+  const checked = KEYS.filter((key) => both[key] !== undefined && isChecked(objectiveId(key)));
+  const measures = byMeasure({ ...ofSystem.measures, ...stated.measures })
+    .filter(([name]) => isChecked(measureObjectiveId(name)))
+    .map(([name, limits]) => [name, { ...ofSystem.measures?.[name], ...limits }] as const);
+  if (checked.length + measures.length === 0) return undefined;
+  return {
+    ...Object.fromEntries(checked.map((key) => [key, both[key]])),
+    ...(measures.length > 0 && { measures: Object.fromEntries(measures) }),
+  };
 }
 
 /** A description of the valid forms of a share, for error messages. */
@@ -112,11 +143,12 @@ export function parseShare(text: string): number | null {
 export function readObjectives(stated: unknown): Objectives | string {
   if (typeof stated !== 'object' || stated === null)
     return "objectives must be an object such as { served: '99 %', outage: '10s' }";
-  const read: Partial<Record<keyof Objectives, number>> = {};
+  const read: Partial<Record<ServiceObjective, number>> = {};
   const unknown = Object.keys(stated)
     .sort()
-    .find((name) => !KEYS.some((key) => key === name));
-  if (unknown !== undefined) return `there is no objective '${unknown}'; available: ${KEYS.join(', ')}`;
+    .find((name) => name !== 'measures' && !KEYS.some((key) => key === name));
+  if (unknown !== undefined)
+    return `there is no objective '${unknown}'; available: ${KEYS.join(', ')}, measures`;
   for (const key of KEYS) {
     const value = (stated as Readonly<Record<string, unknown>>)[key];
     if (value === undefined) continue;
@@ -127,7 +159,45 @@ export function readObjectives(stated: unknown): Objectives | string {
     }
     read[key] = number;
   }
-  return read;
+  if (!('measures' in stated) || stated.measures === undefined) return read;
+  const measures = readMeasureObjectives(stated.measures);
+  return typeof measures === 'string' ? measures : { ...read, measures };
+}
+
+function readMeasureObjectives(stated: unknown): MeasureObjectives | string {
+  if (!isRecord(stated)) return "objectives.measures must be an object such as { lockWaitMs: { max: '2s' } }";
+  const read: [string, MeasureLimits][] = [];
+  for (const [name, limits] of byMeasure(stated)) {
+    const given = isRecord(limits) ? byMeasure(limits) : [];
+    const numbers: Partial<Record<LimitedStatistic, number>> = {};
+    const available = `objectives.measures.${name} must have some of the limits ${LIMITED_STATISTICS.join(', ')}`;
+    if (given.length === 0) return available;
+    for (const [key, value] of given) {
+      const statistic = LIMITED_STATISTICS.find((each) => each === key);
+      if (statistic === undefined) return `${available}, and has '${key}'`;
+      const [number, expected] = limitOf(name, statistic, value);
+      if (number === null)
+        return `objectives.measures.${name}.${key} is ${JSON.stringify(value) ?? typeof value}, and must be ${expected}`;
+      numbers[statistic] = number;
+    }
+    read.push([name, numbers]);
+  }
+  return Object.fromEntries(read);
+}
+
+/** Parses one limit of a measure. The number is null if the value is not what is expected. */
+function limitOf(
+  measure: string,
+  statistic: LimitedStatistic,
+  value: unknown,
+): [number | null, expected: string] {
+  if (statistic === 'share') return [shareOf(value), SHARE_EXPECTED];
+  if (isTime(measure, statistic)) return [durationOf(value, 0), 'a duration such as 200ms, 10s or 1m30s'];
+  return [typeof value === 'number' && Number.isFinite(value) ? value : null, 'a number'];
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function shareOf(value: unknown): number | null {
@@ -136,15 +206,15 @@ function shareOf(value: unknown): number | null {
 }
 
 /**
- * Parses a positive duration, or returns null. It accepts minutes both as `min`, as in programs, and as `m`,
+ * Parses a duration of at least `min`, or returns null. It accepts minutes both as `min`, as in programs, and as `m`,
  * as in scenario files.
  */
-function durationOf(value: unknown): Micros | null {
+function durationOf(value: unknown, min: Micros = 1): Micros | null {
   const micros =
     typeof value === 'string' ? parseDuration(value.replace(/\s+/g, '').replace('min', 'm')) : value;
   return typeof micros === 'number' &&
     Number.isSafeInteger(micros) &&
-    micros > 0 &&
+    micros >= min &&
     micros <= LONGEST_DURATION
     ? micros
     : null;

@@ -3,7 +3,6 @@ import { LocatedError } from '../process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
 import type { WorldView } from '../property/world-view.ts';
-import { shareOf } from '../property/measure.ts';
 import type { Measure } from '../property/measure.ts';
 import { BUILT_IN, NO_CRASH, NO_STORM } from '../property/built-in.ts';
 import { thrownText } from '../values/thrown-text.ts';
@@ -17,11 +16,11 @@ import type {
   ViolationDetail,
   Watch,
 } from '../property/property.ts';
-import { summarise } from '../property/summary.ts';
 import { WakeList } from '../property/wake-list.ts';
 import { RunawayError } from '../process/runaway-error.ts';
 import type { Violation } from '../property/violation.ts';
 import type { Probes } from './events/probes.ts';
+import { MeasureLog } from './measure-log.ts';
 
 class Tally implements Counter {
   readonly info: PropertyInfo;
@@ -64,8 +63,7 @@ export class PropertyChecker<T extends ProcessTypes> {
   private readonly tallies = new Map<string, Tally>();
   /** The tallies of the unselected properties, which are counted but never reported. */
   private readonly unselected = new Map<string, Tally>();
-  private readonly observations = new Map<string, number[]>();
-  private readonly shares = new Map<string, { right: number; n: number }>();
+  private readonly measureLog: MeasureLog;
   private readonly wakes = new WakeList();
   private found: Violation | null = null;
   /** See {@link Reporter.neverStarts}. */
@@ -84,8 +82,13 @@ export class PropertyChecker<T extends ProcessTypes> {
   ) {
     this.probes = probes;
     this.view = view;
+    this.measureLog = new MeasureLog(view);
     for (const info of BUILT_IN) this.tallies.set(info.id, new Tally(info));
     const wanted = selected === undefined ? null : new Set(selected);
+    // Any monitor may be the one that records the measure of an objective.
+    const needsMeasures = families.some(({ properties }) =>
+      properties.some(({ id, objective }) => objective !== undefined && wanted?.has(id) === true),
+    );
     const monitors: Monitor<T>[] = [];
     for (const family of families) {
       const chosen = new Set<string>();
@@ -98,6 +101,7 @@ export class PropertyChecker<T extends ProcessTypes> {
           this.tallies.set(info.id, new Tally(info));
         } else {
           this.unselected.set(info.id, new Tally(info));
+          if (needsMeasures && info.objective === undefined) chosen.add(info.id);
         }
       }
       if (chosen.size > 0 || family.isAlwaysOn === true)
@@ -195,21 +199,12 @@ export class PropertyChecker<T extends ProcessTypes> {
    * are kept.
    */
   get observed(): ReadonlyMap<string, readonly number[]> {
-    return this.observations;
+    return this.measureLog.observed;
   }
 
   /** Returns the summary of each measure, sorted by name. */
   measures(): Record<string, Measure> {
-    const measures: Record<string, Measure> = {};
-    for (const name of [...this.observations.keys(), ...this.shares.keys()].sort()) {
-      const counted = this.shares.get(name);
-      const measure =
-        counted === undefined
-          ? summarise(this.observations.get(name) ?? [])
-          : shareOf(counted.right, counted.n);
-      if (measure !== null) measures[name] = measure;
-    }
-    return measures;
+    return this.measureLog.summaries();
   }
 
   /**
@@ -271,19 +266,10 @@ export class PropertyChecker<T extends ProcessTypes> {
       violate: (property, detail) => {
         this.recordViolation(property, detail);
       },
-      measure: (name, value) => {
-        const values = this.observations.get(name);
-        if (values === undefined) this.observations.set(name, [value]);
-        else values.push(value);
-      },
-      share: (name, right, n) => {
-        const counted = this.shares.get(name);
-        if (counted === undefined) this.shares.set(name, { right, n });
-        else {
-          counted.right += right;
-          counted.n += n;
-        }
-      },
+      measure: (name, value) => this.measureLog.observe(name, value),
+      share: (name, right, n) => this.measureLog.count(name, right, n),
+      onMeasure: (name, listener) => this.measureLog.listen(name, listener),
+      measured: (name) => this.measureLog.soFar(name),
       neverStarts: (node) => {
         this.neverStarted ??= this.view.name(node);
       },

@@ -65,6 +65,8 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'nodes',
     'duration',
     'config',
+    'set',
+    'objective',
     'mutant',
     'upgradeFrom',
     'for',

@@ -13,6 +13,7 @@ import { isSystemPath } from '../../files/system-path.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
 import type { CampaignProgressFile } from './progress-file.ts';
 import { parseProgress, serializeProgress } from './progress-file.ts';
+import { formatKeyValue } from '../../backend/key-value.ts';
 
 /** The fields of a record besides the tally's state. */
 type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts'>;
@@ -201,6 +202,7 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
     '--config': optionText(config),
     '--properties': optionText(properties),
     '--mutant': optionText(mutant),
+    ...(request.keys && { '--set': request.keys.map(formatKeyValue).join(' ') }),
     ...(request.upgradeFrom === undefined ? {} : { '--upgrade-from': request.upgradeFrom }),
     ...(request.coverage === true && { '--coverage': 'given' }),
   };

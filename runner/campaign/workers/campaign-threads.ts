@@ -20,7 +20,7 @@ import type {
 import { WorkerTasks } from './worker-tasks.ts';
 
 /** How long a thread may take to stop. It checks the stop flag every few milliseconds, unless a step never returns. */
-const STOP_GRACE_MS = 5_000;
+export const STOP_GRACE_MS = 5_000;
 
 /** What each kind of task returns. */
 interface Results {

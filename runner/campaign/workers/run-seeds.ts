@@ -29,7 +29,11 @@ interface SeedRunConsumer {
  *
  * @throws {CommandError} the error of the first seed without a verdict
  */
-export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: SeedRunConsumer): Promise<void> {
+export async function runSeeds(
+  pool: Pick<WorkerPool, 'size' | 'runs' | 'stop'>,
+  seeds: SeedRange,
+  consumer: SeedRunConsumer,
+): Promise<void> {
   const chunks = new SeedChunks(seeds, pool.size);
   // `waiting` holds the finished chunks by their first seed, and `due` is the next seed for the consumer.
   const waiting = new Map<number, CompletedRange>();

@@ -1,7 +1,7 @@
 import type { ControllerNote, ControllerState } from '../../../core/controller/index.ts';
 import { lastIndex } from '../../../core/raft/index.ts';
 import type { ClockFormat, StateFields, Subsystem, Violation } from '../../../sim/index.ts';
-import { objectiveProperties } from '../../../sim/index.ts';
+import { isObjectiveId } from '../../../sim/index.ts';
 import { propertiesUnder } from '../../../sim/property/headline.ts';
 import type { MemberState } from '../../properties/cluster.ts';
 import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
@@ -84,7 +84,7 @@ export function subsystemOf(
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .find(([, ids]) => ids.includes(id))?.[0];
   const parts = definitions(violation, names);
-  const isBuiltIn = [...ALL_PROPERTIES, ...objectiveProperties()].some((property) => property.id === id);
+  const isBuiltIn = isObjectiveId(id) || ALL_PROPERTIES.some((property) => property.id === id);
   const definition = isBuiltIn ? parts[subject ?? ''] : changedPart(parts, lastStep);
   if (definition === undefined) return undefined;
   const { kinds, ...rest } = definition;

@@ -36,17 +36,17 @@ testCases(
   },
   [
     [
-      ['failoverMs = 90;', 'loadBalancerFailoverMs = 190;'],
+      ['failoverMs = 90;', 'loadBalancerFailoverMs = 190;', 'balancerSwitchMs = 190;'],
       {},
       { successor: 0 },
       { 'old.role.kind': 'follower', heartbeat: 49_999 },
     ],
     [
-      ['failoverMs = 40;', 'loadBalancerFailoverMs = 140;'],
+      ['failoverMs = 40;', 'loadBalancerFailoverMs = 140;', 'balancerSwitchMs = 140;'],
       { 'old.role.kind': 'follower' },
       { 'old.role.quorumSentAt': 1 },
     ],
-    [['failoverMs = 100;', 'loadBalancerFailoverMs = 200;'], { now: 0 }],
+    [['failoverMs = 100;', 'loadBalancerFailoverMs = 200;', 'balancerSwitchMs = 200;'], { now: 0 }],
     ['failoverMs = 90;', { stopped: 1 }, { balancer: -1 }],
     [SILENT, { 'next.commit': 2 }, { 'next.durable.term': 2 }],
   ],

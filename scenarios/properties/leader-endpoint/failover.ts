@@ -5,7 +5,8 @@ import { isServerUp } from './balancer-routing.ts';
 
 /**
  * Measures failovers: from the last moment at which the old leader could commit until the next leader's first
- * commit (`failoverMs`), and until the balancer would send clients to that leader (`loadBalancerFailoverMs`).
+ * commit (`failoverMs`), and until the balancer would send clients to that leader (`loadBalancerFailoverMs`),
+ * and to no other server (`balancerSwitchMs`).
  *
  * The old leader could last commit at its last quorum contact. If it stopped or stepped down within a
  * heartbeat interval after that, it could commit until that moment.
@@ -30,6 +31,8 @@ export class FailoverTimer {
    * The true time since which the balancer has had no committing leader marked up, or -1 while it has one.
    */
   private unroutedSince: Micros = -1;
+  /** Likewise, until that leader is the only server that is marked up. */
+  private unswitchedSince: Micros = -1;
 
   constructor(view: View, report: Reporter, balancer: number, heartbeat: Micros) {
     this.view = view;
@@ -63,13 +66,37 @@ export class FailoverTimer {
     if (now - this.ableAt <= this.heartbeat) this.ableAt = now;
   }
 
-  /** Measures the balancer's failover time if it has now marked the new leader up. */
+  /** Measures the balancer's failover times if it has now marked the new leader up, or the others down. */
   checkBalancer(): void {
-    if (this.unroutedSince < 0 || this.balancer < 0 || !this.isLeading) return;
+    if (this.unswitchedSince < 0 || this.balancer < 0 || !this.isLeading) return;
     const state = asBalancer(this.view.state(this.balancer));
     if (state === undefined || !isServerUp(state, this.leader)) return;
-    this.report.measure('loadBalancerFailoverMs', Math.round((this.view.now - this.unroutedSince) / 1000));
+    this.endFailover();
+    const { servers, settings } = state.fixed;
+    if (settings.check === 'tcp') this.unswitchedSince = -1;
+    else if (servers.every((server) => server === this.leader || !isServerUp(state, server)))
+      this.endSwitch();
+  }
+
+  /** Counts a failover of the balancer that the end of the run cuts short with its time so far, as a lower bound. */
+  end(): void {
+    if (this.balancer < 0) return;
+    this.endFailover();
+    this.endSwitch();
+  }
+
+  private endFailover(): void {
+    this.measureSince('loadBalancerFailoverMs', this.unroutedSince);
     this.unroutedSince = -1;
+  }
+
+  private endSwitch(): void {
+    this.measureSince('balancerSwitchMs', this.unswitchedSince);
+    this.unswitchedSince = -1;
+  }
+
+  private measureSince(name: string, since: Micros): void {
+    if (since >= 0) this.report.measure(name, Math.round((this.view.now - since) / 1000));
   }
 
   /** Measures the failover time when a new leader first commits in its term. */
@@ -78,6 +105,7 @@ export class FailoverTimer {
     if (this.leader >= 0) {
       this.report.measure('failoverMs', Math.round((now - this.ableAt) / 1000));
       if (this.unroutedSince < 0) this.unroutedSince = this.ableAt;
+      if (this.unswitchedSince < 0) this.unswitchedSince = this.ableAt;
     }
     this.leader = node;
     this.term = term;

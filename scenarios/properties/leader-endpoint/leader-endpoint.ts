@@ -183,6 +183,7 @@ class LeaderEndpointMonitor implements ClusterMonitor {
 
   onEnd(): void {
     this.clientWait.end();
+    this.failover.end();
   }
 
   private updateLease(node: number, state: MemberState): void {

@@ -56,6 +56,7 @@ interface PairRecord {
  *   shown after more than 3 s, when the status changes again, counts with the time until then.
  * - `checkedConvergenceMs`: the same time, for the changes to which the 3 s bound applies.
  * - `lostLeaderMs`: the same time, for changes to offline after the observer has lost its leader.
+ * - `falselyOffline`: how often a list changed to offline for a peer that had been online for 3 s or more.
  * - `statusAccuracy`: the share of observations after the deadline in which the list was correct.
  * - `statusPromised`: the share of deadlines that were not excused by an inflated average delay.
  */
@@ -80,6 +81,8 @@ export class Convergence {
    * lengthened an offline timeout.
    */
   private excusedDeadlines = 0;
+  /** The count for `falselyOffline`, or null as long as no peer's list has been checked past a deadline. */
+  private falselyOffline: number | null = null;
   /** Whether converges-in-3s has been violated. Only the first violation is reported. */
   private hasFailed = false;
 
@@ -130,6 +133,7 @@ export class Convergence {
   end(): void {
     for (const pair of this.pairs) this.measureUnseenChange(pair);
     this.flushMeasures();
+    if (this.falselyOffline !== null) this.report.measure('falselyOffline', this.falselyOffline);
     const { correct, total } = this.accuracy.totals;
     if (!this.isAccuracyChecked || total < MIN_OBSERVATIONS) return;
     this.report.exercise('lists-are-right');
@@ -180,6 +184,8 @@ export class Convergence {
     const pair = this.pairs[observer * this.view.nodeCount + subject];
     if (state === undefined || pair === undefined) return;
     const isCorrect = isOnline(state.status, observer, subject) === truth.online;
+    if (truth.online && observer !== subject && this.view.now - truth.since >= BOUND)
+      this.falselyOffline = (this.falselyOffline ?? 0) + (pair.isCorrect && !isCorrect ? 1 : 0);
     if (isCorrect !== pair.isCorrect) {
       // The observations up to now belong to the previous state of the list.
       this.countObservations(pair);

@@ -9,6 +9,7 @@ import type { Objectives } from '../../index.ts';
 import { durations, percentages, single } from '../yaml/quantity.ts';
 import { optional, record } from '../yaml/record.ts';
 import type { Schema } from '../yaml/schema.ts';
+import { measureObjectivesSchema } from './measure-objectives.ts';
 
 /** The schema of a fraction, written as a percentage or as a number from 0 to 1. */
 const anyShare: Schema<number> = {
@@ -32,13 +33,18 @@ const wait = single(durations, [1, LONGEST_DURATION]);
 /** The `objectives` key of a scenario file. */
 export const OBJECTIVES = optional(
   'objectives',
-  record('the objectives: { served, outage, recovery, p50, p95, p99 }', [
+  record('the objectives: { served, outage, recovery, p50, p95, p99, measures }', [
     optional('served', anyShare, 'Min share of client requests that succeed.'),
     optional('outage', wait, 'Max time in which no client is served while one is waiting.'),
     optional('recovery', wait, 'Max time from the end of a fault to the next served request.'),
     optional('p50', wait, 'Max median request latency.'),
     optional('p95', wait, 'Max 95th percentile of request latency.'),
     optional('p99', wait, 'Max 99th percentile of request latency.'),
+    optional(
+      'measures',
+      measureObjectivesSchema(anyShare),
+      'Limits on any measure, by its name, such as `{ failoverMs: { max: 10s } }`. `max`, `p99`, `p50` and `mean` are upper limits, and `min` and `share` lower ones.',
+    ),
   ]),
   'Service-level objectives: a run that misses one fails. They are checked regardless of `properties`.',
 );

@@ -1,4 +1,4 @@
-import { duration, formatApproximate } from './number-format.ts';
+import { count, duration, formatApproximate } from './number-format.ts';
 
 /**
  * The name prefix of the measures that count responses to the plan's requests. The rest of the name is the
@@ -27,6 +27,21 @@ export function measureFormatOf(name: string): { label: string; format: (value: 
     /[A-Z]/g,
     (letter) => ` ${letter.toLowerCase()}`,
   );
-  if (unit === undefined) return { label, format: formatApproximate };
+  if (unit === undefined) return { label, format: formatNumber };
   return { label, format: unit === 'Ms' ? duration : (micros) => duration(micros / 1000) };
+}
+
+/** Formats a statistic of a measure, such as its `max`, with its unit. */
+export function formatStatistic(
+  of: { readonly measure: string; readonly statistic: string },
+  value: number,
+): string {
+  // A share is rounded down, so that it never wrongly reads 100 %.
+  if (of.statistic === 'share') return `${Math.floor(value * 1e5 + 1e-6) / 1e3} %`;
+  return measureFormatOf(of.measure).format(value);
+}
+
+/** Formats a value without a unit. A count has no decimals. */
+function formatNumber(value: number): string {
+  return Number.isInteger(value) && value < 100 ? count(value) : formatApproximate(value);
 }

@@ -7,7 +7,7 @@ import type { ReportFormatters } from '../../property/report-formatters.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import { validateBounds, isCount } from '../../search/search-subject.ts';
-import { objectiveProperties } from '../../service/objectives.ts';
+import { objectiveProperties, readObjectives } from '../../service/objectives.ts';
 import type { StatedObjectives } from '../../service/objectives.ts';
 import { entriesAsWritten, looksLikeInteger } from '../../values/as-written.ts';
 import { findNonJson } from '../../values/plain-json.ts';
@@ -179,7 +179,10 @@ function validateProperties(
   families: readonly PropertyFamily<ProcessTypes>[],
   objectives: StatedObjectives,
 ): string | null {
-  const ids = new Set([...BUILT_IN, ...objectiveProperties(objectives)].map(({ id }) => id));
+  const read = readObjectives(objectives);
+  const ids = new Set(
+    [...BUILT_IN, ...objectiveProperties(typeof read === 'string' ? {} : read)].map(({ id }) => id),
+  );
   ids.add(REQUESTS_DELIVERED);
   for (const [at, family] of families.entries()) {
     if (!isRecord(family) || typeof family.monitor !== 'function')

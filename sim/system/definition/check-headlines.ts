@@ -8,6 +8,7 @@ const KEYS: readonly string[] = [
   'figure',
   'measure',
   'measureIfExempt',
+  'compared',
   'situation',
   'related',
 ] satisfies (keyof Headline)[];
@@ -60,6 +61,9 @@ function formError(headline: unknown): string | null {
   } = headline as Partial<Record<keyof Headline, unknown>>;
   if (typeof figure !== 'string' || typeof measure !== 'string' || typeof measureIfExempt !== 'string')
     return 'must have strings as figure and measure';
+  const { compared = [] } = headline as { readonly compared?: unknown };
+  if (!Array.isArray(compared) || compared.some((each) => typeof each !== 'string'))
+    return 'must have a list of names of measures as compared';
   const isRelated = (each: unknown): boolean =>
     typeof each === 'string' || hasTexts(each, 'property', 'figure');
   if (!Array.isArray(related) || !related.every(isRelated))

@@ -84,6 +84,15 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
    * run.
    */
   inputIn(header: TraceHeader): ChosenInput<I> | string;
+  /** What `--set` and `--vary` need in order to change a scenario. Without it, they are refused. */
+  readonly editing?: {
+    /** Returns the text of a scenario's file. */
+    print(scenario: S): string;
+    /** Returns the JSON schema of such files, from which the names of their keys are taken. */
+    schema(): object;
+    /** The keys that a file can spell in two ways: by the path of the other spelling, the path that is printed. */
+    readonly synonyms?: Readonly<Record<string, string>>;
+  };
   /** The handling of the nodes' configuration files, if the system has any. */
   readonly configuration?: NodeConfiguration<S>;
 }

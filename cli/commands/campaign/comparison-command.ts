@@ -1,0 +1,20 @@
+import { comparisonDocument, comparisonSummary, comparisonVerdictLine } from '../../../reports/index.ts';
+import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
+import { runComparison } from '../../../runner/comparison/run-comparison.ts';
+import { inputsOfRun } from '../../../runner/files/inputs.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { ComparisonCommand } from '../../options/command-request.ts';
+import type { Action } from '../../subcommand.ts';
+
+/** The action for `--vary`, which compares settings. */
+export const COMPARISON: Action<ComparisonCommand> = {
+  inputs: inputsOfRun,
+  async execute(request, show, host, backend) {
+    const system = await openSystemOf(request, host, backend);
+    const comparison = await runComparison(request, system.host, system.backend);
+    if (show.json) show.document(comparisonDocument(comparison));
+    else if (show.quiet) show.lines([comparisonVerdictLine(comparison, show.paint)]);
+    else show.lines(comparisonSummary(comparison, show.paint));
+    return EXIT[comparison.verdict === 'missed' ? 'violated' : comparison.verdict];
+  },
+};

@@ -1,0 +1,22 @@
+import { afterAll, expect, it } from 'vitest';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+import { commandsOf } from './testing/page-commands.ts';
+import { manual, timeless, transcript } from './testing/readme.ts';
+
+const [FIRST = '', ...OTHERS] = commandsOf(manual.get('docs/settings.md') ?? '').lockstep;
+
+const sandbox = new Sandbox();
+afterAll(() => sandbox.remove());
+
+const run = (line: string) => sandbox.run(createBackend(sandbox.host()), ...line.split(' '));
+
+it('shows the table that the first command prints', { timeout: 600_000 }, async () => {
+  expect(await run(FIRST)).toBe(0);
+  expect(timeless(sandbox.stdout).join('\n')).toContain(transcript('vary base_timeout').join('\n'));
+});
+
+it.each(OTHERS)('answers its question with %s', { timeout: 600_000 }, async (line) => {
+  expect(await run(`${line} --seeds 1..2`)).toBe(0);
+  expect(sandbox.stdout).toContain('the objective is met in each of 2 seeds by');
+});

@@ -1,0 +1,53 @@
+import { RESPONSE_MEASURE_PREFIX } from '../../sim/format/text/measure-name.ts';
+import { isObjectiveId, objectiveId } from '../../sim/index.ts';
+import type { ComparedMeasure, Comparison, ComparisonRow } from './comparison.ts';
+import { OUTAGE } from './row-tally.ts';
+import type { RowTally } from './row-tally.ts';
+
+/** The max number of measures that are compared if a system names none. `--json` has all. */
+const MAX_UNNAMED = 5;
+
+/** Puts the results of all combinations side by side. */
+export function compareRows(
+  tallies: readonly RowTally[],
+  known: Pick<Comparison, 'scenario' | 'keys' | 'seeds' | 'realMs'>,
+  isCutShort: boolean,
+): Comparison {
+  const ids = tallies.flatMap(({ properties }) => properties.map(({ id }) => id));
+  const objectives = [...new Set(ids.filter(isObjectiveId))];
+  const columns = columnsOf(tallies, objectives);
+  const rows = tallies.map((tally) => tally.row(columns));
+  return { ...known, verdict: verdictOf(rows, isCutShort), objectives, columns, rows };
+}
+
+function verdictOf(rows: readonly ComparisonRow[], isCutShort: boolean): Comparison['verdict'] {
+  if (isCutShort) return 'interrupted';
+  const verdicts = ['violated', 'passed', 'missed'] as const;
+  return verdicts.find((wanted) => rows.some(({ verdict }) => verdict === wanted)) ?? 'vacuous';
+}
+
+/** Returns what the objectives limit, followed by the measures that the system's headlines name, as far as measured. */
+function columnsOf(tallies: readonly RowTally[], objectives: readonly string[]): readonly ComparedMeasure[] {
+  const limited = tallies.flatMap(({ limits }) =>
+    limits.map(({ measure, statistic }) => ({ measure, statistic })),
+  );
+  const measured = [...new Set(tallies.flatMap((tally) => tally.measured))];
+  const named = (tallies[0]?.properties ?? [])
+    .flatMap(({ headline }) => (headline?.kind === 'main' ? [headline] : []))
+    .sort((a, b) => a.position - b.position)
+    .flatMap(({ compared, measure }) => compared ?? measure ?? []);
+  const others =
+    named.length > 0
+      ? [...(objectives.includes(objectiveId('outage')) ? [OUTAGE] : []), ...named]
+      : measured.filter((name) => !name.startsWith(RESPONSE_MEASURE_PREFIX)).slice(0, MAX_UNNAMED);
+  const unlimited = others
+    .filter((name) => measured.includes(name) && !limited.some(({ measure }) => measure === name))
+    .map((measure): ComparedMeasure => {
+      const isShare = tallies.some((tally) => tally.worstOf({ measure, statistic: 'share' }) !== null);
+      return { measure, statistic: isShare ? 'share' : 'max' };
+    });
+  const byName = new Map(
+    [...limited, ...unlimited].map((column) => [`${column.statistic} ${column.measure}`, column]),
+  );
+  return [...byName.values()];
+}

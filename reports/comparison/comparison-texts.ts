@@ -1,0 +1,86 @@
+import { formatStatistic } from '../../sim/format/text/measure-name.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
+import { isLowerLimit } from '../../sim/index.ts';
+import type { ComparedMeasure, Comparison, ComparisonCell, ComparisonRow } from './comparison.ts';
+
+/** The word for each verdict of a comparison. */
+export const VERDICT_LABELS: Readonly<Record<Comparison['verdict'], string>> = {
+  passed: 'PASSED',
+  violated: 'VIOLATED',
+  missed: 'MISSED',
+  vacuous: 'VACUOUS',
+  interrupted: 'INTERRUPTED',
+};
+
+/** The status of a checklist whose mark and colour each verdict gets. */
+export const STATUS_OF = {
+  passed: 'held',
+  violated: 'violated',
+  missed: 'violated',
+  vacuous: 'not-exercised',
+  interrupted: 'not-exercised',
+} as const;
+
+/** Says what was compared: `chaos: 5 values of inter, each with seeds 1..10`. */
+export function formatSubject({ scenario, keys, rows, seeds }: Comparison): string {
+  const values = formatCount(rows.length, keys.length === 1 ? 'value' : 'combination');
+  return `${scenario}: ${values} of ${keys.join(' and ')}, each with seeds ${seeds.from}..${seeds.to}`;
+}
+
+/** Names the values of a row: `inter=2s fall=3`. */
+export function formatValues({ keys }: Pick<Comparison, 'keys'>, { values }: ComparisonRow): string {
+  return keys.map((key, at) => `${key}=${values[at]}`).join(' ');
+}
+
+/** Returns the verdict of a row in a few words. */
+export function formatRowVerdict(
+  { objectives }: Comparison,
+  { verdict, runs, missed, violated }: ComparisonRow,
+): string {
+  switch (verdict) {
+    case 'passed':
+      return objectives.length === 0 ? 'passed' : 'met';
+    case 'missed':
+      return `missed ${count(missed)}/${count(runs)}`;
+    case 'violated':
+      return `violated ${count(violated)}/${count(runs)}`;
+    case 'vacuous':
+      return 'untested';
+  }
+}
+
+/** Formats the value of a cell. A value that would look like the limit that it misses keeps all its digits. */
+export function formatCell(column: ComparedMeasure, { value, limit, isMissed }: ComparisonCell): string {
+  if (value === null) return 'n/a';
+  const text = formatStatistic(column, value);
+  const isAmbiguous = isMissed && limit !== undefined && text === formatStatistic(column, limit);
+  return isAmbiguous ? `${value > limit ? '>' : '<'} ${text}` : text;
+}
+
+/** Returns the limit of a column, if all rows have the same one. */
+export function commonLimit({ rows }: Comparison, column: number): number | undefined {
+  const limits = new Set(rows.map(({ cells }) => cells[column]?.limit));
+  return limits.size === 1 ? [...limits][0] : undefined;
+}
+
+/** Formats a column's statistic with its limit: `max ≤ 3 s`. */
+export function formatObjective(column: ComparedMeasure, limit: number | undefined): string {
+  if (limit === undefined) return column.statistic;
+  return `${column.statistic} ${isLowerLimit(column.statistic) ? '≥' : '≤'} ${formatStatistic(column, limit)}`;
+}
+
+/** Names the values that meet all objectives, and the number of seeds that show it. Returns its parts, or none without objectives. */
+export function formatAnswer(comparison: Comparison): readonly string[] {
+  const { objectives, keys, rows } = comparison;
+  if (objectives.length === 0) return [];
+  const what = objectives.length === 1 ? 'the objective' : 'all objectives';
+  const meeting = rows.filter(({ verdict }) => verdict === 'passed');
+  if (meeting.length === 0) return [`no ${keys.length === 1 ? 'value' : 'combination'} meets ${what}`];
+  const seeds = Math.min(...meeting.map(({ runs }) => runs));
+  const names =
+    keys.length === 1
+      ? `${keys[0]} ${meeting.map(({ values }) => values[0]).join(', ')}`
+      : meeting.map((row) => formatValues(comparison, row)).join(', ');
+  const evidence = seeds === 1 ? '1 seed' : `each of ${count(seeds)} seeds`;
+  return [`${what} ${objectives.length === 1 ? 'is' : 'are'} met in ${evidence} by`, names];
+}

@@ -1,0 +1,66 @@
+import type { LimitedStatistic, Measure } from '../../sim/index.ts';
+import type { CampaignFailure } from '../campaign/failure-list.ts';
+import type { Rerun } from '../rerun.ts';
+
+/** The result of running the same seeds with each combination of the values of some keys. */
+export interface Comparison {
+  readonly scenario: string;
+  /** The varied keys, as the user wrote them. */
+  readonly keys: readonly string[];
+  readonly seeds: { readonly from: number; readonly to: number };
+  /**
+   * `violated`: a property other than an objective was violated. `missed`: no row meets the objectives, and some row
+   * misses one. `vacuous`: no row has passed or failed. `interrupted`: Ctrl-C came before the last run.
+   */
+  readonly verdict: 'passed' | 'violated' | 'missed' | 'vacuous' | 'interrupted';
+  /** The ids of the objectives' properties. */
+  readonly objectives: readonly string[];
+  readonly columns: readonly ComparedMeasure[];
+  readonly rows: readonly ComparisonRow[];
+  readonly realMs: number;
+  /** The path of the HTML report, if one was requested. */
+  readonly page?: string;
+}
+
+/** A statistic of a measure that is compared. */
+export interface ComparedMeasure {
+  readonly measure: string;
+  readonly statistic: LimitedStatistic;
+}
+
+/** The results of one combination of values. */
+export interface ComparisonRow {
+  /** One value for each of the varied keys. */
+  readonly values: readonly string[];
+  /**
+   * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but an
+   * objective or another required property was never exercised, or nothing was tested.
+   */
+  readonly verdict: 'passed' | 'missed' | 'violated' | 'vacuous';
+  readonly runs: number;
+  /** The number of runs that missed an objective. */
+  readonly missed: number;
+  /** The number of runs that violated another property. */
+  readonly violated: number;
+  /** The first run that violated a property other than an objective, or else the first that missed an objective. */
+  readonly failure?: Pick<CampaignFailure, 'seed' | 'violation' | 'files'>;
+  /** The required properties that no run exercised, or the reasons why nothing was tested. */
+  readonly untested: readonly string[];
+  /** One for each of the comparison's columns. */
+  readonly cells: readonly ComparisonCell[];
+  /** All measures, pooled over the runs as a campaign does. */
+  readonly measures: Readonly<Record<string, Measure>>;
+  /** The hash of the campaign with these values. */
+  readonly hash: string;
+  /** The options that, together with a seed, repeat one of the runs. */
+  readonly rerun: Rerun;
+}
+
+/** The statistic of a column in the worst run of a row, in the unit of the measure. */
+export interface ComparisonCell {
+  /** Null if no run has recorded the measure. */
+  readonly value: number | null;
+  /** The limit of an objective, if there is one. */
+  readonly limit?: number;
+  readonly isMissed: boolean;
+}

@@ -1,0 +1,100 @@
+import { isLowerLimit, isObjectiveId, limitsOf, meets, statisticOf } from '../../sim/index.ts';
+import type { MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
+import { LIMITED_STATISTICS } from '../../sim/service/measure-objectives.ts';
+import { CampaignTally } from '../campaign/campaign-tally.ts';
+import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts';
+import type { Rerun } from '../rerun.ts';
+import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
+
+/** The name under which a run's longest outage is compared, as if it were a measure. */
+export const OUTAGE = 'longestOutageMs';
+
+/** Accumulates the runs of one combination of values. */
+export class RowTally {
+  readonly properties: readonly PropertyInfo[];
+  /** The limits of the objectives on measures. */
+  readonly limits: readonly MeasureLimit[];
+  private readonly known: Pick<ComparisonRow, 'values' | 'rerun'>;
+  private readonly campaign: CampaignTally;
+  /** By measure: the worst value of each statistic in any run. */
+  private readonly worst = new Map<string, Map<ComparedMeasure['statistic'], number>>();
+  private failure: ComparisonRow['failure'];
+  private missed = 0;
+  private violated = 0;
+
+  constructor(values: readonly string[], frame: CampaignSettings, rerun: Rerun) {
+    this.known = { values, rerun };
+    this.properties = frame.properties;
+    this.limits = frame.properties.flatMap(limitsOf);
+    this.campaign = new CampaignTally(frame);
+  }
+
+  /** The names of the measures that some run has recorded. */
+  get measured(): readonly string[] {
+    return [...this.worst.keys()];
+  }
+
+  /** Whether a run with this violation would become the row's {@link ComparisonRow.failure}. */
+  wouldShow({ property }: Violation): boolean {
+    return this.violated === 0 && (this.missed === 0 || !isObjectiveId(property));
+  }
+
+  /** Counts the next run. */
+  add(run: TalliedRun): void {
+    const { seed, result, files, counts } = run;
+    this.campaign.add(run);
+    for (const [measure, summary] of Object.entries(result.measures))
+      for (const statistic of LIMITED_STATISTICS)
+        this.record({ measure, statistic }, statisticOf(summary, statistic));
+    if (counts?.outage !== undefined)
+      this.record({ measure: OUTAGE, statistic: 'max' }, counts.outage.length / 1000);
+    const { violation } = result;
+    if (violation === null) return;
+    if (this.wouldShow(violation)) this.failure = { seed, violation, files };
+    if (isObjectiveId(violation.property)) this.missed += 1;
+    else this.violated += 1;
+  }
+
+  /** Returns the worst value of a statistic in any run, or null if no run has it. */
+  worstOf({ measure, statistic }: ComparedMeasure): number | null {
+    return this.worst.get(measure)?.get(statistic) ?? null;
+  }
+
+  /** Returns the results of the runs so far. */
+  row(columns: readonly ComparedMeasure[]): ComparisonRow {
+    const { verdict, properties, vacuous, measures, hash, seeds } = this.campaign.summary(0);
+    const { missed, violated, failure } = this;
+    const idle = properties.filter(({ required, runs }) => required && runs === 0);
+    const withoutFailure = verdict === 'passed' ? verdict : 'vacuous';
+    return {
+      ...this.known,
+      verdict: violated > 0 ? 'violated' : missed > 0 ? 'missed' : withoutFailure,
+      runs: seeds.done,
+      missed,
+      violated,
+      ...(failure && { failure }),
+      untested:
+        verdict === 'vacuous' ? [...idle.map(({ id }) => `${id} was never exercised`), ...vacuous] : [],
+      cells: columns.map((column) => this.cellOf(column)),
+      measures,
+      hash,
+    };
+  }
+
+  private cellOf(column: ComparedMeasure): ComparisonCell {
+    const value = this.worstOf(column);
+    const stated = this.limits.find(
+      ({ measure, statistic }) => measure === column.measure && statistic === column.statistic,
+    );
+    if (stated === undefined) return { value, isMissed: false };
+    return { value, limit: stated.limit, isMissed: value !== null && !meets(stated, value) };
+  }
+
+  private record(column: ComparedMeasure, value: number | undefined): void {
+    if (value === undefined) return;
+    const { measure, statistic } = column;
+    const worse = isLowerLimit(statistic) ? Math.min : Math.max;
+    const statistics = this.worst.get(measure) ?? new Map<ComparedMeasure['statistic'], number>();
+    this.worst.set(measure, statistics.set(statistic, worse(value, this.worstOf(column) ?? value)));
+  }
+}

@@ -1,0 +1,93 @@
+import type { Measure } from '../../sim/index.ts';
+import type { ComparedMeasure, Comparison, ComparisonRow } from '../comparison/comparison.ts';
+import { campaignCommand, runCommand } from '../rerun.ts';
+import type { RunFiles } from '../run/run-report.ts';
+import type { Seed } from '../seed.ts';
+import { violationDocument } from './run-document.ts';
+import type { ViolationDocument } from './run-document.ts';
+
+/** A value for each varied key. */
+type Values = Readonly<Record<string, string>>;
+
+/** The `--json` output of `--vary`. */
+export interface ComparisonDocument extends Pick<
+  Comparison,
+  'scenario' | 'keys' | 'seeds' | 'verdict' | 'objectives' | 'page'
+> {
+  readonly schema: 1;
+  /** The values that have met all objectives in all their runs. Absent if there are no objectives. */
+  readonly meeting?: readonly Values[];
+  readonly rows: readonly RowDocument[];
+}
+
+/** The results of one combination of values. */
+interface RowDocument extends Pick<ComparisonRow, 'verdict' | 'runs' | 'missed' | 'violated' | 'hash'> {
+  readonly values: Values;
+  /** The figures of the table: each statistic in the worst run, in the unit of its measure. */
+  readonly worst: readonly (ComparedMeasure & { readonly value: number | null; readonly limit?: number })[];
+  /** All measures, pooled over the runs. */
+  readonly measures: Readonly<Record<string, Measure>>;
+  /** Why the verdict is `vacuous`. */
+  readonly untested?: readonly string[];
+  /** The command of the campaign with these values. */
+  readonly command: string;
+  readonly failure?: {
+    readonly seed: Seed;
+    readonly violation: ViolationDocument;
+    readonly command: string;
+    readonly files: RunFiles;
+  };
+}
+
+/** Converts a comparison to its `--json` output. */
+export function comparisonDocument(comparison: Comparison): ComparisonDocument {
+  const { scenario, keys, seeds, verdict, objectives, page } = comparison;
+  const rows = comparison.rows.map((row) => rowDocument(row, comparison));
+  const meeting = rows.filter((row) => row.verdict === 'passed').map(({ values }) => values);
+  return {
+    schema: 1,
+    scenario,
+    keys,
+    seeds,
+    verdict,
+    objectives,
+    ...(objectives.length > 0 && { meeting }),
+    rows,
+    ...(page !== undefined && { page }),
+  };
+}
+
+function rowDocument(row: ComparisonRow, { keys, seeds, columns }: Comparison): RowDocument {
+  const { values, verdict, runs, missed, violated, hash, cells, measures, untested, failure, rerun } = row;
+  return {
+    values: Object.fromEntries(keys.map((key, at) => [key, values[at] ?? ''])),
+    verdict,
+    runs,
+    missed,
+    violated,
+    hash,
+    worst: columns.map((column, at) => {
+      const { value = null, limit } = cells[at] ?? {};
+      return { ...column, value, ...(limit !== undefined && { limit }) };
+    }),
+    measures,
+    ...(untested.length > 0 && { untested }),
+    command: campaignCommand(seeds.from, seeds.to, rerun),
+    ...(failure && {
+      failure: {
+        seed: failure.seed,
+        files: pathsOf(failure.files),
+        violation: violationDocument(failure.violation),
+        command: runCommand(failure.seed, rerun),
+      },
+    }),
+  };
+}
+
+function pathsOf({ trace, report, page }: RunFiles): RunFiles {
+  return {
+    ...(trace !== undefined && { trace }),
+    ...(report !== undefined && { report }),
+    ...(page !== undefined && { page }),
+  };
+}

@@ -1,0 +1,113 @@
+import { formatMeasure } from '../../../sim/format/text/measure-name.ts';
+import { capitalize } from '../../../sim/format/text/number-format.ts';
+import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
+import {
+  STATUS_OF,
+  commonLimit,
+  formatAnswer,
+  formatCell,
+  formatObjective,
+  formatRowVerdict,
+  formatSubject,
+  formatValues,
+} from '../../comparison/comparison-texts.ts';
+import type { Comparison, ComparisonRow } from '../../comparison/comparison.ts';
+import { runCommand } from '../../rerun.ts';
+import { violationTexts } from '../../text/violation-texts.ts';
+import { CAMPAIGN_STYLE } from '../campaign/campaign-style.ts';
+import { table } from '../campaign/tables.ts';
+import { escapeHtml, pageOpening } from '../html.ts';
+import { measureChart } from './measure-chart.ts';
+
+const STYLE = `
+.answer { font-size: 16px; }
+.s0 { --series: var(--accent); }
+.s1 { --series: light-dark(#00795c, #1fb98f); }
+.s2 { --series: light-dark(#b36b00, #f2b84b); }
+.s3 { --series: light-dark(#7b3fc4, #c39bff); }
+.s4 { --series: light-dark(#00838f, #4dd0e1); }
+.s5 { --series: var(--soft); }
+line.series { stroke: var(--series); stroke-width: 2; }
+line.limit { stroke-dasharray: 6 4; }
+circle { fill: var(--series); }
+circle.missed { fill: var(--violation); stroke: var(--series); stroke-width: 2; }
+a:hover circle, a:focus circle { r: 7px; }
+figure .legend i.key { width: 14px; height: 3px; border: 0; vertical-align: 4px; background: var(--series); }
+.plot { padding-left: 66px; }
+thead th { white-space: normal; overflow-wrap: normal; vertical-align: bottom; }
+`;
+
+/** The HTML report of a comparison. `linkTo` converts the path of a run's page to a URL relative to this page. */
+export function comparisonPage(comparison: Comparison, linkTo: (path: string) => string): string {
+  const { scenario, verdict, keys, columns, rows } = comparison;
+  const linkOf = ({ failure }: ComparisonRow): string | undefined =>
+    failure?.files.page === undefined ? undefined : linkTo(failure.files.page);
+  const answer = capitalize(formatAnswer(comparison).join(' '));
+  const failures = rows.flatMap((row) => failureCard(comparison, row, linkOf(row)));
+  return [
+    ...pageOpening(`${verdict} · ${scenario}, ${keys.join(', ')}`),
+    `<style>${CAMPAIGN_STYLE}${STYLE}</style>`,
+    '<main>',
+    `<p class="about"><strong class="${STATUS_OF[verdict]}">${STATUS_MARKS[STATUS_OF[verdict]]} ${capitalize(verdict)}</strong></p>`,
+    `<h1>${escapeHtml(formatSubject(comparison))}</h1>`,
+    ...(answer === '' ? [] : [`<p class="answer">${escapeHtml(answer)}</p>`]),
+    '<section class="charts">',
+    ...columns.flatMap((_, at) =>
+      isWorthCharting(comparison, at) ? measureChart(comparison, at, linkOf) : [],
+    ),
+    '</section>',
+    '<h2>Values</h2>',
+    ...valueTable(comparison, linkOf),
+    ...(failures.length === 0 ? [] : ['<h2>Failed runs</h2>', ...failures]),
+    '</main>',
+    '',
+  ].join('\n');
+}
+
+/** Whether a column has an objective, or differs between the rows. The table has the others too. */
+function isWorthCharting({ rows }: Comparison, column: number): boolean {
+  const cells = rows.map((row) => row.cells[column]);
+  return cells.some((cell) => cell?.limit !== undefined || cell?.value !== cells[0]?.value);
+}
+
+function valueTable(comparison: Comparison, linkOf: (row: ComparisonRow) => string | undefined): string[] {
+  const { keys, columns, rows } = comparison;
+  const titles = columns.map(
+    (column, at) =>
+      `${formatMeasure(column.measure)}, ${formatObjective(column, commonLimit(comparison, at))}`,
+  );
+  return table(
+    [...keys, 'verdict', ...titles].map(escapeHtml),
+    rows.map((row) => {
+      const status = STATUS_OF[row.verdict];
+      const verdict = linked(
+        `${STATUS_MARKS[status]} ${formatRowVerdict(comparison, row)}`,
+        linkOf(row),
+        status,
+      );
+      const cells = columns.map((column, at) => {
+        const cell = row.cells[at] ?? { value: null, isMissed: false };
+        const text = escapeHtml(formatCell(column, cell));
+        return cell.isMissed ? `<b class="violated">${text}</b>` : text;
+      });
+      return [...row.values.map(escapeHtml), verdict, ...cells];
+    }),
+  );
+}
+
+function failureCard(comparison: Comparison, row: ComparisonRow, link: string | undefined): string[] {
+  if (row.failure === undefined) return [];
+  const { seed, violation } = row.failure;
+  const { message, expected, seen } = violationTexts(violation);
+  return [
+    `<article><h3>${linked(`${formatValues(comparison, row)}, seed ${seed}`, link)}</h3>`,
+    `<p>${escapeHtml(message)} <span class="soft">${escapeHtml(`Expected: ${expected}. Actual: ${seen}.`)}</span></p>`,
+    `<p><code>${escapeHtml(runCommand(seed, row.rerun))}</code></p></article>`,
+  ];
+}
+
+function linked(text: string, url: string | undefined, kind = ''): string {
+  return url === undefined
+    ? `<span class="${kind}">${escapeHtml(text)}</span>`
+    : `<a class="${kind}" href="${escapeHtml(url)}">${escapeHtml(text)}</a>`;
+}

@@ -1,0 +1,102 @@
+import { isMap, parseDocument } from 'yaml';
+import type { Document } from 'yaml';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import type { AnyForm, CommonScenario } from '../../sim/index.ts';
+import { CommandError } from '../host/command-error.ts';
+import { formatKeyValue } from '../backend/key-value.ts';
+import type { KeyValue } from '../backend/key-value.ts';
+
+/** The keys that identify a scenario or its code, and are read before it can be changed. */
+const FIXED = ['name', 'system', 'upgradeFrom', 'shrunkWith'];
+
+/** The max number of keys that an error message lists. */
+const MAX_LISTED = 6;
+
+/**
+ * Returns the scenario as it would be read if its file had these values. A key is a path with dots, of which any
+ * unambiguous end is enough: `base_timeout` stands for `cluster.config.controller.heartbeat.base_timeout`.
+ *
+ * @throws {CommandError} of kind `usage` if a key or a value is invalid
+ */
+export function withKeysSet(
+  scenario: CommonScenario,
+  values: readonly KeyValue[],
+  form: AnyForm,
+): CommonScenario {
+  const { editing } = form;
+  if (editing === undefined)
+    throw new CommandError('usage', 'the scenarios of this system cannot be changed by key');
+  const known = pathsIn(editing.schema());
+  const document = parseDocument(editing.print(scenario));
+  const keys = new Map<string, string>();
+  for (const { key, value } of values) {
+    const path = pathOf(key, known, editing.synonyms ?? {});
+    const [, earlier] = [...keys].find(([other]) => overlap(path, other)) ?? [];
+    if (earlier !== undefined)
+      throw new CommandError('usage', `${key} is set twice${earlier === key ? '' : `, also as ${earlier}`}`);
+    keys.set(path, key);
+    setIn(document, path.split('.'), { key, value });
+  }
+  const reading = form.read(scenario.name, document.toString());
+  if ('value' in reading) return reading.value;
+  const [first, ...others] = reading.mistakes.map(({ message }) => message);
+  throw new CommandError('usage', `${values.map(formatKeyValue).join(', ')}: ${first}`, { notes: others });
+}
+
+/** Whether two paths are the same, or one is inside the other. */
+function overlap(a: string, b: string): boolean {
+  return `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
+}
+
+function setIn(document: Document, path: readonly string[], { key, value }: KeyValue): void {
+  const parsed = parseDocument(value, { prettyErrors: false });
+  const [error] = parsed.errors;
+  if (error !== undefined)
+    throw new CommandError('usage', `${key}=${value}: the value is not valid YAML (${error.message})`);
+  for (let length = 1; length < path.length; length += 1) {
+    const parent = path.slice(0, length);
+    if (document.hasIn(parent) && !isMap(document.getIn(parent)))
+      throw new CommandError('usage', `${key}: ${parent.join('.')} has no keys inside it`);
+  }
+  document.setIn(path, parsed.contents);
+}
+
+/** Returns the paths of all keys that a JSON schema names, apart from those inside lists. */
+function pathsIn(schema: unknown, prefix = ''): string[] {
+  const { properties = {}, anyOf = [] } = schema as { properties?: object; anyOf?: readonly unknown[] };
+  const own = Object.entries(properties).flatMap(([key, inner]) => [
+    prefix + key,
+    ...pathsIn(inner, `${prefix}${key}.`),
+  ]);
+  return [...new Set([...own, ...anyOf.flatMap((each) => pathsIn(each, prefix))])];
+}
+
+function pathOf(key: string, known: readonly string[], synonyms: Readonly<Record<string, string>>): string {
+  const printed = (path: string): string => {
+    const [other, usual] = Object.entries(synonyms).find(([each]) => `${path}.`.startsWith(`${each}.`)) ?? [
+      '',
+      '',
+    ];
+    return usual + path.slice(other.length);
+  };
+  const [top = ''] = key.split('.');
+  if (FIXED.includes(top))
+    throw new CommandError('usage', `${key} cannot be changed by an option: edit the scenario`);
+  if (known.includes(key)) return printed(key);
+  const matches = [...new Set(known.filter((path) => path.endsWith(`.${key}`)).map(printed))];
+  const [only, ...others] = matches;
+  if (only !== undefined && others.length === 0) return only;
+  if (only !== undefined) {
+    const listed = matches.slice(0, MAX_LISTED).join(', ');
+    throw new CommandError('usage', `the key ${key} is ambiguous: write one of ${listed}`);
+  }
+  // The scenario's reader knows more about a whole path, whose keys may be the user's own.
+  if (top !== key && known.includes(top)) return key;
+  const depth = key.split('.').length;
+  const nearest = closestMatch(
+    key,
+    known.map((path) => path.split('.').slice(-depth).join('.')),
+  );
+  const hint = nearest === null ? 'see docs/scenario-reference.md' : `did you mean ${nearest}?`;
+  throw new CommandError('usage', `the scenario has no key ${key}: ${hint}`);
+}
