@@ -154,6 +154,7 @@ const NO_SYSTEM = [
 const NAMES_SYSTEM = [
   DEFAULT_SYSTEM,
   'runner/replay/recorded-trace.ts',
+  'gates/documented-properties.ts',
   // These commands and options concern only the built-in system.
   ...[
     'cli/commands/check-config.ts',

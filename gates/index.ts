@@ -15,6 +15,8 @@ export type { Gate, GateSummary } from './gate.ts';
 export type { SystemGate } from './system/system-gate.ts';
 export { explore } from './system/explore.ts';
 export type { ExploreOptions, Explored } from './system/explore.ts';
+export { documentedProperties } from './documented-properties.ts';
+export type { DocumentedPropertiesOptions } from './documented-properties.ts';
 export { Counterexample } from './counterexample.ts';
 export type { Vocabulary } from '../reports/index.ts';
 

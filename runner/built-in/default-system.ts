@@ -51,3 +51,7 @@ export { DETECTION_VARIANTS } from '../../scenarios/compare/detection-variants.t
 // The configuration reader of `lockstep controller`.
 export { readController } from '../../scenarios/configuration/read-controller.ts';
 export type { ControllerFile } from '../../scenarios/configuration/read-controller.ts';
+
+// The runs of the gate for the documented properties.
+export { DOCUMENTED_SCENARIO, documentedRuns } from '../../scenarios/system/documented-runs.ts';
+export type { DocumentedRuns } from '../../scenarios/system/documented-runs.ts';

@@ -1,0 +1,46 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { documentedProperties, gate } from './index.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'lockstep-documented-'));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+afterEach(() => vi.restoreAllMocks());
+
+function configOf(text: string): string {
+  writeFileSync(join(directory, 'ctrl.yaml'), text);
+  return join(directory, 'ctrl.yaml');
+}
+
+describe("the gate for the documented properties, with a user's configuration", { timeout: 0 }, () => {
+  it('makes its runs long enough for the default threshold of the warning', () => {
+    const { exercised } = gate(documentedProperties({ config: configOf('raft: { electionTimeout: 3s }') }));
+    expect(exercised['warns-when-leaderless']).toBeGreaterThan(0);
+  });
+
+  it('says which limit the settings rule out, and checks the others', () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+    const config = configOf(
+      'raft: { warnWhenLeaderlessFor: 10s }\ncontroller: { heartbeat: { base_timeout: 10s } }',
+    );
+    const { exercised } = gate(documentedProperties({ config }));
+    expect(warn.mock.calls.join()).toContain(
+      'converges-in-3s is not checked: its limit does not apply with base_timeout 10 s',
+    );
+    expect(exercised['join-rejects-initialised']).toBeGreaterThan(0);
+  });
+
+  it('refuses an invalid file', () => {
+    expect(() => documentedProperties({ config: configOf('raft: { electionTimeout: soon }') })).toThrow(
+      'electionTimeout',
+    );
+  });
+
+  it.each([
+    [{ nodes: 2 }, 'nodes must be'],
+    [{ configuration: 'ctrl.yaml' }, "no option 'configuration'"],
+  ])('refuses the options %j', (options, message) => {
+    expect(() => documentedProperties(options)).toThrow(message);
+  });
+});

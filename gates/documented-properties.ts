@@ -1,0 +1,109 @@
+import { vocabularyOf } from '../reports/index.ts';
+import {
+  DEFAULT_SYSTEM,
+  DOCUMENTED_SCENARIO,
+  clusterFormatters,
+  documentedRuns,
+} from '../runner/built-in/default-system.ts';
+import type { DocumentedRuns } from '../runner/built-in/default-system.ts';
+import { configurationIn, scenarioIn } from '../runner/files/scenario-loader.ts';
+import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
+import type { Gate } from './gate.ts';
+import { faultPlans } from './plan/fault-plans.ts';
+import { schedules } from './plan/schedules.ts';
+import { seeds } from './plan/world-profiles.ts';
+import { testHost } from './system/test-host.ts';
+import * as fc from 'fast-check';
+
+/** The options of {@link documentedProperties}. */
+export interface DocumentedPropertiesOptions {
+  /** The path of your controller's configuration, from the current directory. Default: the documented settings. */
+  readonly config?: string;
+  /** The number of voters at the start, from 3 to 9. Default: 3. */
+  readonly nodes?: number;
+  /** The number of plans to try. Default: 16. */
+  readonly runs?: number;
+}
+
+/**
+ * Returns a gate for the four documented properties of the controller cluster: single leader, status convergence,
+ * leaderless warning and join validation. fast-check generates and shrinks the faults and the joins.
+ *
+ * ```ts
+ * test('our controllers', { timeout: 0 }, () => gate(documentedProperties({ config: './ctrl.yaml' })));
+ * ```
+ *
+ * @throws {TypeError} if an option is invalid. An invalid configuration throws an error with its line.
+ */
+export function documentedProperties(
+  options: DocumentedPropertiesOptions = {},
+): Gate<{ readonly seed: number; readonly plan: FaultPlan }, ProcessTypes> {
+  const { config, nodes = 3, runs = 16, ...others } = options;
+  const [unknown] = Object.keys(others).sort();
+  if (unknown !== undefined)
+    throw new TypeError(
+      `documentedProperties: there is no option '${unknown}'; available: config, nodes, runs`,
+    );
+  if (!Number.isInteger(nodes) || nodes < 3 || nodes > 9)
+    throw new TypeError('documentedProperties: nodes must be an integer from 3 to 9');
+  const { form } = DEFAULT_SYSTEM;
+  const documented = scenarioIn('documented', DOCUMENTED_SCENARIO, form);
+  const { value: scenario, ignored = [] } =
+    config === undefined
+      ? { value: documented }
+      : configurationIn(config, form, testHost(), (configuration, ...file) =>
+          configuration.applied(documented, ...file),
+        );
+  const cluster = documentedRuns(scenario, nodes);
+  const notes = [
+    ...ignored.map(({ line, message }) => `${config}:${line}: ${message}`),
+    ...cluster.exemptions,
+  ];
+  if (notes.length > 0) console.warn(notes.join('\n'));
+  return {
+    of: fc.record({ seed: seeds(), plan: plansOf(cluster) }),
+    spec: ({ seed, plan }) => cluster.specOf(seed, plan),
+    runs,
+    shrinkRuns: 150,
+    exercise: cluster.exercise,
+    vocabulary: vocabularyOf(clusterFormatters([...cluster.voters, ...cluster.spares])),
+  };
+}
+
+function plansOf(cluster: DocumentedRuns): fc.Arbitrary<FaultPlan> {
+  const { voters, spares, operator, span, timeout } = cluster;
+  return faultPlans(
+    {
+      nodes: [...voters, ...spares],
+      favourites: ['@leader'],
+      kinds: ['isolate', 'partition', 'cut', 'flap', 'clog', 'crash', 'pause'],
+      messageKinds: ['vote', 'vote-response', 'join-check', 'join-finding', 'join-reserved'],
+      span,
+      timeout,
+      atMost: 20,
+    },
+    schedules({ nodes: [operator], bodies: operatorActions(cluster), span, atMost: 16 }),
+  );
+}
+
+/** Any node can be asked to join: a blank one, a member, a removed one, one that is down, or one of another cluster. */
+function operatorActions({ voters, spares, foreign }: DocumentedRuns): fc.Arbitrary<object> {
+  const join = fc.record(
+    {
+      kind: fc.constant('join'),
+      node: fc.oneof(fc.constantFrom(...voters, ...spares), fc.constantFrom(...spares, '@removed', foreign)),
+      via: fc.constantFrom(...voters),
+      as: fc.constant('learner'),
+    },
+    { requiredKeys: ['kind', 'node', 'via'] },
+  );
+  const misaddressed = fc
+    .tuple(join, fc.constantFrom('tls:nowhere.lockstep:1280', 'tls:ctrl1.lockstep:1280'))
+    .map(([action, address]) => ({ ...action, address }));
+  return fc.oneof(
+    { weight: 6, arbitrary: join },
+    { weight: 1, arbitrary: misaddressed },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant('remove'), node: fc.constantFrom(...spares) }) },
+    { weight: 1, arbitrary: fc.constant({ kind: 'transfer' }) },
+  );
+}
