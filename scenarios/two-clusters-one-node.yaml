@@ -47,3 +47,9 @@ exercise:
   - join-enters-as-learner
   - join-refusals-explained
   - rival-cluster-met
+  - one-cluster-id
+  - one-leader-per-term
+  - converges-in-3s
+  - log-matching
+  - wish-is-committed
+  - recovers
