@@ -97,6 +97,7 @@ export { printable, printableFile, printableInColour } from './terminal/printabl
 export { formatFault } from '../sim/format/text/fault.ts';
 export { count, formatCount, duration, moment, formatApproximate } from '../sim/format/text/number-format.ts';
 export { runReport, runTables, verdictLine } from './terminal/run-tables.ts';
+export { storyLines } from './terminal/story-lines.ts';
 export { windowLines } from './terminal/window-lines.ts';
 export { runSummary } from './terminal/run-summary.ts';
 export type { Vocabulary } from './text/vocabulary.ts';

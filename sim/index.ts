@@ -227,7 +227,12 @@ export type {
   WorstClients,
 } from './results/service-level.ts';
 export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './results/report-text.ts';
-export type { OperatorAnswers, ReportFormatters, SystemWords } from './property/report-formatters.ts';
+export type {
+  OperatorAnswers,
+  ReportFormatters,
+  StoryEntry,
+  SystemWords,
+} from './property/report-formatters.ts';
 export { inputShrinker } from './shrink/simplify-input.ts';
 export type { ClockFormat, StateFields, Subsystem } from './property/subsystem.ts';
 

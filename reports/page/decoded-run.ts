@@ -31,6 +31,7 @@ export interface DecodedRun {
   readonly nodes: readonly PageNode[];
   readonly faultSpans: PageHead['faultSpans'];
   readonly marks: NonNullable<PageHead['marks']>;
+  readonly story: NonNullable<PageHead['story']>;
   readonly faults: readonly PageFault[];
   readonly eventCount: number;
   readonly statesUntil: number;
@@ -112,6 +113,7 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     faults: head.faults,
     faultSpans: head.faultSpans,
     marks: head.marks ?? [],
+    story: head.story ?? { lines: [], omitted: 0 },
     eventCount,
     statesUntil: head.statesUntil ?? eventCount,
     times,

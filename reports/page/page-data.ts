@@ -2,6 +2,7 @@ import type { FailureShare, Finding, Micros, ReportFormatters } from '../../sim/
 import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { FieldChange } from '../failure/subsystem-history.ts';
+import type { RunStory } from '../run/run-story.ts';
 
 /** The metadata of a run in an HTML report: everything except its events and states. */
 export interface PageRun {
@@ -137,6 +138,8 @@ export interface PageHead {
   readonly faultSpans: readonly FaultSpan[];
   /** Absent if there are none. */
   readonly marks?: readonly PageMark[];
+  /** Absent if there is nothing to tell. */
+  readonly story?: RunStory;
   /** The distinct texts that describe events. `values` has the distinct texts that occur in states. */
   readonly texts: readonly string[];
   readonly values: readonly string[];

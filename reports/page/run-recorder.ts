@@ -23,6 +23,7 @@ import { FaultSpans } from './fault-spans.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageMark, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
+import { Storyteller } from '../run/run-story.ts';
 
 /**
  * The maximum number of state changes that are recorded for the HTML report. Later states are omitted,
@@ -61,6 +62,7 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly faults: PageFault[] = [];
   private readonly faultSpans = new FaultSpans();
   private readonly marks: PageMark[] = [];
+  private readonly storyteller: Storyteller;
   private readonly histories: StateHistory[] = [];
   private readonly positions = new Map<string, number>();
   /** The nodes that have taken a step since the last event. */
@@ -85,6 +87,7 @@ export class RunRecorder<T extends ProcessTypes> {
     this.states = states;
     this.formatters = formatters;
     this.vocabulary = vocabulary;
+    this.storyteller = new Storyteller(vocabulary);
     this.watch = (view) => {
       this.view = view;
       return {
@@ -126,6 +129,7 @@ export class RunRecorder<T extends ProcessTypes> {
     this.addFault(event, effects);
     this.faultSpans.add(event);
     this.addMarks(event, effects);
+    this.storyteller.add(event);
     this.recordStates(event.n);
   }
 
@@ -133,6 +137,7 @@ export class RunRecorder<T extends ProcessTypes> {
   finish(): RecordedRun {
     const { changes, codes } = this.columns;
     const nodes = this.nodes();
+    const story = this.storyteller.story();
     for (const node of nodes.keys())
       (this.histories[node] ?? new StateHistory(this.values)).write(changes, codes, this.times);
     return {
@@ -141,6 +146,7 @@ export class RunRecorder<T extends ProcessTypes> {
         faults: this.faults,
         faultSpans: this.faultSpans.finish((name) => this.positionOf(name)),
         ...(this.marks.length === 0 ? {} : { marks: this.marks }),
+        ...(story.lines.length === 0 ? {} : { story }),
         texts: this.texts.texts,
         values: this.values.texts,
         ...(this.routine.size === 0 ? {} : { routine: [...this.routine] }),
@@ -197,11 +203,13 @@ export class RunRecorder<T extends ProcessTypes> {
   }
 
   private addMarks(event: TraceEvent, effects: readonly Effect[]): void {
-    for (const { note } of effects) {
-      const kind = note === undefined ? undefined : this.formatters.mark?.(note);
+    for (const { note, did } of effects) {
+      const action = did === undefined ? undefined : this.vocabulary.story?.(did);
+      const kind = note === undefined ? action?.mark : this.formatters.mark?.(note);
       if (kind === undefined) continue;
       const node = this.positionOf(event['node']);
-      this.marks.push({ kind, event: event.n, at: event.t, node, description: this.vocabulary.note(note) });
+      const description = action?.text ?? this.vocabulary.note(note);
+      this.marks.push({ kind, event: event.n, at: event.t, node, description });
     }
   }
 

@@ -61,3 +61,10 @@ export interface BalancerRefusal {
   readonly tag: number;
   readonly reason: 'NO_SERVER' | 'CLOSED';
 }
+
+/** The balancer has taken a server out of rotation, or put it back. Only the trace has this action. */
+export interface ServerMarked {
+  readonly kind: 'server-marked';
+  readonly node: NodeIndex;
+  readonly isUp: boolean;
+}

@@ -1,17 +1,17 @@
 import type { Replicated } from '../../core/controller/index.ts';
 import type { RaftResponse } from '../../core/raft/index.ts';
-import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
+import type { Disk, HostOutbox, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
 import { asBalancer, asRaftResponse } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { serverFor } from './balance.ts';
 import { CHECK_TARGET } from './balancer-settings.ts';
-import type { Backend, BalancerFixed, BalancerState, Connection } from './balancer-state.ts';
+import type { Backend, BalancerFixed, BalancerState, Connection, ServerMarked } from './balancer-state.ts';
 import { isReused, FORWARDED_KINDS } from './connections.ts';
 import type { ForwardedRequest } from './connections.ts';
 import { connectLimit, intervalAfter } from './check-times.ts';
 import { healthAfterCheck, isUp, initialHealth } from './server-health.ts';
 
-type Out = Outbox<ClusterTypes>;
+type Out = Outbox<ClusterTypes> & Pick<HostOutbox<ClusterTypes>, 'tell'>;
 type Message = ClusterTypes['Message'];
 
 /**
@@ -95,6 +95,11 @@ function endCheck(state: BalancerState, server: number, passed: boolean, out: Ou
   const pause = intervalAfter(health, settings);
   out.setTimer(server, pause, pause);
   const after = backends.map((each, i) => (i === server ? { health, check: 0, connected: false } : each));
+  const node = servers[server];
+  if (node !== undefined && isUp(health, settings) !== isUp(backend.health, settings))
+    out.tell?.(() => ({
+      did: { kind: 'server-marked', node, isUp: isUp(health, settings) } satisfies ServerMarked,
+    }));
   const fell = isUp(backend.health, settings) && !isUp(health, settings);
   const open =
     fell && settings.shutdownSessions === true ? closeConnections(connections, server, out) : connections;

@@ -2,24 +2,29 @@ import type { ControllerNote } from '../../core/controller/index.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { ReportFormatters } from '../../sim/index.ts';
 import { isVoter, lastIndex } from '../../core/raft/index.ts';
+import type { ServerMarked } from '../balancer/balancer-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { NodeNames } from './field-format.ts';
 import { MessageFormatter } from './message-labels.ts';
 import { operatorResponses } from './operator-responses.ts';
+import { storyEntryOf } from './story-entries.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** Returns the report formatters of the controller cluster. `names` lists the node names by index. */
 export function clusterFormatters(names: readonly string[]): ReportFormatters {
   const formatter = new MessageFormatter(names);
+  const nodes = new NodeNames(names);
   return {
     message: (message: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>
       isOperatorAction(message) ? formatAction(message) : formatter.message(message),
     note: (note: ControllerNote) => formatter.note(note),
+    action: ({ node, isUp }: ServerMarked) => `marks ${nodes.of(node)} ${isUp ? 'up' : 'down'}`,
+    story: (logged: ControllerNote | ServerMarked) => storyEntryOf(logged, nodes),
     mark: markOf,
     state: (state: ClusterTypes['State']) => formatState(state, names),
-    subsystem: (violation, lastStep) => subsystemOf(violation, new NodeNames(names), lastStep),
+    subsystem: (violation, lastStep) => subsystemOf(violation, nodes, lastStep),
     operator: (state: ClusterTypes['State'], now) => operatorResponses(state, now, names),
   };
 }

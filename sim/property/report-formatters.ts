@@ -32,6 +32,8 @@ export interface ReportFormatters {
   joined?(messages: readonly unknown[]): readonly unknown[];
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note?(note: unknown): string | undefined;
+  /** What the story of a run says about a note or a local action. Default: nothing, so that the story has only faults and restarts. */
+  story?(note: unknown): StoryEntry | undefined;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
   /** The mark that a note gets on the HTML timeline. `offline` and `online` are about a peer. Default: none. */
@@ -62,6 +64,18 @@ export interface ReportFormatters {
     violation: Violation,
     lastStep?: { readonly before: unknown; readonly after: unknown },
   ): Subsystem | undefined;
+}
+
+/** An entry in the story of a run, which `show --story` and the HTML report give. */
+export interface StoryEntry {
+  /** What the node did, in the past tense: `became the leader`. Nodes that do the same within 3 s share a line. */
+  readonly text: string;
+  /** If several nodes log the same fact, a name for it. Only the first entry with this name and text is told. */
+  readonly once?: string;
+  /** For a local action: its mark on the HTML timeline, as {@link ReportFormatters.mark} gives it for a note. */
+  readonly mark?: 'warning' | 'offline' | 'online' | 'join' | 'failed-join';
+  /** Whether a long story omits the entry. Default: false. */
+  readonly isDetail?: boolean;
 }
 
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */

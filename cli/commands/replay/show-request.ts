@@ -8,6 +8,8 @@ export interface ShowTraceRequest extends Request {
   readonly mutant: string | null;
   /** Whether the output is printed instead of written to a file. */
   readonly text: boolean;
+  /** Set if the story of the run is printed instead of all its events. */
+  readonly isStory?: true;
   /** The export format. If absent, an HTML report is written. */
   readonly format?: ExportFormat;
   /** The start of the printed time range. Both ends are inclusive. */

@@ -1,4 +1,4 @@
-import { withActualCommand, windowLines } from '../../../reports/index.ts';
+import { storyLines, withActualCommand, windowLines } from '../../../reports/index.ts';
 import { openTrace } from '../../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
@@ -40,7 +40,8 @@ export async function showTrace(
     const opened = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
     const trace = readTrace(request.file, host.directory);
     if (request.text && request.format === undefined) {
-      const lines = windowLines(eventsOf(trace), request, opened.prepared.vocabulary, show.paint);
+      const format = request.isStory === true ? storyLines : windowLines;
+      const lines = format(eventsOf(trace), request, opened.prepared.vocabulary, show.paint);
       if (show.json) show.document({ schema: 1, lines });
       else show.lines(lines.length > 0 ? lines : ['No event in this part of the run.']);
       return EXIT.passed;
@@ -77,10 +78,11 @@ export const SHOW: Subcommand<ShowTraceRequest> = {
   takes: 'the trace to show: show reports/out/…/trace.jsonl',
   options: [
     ['--text', 'print the events instead'],
+    ['--story', 'print the run in a few dozen lines instead: its faults, and what followed'],
     ['--export <FORMAT>', `export it for another tool instead: ${EXPORT_FORMATS.join(', ')}`],
-    ['--from <TIME>', 'print from this virtual time, such as 0:57 (with --text)'],
-    ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text)'],
-    ['--node <NAME,NAME>', 'print only events of these nodes (with --text)'],
+    ['--from <TIME>', 'print from this virtual time, such as 0:57 (with --text or --story)'],
+    ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text or --story)'],
+    ['--node <NAME,NAME>', 'print only events of these nodes (with --text or --story)'],
   ],
   accepts: ['mutant', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },

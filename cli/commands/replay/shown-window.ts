@@ -9,6 +9,7 @@ import { nameListValue } from '../../options/values.ts';
 /** The raw options that select the part of a run which `show` prints. */
 export interface RawWindow {
   readonly text?: true;
+  readonly story?: true;
   readonly from?: string;
   readonly to?: string;
   readonly node?: string;
@@ -22,15 +23,16 @@ export interface RawWindow {
  */
 export function windowOf(
   raw: RawWindow,
-): Pick<ShowTraceRequest, 'text' | 'from' | 'to' | 'nodes' | 'format'> {
-  const only = (['from', 'to', 'node'] as const).find((name) => raw[name] !== undefined);
+): Pick<ShowTraceRequest, 'text' | 'isStory' | 'from' | 'to' | 'nodes' | 'format'> {
+  const only = (['story', 'from', 'to', 'node'] as const).find((name) => raw[name] !== undefined);
   const format = raw.export === undefined ? undefined : formatOf(raw.export);
   if (format !== undefined && only !== undefined)
     throw new CommandError(
       'usage',
       `--${only} cannot be used with --export: an export contains the whole run`,
     );
-  if (raw.text !== true && only !== undefined)
+  const text = raw.text === true || raw.story === true;
+  if (!text && only !== undefined)
     throw new CommandError('usage', `--${only} requires --text: the HTML report contains the whole run`);
   const from = raw.from === undefined ? 0 : momentValue('--from', raw.from);
   const to = raw.to === undefined ? Infinity : momentValue('--to', raw.to);
@@ -40,7 +42,8 @@ export function windowOf(
       `--from ${raw.from ?? ''} is after --to ${raw.to ?? ''}: the range is empty`,
     );
   return {
-    text: raw.text === true,
+    text,
+    ...(raw.story && { isStory: true }),
     ...(format === undefined ? {} : { format }),
     from,
     to,

@@ -113,6 +113,16 @@ const event = async (page: Page): Promise<number> => {
 };
 
 describe('the HTML report of a run in a browser', () => {
+  it("tells a failover as a story, whose lines select their events, and marks it in the balancer's lane", async () => {
+    const { page, errors } = await opened(['--scenario', 'ordinary-failover', '--seed', '2', '--report']);
+    await page.locator('.run-story button', { hasText: 'marked ctrl1 up' }).last().click();
+    expect(await page.locator('.details .did').innerText()).toContain('marks ctrl1 up');
+    expect(
+      await page.locator('[title*="marked ctrl1 up"], [aria-label*="marked ctrl1 up"]').count(),
+    ).toBeGreaterThan(0);
+    expect(errors).toEqual([]);
+  });
+
   it('lets the reader of a passing run step, search, follow causes, and keep the selection in the URL', async () => {
     const { page, requests, errors } = await opened(['--seed', '42', '--duration', '5s', '--report']);
     expect(await page.locator('.about').innerText()).toContain('Passed');

@@ -13,6 +13,7 @@ import { hashOf, mainRole, selectionIn, startOf } from './selection.ts';
 import type { Selection } from './selection.ts';
 import { Sequence } from './sequence.tsx';
 import { StateTree } from './state-tree.tsx';
+import { StoryList } from './story-list.tsx';
 import { Timeline } from './timeline.tsx';
 
 const RUN_NAMES = { found: 'original run', shrunk: 'shrunk run' } as const;
@@ -165,6 +166,13 @@ export function App({
           key={shown}
           run={timelineRun}
           waits={shown === 'found' ? waits : []}
+          selected={shown === selection.role ? selection.event : null}
+          select={(event) => {
+            select(event, shown);
+          }}
+        />
+        <StoryList
+          run={timelineRun}
           selected={shown === selection.role ? selection.event : null}
           select={(event) => {
             select(event, shown);

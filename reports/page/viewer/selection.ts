@@ -29,9 +29,12 @@ export function mainRole(runs: ReadonlyMap<string, DecodedRun>): string {
   return runs.has('shrunk') ? 'shrunk' : 'found';
 }
 
-/** Returns the initial selection: the violation, or else the end of the run. */
+/** Returns the initial selection: the violation, or else the first fault, or else the end of the run. */
 export function startOf(runs: ReadonlyMap<string, DecodedRun>, role: string): Selection {
   const run = runs.get(role);
   const violation = run?.run.chain.at(-1) ?? run?.run.violation?.event;
-  return { role, event: Math.max(1, Math.min(violation ?? Infinity, run?.eventCount ?? 1)) };
+  return {
+    role,
+    event: Math.max(1, Math.min(violation ?? run?.faults[0]?.event ?? Infinity, run?.eventCount ?? 1)),
+  };
 }

@@ -11,10 +11,23 @@ const runOf = (length: number, run = PASSED): DecodedRun =>
 const RUN = runOf(200);
 const WINDOW = { from: 10_000, to: 20_000 };
 
-it('starts with the last 160 events of a failed run, and with all of a passing one', () => {
+it('starts with the last 160 events of a failed run, and with all of a passing one without faults', () => {
   expect(firstWindow(runOf(200, failedAt([200])))).toEqual({ from: 40_000, to: 206_400 });
   expect(firstWindow(runOf(160, failedAt([160])))).toEqual({ from: -1_600, to: 163_200 });
   expect(firstWindow(RUN)).toEqual({ from: -2_000, to: 204_000 });
+});
+
+it('starts with the part of a passing run from its first fault to the end of its story', () => {
+  const line = { event: 1, isFault: false, text: '' };
+  const lines = [
+    { ...line, at: 150_000, nodes: ['ann'] },
+    { ...line, at: 200_000, nodes: [] },
+  ];
+  const faults = [{ event: 50, from: 50_000, until: null, nodes: [], formatters: '' }];
+  expect(firstWindow({ ...RUN, faults, story: { lines, omitted: 0 } })).toEqual({
+    from: 40_000,
+    to: 160_000,
+  });
 });
 
 it('keeps the window within the run, and at least 10 µs wide', () => {

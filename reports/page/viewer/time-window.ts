@@ -18,14 +18,28 @@ export function wholeRun({ times, eventCount }: DecodedRun): TimeWindow {
   return { from: -end * 0.01, to: end * 1.02 };
 }
 
-/** Returns the initial window: the end of a failed run, or all of a passing one. */
+/** Returns the initial window: the end of a failed run, or the part of a passing one in which something happens. */
 export function firstWindow(run: DecodedRun): TimeWindow {
   const { times, eventCount } = run;
   const violation = run.run.violation?.event;
-  if (violation === undefined || eventCount <= EVENTS_AT_END) return wholeRun(run);
+  if (eventCount <= EVENTS_AT_END) return wholeRun(run);
+  if (violation === undefined) return eventfulPart(run);
   const from = times[eventCount - EVENTS_AT_END] ?? 0;
   const to = times[eventCount] ?? 0;
   return { from, to: to + Math.max(MIN_WINDOW, (to - from) * 0.04) };
+}
+
+/** Returns the time from the first fault to the end of the last one or of its story, with a margin. */
+function eventfulPart(run: DecodedRun): TimeWindow {
+  const whole = wholeRun(run);
+  const { lines } = run.story;
+  const from = run.faults[0]?.from;
+  if (from === undefined) return whole;
+  // A line without nodes, such as the start of the recovery, is no event of the system.
+  const told = lines.filter(({ nodes }) => nodes.length > 0).map(({ at }) => at);
+  const to = [...told, ...run.faultSpans.map(({ until }) => until)].reduce((a, b) => Math.max(a, b), from);
+  const margin = Math.max((to - from) * 0.1, (whole.to - whole.from) * 0.02);
+  return { from: Math.max(whole.from, from - margin), to: Math.min(whole.to, to + margin) };
 }
 
 /** Returns the window scaled by a factor, with the time `around` kept in place. */

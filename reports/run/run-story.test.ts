@@ -1,0 +1,59 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '../../sim/index.ts';
+import type { StoryEntry, TraceEvent } from '../../sim/index.ts';
+import { vocabularyOf } from '../text/vocabulary.ts';
+import { Storyteller } from './run-story.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const noted = (node: string, note: StoryEntry | null): Fields => ({ e: 'timer', node, effects: [{ note }] });
+
+/** Tells events, each given with its time in seconds. A note is its own entry. */
+function storyOf(...events: (readonly [seconds: number, fields: Fields])[]) {
+  const storyteller = new Storyteller(
+    vocabularyOf({ story: (note: StoryEntry | null) => note ?? undefined }),
+  );
+  for (const [at, [seconds, fields]] of events.entries())
+    storyteller.add({ n: at + 1, t: seconds * SECOND, ...fields } as TraceEvent);
+  const { lines, omitted } = storyteller.story();
+  return { lines: lines.map(({ nodes, text }) => `${nodes.join()}: ${text}`), omitted };
+}
+
+describe('the story of a run', () => {
+  it('has faults, restarts and the notes that the system has words for', () => {
+    const fault = { kind: 'crash', node: 'ann' };
+    const { lines } = storyOf(
+      [0, { e: 'start', node: 'ann', disk: 'blank' }],
+      [1, { e: 'fault', fault, effects: [{ down: 'ann' }] }],
+      [2, { e: 'fault', fault, effects: [{ skipped: 'nobody' }] }],
+      [3, noted('bob', null)],
+      [4, noted('bob', { text: 'took over' })],
+      [5, { e: 'start', node: 'ann', disk: 'durable' }],
+    );
+    expect(lines).toEqual(['ann: crash ann', 'bob: took over', 'ann: restarted']);
+  });
+
+  it('gives one line to nodes that do the same within 3 s', () => {
+    const entry = { text: 'warned' };
+    const { lines } = storyOf([1, noted('ann', entry)], [4, noted('bob', entry)], [5, noted('eve', entry)]);
+    expect(lines).toEqual(['ann,bob: warned', 'eve: warned']);
+  });
+
+  it('tells a fact that every node logs only once', () => {
+    const entry = { text: 'committed', once: 'entry 1' };
+    expect(storyOf([1, noted('ann', entry)], [9, noted('bob', entry)]).lines).toEqual(['ann: committed']);
+  });
+
+  it.each([
+    [59, 0],
+    [60, 60],
+  ])('with %i details and one other line omits %i', (details, omitted) => {
+    const events = Array.from(
+      { length: details },
+      (_, n) => [n, noted('ann', { text: `${n}`, isDetail: true })] as const,
+    );
+    const story = storyOf(...events, [99, noted('ann', { text: 'won' })]);
+    expect(story.omitted).toBe(omitted);
+    expect(story.lines).toHaveLength(details + 1 - omitted);
+  });
+});

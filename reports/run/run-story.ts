@@ -1,0 +1,116 @@
+import { SECOND, nodesOfFault } from '../../sim/index.ts';
+import type { Fault, Micros, StoryEntry, TraceEvent } from '../../sim/index.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
+import { effectsOf } from '../failure/trace-fields.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
+
+/** One line of the story of a run. */
+export interface StoryLine {
+  /** The number of the first event that the line tells, and its time. */
+  readonly event: number;
+  readonly at: Micros;
+  readonly isFault: boolean;
+  /** The nodes that did it, or that the fault names. */
+  readonly nodes: readonly string[];
+  readonly text: string;
+}
+
+/** The lines of a story, and the number of details that it omits because of its length. */
+export interface RunStory {
+  readonly lines: readonly StoryLine[];
+  readonly omitted: number;
+}
+
+/** Nodes that do the same within this time share a line. */
+const SAME_TIME = 3 * SECOND;
+
+/** A story with more lines than this omits its details. */
+const MAX_DETAILED_LINES = 60;
+
+interface OpenLine extends StoryLine {
+  readonly nodes: string[];
+  readonly isDetail: boolean;
+}
+
+/** Tells a run in a few dozen lines: its faults, its restarts, and the notes that the system has words for. */
+export class Storyteller {
+  private readonly vocabulary: Vocabulary;
+  private readonly lines: OpenLine[] = [];
+  /** The latest line with each text. */
+  private readonly latest = new Map<string, OpenLine>();
+  private readonly told = new Set<string>();
+
+  constructor(vocabulary: Vocabulary) {
+    this.vocabulary = vocabulary;
+  }
+
+  /** Takes the next event of the run. */
+  add(event: TraceEvent): void {
+    const effects = effectsOf(event);
+    if (!effects.some((effect) => 'skipped' in effect)) this.addInput(event);
+    for (const { note, did, down, reason, isolated } of effects) {
+      // The line of a fault says what it does, unless it has waited for a trigger.
+      if (event.e !== 'fault') {
+        this.tell(event, down, { text: typeof reason === 'string' ? `went down: ${reason}` : 'went down' });
+        this.tell(event, isolated, { text: 'got isolated' });
+      }
+      const node = String(event['node']);
+      if (note !== undefined && this.vocabulary.isFault?.(note) === true)
+        this.tellFault(event, [node], { text: `${node} ${this.vocabulary.note(note)}` });
+      else if ((note ?? did) !== undefined) this.tell(event, node, this.vocabulary.story?.(note ?? did));
+    }
+  }
+
+  /** Returns the story of the events so far, or of those lines that `isWanted` selects. */
+  story(isWanted: (line: StoryLine) => boolean = () => true): RunStory {
+    const all = this.lines.filter(isWanted);
+    const kept = all.length > MAX_DETAILED_LINES ? all.filter(({ isDetail }) => !isDetail) : all;
+    const lines = kept.map(({ event, at, isFault, nodes, text }) => ({ event, at, isFault, nodes, text }));
+    return { lines, omitted: all.length - kept.length };
+  }
+
+  /** Tells an event that is a fault, the end of one, or the start of a node. */
+  private addInput(event: TraceEvent): void {
+    const { e: kind, t } = event;
+    if (kind === 'recovery') this.tellFault(event, [], { text: 'all faults end' });
+    if (kind === 'start' && t > 0) {
+      const disk = String(event['disk']);
+      this.tell(event, event['node'], {
+        text: disk === 'durable' ? 'restarted' : `started, disk ${disk}`,
+      });
+    }
+    if (kind !== 'fault' && kind !== 'fault-end') return;
+    const fault = event['fault'] as Fault;
+    // The node's own start follows.
+    if (fault.kind === 'start') return;
+    const isArmed = 'when' in fault && fault.when !== undefined;
+    const text = `${kind === 'fault' ? '' : 'end of: '}${formatFault(fault)}`;
+    this.tellFault(event, nodesOfFault(fault), { text, isDetail: isArmed || kind === 'fault-end' });
+  }
+
+  private tellFault(
+    { n, t }: TraceEvent,
+    nodes: readonly string[],
+    { text, isDetail = false }: StoryEntry,
+  ): void {
+    this.lines.push({ event: n, at: t, isFault: true, nodes: [...nodes], text, isDetail });
+  }
+
+  private tell({ n, t }: TraceEvent, node: unknown, entry: StoryEntry | undefined): void {
+    if (entry === undefined || typeof node !== 'string') return;
+    const { text, once, isDetail = false } = entry;
+    if (once !== undefined) {
+      const fact = JSON.stringify([once, text]);
+      if (this.told.has(fact)) return;
+      this.told.add(fact);
+    }
+    const same = this.latest.get(text);
+    if (same !== undefined && t - same.at <= SAME_TIME && !same.nodes.includes(node)) {
+      same.nodes.push(node);
+      return;
+    }
+    const line = { event: n, at: t, isFault: false, nodes: [node], text, isDetail };
+    this.lines.push(line);
+    this.latest.set(text, line);
+  }
+}
