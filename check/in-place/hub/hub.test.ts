@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import type { Socket } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Refusal } from '../databases/database-server.ts';
 import type { DatabaseServer } from '../databases/database-server.ts';
@@ -67,7 +68,8 @@ it("tells each agent of the others' servers, and has one handler for a workspace
   await agents[0].channel.call('blocked', 'mail');
   expect(agents.map(({ known }) => known)).toEqual([[3], [1, 2]]);
   expect([...hub.agents].map(({ servesHttp }) => servesHttp)).toEqual([true, false]);
-  expect([owner.handlerFor.mock.calls.length, blocked.mock.calls]).toEqual([1, [['mail']]]);
+  expect(owner.handlerFor).toHaveBeenCalledTimes(1);
+  expect(blocked.mock.calls).toEqual([['mail']]);
 });
 
 it('joins consecutive writes only if they have the same origin', async () => {
@@ -101,7 +103,8 @@ it.each([
     return Promise.resolve(null);
   });
   await once(greet({ target: { ...TARGET, kind } }), 'close');
-  expect([logins, owner.failed.mock.calls]).toEqual([expected, []]);
+  expect(logins).toEqual(expected);
+  expect(owner.failed).not.toHaveBeenCalled();
 });
 
 it.each([
@@ -111,27 +114,46 @@ it.each([
 ])('keeps the error of a login, and may stop the run: %s', async (error, stops, reason) => {
   const { hub, greet, owner } = await open(() => Promise.reject(error));
   await once(greet({}), 'close');
-  expect([owner.failed.mock.calls.length, [...hub.connectionErrors]]).toEqual([
-    stops,
-    [['db.invalid:7', reason]],
-  ]);
+  expect(owner.failed).toHaveBeenCalledTimes(stops);
+  expect([...hub.connectionErrors]).toEqual([['db.invalid:7', reason]]);
 });
 
-it('leads the URLs of a shell to their servers, also from Node, unless they are disposable', async () => {
-  const launch = { args: [], env: { TLS: 'rediss://db.invalid', PLAIN: 'postgres://db.invalid:7' } };
-  expect(await (await open(undefined, true)).hub.redirectShell(launch)).toBe(launch);
-  const { hub, greet, owner, targets } = await open();
-  const { env } = await hub.redirectShell(launch);
+const SHELL = { args: [], env: { TLS: 'rediss://db.invalid', PLAIN: 'postgres://db.invalid:7' } };
+
+/** Opens a hub whose database servers greet with their own address, and redirects {@link SHELL} to it. */
+async function openForShell() {
+  const { hub, greet, owner } = await open();
+  owner.databases.at.mockImplementation(({ address }: typeof TARGET) =>
+    Promise.resolve({
+      accept({ peer }: Parameters<DatabaseServer['accept']>[0]) {
+        peer.write(`${address.host}:${address.port}`);
+        return new Promise(() => undefined);
+      },
+    }),
+  );
+  const { env } = await hub.redirectShell(SHELL);
   const [tlsPort, port] = [env.TLS, env.PLAIN].map((url) => Number(new URL(url).port));
-  const [inherited, other] = ['localhost', 'other.invalid'].map((host) => ({
-    ...TARGET,
-    address: { host, port },
-  }));
-  await once(connect(port, '127.0.0.1'), 'close');
-  for (const target of [inherited, other]) await once(greet({ target }), 'close');
+  return { greet, owner, port, tlsPort };
+}
+
+const greetingOn = async (socket: Socket) => String(await once(socket, 'data'));
+
+it("leads a shell's URL to its server, also from a Node process that inherits it", async () => {
+  const { greet, port } = await openForShell();
+  const fromNode = (host: string) => greet({ target: { ...TARGET, address: { host, port } } });
+  expect(await greetingOn(connect(port, '127.0.0.1'))).toBe('db.invalid:7');
+  expect(await greetingOn(fromNode('localhost'))).toBe('db.invalid:7');
+  expect(await greetingOn(fromNode('other.invalid'))).toBe(`other.invalid:${port}`);
+});
+
+it('stops the run if a shell connects to a URL that needs TLS', async () => {
+  const { owner, tlsPort } = await openForShell();
   await once(connect(tlsPort, '127.0.0.1').end(), 'close');
-  expect([targets(), String(owner.failed.mock.calls)]).toEqual([
-    [TARGET, TARGET, other],
-    expect.stringContaining('the URL in TLS'),
-  ]);
+  expect(String(owner.failed.mock.calls)).toContain('the URL in TLS');
+  expect(owner.databases.at).not.toHaveBeenCalled();
+});
+
+it("leaves a shell's URLs alone if the databases are disposable", async () => {
+  const { hub } = await open(undefined, true);
+  expect(await hub.redirectShell(SHELL)).toBe(SHELL);
 });

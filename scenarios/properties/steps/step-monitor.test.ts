@@ -4,15 +4,15 @@ import { openScenario } from '../../generate/testing/open-scenario.ts';
 import { clusterOf } from '../../system/prepare.ts';
 import { patched } from '../../testing/patch.ts';
 import { Bench, LEADING, partial } from '../testing/checker-cases.ts';
-import type { Payload } from '../cluster.ts';
+import type { MemberState, Payload } from '../cluster.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { preparedDisk } from '../testing/builders.ts';
 import { ControllerFixture } from '../testing/controllers.ts';
 import { stateOf } from '../testing/election.ts';
 import { StepMonitor } from './step-monitor.ts';
-import { BIT, raftRule, TIMERS, TRAITS, traitsOf } from './step.ts';
+import { BIT, raftRule, TIMERS, TRAITS } from './step.ts';
 import type { RaftStep } from './step.ts';
-import { FOLLOWER, stepOf } from './testing/rule-cases.ts';
+import { FOLLOWER } from './testing/rule-cases.ts';
 
 const word = (term: number): Payload => ({ kind: 'timeout-now', term, to: 2 });
 
@@ -202,17 +202,50 @@ describe('the steps that a rule receives', () => {
     ]);
   });
 
-  it('have exactly the traits that describe them', () => {
-    for (const [change, traits] of [
-      [{}, 0],
-      [{ set: BIT.apply }, TRAITS['sets a timer']],
-      [{ cause: 'start' }, TRAITS['new role']],
-      [{ 'after.durable.term': 3 }, TRAITS['new role']],
-      [{ after: { ...FOLLOWER, role: LEADING.role } }, TRAITS['new role'] | TRAITS.leader],
-      [{ before: LEADING, 'after.role.transfer': {} }, TRAITS.leader | TRAITS.transfer],
-      [{ 'after.durable.log.length': 1 }, TRAITS['new log']],
-      [{ 'before.durable.removed': true }, TRAITS.removed],
-    ] as const)
-      expect(traitsOf(stepOf(change))).toBe(traits);
-  });
+  it.each<{ step: string; before?: MemberState; after: MemberState; setsTimer?: true; traits: string[] }>([
+    { step: 'changes nothing', before: FOLLOWER, after: FOLLOWER, traits: [] },
+    { step: 'sets a timer', before: FOLLOWER, after: FOLLOWER, setsTimer: true, traits: ['sets a timer'] },
+    { step: 'starts the member', after: FOLLOWER, traits: ['new role'] },
+    {
+      step: 'changes the term',
+      before: FOLLOWER,
+      after: patched(FOLLOWER, { 'durable.term': 3 }),
+      traits: ['new role'],
+    },
+    {
+      step: 'wins an election',
+      before: FOLLOWER,
+      after: { ...FOLLOWER, role: LEADING.role },
+      traits: ['leader', 'new role'],
+    },
+    {
+      step: 'begins a transfer',
+      before: LEADING,
+      after: patched(LEADING, { 'role.transfer': {} }),
+      traits: ['leader', 'transfer'],
+    },
+    {
+      step: 'changes the log',
+      before: FOLLOWER,
+      after: patched(FOLLOWER, { 'durable.log.length': 1 }),
+      traits: ['new log'],
+    },
+    {
+      step: 'follows a removal',
+      before: patched(FOLLOWER, { 'durable.removed': true }),
+      after: FOLLOWER,
+      traits: ['removed'],
+    },
+  ])(
+    'include a step that $step only if the rule is restricted to one of $traits',
+    ({ before, after, setsTimer, traits }) => {
+      const receivers = Object.keys(TRAITS).filter((only) => {
+        const { monitor, take, seen } = recording(() => null, { only });
+        if (setsTimer) monitor.onTimerSet(0, 0, 10, 20);
+        take(0, before, after, before === undefined ? null : RECEIVED);
+        return seen.length > 0;
+      });
+      expect(receivers).toEqual(traits);
+    },
+  );
 });
