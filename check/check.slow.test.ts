@@ -49,7 +49,8 @@ it('has one finding of each kind, and none in the correct routes', async () => {
     'race POST /withdrawals (entries)',
     'repeat PUT /limits',
   ]);
-  expect([checkedRoutes.length, unproven]).toEqual([routes.length + 1, []]);
+  expect(checkedRoutes).toHaveLength(routes.length + 1);
+  expect(unproven).toEqual([]);
 
   const experiment = findings.find(({ id }) => id.endsWith('(entries)'))?.files.experiment ?? '';
   const text = readFileSync(join(directory, experiment), 'utf8');

@@ -175,7 +175,10 @@ it('keeps the service of a worker alive between tasks, within the limits of each
     });
     return done?.result.map((response) => (response.done?.result as Survey | undefined)?.body);
   };
-  expect([await served(), await served()]).toEqual(['1', '2']);
+  expect({ firstTask: await served(), secondTask: await served() }).toEqual({
+    firstTask: '1',
+    secondTask: '2',
+  });
   expect(await series()).toEqual(['1', '2']);
   expect(await served({ startsAt: 1000 })).toBe('1');
   expect(await series({ forMs: 0 })).toEqual([]);

@@ -146,7 +146,8 @@ describe('the findings', () => {
       ];
       expect([...a.ids, ...b.ids]).toEqual(whole.ids);
       expect(a.probes.done + b.probes.done).toBe(whole.probes.done);
-      expect([a.shard.probesElsewhere, b.shard.probesElsewhere]).toEqual([b.probes.done, a.probes.done]);
+      expect(a.shard.probesElsewhere).toEqual(b.probes.done);
+      expect(b.shard.probesElsewhere).toEqual(a.probes.done);
     }),
   );
 });

@@ -68,7 +68,8 @@ it('works through a pooler for a role that owns nothing, isolates the experiment
   expect(result).toMatchObject({ ids: [SHOP_RACE], warnings: [], uncompared: ['unreadable table secrets'] });
   expect(result.findings[0]?.repeat).toContain('--disposable');
   expect(payments.count('/charges') - paid, "only the test's own").toBe(1);
-  expect([servers.dump(), servers.redis('GET', 'runs')]).toEqual([before, '5']);
+  expect(servers.dump()).toEqual(before);
+  expect(servers.redis('GET', 'runs')).toBe('5');
 });
 
 it('drops what a migration has added, so that it can run again', async () => {

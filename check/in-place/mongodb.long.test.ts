@@ -62,8 +62,8 @@ it.each(['--noauth', '--auth'])(
       `node test.cjs ${limited} sell`,
     );
     expect(run('dump')).toBe(before);
-    expect([code, stderr.includes('shop.items has documents that violate')]).toEqual(
-      mode === '--auth' ? [2, true] : [1, false],
+    expect({ code, namesViolations: stderr.includes('shop.items has documents that violate') }).toEqual(
+      mode === '--auth' ? { code: 2, namesViolations: true } : { code: 1, namesViolations: false },
     );
   },
 );

@@ -35,7 +35,8 @@ it('reaches the last route within a small budget, also if the service becomes sl
   const check = (ms: number) =>
     servers.check(directory, `STALL_MS=${ms} node test.cjs`, '--experiments', '60');
   const { ids, checkedRoutes, probes } = await check(0);
-  expect([ids, checkedRoutes.length]).toEqual([[SHOP_RACE], 7]);
+  expect(ids).toEqual([SHOP_RACE]);
+  expect(checkedRoutes).toHaveLength(7);
   expect(await check(300)).toMatchObject({ ids, checkedRoutes, probes });
 });
 

@@ -56,11 +56,9 @@ it('repeats no mail and no payment, on new and on open connections, and through 
     await new Promise((resolve) => setTimeout(resolve, 2000));`);
   const result = await servers.check(directory, 'node test.cjs');
   expect(failedOutput(directory, result)).toBe('');
-  expect([
-    mail.count('Thanks.'),
-    payments.count('POST /charges'),
-    readFileSync(join(directory, 'printed'), 'utf8'),
-  ]).toEqual([3, 1, 'page\n']);
+  expect(mail.count('Thanks.')).toBe(3);
+  expect(payments.count('POST /charges')).toBe(1);
+  expect(readFileSync(join(directory, 'printed'), 'utf8')).toBe('page\n');
   expect(result.checkedRoutes).toEqual(['POST /late-mail', 'POST /mail']);
   expect(result.unchecked.map(({ reason }) => reason)).toEqual([
     expect.stringContaining(`a connection to 127.0.0.1:${payments.port} is blocked`),
@@ -135,7 +133,8 @@ it('keeps flushes and selected databases away from the keys of Redis', async () 
     assert.equal(await cache.get('likes'), '1');
     assert.ok((await cache.ttl('likes')) <= 100);`);
   expect(ids).toEqual(['race POST /likes (redis.likes)']);
-  expect([servers.redis('GET', 'kept'), servers.redis('-n', '15', 'GET', 'other')]).toEqual(['1', '2']);
+  expect(servers.redis('GET', 'kept')).toBe('1');
+  expect(servers.redis('-n', '15', 'GET', 'other')).toBe('2');
 });
 
 it('redirects psql, and the statements that create and drop databases, and ends no foreign session', async () => {

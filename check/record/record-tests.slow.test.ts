@@ -107,11 +107,9 @@ it('shows the output as it comes, and ends tests that have finished but do not e
     ...host,
     progress,
   });
-  expect([requests.length, lines, notes]).toEqual([
-    1,
-    ['│   1 passing'],
-    [expect.stringContaining('did not exit')],
-  ]);
+  expect(requests).toHaveLength(1);
+  expect(lines).toEqual(['│   1 passing']);
+  expect(notes).toEqual([expect.stringContaining('did not exit')]);
 }, 120_000);
 
 it('shows the output of a command that makes no request, and keeps the last recording', async () => {

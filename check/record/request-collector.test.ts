@@ -63,15 +63,15 @@ it('reads the databases at both ends of a request, and shares unchanged states',
   contents = 'locked';
   await report('end', 'b');
   const [a, b] = await collector.requests();
-  expect([a, b]).toMatchObject([
-    { before: { db: 'old', 'db audit': 'log', cache: 'keys' }, after: { db: 'new' }, inTransaction: true },
-    { after: null, inTransaction: false },
-  ]);
+  expect(a).toMatchObject({
+    before: { db: 'old', 'db audit': 'log', cache: 'keys' },
+    after: { db: 'new' },
+    inTransaction: true,
+  });
+  expect(b).toMatchObject({ after: null, inTransaction: false });
   expect(b?.before).toBe(a?.after);
   expect(a?.headers).toEqual({ 'x-count': '1', via: ['1', '2'] });
-  expect([collector.hasRequests, collector.variables, collector.envFiles]).toEqual([
-    true,
-    { KEY: 'first' },
-    [],
-  ]);
+  expect(collector.hasRequests).toBe(true);
+  expect(collector.variables).toEqual({ KEY: 'first' });
+  expect(collector.envFiles).toEqual([]);
 });

@@ -113,7 +113,8 @@ it('makes a finding major once a request turns out to read its log', () => {
   results.record(plannedFor('PUT /a'), RAN, [
     { ...finding, harm: 0, ifRead: { tables: ['notes'], finding } },
   ]);
-  expect([results.major, results.logTables]).toEqual([[], ['notes']]);
+  expect(results.major).toEqual([]);
+  expect(results.logTables).toEqual(['notes']);
   results.addReads(['notes']);
   expect(results.major).toMatchObject([[{ finding, probe: { read: ['notes'] } }]]);
 });

@@ -137,7 +137,10 @@ it('shows all calls, minor findings, routes and reasons only with --verbose', ()
   const details = ['select 1', 'PUT /e', 'PUT /y', 'a rate limit'];
   const shown = (isVerbose: boolean): string[] =>
     [...details, ' 1 more reason'].filter((text) => summaryOf(report, isVerbose).includes(text));
-  expect([shown(false), shown(true)]).toEqual([[' 1 more reason'], details]);
+  expect({ brief: shown(false), verbose: shown(true) }).toEqual({
+    brief: [' 1 more reason'],
+    verbose: details,
+  });
 });
 
 const NOTHING = { checkedRoutes: [], probes: { done: 0, skipped: 0, left: 0 } };

@@ -67,6 +67,7 @@ it.each<[string, Record<string, number>, string[], string]>([
       const status = statuses[key];
       return Promise.resolve(status === undefined ? null : surveyOf({ status }));
     });
-    expect([tried, Object.keys(chosen).join(' ')]).toEqual([trials, choice]);
+    expect(tried).toEqual(trials);
+    expect(Object.keys(chosen).join(' ')).toEqual(choice);
   },
 );

@@ -39,7 +39,8 @@ it.each([
   const { worker, create, close } = scriptedWorker({ age: minutes * MINUTE });
   await worker.run(SURVEY);
   expect(await worker.run(task)).toMatchObject({ done: { result: 'done' }, startMs: 10 });
-  expect([create.mock.calls.length, close.mock.calls.length]).toEqual([worlds, worlds - 1]);
+  expect(create).toHaveBeenCalledTimes(worlds);
+  expect(close).toHaveBeenCalledTimes(worlds - 1);
 });
 
 it.each([
@@ -50,7 +51,8 @@ it.each([
 ])('discards its world after a task with %j (stopped: %s)', async (fields, isStopped, runs, done) => {
   const { worker, run, close } = scriptedWorker({ isStopped });
   expect(await worker.run({ ...SURVEY, ...fields })).toMatchObject({ done, failure: null });
-  expect([run.mock.calls.length, close.mock.calls.length]).toEqual([runs, 1]);
+  expect(run).toHaveBeenCalledTimes(runs);
+  expect(close).toHaveBeenCalledTimes(1);
 });
 
 it("returns a lab's error as the failure of the task", async () => {

@@ -90,8 +90,10 @@ describe('the order of probes', () => {
       [1, 2, 3].map((number) => searched(MANY, {}, { shard: { number, of: 3 } })),
     );
     expect(shards.flatMap(({ names }) => names).sort()).toEqual(all.sort());
-    for (const { names, search, report } of shards)
-      expect([search.elsewhere, report.probes.left]).toEqual([all.length - names.length, 0]);
+    for (const { names, search, report } of shards) {
+      expect(search.elsewhere).toBe(all.length - names.length);
+      expect(report.probes.left).toBe(0);
+    }
   });
 });
 
@@ -192,7 +194,8 @@ describe('the budget', () => {
       unchecked: [{ route: 'POST /b', reason }],
       probes: { done: 1, skipped: 0, left: 3 },
     });
-    expect([search.dispatcher.experiments, search.dispatcher.hasBudget]).toEqual([3, false]);
+    expect(search.dispatcher.experiments).toBe(3);
+    expect(search.dispatcher.hasBudget).toBe(false);
   });
 
   it.each([{ forMs: 0 }, { maxExperiments: 0 }, { forMs: 0, maxExperiments: 9 }])(
@@ -200,7 +203,8 @@ describe('the budget', () => {
     async (budget) => {
       const { tasks, search } = await searched([A], { background }, budget);
       expect(tasks.map(({ kind }) => kind)).toEqual(['survey', 'background']);
-      expect([search.background.tables, search.dispatcher.hasBudget]).toEqual([['jobs'], false]);
+      expect(search.background.tables).toEqual(['jobs']);
+      expect(search.dispatcher.hasBudget).toBe(false);
     },
   );
 
@@ -218,7 +222,8 @@ describe('the budget', () => {
 
   it('is gone after Ctrl-C', async () => {
     const { tasks, search } = await searched([A], {}, { isStopped: () => true });
-    expect([tasks, search.dispatcher.hasBudget]).toEqual([[], false]);
+    expect(tasks).toEqual([]);
+    expect(search.dispatcher.hasBudget).toBe(false);
   });
 });
 

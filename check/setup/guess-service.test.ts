@@ -172,7 +172,8 @@ it.each(['server.js', 'server.ts'])('starts %s if there is no start script', (fi
 
 it('neither runs nor simulates a process manager', () => {
   const guess = guessService(project({ start: 'pm2 start src/main.ts', dev: 'tsx src/main.ts' }, [], {}));
-  expect([guess.start, guess.startScripts]).toEqual(['npm run dev', ['npm run dev']]);
+  expect(guess.start).toBe('npm run dev');
+  expect(guess.startScripts).toEqual(['npm run dev']);
 });
 
 it('says why no script starts a service', () => {

@@ -31,7 +31,8 @@ it('takes the start from the process that listens, and lets a migration reach Re
   const read = (file: string): string => readFileSync(join(directory, 'lockstep', file), 'utf8');
   expect(read('system.ts')).toMatch(/REGION: 'eu'[^]*program\('node lib\/web\.js 4100'/);
   expect(read('system.ts')).not.toMatch(/hunter22|k-12345/);
-  expect([read('local.env'), read('.gitignore')]).toEqual(["SIGNING_KEY='k-12345'\n", 'local.env\n']);
+  expect(read('local.env')).toBe("SIGNING_KEY='k-12345'\n");
+  expect(read('.gitignore')).toBe('local.env\n');
   expect(lines).toContain('│ migrated');
 });
 

@@ -55,7 +55,8 @@ describe('with copies', () => {
     ['execFile', 'programs/schema-engine', { URL }, COPY],
     ['execFile', 'programs/my-schema-engine', { URL }, URL],
   ])('%s of %s with %j gets %s', async (method, line, env, expected) => {
-    expect([await outputOf(tests, method, line, env), tests.refusal]).toEqual([expected, null]);
+    expect(await outputOf(tests, method, line, env)).toEqual(expected);
+    expect(tests.refusal).toBeNull();
   });
 
   it.each([

@@ -25,10 +25,8 @@ it.each([
     `/node_modules/${file}`,
     '/node_modules/ioredis/index.js',
   ];
-  expect([
-    databaseKindOf(files, { path: '/socket' }, {}) ?? unsupportedDriverOf(files),
-    isOpenedByPool(files),
-  ]).toEqual([kind, isPooled]);
+  expect(databaseKindOf(files, { path: '/socket' }, {}) ?? unsupportedDriverOf(files)).toEqual(kind);
+  expect(isOpenedByPool(files)).toEqual(isPooled);
 });
 
 it('recognises an unknown driver by a usual port, or by one from a variable', () => {

@@ -5,7 +5,8 @@ it('follows a replaced prototype, and leaves a method that others can replace', 
   const target = Object.create({ greet: () => 'old' }) as { greet(): string };
   patch(target, 'greet', (_self, _args, original) => `${String(original())}!`);
   Object.setPrototypeOf(target, { greet: () => 'new' });
-  expect([target.greet(), target.greet.name]).toEqual(['new!', 'greet']);
+  expect(target.greet()).toBe('new!');
+  expect(target.greet.name).toBe('greet');
   expect(Object.getOwnPropertyDescriptor(target, 'greet')).toMatchObject({
     writable: true,
     configurable: true,

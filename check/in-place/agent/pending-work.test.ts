@@ -22,9 +22,18 @@ function track() {
 it('counts a timer only for its own request, while it is set, and if it is due in time', async () => {
   const { inCopy, isIdle } = track();
   const timer = inCopy(() => setTimeout(() => undefined, HOUR_MS));
-  const whileSet = [await isIdle(2 * HOUR_MS), await isIdle(HOUR_MS / 2), await isIdle(2 * HOUR_MS, 2)];
+  const whileSet = {
+    dueInTime: await isIdle(2 * HOUR_MS),
+    dueTooLate: await isIdle(HOUR_MS / 2),
+    ofOtherRequest: await isIdle(2 * HOUR_MS, 2),
+  };
   clearTimeout(timer);
-  expect([...whileSet, await isIdle(2 * HOUR_MS)]).toEqual([false, true, true, true]);
+  expect({ ...whileSet, afterClear: await isIdle(2 * HOUR_MS) }).toEqual({
+    dueInTime: false,
+    dueTooLate: true,
+    ofOtherRequest: true,
+    afterClear: true,
+  });
 });
 
 it('counts jobs in the thread pool until they have ended, but no synchronous job', async () => {
@@ -65,7 +74,10 @@ it.each<[string, (next: () => void) => unknown]>([
   const meanwhile = await isIdle();
   isWanted = false;
   await ended;
-  expect([meanwhile, await isIdle()]).toEqual([false, true]);
+  expect({ whileRunning: meanwhile, afterEnd: await isIdle() }).toEqual({
+    whileRunning: false,
+    afterEnd: true,
+  });
 });
 
 it('awaits a reply on any socket that is still open', () => {

@@ -79,7 +79,8 @@ describe('a request over HTTP', () => {
     const client = connect(tests.port, '127.0.0.1').on('data', (data) => (received += String(data)));
     client.write(request);
     await once(client, 'close');
-    expect([early, received]).toEqual(['', expect.stringMatching(/^HTTP\/1.1 201 .*äb$/s)]);
+    expect(early).toBe('');
+    expect(received).toMatch(/^HTTP\/1.1 201 .*äb$/s);
     expect(tests.exchanges).toMatchObject([
       {
         request: {
@@ -106,24 +107,31 @@ describe('a request over HTTP', () => {
 
   it("has copies that need the token, show no mark, and end with the service's pause", async () => {
     await tests.request(() => null);
-    const inspect = ({ request }: Tools) => [
-      request.socket.remoteAddress,
-      'encrypted' in request.socket,
-      JSON.stringify([request.headers, request.rawHeaders, request.headersDistinct]).includes('lockstep'),
-    ];
+    const inspect = ({ request }: Tools) => ({
+      address: request.socket.remoteAddress,
+      isEncrypted: 'encrypted' in request.socket,
+      showsMark: JSON.stringify([request.headers, request.rawHeaders, request.headersDistinct]).includes(
+        'lockstep',
+      ),
+    });
     const copy = (mark: object) => tests.send(tests.exchanges[0].copyPort, '/', inspect, [], mark);
     await tests.paused('service', async () => {
-      expect([
-        await copy({}),
-        await copy({ client: '127.1.2.3', request: 3 }),
-        await copy({ token: 'other', request: 4 }),
-      ]).toEqual([['127.0.0.1', false, false], ['127.1.2.3', false, false], 0]);
-      expect([
-        await tests.agent.call('hasReceived', COPY_ID),
-        await tests.agent.call('hasReceived', 4),
-      ]).toEqual([true, false]);
+      expect({
+        unmarked: await copy({}),
+        otherClient: await copy({ client: '127.1.2.3', request: 3 }),
+        wrongToken: await copy({ token: 'other', request: 4 }),
+      }).toEqual({
+        unmarked: { address: '127.0.0.1', isEncrypted: false, showsMark: false },
+        otherClient: { address: '127.1.2.3', isEncrypted: false, showsMark: false },
+        wrongToken: 0,
+      });
+      expect({
+        copy: await tests.agent.call('hasReceived', COPY_ID),
+        withWrongToken: await tests.agent.call('hasReceived', 4),
+      }).toEqual({ copy: true, withWrongToken: false });
     });
-    expect([await copy({}), tests.reports]).toEqual([0, []]);
+    expect(await copy({})).toBe(0);
+    expect(tests.reports).toEqual([]);
   });
 });
 
@@ -144,15 +152,13 @@ describe('the patches of libraries', () => {
       tests.whileHeld = async () => void held.push(await injected.then(hasResponse));
       await eventually(() => held.length > 0);
       await eventually(hasResponse);
-      expect([held, tests.exchanges]).toEqual([
-        [false],
-        [
-          expect.objectContaining({
-            request: { method: 'PUT', path: '/items/7', headers: { a: '1', c: ['x'] }, body: '' },
-            status: 201,
-            body: 'done',
-          }),
-        ],
+      expect(held).toEqual([false]);
+      expect(tests.exchanges).toEqual([
+        expect.objectContaining({
+          request: { method: 'PUT', path: '/items/7', headers: { a: '1', c: ['x'] }, body: '' },
+          status: 201,
+          body: 'done',
+        }),
       ]);
     },
   );
@@ -171,10 +177,10 @@ describe('the patches of libraries', () => {
       { request: { path: '/outer' } },
       { request: { path: '/items?a', body: 'a' }, status: 200, body, pattern: '/:name' },
     ]);
-    expect([
-      await tests.copy(() => null),
-      await tests.send(tests.exchanges[2].copyPort, '/fail', () => null),
-    ]).toEqual([['http://app.invalid/run', true], 500]);
+    expect({
+      ofCopy: await tests.copy(() => null),
+      ofFailure: await tests.send(tests.exchanges[2].copyPort, '/fail', () => null),
+    }).toEqual({ ofCopy: ['http://app.invalid/run', true], ofFailure: 500 });
   });
 
   it.each(Object.keys(ROUTERS))('report the route from %s', async (file) => {

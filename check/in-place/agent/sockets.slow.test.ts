@@ -27,11 +27,11 @@ const isClosed = ({ kept }: Tools) => kept.socket.destroyed;
 describe('a connection to a database', () => {
   it('leads to the hub, with the request of each write', async () => {
     const original = await echoServer();
-    expect([
-      await tests.run(open, original.port, 'a', PG),
-      await tests.request(reuse, 'a'),
-      await tests.copy(reuse, 'a'),
-    ]).toEqual(['a', 'a', 'a']);
+    expect({
+      outsideRequest: await tests.run(open, original.port, 'a', PG),
+      inRequest: await tests.request(reuse, 'a'),
+      inCopy: await tests.copy(reuse, 'a'),
+    }).toEqual({ outsideRequest: 'a', inRequest: 'a', inCopy: 'a' });
     await tests.request(({ response, kept }: Tools) => {
       const end = response.end.bind(response);
       response.end = (body: string) =>
@@ -103,7 +103,8 @@ describe('a connection to a database', () => {
   ])('is refused: %s', async (reason, code, file) => {
     const original = await echoServer();
     expect(await tests.run(code, original.port, '*1\r\n$4\r\nPING\r\n', file)).toContain(reason);
-    expect([tests.refusal, original.count('PING')]).toEqual([expect.stringContaining(reason), 0]);
+    expect(tests.refusal).toEqual(expect.stringContaining(reason));
+    expect(original.count('PING')).toBe(0);
   });
 });
 
@@ -112,15 +113,21 @@ describe('a foreign server', () => {
     const server = await echoServer();
     const call = () => tests.run(open, server.port, GET);
     expect(await tests.paused('bystander', call)).toBe(GET);
-    expect([
-      await tests.copy(reuse, GET),
-      await tests.copy(open, server.port),
-      await tests.paused('neighbour', call),
-      await tests.paused('neighbour', () =>
+    expect({
+      reusedByCopy: await tests.copy(reuse, GET),
+      openedByCopy: await tests.copy(open, server.port),
+      duringPause: await tests.paused('neighbour', call),
+      duringNestedPause: await tests.paused('neighbour', () =>
         tests.paused('bystander', () => Promise.resolve(null)).then(call),
       ),
-    ]).toEqual([BLOCKED, BLOCKED, BLOCKED, BLOCKED]);
-    expect([await call(), server.count(GET)]).toEqual([GET, 2]);
+    }).toEqual({
+      reusedByCopy: BLOCKED,
+      openedByCopy: BLOCKED,
+      duringPause: BLOCKED,
+      duringNestedPause: BLOCKED,
+    });
+    expect(await call()).toEqual(GET);
+    expect(server.count(GET)).toBe(2);
     expect(tests.reports).toEqual([0, 1].map(() => `a connection to 127.0.0.1:${server.port}`));
   });
 
@@ -147,12 +154,12 @@ describe('a foreign server', () => {
   ])('with the greeting %j is replaced by a sink only if it takes mail', async (greeting, expected) => {
     const { port } = await recordingServer((socket) => socket.write(greeting));
     const greet = () => tests.run(open, port);
-    expect([
-      await greet(),
-      await tests.paused('neighbour', greet),
-      await tests.run(isClosed),
-      await greet(),
-    ]).toEqual([greeting, expected, true, greeting]);
+    expect({
+      beforePause: await greet(),
+      duringPause: await tests.paused('neighbour', greet),
+      isClosed: await tests.run(isClosed),
+      afterPause: await greet(),
+    }).toEqual({ beforePause: greeting, duringPause: expected, isClosed: true, afterPause: greeting });
   });
 });
 
@@ -164,12 +171,17 @@ describe('a server of the tests', () => {
       await tests.agent.call('addServers', [{ port, isHttp }]);
       const marked = (context: string) =>
         isHttp ? `GET / HTTP/1.1\r\nx-lockstep-context: ${context}\r\n\r\n` : GET;
-      expect([
-        await tests.copy(open, port, GET),
-        await tests.request(reuse, GET),
-        await tests.run(reuse, GET),
-        await tests.copy(reuse, 'body'),
-      ]).toEqual([marked('2 copy'), marked('1 original'), GET, 'body']);
+      expect({
+        ofCopy: await tests.copy(open, port, GET),
+        ofRequest: await tests.request(reuse, GET),
+        outsideRequest: await tests.run(reuse, GET),
+        body: await tests.copy(reuse, 'body'),
+      }).toEqual({
+        ofCopy: marked('2 copy'),
+        ofRequest: marked('1 original'),
+        outsideRequest: GET,
+        body: 'body',
+      });
     },
   );
 

@@ -162,9 +162,10 @@ describe.each([
     async function expectHidden(): Promise<void> {
       const before = Date.now();
       const [[ofRunner, fixed], [ofService]] = [await read(runnerFile), await read('/service.js')];
-      expect([ofRunner >= began - 3, ofRunner <= ofService - hidden + 3, ofService >= before, fixed]).toEqual(
-        [true, true, true, 5],
-      );
+      expect(ofRunner).toBeGreaterThanOrEqual(began - 3);
+      expect(ofRunner).toBeLessThanOrEqual(ofService - hidden + 3);
+      expect(ofService).toBeGreaterThanOrEqual(before);
+      expect(fixed).toBe(5);
     }
     await tests.paused('bystander', async () => {
       const pausedAt = Date.now();
@@ -176,15 +177,14 @@ describe.each([
 
   it('knows the runner, and reports a crash in spite of its listener', async () => {
     const { agent, worker } = tests.agent.identity;
-    expect([worker, (await tests.agent.call('status', 0)).tests]).toEqual([isWorker ? agent : null, state]);
+    expect(worker).toEqual(isWorker ? agent : null);
+    expect((await tests.agent.call('status', 0)).tests).toEqual(state);
     expect(
       await tests.run(({ require }: Tools) =>
         String(require('node:child_process').execSync('printf %s "$LOCKSTEP_IN_PLACE_WORKER"', { env: {} })),
       ),
     ).toBe(worker ?? '');
-    expect([
-      await tests.paused('neighbour', () => tests.run(throwWithListener)),
-      tests.reports.length,
-    ]).toEqual([false, 1]);
+    expect(await tests.paused('neighbour', () => tests.run(throwWithListener))).toBe(false);
+    expect(tests.reports).toHaveLength(1);
   });
 });

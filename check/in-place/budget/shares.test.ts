@@ -22,9 +22,11 @@ it.each([
     ]);
     for (const each of charged) shares.charge({ route: 'later', tier: each, cost: 10 });
     const fits = (cost: number): boolean => shares.fits({ route: 'own', tier, cost: cost - 1 }, 1, total);
-    expect([fits(limit), fits(limit + 1)]).toEqual([true, false]);
+    expect(fits(limit)).toBe(true);
+    expect(fits(limit + 1)).toBe(false);
     for (const route of ['own', 'later']) shares.countRequest(route);
-    expect([fits(total), fits(total + 1)]).toEqual([true, false]);
+    expect(fits(total)).toBe(true);
+    expect(fits(total + 1)).toBe(false);
   },
 );
 

@@ -30,6 +30,8 @@ it.each([
       if (elapsed() <= printsFor) command.wroteAt = performance.now();
       state = await watch.inspect([agent]);
     }
-    expect([state, elapsed(), agent.calls.length]).toEqual([expected, second, exits]);
+    expect(state).toEqual(expected);
+    expect(elapsed()).toEqual(second);
+    expect(agent.calls).toHaveLength(exits);
   }),
 );

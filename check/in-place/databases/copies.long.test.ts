@@ -123,9 +123,7 @@ describe('a copy in Redis', () => {
     const { refusals } = await withRedis(async (redis) => {
       for (let key = 0; key < writes; key += 1) await redis.set(`new:${key}`, 'x'.repeat(10_000));
     });
-    expect([refusals.join().includes('maxmemory'), servers.redis('DBSIZE')]).toEqual([
-      isRefused,
-      String(keys),
-    ]);
+    expect(refusals.join().includes('maxmemory')).toEqual(isRefused);
+    expect(servers.redis('DBSIZE')).toEqual(String(keys));
   });
 });

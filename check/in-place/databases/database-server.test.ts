@@ -9,12 +9,14 @@ it("makes each copy once, from its parent's, and again after a failure", async (
     table.get(owner, name, (source = name) => Promise.resolve(`${source}'`));
   const fail = () => table.get(parent, 'a', () => Promise.reject(new Error('busy')));
   await expect(fail()).rejects.toThrow('busy');
-  expect([await copy(parent, 'a'), await copy(child, 'b'), await fail()]).toEqual(["a'", "b'", "a'"]);
-  expect([table.has(child, 'a'), table.has(child, 'c'), table.has(parent, 'b')]).toEqual([
-    true,
-    false,
-    false,
-  ]);
+  expect({
+    inParent: await copy(parent, 'a'),
+    inChild: await copy(child, 'b'),
+    ofCachedCopy: await fail(),
+  }).toEqual({ inParent: "a'", inChild: "b'", ofCachedCopy: "a'" });
+  expect(table.has(child, 'a')).toBe(true);
+  expect(table.has(child, 'c')).toBe(false);
+  expect(table.has(parent, 'b')).toBe(false);
   await copy(child, 'a');
   expect(table.all).toEqual(["a'", "b'", "a''"]);
 });

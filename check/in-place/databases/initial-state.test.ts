@@ -36,5 +36,6 @@ it('changes nothing if an object has been altered', async () => {
   const { schema, write, restore } = await changedDatabase();
   schema.set('second', 'altered');
   await expect(restore()).rejects.toThrow('altered or dropped');
-  expect([schema.size, write.mock.calls]).toEqual([4, []]);
+  expect(schema.size).toBe(4);
+  expect(write).not.toHaveBeenCalled();
 });

@@ -33,7 +33,8 @@ it.each([
       likes: (context) => (fails && labs.at(-1)?.isConfirming === true ? 401 : ROUTES.likes(context)),
     };
     const { unproven } = await check(sending(LIKE, LIKE, LIKE), {}, { routes });
-    expect([new Set(labs).size, unproven.length]).toEqual([attempts, Number(fails)]);
+    expect(new Set(labs).size).toEqual(attempts);
+    expect(unproven.length).toEqual(Number(fails));
   }),
 );
 
@@ -95,10 +96,8 @@ it(
       },
     };
     const { findings, notes } = await check(sending('POST /visits'), {}, { routes });
-    expect([findings.map(({ kind }) => kind), notes[0]]).toEqual([
-      ['no-recovery'],
-      expect.stringContaining('leaks'),
-    ]);
+    expect(findings.map(({ kind }) => kind)).toEqual(['no-recovery']);
+    expect(notes[0]).toEqual(expect.stringContaining('leaks'));
   }),
 );
 
@@ -142,13 +141,17 @@ it.each([
   [{ writeShapes: ['update', 'insert', 'update'] }, 'cancel', 0],
 ])('after four visits of one kind, requests with %j to %s get %i more', (changes, action, expected) => {
   const { explorer, visits } = idleExplorer();
-  expect([visits(), visits(changes, action), explorer.requests]).toEqual([4, expected, 12]);
+  expect({ first: visits(), afterChange: visits(changes, action) }).toEqual({
+    first: 4,
+    afterChange: expected,
+  });
+  expect(explorer.requests).toBe(12);
 });
 
 it.each([
-  [false, 'beginCatchUpPass', [3, 0]],
-  [false, 'beginFinalPass', [3, 4]],
-  [true, 'beginFinalPass', [2, 0]],
+  [false, 'beginCatchUpPass', { before: 3, after: 0 }],
+  [false, 'beginFinalPass', { before: 3, after: 4 }],
+  [true, 'beginFinalPass', { before: 2, after: 0 }],
 ] as const)(
   'visits a kind (obstructed: %s) again before and after %s: %j',
   (isObstructed, begin, expected) => {
@@ -157,7 +160,7 @@ it.each([
     if (isObstructed) first?.skip('no replay');
     const before = visits();
     explorer[begin]();
-    expect([before, visits()]).toEqual(expected);
+    expect({ before, after: visits() }).toEqual(expected);
   },
 );
 

@@ -66,7 +66,8 @@ it(
     const clients = service.copies
       .map(({ client }) => client)
       .filter((client) => isIPv4(client) && /^127\.[1-9]/.test(client));
-    expect([new Set(clients).size, lab.experiments]).toEqual([30, 31]);
+    expect(new Set(clients).size).toBe(30);
+    expect(lab.experiments).toBe(31);
   }),
 );
 
@@ -131,14 +132,17 @@ it(
     await delay(1);
     send('/hang');
     await delay(5);
-    expect([
-      await isSlow(hung),
-      await isSlow(sleeping, 50),
-      await isSlow(sleeping),
-      await isSlow(sleeping),
-    ]).toEqual([false, false, true, false]);
+    expect({
+      supersededRequest: await isSlow(hung),
+      timerNotDue: await isSlow(sleeping, 50),
+      timerDue: await isSlow(sleeping),
+      askedAgain: await isSlow(sleeping),
+    }).toEqual({ supersededRequest: false, timerNotDue: false, timerDue: true, askedAgain: false });
     workspace.logins = 1;
-    expect([await isSlow(hung), await isSlow(new Actor('B', 0))]).toEqual([true, false]);
+    expect({ hung: await isSlow(hung), idle: await isSlow(new Actor('B', 0)) }).toEqual({
+      hung: true,
+      idle: false,
+    });
     await agent.exit();
     expect(await isSlow(hung)).toBe(false);
     expect(() => send('/write')).toThrow(LabError);
@@ -171,18 +175,19 @@ it(
     };
     const search = lab.timeouts;
     lab.findSources(false);
-    expect([await timeoutAfterHang(4000), lab.separatesRuns]).toEqual([3.02, 'never']);
+    expect(await timeoutAfterHang(4000)).toBe(3.02);
+    expect(lab.separatesRuns).toBe('never');
     lab.isConfirming = true;
     lab.findSources(true);
     for (const [name, time] of Object.entries({ ...search })) {
       expect(time).toBeGreaterThan(MILLISECOND);
       expect(lab.timeouts[name]).toBeGreaterThan(time);
     }
-    expect([await timeoutAfterHang(3000), await timeoutAfterHang(3001), lab.separatesRuns]).toEqual([
-      30.02,
-      3.02,
-      'if needed',
-    ]);
+    expect({ firstHang: await timeoutAfterHang(3000), secondHang: await timeoutAfterHang(3001) }).toEqual({
+      firstHang: 30.02,
+      secondHang: 3.02,
+    });
+    expect(lab.separatesRuns).toBe('if needed');
     expect(agent.calls).toEqual(['findSources true']);
     await lab.leaveSecond(20_500);
     expect(lab.wallTime).toBe(21_000);
@@ -193,26 +198,29 @@ it(
   'notices late and background work, and reads the data after it',
   inVirtualTime(async () => {
     const { lab, send, database, workspace, data } = await openLab();
-    const state = () => [lab.hasWorkedLate, lab.hasSeenBackgroundWork, lab.hasRedisWorker];
+    const state = () => ({
+      late: lab.hasWorkedLate,
+      background: lab.hasSeenBackgroundWork,
+      worker: lab.hasRedisWorker,
+    });
     const redis = database.connect(workspace, { kind: 'redis' });
     send('/write');
     await delay(5);
-    expect([state(), (await timed(lab.read()))[0]]).toEqual([[false, false, false], 0]);
+    expect(state()).toEqual({ late: false, background: false, worker: false });
+    expect((await timed(lab.read()))[0]).toBe(0);
     send('/late/2');
     await delay(5);
-    expect(state()).toEqual([true, false, false]);
+    expect(state()).toEqual({ late: true, background: false, worker: false });
     await database.connect(workspace).query(VISIT);
-    expect(state()).toEqual([true, true, false]);
+    expect(state()).toEqual({ late: true, background: true, worker: false });
     setTimeout(() => void redis.query(VISIT), 30);
     const after = await lab.read();
     expect(lab.changes(data.before, after)).toMatchObject([{ added: [{ n: 4 }] }]);
-    expect([lab.hasRedisWorker, lab.isCurrent(data.before), lab.isCurrent(after)]).toEqual([
-      true,
-      true,
-      false,
-    ]);
+    expect(lab.hasRedisWorker).toBe(true);
+    expect(lab.isCurrent(data.before)).toBe(true);
+    expect(lab.isCurrent(after)).toBe(false);
     lab.beginExperiment();
-    expect(state().slice(1)).toEqual([true, false]);
+    expect(state()).toMatchObject({ background: true, worker: false });
   }),
 );
 
@@ -230,7 +238,8 @@ it.each([false, true])(
     expect(agent.calls.splice(0)).toEqual(hasLeaked ? ['releaseConnections'] : []);
     lab.beginExperiment();
     await delay(1);
-    expect([agent.calls, lab.hasSeenBackgroundWork]).toEqual([['releaseConnections'], false]);
+    expect(agent.calls).toEqual(['releaseConnections']);
+    expect(lab.hasSeenBackgroundWork).toBe(false);
   }),
 );
 
@@ -259,13 +268,12 @@ it(
     await delay(5);
     for (const error of ['first', 'second']) lab.crashed({ error, mechanism: '' });
     await delay(1);
-    expect([actor.status, lab.isDown, lab.takeCrash().error, lab.takeCrash()]).toEqual([
-      0,
-      true,
-      'first',
-      null,
-    ]);
-    expect([(await timed(lab.waitUntilReady()))[0], lab.isDown]).toEqual([20, false]);
+    expect(actor.status).toBe(0);
+    expect(lab.isDown).toBe(true);
+    expect(lab.takeCrash().error).toBe('first');
+    expect(lab.takeCrash()).toBeNull();
+    expect((await timed(lab.waitUntilReady()))[0]).toBe(20);
+    expect(lab.isDown).toBe(false);
   }),
 );
 
@@ -313,6 +321,7 @@ it.each([
     const rollBack = vi.fn();
     data.shared = { isAborted: () => Promise.resolve(isAborted), obstacleOf: () => obstacle, rollBack };
     expect((await lab.read().catch((error: Error) => error)).constructor).toBe(type);
-    expect([lab.sharesTransaction, rollBack.mock.calls.length]).toEqual([true, rollbacks]);
+    expect(lab.sharesTransaction).toBe(true);
+    expect(rollBack).toHaveBeenCalledTimes(rollbacks);
   }),
 );

@@ -135,7 +135,8 @@ describe('simultaneous requests', () => {
       const { service, seen, gaps } = watch();
       await Promise.all([service.send(first), delay(afterMs).then(() => service.send(second))]);
       await service.send('POST /read', null);
-      expect([seen.map(({ request }) => request.path), gaps]).toEqual([paths, expectedGaps]);
+      expect(seen.map(({ request }) => request.path)).toEqual(paths);
+      expect(gaps).toEqual(expectedGaps);
     }),
   );
 
@@ -144,7 +145,8 @@ describe('simultaneous requests', () => {
     inVirtualTime(async () => {
       const { service, seen, gaps } = watch(() => delay(5000));
       await Promise.all([0, 4000, 4000].map((ms) => delay(ms).then(() => service.send('POST /write'))));
-      expect([seen.length, gaps]).toEqual([3, []]);
+      expect(seen).toHaveLength(3);
+      expect(gaps).toEqual([]);
       expect(service.agent.calls.slice(0, 6)).toEqual([
         'pause service',
         'pause bystander',
@@ -165,7 +167,8 @@ describe('simultaneous requests', () => {
       const run = vi.fn();
       const { service, gaps } = watch(run);
       await Promise.all([service.send('POST /slow/600'), service.send(`POST /slow/${ms}`)]);
-      expect([run.mock.calls.length, gaps.includes(OVERLAPPING)]).toEqual([runs, runs === 0]);
+      expect(run).toHaveBeenCalledTimes(runs);
+      expect(gaps.includes(OVERLAPPING)).toBe(runs === 0);
     }),
   );
 });
@@ -181,11 +184,10 @@ describe('experiments', () => {
         throw new Error('a bug');
       });
       await expect(service.send('POST /write')).rejects.toThrow('a bug');
-      expect([database, audit]).toMatchObject([
-        { values: { visits: 1 }, counter: 1 },
-        { values: { visits: 7 }, counter: 0 },
-      ]);
-      expect([service.notes, workspace.observer]).toEqual([[], null]);
+      expect(database).toMatchObject({ values: { visits: 1 }, counter: 1 });
+      expect(audit).toMatchObject({ values: { visits: 7 }, counter: 0 });
+      expect(service.notes).toEqual([]);
+      expect(workspace.observer).toBeNull();
     }),
   );
 
@@ -211,11 +213,9 @@ describe('experiments', () => {
       await client.query('begin');
       expect((await timed(service.send('POST /write')))[0]).toBeLessThan(400);
       await service.send('POST /open');
-      expect([run.mock.calls.length, client.isOpen(), gaps]).toEqual([
-        1,
-        true,
-        [expect.stringContaining('leaves a transaction open')],
-      ]);
+      expect(run).toHaveBeenCalledTimes(1);
+      expect(client.isOpen()).toBe(true);
+      expect(gaps).toEqual([expect.stringContaining('leaves a transaction open')]);
     }),
   );
 });

@@ -29,7 +29,8 @@ it('names a path that the router lacks, but does not count it as a route', () =>
 
 it('counts every 404 if the router is unknown', () => {
   const { gaps, notes } = coverageOf(['/orders', 201], ['/nowhere', 404]);
-  expect([gaps.map(({ route }) => route), notes]).toEqual([['POST /nowhere'], []]);
+  expect(gaps.map(({ route }) => route)).toEqual(['POST /nowhere']);
+  expect(notes).toEqual([]);
 });
 
 it('counts a refusal before the router for the route that fits its path', () => {

@@ -55,11 +55,11 @@ describe('the workers of a test runner', () => {
       const second = await start('b');
       agents.delete(second);
       await start('migration', null);
-      expect([
-        ms,
-        second.workspace === first.workspace,
-        (await start('c')).workspace === first.workspace,
-      ]).toEqual([0, true, false]);
+      expect({
+        waitedMs: ms,
+        secondTakesOver: second.workspace === first.workspace,
+        thirdTakesOver: (await start('c')).workspace === first.workspace,
+      }).toEqual({ waitedMs: 0, secondTakesOver: true, thirdTakesOver: false });
     }),
   );
 
@@ -146,7 +146,8 @@ describe('a workspace', () => {
   it("attributes a native client's call to the request that is likeliest to run", async () => {
     const { main, connect } = await open();
     const { proxied } = connect();
-    expect([main.originOf(null, proxied), main.hasNativeClient]).toEqual([null, false]);
+    expect(main.originOf(null, proxied)).toBeNull();
+    expect(main.hasNativeClient).toBe(false);
     const ranked = [
       { movedAt: 2 },
       { movedAt: 1 },
@@ -155,16 +156,19 @@ describe('a workspace', () => {
       { calls: [{ result: null, fault: null }], movedAt: 4 },
     ].map((state) => Object.assign(new Actor('A', 0), state));
     for (const id of [3, 1, 4, 0, 2]) main.actors.set(id, ranked[id]);
-    expect([main.originOf({ request: 1, stack: ['a.js:1'] }, proxied), main.hasNativeClient]).toEqual([
-      { actor: ranked[1], stack: ['a.js:1'], isOfMiddleware: false },
-      false,
-    ]);
+    expect(main.originOf({ request: 1, stack: ['a.js:1'] }, proxied)).toEqual({
+      actor: ranked[1],
+      stack: ['a.js:1'],
+      isOfMiddleware: false,
+    });
+    expect(main.hasNativeClient).toBe(false);
     expect(main.originOf(null, { gate: { transactionOf: ranked[4] } }).actor).toBe(ranked[4]);
     for (const actor of ranked) {
       expect(main.originOf(null, proxied).actor).toBe(actor);
       actor.isOver = true;
     }
-    expect([main.originOf({ request: 1 }, proxied), main.hasNativeClient]).toEqual([null, true]);
+    expect(main.originOf({ request: 1 }, proxied)).toBeNull();
+    expect(main.hasNativeClient).toBe(true);
   });
 });
 
@@ -182,7 +186,8 @@ describe('a proxied connection', () => {
       await client.query(READ, { request: 1 });
       actor.fault = { kind: 'break-after', at: { ...actor.calls[0], occurrence: 1 } };
       await client.query(READ, { request: 1 }).catch(() => undefined);
-      expect([client.isOpen(), client.proxied.backgroundAt]).toEqual([survives, 0]);
+      expect(client.isOpen()).toEqual(survives);
+      expect(client.proxied.backgroundAt).toBe(0);
     }),
   );
 

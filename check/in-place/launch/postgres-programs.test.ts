@@ -27,12 +27,10 @@ it.each([
     redirectPostgresProgram({ args: line.split(' '), env: { HOME, ...variables } }, ({ address }: Target) =>
       servers.push(formatAddress(address)),
     ) ?? {};
-  expect([args, servers, env.PGPASSWORD, 'PGPASSWORD' in env]).toEqual([
-    rest,
-    [server],
-    password,
-    password !== undefined,
-  ]);
+  expect(args).toEqual(rest);
+  expect(servers).toEqual([server]);
+  expect(env.PGPASSWORD).toEqual(password);
+  expect('PGPASSWORD' in env).toBe(password !== undefined);
   expect(env).toMatchObject({ PGHOST: '127.0.0.1', PGHOSTADDR: '127.0.0.1', PGPORT: '1' });
 });
 

@@ -48,7 +48,7 @@ it('gives a program no address of an original, and gives Node its own variables 
         ).not.toContain('original');
         const argv = [env['A'] ?? ''];
         restoreLaunch({ argv, env });
-        expect([env, argv]).toEqual([given, [given.A ?? '']]);
+        expect({ env, argv }).toEqual({ env: given, argv: [given.A ?? ''] });
       },
     ),
     { seed: 1 },
@@ -99,10 +99,8 @@ it.each([
 ])('changes the variables %j by %j', (given, changes, expected) => {
   const addresses: unknown[] = [];
   const { env } = redirectLaunch({ args: [], env: given }, ({ address }) => 40_000 + addresses.push(address));
-  expect([env, addresses]).toEqual([
-    { ...given, ...changes, LOCKSTEP_IN_PLACE_ORIGINALS: expect.any(String) as unknown },
-    expected,
-  ]);
+  expect(env).toEqual({ ...given, ...changes, LOCKSTEP_IN_PLACE_ORIGINALS: expect.any(String) as unknown });
+  expect(addresses).toEqual(expected);
 });
 
 it('restores the addresses in the values that a shell has derived', () => {

@@ -9,5 +9,6 @@ it.each([true, false])('keeps its process alive until the last result (writable:
   expect(socket.unref).not.toHaveBeenCalled();
   await channel.receive({ id: 1, result: 'a' });
   expect(socket.unref).toHaveBeenCalledOnce();
-  expect([await results, socket.write.mock.calls.length]).toEqual([['a', 'b'], writable ? 2 : 0]);
+  expect(await results).toEqual(['a', 'b']);
+  expect(socket.write).toHaveBeenCalledTimes(writable ? 2 : 0);
 });

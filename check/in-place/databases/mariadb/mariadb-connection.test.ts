@@ -93,7 +93,8 @@ it.each([1, 1000])(
         chunks.push(...connection.regroup(received.subarray(at, at + size)));
       expect(bytes(...chunks).toString('latin1')).toBe(expected.toString('latin1'));
     }
-    expect([failed.mock.calls.length, schemaChanged.mock.calls.length]).toEqual([1, 0]);
+    expect(failed).toHaveBeenCalledTimes(1);
+    expect(schemaChanged).not.toHaveBeenCalled();
   },
 );
 

@@ -47,11 +47,11 @@ it.each([
     for (const [at, hex] of packets.entries())
       server.push(encodePacket({ sequence: 2 + 2 * at, body: Buffer.from(hex, 'hex') }), null);
     const result = await new LoginRelay(client, failed).logIn(server, parseLogin(Buffer.alloc(34)));
-    expect([result?.toString('hex'), toServer, toClient]).toEqual([
-      ok,
-      [1, ...sequences],
-      packets.filter((hex) => hex !== ok),
-    ]);
+    expect({ result: result?.toString('hex'), toServer, toClient }).toEqual({
+      result: ok,
+      toServer: [1, ...sequences],
+      toClient: packets.filter((hex) => hex !== ok),
+    });
     expect(failed).toHaveBeenCalledTimes(ok === undefined ? 1 : 0);
   },
 );

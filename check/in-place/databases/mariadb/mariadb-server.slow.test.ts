@@ -202,5 +202,6 @@ it('sees a statement that waits for a lock, and logs in again after losing its o
   holder.close();
   await eventually(() => copy.hasLockWait().catch(() => true));
   expect(await run(url, 'select n from locks.t')).toBe('3');
-  expect([await hub.finish(), await run(server.url, 'select n from locks.t')]).toEqual([[], '1']);
+  expect(await hub.finish()).toEqual([]);
+  expect(await run(server.url, 'select n from locks.t')).toBe('1');
 });

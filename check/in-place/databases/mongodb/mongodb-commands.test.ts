@@ -29,7 +29,7 @@ it.each([
       (rewritten) => (rewritten.equals(message) ? unchanged : 'redirected'),
       (error: Error) => error.message.replace(/.*beyond the copy$/, 'refused'),
     );
-    expect([name, outcome]).toEqual([name, expected]);
+    expect(outcome, name).toEqual(expected);
   }
 });
 

@@ -43,7 +43,8 @@ describe('a copy', () => {
     client.close();
     await eventually(() => hub.main.activeCopies.length === 0);
     expect(await documentsOf(await connect('worker'), { find: 'orders', $db })).toHaveLength(2);
-    expect([await hub.finish(), server.collections]).toEqual([[], SHOP]);
+    expect(await hub.finish()).toEqual([]);
+    expect(server.collections).toEqual(SHOP);
   });
 
   it('has the name of its original in errors, and warns of changes to that', async () => {
@@ -106,16 +107,15 @@ describe('a disposable database', () => {
     ])
       await client.run(command);
     expect(server.collections['shop.items'].documents).toEqual([]);
-    expect([await hub.finish(), server.collections]).toEqual([[], SHOP]);
+    expect(await hub.finish()).toEqual([]);
+    expect(server.collections).toEqual(SHOP);
   });
 
   it('is left alone if a part of its schema is gone', async () => {
     const { server, hub, client } = await open({ isDisposable: true });
     for (const command of [CLEAR, { drop: 'recent', $db }]) await client.run(command);
-    expect([await hub.finish(), server.collections['shop.items'].documents]).toEqual([
-      [expect.stringContaining('altered or dropped')],
-      [],
-    ]);
+    expect(await hub.finish()).toEqual([expect.stringContaining('altered or dropped')]);
+    expect(server.collections['shop.items'].documents).toEqual([]);
   });
 
   it.each([
@@ -129,7 +129,8 @@ describe('a disposable database', () => {
     const { server, hub, client } = await open({ isDisposable: true, collections });
     server.override = (command) => command.bypassDocumentValidation === true && failure('not authorized');
     await client.run(CLEAR).catch(() => undefined);
-    expect([await hub.finish(), server.collections]).toEqual([refusals, collections]);
+    expect(await hub.finish()).toEqual(refusals);
+    expect(server.collections).toEqual(collections);
   });
 });
 

@@ -111,12 +111,10 @@ describe('a copy', () => {
     expect(await run(await hub.port('worker'), `${SELL}; ${count}`)).toBe('3');
     const [{ name }] = [...hub.main.copies.keys()] as [PostgresCopy];
     expect(await run(await hub.port(), count, { database: name })).toBe('2');
-    expect([hub.main.logins, hub.hub.hasSeenDatabase, await hub.finish(), await dump()]).toEqual([
-      0,
-      true,
-      [],
-      before,
-    ]);
+    expect(hub.main.logins).toBe(0);
+    expect(hub.hub.hasSeenDatabase).toBe(true);
+    expect(await hub.finish()).toEqual([]);
+    expect(await dump()).toEqual(before);
   });
 
   it('can be created by a role that owns neither the database postgres nor the server', async () => {
@@ -131,7 +129,8 @@ describe('a copy', () => {
     await run(to, 'create database fresh', { ...login, database: 'postgres' });
     expect(await run(to, 'select current_database()', login)).toBe('fresh');
     expect(await run(port, DATABASES)).not.toContain('fresh');
-    expect([await hub.finish(), await dump()]).toEqual([[], before]);
+    expect(await hub.finish()).toEqual([]);
+    expect(await dump()).toEqual(before);
   });
 
   it('protects other sessions and owners, and warns of what outlasts the run', async () => {
@@ -189,7 +188,8 @@ describe('a disposable database', () => {
     const client = await connect(await hub.port(), { user });
     for (const statement of statements) await client.run(statement);
     expect(await dump()).not.toBe(before);
-    expect([await hub.finish(), await dump()]).toEqual([[], before]);
+    expect(await hub.finish()).toEqual([]);
+    expect(await dump()).toEqual(before);
   });
 
   it('is not restored if that would fire a trigger', async () => {
@@ -213,25 +213,23 @@ it.each(['lockstep', 'app'])(
     main.observer = data;
     main.actors.set(1, new Actor('A', main.now));
     await client.run(SELL);
-    expect([await data.changedTables(), data.obstacleOf(main.traffic.calls)]).toEqual([
-      ['items', 'orders'],
-      null,
-    ]);
+    expect(await data.changedTables()).toEqual(['items', 'orders']);
+    expect(data.obstacleOf(main.traffic.calls)).toBeNull();
     const state = `${ROWS}; show session_replication_role; show row_security; show lock_timeout`;
     const checkpoint = await client.run(state);
     expect(checkpoint).toMatch(/ origin on 0$/);
     await data.saveCheckpoint();
 
     await data.stores.restore(data.before);
-    expect([await data.changedTables(), await data.shared.isAborted()]).toEqual([[], false]);
+    expect(await data.changedTables()).toEqual([]);
+    expect(await data.shared.isAborted()).toBe(false);
     expect(await client.run(`${SELL}; insert into notes values ('c') returning text`)).toBe('c!');
     await expect(client.run('select 1 / 0 from items')).rejects.toThrow('zero');
-    expect([await data.shared.isAborted(), data.obstacleOf(main.traffic.calls)]).toEqual([
-      true,
-      expect.stringContaining('one failed statement'),
-    ]);
+    expect(await data.shared.isAborted()).toBe(true);
+    expect(data.obstacleOf(main.traffic.calls)).toEqual(expect.stringContaining('one failed statement'));
 
-    expect([await data.restoreCheckpoint(), await client.run(state)]).toEqual([[], checkpoint]);
+    expect(await data.restoreCheckpoint()).toEqual([]);
+    expect(await client.run(state)).toEqual(checkpoint);
     await client.run('rollback');
   },
 );
@@ -247,7 +245,8 @@ it('restores rows beside one that is locked, and sees a statement that waits for
   await holder.run(`begin; ${lock}`);
   await client.run("update items set stock = 0 where name = 'lamp'");
   await copy.store.write(before, ['items']);
-  expect([await client.run(ROWS), await copy.hasLockWait()]).toEqual([rows, false]);
+  expect(await client.run(ROWS)).toEqual(rows);
+  expect(await copy.hasLockWait()).toBe(false);
   const waiting = client.run(lock).finally(client.end);
   await eventually(() => copy.hasLockWait());
   await Promise.all([holder.end(), waiting]);

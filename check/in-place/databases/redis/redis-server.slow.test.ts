@@ -59,7 +59,8 @@ it.each([
     const hub = new OpenHub('redis', server.port, { isDisposable });
     const replies = await (await connect(await hub.port(), login)).run(commands);
     expect(await admin.command('exists', 'a')).toBe(isDisposable ? 0 : 1);
-    expect([await hub.finish(), await keyspace()]).toEqual([[], 'db0:keys=1 db1:keys=1']);
+    expect(await hub.finish()).toEqual([]);
+    expect(await keyspace()).toBe('db0:keys=1 db1:keys=1');
     expect(replies).toEqual(await (await connect(server.port, login)).run(commands));
   },
 );
@@ -78,7 +79,8 @@ it("claims only unused databases, removes leftovers, and copies a worker's data 
   await eventually(() => hub.main.activeCopies.length === 0);
   expect(await (await connect(await hub.port('worker'))).run('select 2; incr a')).toEqual(['OK', 2]);
   expect(await keyspace()).toBe('db2:keys=2 db11:keys=1 db12:keys=2 db13:keys=2 db15:keys=1');
-  expect([await hub.finish(), await keyspace()]).toEqual([[], 'db2:keys=2 db15:keys=1']);
+  expect(await hub.finish()).toEqual([]);
+  expect(await keyspace()).toBe('db2:keys=2 db15:keys=1');
 });
 
 it('never claims database 0', async () => {
@@ -94,7 +96,8 @@ it('makes no copy for a client that has not logged in, and refuses inline comman
     expect.stringContaining('NOAUTH'),
     'Error: the connection was closed',
   ]);
-  expect([hub.messages, hub.hub.hasSeenDatabase]).toEqual([[], false]);
+  expect(hub.messages).toEqual([]);
+  expect(hub.hub.hasSeenDatabase).toBe(false);
   const { peer } = await connect(await hub.port());
   peer.write('flushall\r\n');
   await expect(peer.read(parseReply)).rejects.toThrow('closed');
@@ -134,10 +137,8 @@ it.each([
 ])('starts the copy of %i keys with %i', async (keys, copied, notes) => {
   await fill(keys, 1);
   const hub = new OpenHub('redis', server.port);
-  expect([await (await connect(await hub.port())).run('dbsize'), await hub.finish()]).toEqual([
-    [copied],
-    notes,
-  ]);
+  expect(await (await connect(await hub.port())).run('dbsize')).toEqual([copied]);
+  expect(await hub.finish()).toEqual(notes);
 });
 
 it.each([
