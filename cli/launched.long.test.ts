@@ -148,10 +148,12 @@ describe('the launched command', () => {
     expect(alone.stderr).toMatch(
       /^note: append-without-skip is a known bug of another scenario.*\n.*swarm runs instead, under the name chaos\.\n$/,
     );
-    expect([many.code, many.stderr]).toEqual([1, alone.stderr]);
+    expect(many.code).toBe(1);
+    expect(many.stderr).toEqual(alone.stderr);
     expect(alone.code).toBe(1);
     expect(timeless(many.stdout)).toEqual(timeless(alone.stdout));
-    expect([readdirSync(join(directory, 'reports/out')), trace()]).toEqual([files, traced]);
+    expect(readdirSync(join(directory, 'reports/out'))).toEqual(files);
+    expect(trace()).toEqual(traced);
   });
 
   it('ends a single run on Ctrl-C with exit code 130 and a document that says how far it was', async () => {
@@ -194,7 +196,7 @@ describe('the launched command', () => {
       expect(errorDocumentSchema.parse(JSON.parse(stdout)).error).toEqual({ kind: 'interrupted', message });
     }
     const { code, stdout, stderr } = await launched(['list'], undefined, early);
-    expect([code, stdout, stderr]).toEqual([130, '', `${message}\n`]);
+    expect({ code, stdout, stderr }).toEqual({ code: 130, stdout: '', stderr: `${message}\n` });
   });
 
   it('exits quietly when the reader of its output closes the pipe', async () => {

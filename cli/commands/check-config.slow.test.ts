@@ -59,7 +59,8 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     ] as const) {
       const [, shown, byDefault] =
         new RegExp(`^ {2}${name} +(\\S+)( +default)?$`, 'm').exec(sandbox.stdout) ?? [];
-      expect([name, shown, byDefault === undefined]).toEqual([name, value, stated]);
+      expect(shown, name).toEqual(value);
+      expect(byDefault === undefined, name).toEqual(stated);
     }
     expect(await check('eviction: { after: 30s }')).toBe(0);
     expect(sandbox.stdout).toMatch(/^ {2}eviction\.after +30s$/m);

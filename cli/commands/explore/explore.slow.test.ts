@@ -55,10 +55,8 @@ describe('a violation that explore finds', () => {
       join(sandbox.directory, runDocumentSchema.parse(JSON.parse(sandbox.stdout)).shrunk?.scenario ?? ''),
       'utf8',
     );
-    expect([await run('why', files.trace ?? ''), sandbox.stderr]).toEqual([
-      2,
-      expect.stringContaining('steps of this run are fixed'),
-    ]);
+    expect(await run('why', files.trace ?? '')).toBe(2);
+    expect(sandbox.stderr).toEqual(expect.stringContaining('steps of this run are fixed'));
     expect(shrunk.match(/^ {2}- /gm)).toHaveLength(5);
   });
 
@@ -138,7 +136,8 @@ describe('explore without a violation', () => {
     sandbox.onYield = () => void ((yields += 1) === 10 && sandbox.pressCtrlC());
     expect(await explore('--requests', 'any', '--json')).toBe(130);
     const { ending, depth } = searchDocumentSchema.parse(JSON.parse(sandbox.stdout));
-    expect([ending, depth > 0]).toEqual(['interrupted', true]);
+    expect(ending).toBe('interrupted');
+    expect(depth).toBeGreaterThan(0);
   });
 
   it('fails with a seed that fails beyond the bounds', async () => {

@@ -44,7 +44,9 @@ describe('Viewstamped Replication', { timeout: 0 }, () => {
       await explored(...system, '--jobs', '1'),
       await explored(...system, '--jobs', '3'),
     ];
-    expect([alone.ending, alone.threads, together.threads]).toEqual(['complete', 1, 3]);
+    expect(alone.ending).toBe('complete');
+    expect(alone.threads).toBe(1);
+    expect(together.threads).toBe(3);
     expect({ ...together, threads: 1, realMs: 0 }).toEqual({ ...alone, realMs: 0 });
   });
 

@@ -218,7 +218,8 @@ describe('mutants', () => {
       launched = [];
       expect(await run(says, ...argv, '--json', '--junit', 'r.xml')).toBe(130);
       const document = JSON.parse(sandbox.stdout) as { interrupted?: boolean; mutants: unknown[] };
-      expect([document.interrupted, document.mutants.length]).toEqual([true, tried]);
+      expect(document.interrupted).toBe(true);
+      expect(document.mutants).toHaveLength(tried);
       const xml = readFileSync(join(sandbox.directory, 'r.xml'), 'utf8');
       expect(outcomes(xml)).toMatchObject({ completed: 'error' });
     },

@@ -35,7 +35,8 @@ it('names the fault that decided a failure, and shows it on a page', async () =>
   const [before, after] = rise;
   expect(events.first.n).toBe(events.last.n);
   expect(events.first.words).toContain('crash keeper');
-  expect([before?.after, after?.after]).toEqual([events.first.n - 1, events.first.n]);
+  expect(before?.after).toBe(events.first.n - 1);
+  expect(after?.after).toEqual(events.first.n);
   expect((after?.failed ?? 0) / (after?.runs ?? 1)).toBeGreaterThan(
     (before?.failed ?? 1) / (before?.runs ?? 1) + 0.3,
   );
