@@ -74,7 +74,7 @@ describe('the gate', () => {
     const { status, stdout, stderr } = await repository.run('.ci/run', 'types', 'lint');
     renameSync(`${installed}-away`, installed);
     expect(stderr).toBe('nothing is installed yet; run .ci/run install types lint\n');
-    expect([status, stdout]).toEqual([2, '']);
+    expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 
   test.each(VIOLATIONS)('rejects %s', async (_, file, code, step, says) => {

@@ -43,7 +43,8 @@ test.each([
   const seeds = campaignsOf('LONG')
     .filter(({ scenario }) => scenario === name)
     .flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, at) => first + at));
-  expect([seeds.length, new Set(seeds).size]).toEqual([count, count]);
+  expect(seeds).toHaveLength(count);
+  expect(new Set(seeds).size).toEqual(count);
 });
 
 test('the long jobs run every shard of the known bugs once', () => {

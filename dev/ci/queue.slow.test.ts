@@ -105,10 +105,12 @@ test('installs what the selected jobs need before they start', async () => {
     'ok debian packages',
     'ok slow',
   ]);
-  expect([read('bin/npm.log'), read('.ci/debian-packages.log')]).toEqual(['ci\n', 'haproxy\n']);
+  expect(read('bin/npm.log')).toBe('ci\n');
+  expect(read('.ci/debian-packages.log')).toBe('haproxy\n');
   expect((await withFakeInstallers(0, '--long')).stdout).toMatch(/\n4 passed, 0 failed\n$/);
   const failed = await withFakeInstallers(1);
-  expect([summary(failed), failed.status]).toEqual([['FAILED install', 'not run quick'], 1]);
+  expect(summary(failed)).toEqual(['FAILED install', 'not run quick']);
+  expect(failed.status).toBe(1);
 });
 
 test('lists the jobs, selects a group by name, and rejects an unknown name', async () => {

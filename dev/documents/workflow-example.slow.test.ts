@@ -80,7 +80,8 @@ describe.each(WORKFLOWS)('%s', (_name, text) => {
     const validate = new Ajv({ strict: false, validateFormats: false }).compile(
       z.looseObject({}).parse(JSON.parse(schema)),
     );
-    expect([validate(parse(text)), validate.errors]).toEqual([true, null]);
+    expect(validate(parse(text))).toBe(true);
+    expect(validate.errors).toBeNull();
     for (const [right, mistake] of [
       ['runs-on:', 'run-on:'],
       ['uses: actions/checkout', 'use: actions/checkout'],
@@ -122,7 +123,7 @@ describe('docs/examples/github-actions.yml', () => {
     const wrong = mistakes.map(([right, mistake]) => example.replace(right, mistake));
     const noMatrix = shards.replace('matrix.part }}/', 'metrics.part }}/');
     const [found, ofShards, ofNoMatrix, ...others] = await complaints(example, shards, noMatrix, ...wrong);
-    expect([found, ofShards]).toEqual([[], []]);
+    expect({ found, ofShards }).toEqual({ found: [], ofShards: [] });
     expect(ofNoMatrix).not.toEqual([]);
     expect(others.map((each) => each.length > 0)).toEqual(mistakes.map(() => true));
   });

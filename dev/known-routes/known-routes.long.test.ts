@@ -27,7 +27,8 @@ const routesThatAre = (verdict: string): string[] =>
 
 it('reports major findings for the wrong routes, and for no others', { timeout: TIMEOUT_MS }, async () => {
   const wrong = routesThatAre('wrong');
-  expect([wrong.length, routesThatAre('correct').length]).toEqual([20, 20]);
+  expect(wrong).toHaveLength(20);
+  expect(routesThatAre('correct')).toHaveLength(20);
 
   const { code, findings } = await checked(
     import.meta.dirname,

@@ -35,7 +35,9 @@ it('logs a probe once, and only if its expression is evaluated', () => {
   ) => unknown;
   expect(f(0, 3)).toBe(false);
   expect(() => readFileSync(log)).toThrow('ENOENT');
-  expect([f(2, 3), f(2, 4), readFileSync(log, 'utf8')]).toEqual([6, 8, '7\n']);
+  expect(f(2, 3)).toBe(6);
+  expect(f(2, 4)).toBe(8);
+  expect(readFileSync(log, 'utf8')).toBe('7\n');
 });
 
 it('attributes a probe to the test file before it in the log', () => {

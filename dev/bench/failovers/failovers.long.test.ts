@@ -6,7 +6,8 @@ import { summaryOf } from './wait-summary.ts';
 it('simulated clients are served again after each of fifty crashes, and sooner where connections are refused', () => {
   const killed = simulatedFailovers('kill', 'tcp', 1);
   const stopped = simulatedFailovers('stop', 'tcp', 1);
-  expect([killed.length, stopped.length]).toEqual([150, 150]);
+  expect(killed).toHaveLength(150);
+  expect(stopped).toHaveLength(150);
   // A leader's failure is detected after 1 s at the earliest. HAProxy detects an unresponsive server after
   // 1.5 s.
   expect(Math.min(...killed)).toBeGreaterThan(1_000);
