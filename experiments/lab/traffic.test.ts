@@ -16,11 +16,11 @@ it('splits a batch between two requests, unless one of them sends that batch on 
   traffic.actors = [a];
   expect(senders('GET', 'TTL')).toBe('AA');
   traffic.actors = [a, b];
-  expect([senders('GET', 'GET'), senders('GET', 'TTL'), senders('GET', 'TTL', 'GET', 'TTL')]).toEqual([
-    'AB',
-    'AA',
-    'AABB',
-  ]);
+  expect({
+    sameCommand: senders('GET', 'GET'),
+    ownBatch: senders('GET', 'TTL'),
+    twoBatches: senders('GET', 'TTL', 'GET', 'TTL'),
+  }).toEqual({ sameCommand: 'AB', ownBatch: 'AA', twoBatches: 'AABB' });
   b.isHeld = true;
   expect(senders('GET', 'GET')).toBe('AA');
 });

@@ -65,7 +65,8 @@ it.each(STATEMENTS)('finds the tables in any spelling: %j %s', (syntax, sql, rea
           .map((word, at) => `${gaps[at % gaps.length]}${word === "'x'" ? literal : word}`);
         const batch = `${prefix};${words.join('')}`;
         const operation = sqlOperation(isUpperCase ? batch.toUpperCase() : batch, syntax);
-        expect([operation?.reads.join(' '), operation?.writes.join(' ')]).toEqual([reads, writes]);
+        expect(operation?.reads.join(' ')).toEqual(reads);
+        expect(operation?.writes.join(' ')).toEqual(writes);
         expect(operation?.shape).toBe(sqlOperation(sql, syntax)?.shape);
       },
     ),

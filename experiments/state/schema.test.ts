@@ -32,7 +32,8 @@ it.each([
   const access = schema.accessOf(sqlOperation(statement) ?? { shape: '', reads: [], writes: [] });
   const tables = (names: readonly string[]) =>
     names.filter((name) => !['balances', 'logs', '*'].includes(name));
-  expect([tables(access.reads), tables(access.writes)]).toEqual([reads, writes]);
+  expect(tables(access.reads)).toEqual(reads);
+  expect(tables(access.writes)).toEqual(writes);
 });
 
 it('follows foreign keys', () => {

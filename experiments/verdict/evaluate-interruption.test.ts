@@ -227,10 +227,10 @@ it('takes a spent token for minor, if the request has presented it and nothing e
       twice: done,
     }).map(format);
   };
-  expect([harmWith(`{"token":"${secret}"}`), harmWith('{}')]).toEqual([
-    ['minor half-done'],
-    ['major half-done'],
-  ]);
+  expect({ presented: harmWith(`{"token":"${secret}"}`), notPresented: harmWith('{}') }).toEqual({
+    presented: ['minor half-done'],
+    notPresented: ['major half-done'],
+  });
 });
 
 it.each([
