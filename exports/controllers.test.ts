@@ -17,7 +17,8 @@ describe('a run with a given plan', () => {
   it("checks the user's property beside the built-in ones, and injects no other faults", () => {
     const spec = specOf({});
     const { violation, properties } = run(spec);
-    expect([violation, spec.plan.faults]).toEqual([null, []]);
+    expect(violation).toBeNull();
+    expect(spec.plan.faults).toEqual([]);
     const held = properties.filter(({ status }) => status === 'held').map(({ id }) => id);
     expect(held).toEqual(expect.arrayContaining(['three-controllers-run', 'one-leader-per-term']));
   });
