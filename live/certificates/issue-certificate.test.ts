@@ -27,9 +27,11 @@ describe('an issued certificate', () => {
     expect(certificate.subjectAltName).toBe(
       'URI:spiffe://example.org/controller/ctrl1, DNS:localhost, IP Address:127.0.0.1',
     );
-    expect([certificate.subject, certificate.issuer]).toEqual(['CN=ctrl1', 'CN=An authority']);
+    expect(certificate.subject).toBe('CN=ctrl1');
+    expect(certificate.issuer).toBe('CN=An authority');
     expect([certificate.validFrom, certificate.validTo].map((date) => new Date(date))).toEqual([from, to]);
-    expect([issuer.ca, certificate.ca]).toEqual([true, false]);
+    expect(issuer.ca).toBe(true);
+    expect(certificate.ca).toBe(false);
     expect(certificate.verify(issuer.publicKey)).toBe(true);
     expect(certificate.checkIssued(issuer)).toBe(true);
   });

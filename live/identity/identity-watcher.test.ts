@@ -92,8 +92,10 @@ it('warns once about a certificate or CA that expires within thirty days', async
   expect(warnings()).toBe(0);
   await write(issued(first, days(-1, 29)));
   await watched.read();
-  expect([warnings(), Math.round(watched.secondsLeft / 86_400)]).toEqual([1, 29]);
+  expect(warnings()).toBe(1);
+  expect(Math.round(watched.secondsLeft / 86_400)).toBe(29);
   const ending = authorityOf('ending', days(-1, 5));
   await write({ ...issued(ending), ca: ending.cert });
-  expect([warnings(), Math.round(watched.secondsLeft / 86_400)]).toEqual([2, 5]);
+  expect(warnings()).toBe(2);
+  expect(Math.round(watched.secondsLeft / 86_400)).toBe(5);
 });

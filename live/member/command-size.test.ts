@@ -64,11 +64,21 @@ it('a large append is sent in parts, each after the previous one is acknowledged
     return sent.splice(0);
   };
   expect(send(10, 0.25, 0.5, 1, 0.5)).toEqual([[10, 1, 2]]);
-  expect([send(14, 0.25), send(10), response(10)]).toEqual([[], [[10, 1, 0]], []]);
+  expect({ laterEntry: send(14, 0.25), heartbeat: send(10), responseToHeartbeat: response(10) }).toEqual({
+    laterEntry: [],
+    heartbeat: [[10, 1, 0]],
+    responseToHeartbeat: [],
+  });
   expect(response(12)).toEqual([[12, 2, 1]]);
   // That part is lost, so the leader starts again.
   expect(send(12, 1, 0.5, 0.25)).toEqual([[12, 1, 1]]);
-  expect([response(13), response(15)]).toEqual([[[13, 2, 2]], []]);
+  expect({ afterFirstPart: response(13), afterLastPart: response(15) }).toEqual({
+    afterFirstPart: [[13, 2, 2]],
+    afterLastPart: [],
+  });
   unsent = 3 * MAX_COMMAND_BYTES;
-  expect([send(15, 0.25), send(15)]).toEqual([[], [[15, 1, 0]]]);
+  expect({ entryBehindUnsent: send(15, 0.25), heartbeat: send(15) }).toEqual({
+    entryBehindUnsent: [],
+    heartbeat: [[15, 1, 0]],
+  });
 });

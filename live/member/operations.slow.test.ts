@@ -22,7 +22,9 @@ it('a learner can watch the state without a vote, and can be promoted, made lead
     expect(counts).toEqual([2]);
   });
   await b.propose('three');
-  expect([a.voters, a.learners, b.learners]).toEqual([['a'], ['b'], ['b']]);
+  expect(a.voters).toEqual(['a']);
+  expect(a.learners).toEqual(['b']);
+  expect(b.learners).toEqual(['b']);
   expect(a.metrics()).toMatchObject({ isLeader: true, voters: 1, learners: 1, peers: 1 });
   expect(a.metrics().saves).toBeGreaterThan(3);
   await expect(b.transferLeadership('b')).rejects.toThrow(/b cannot become the leader: it is not a voter/);
@@ -46,7 +48,9 @@ it('a learner can watch the state without a vote, and can be promoted, made lead
   await b.demote('a');
   await a.propose('four');
   await eventually(() => {
-    expect([counts, a.voters, a.leader]).toEqual([[2, 3, 4], ['b'], 'b']);
+    expect(counts).toEqual([2, 3, 4]);
+    expect(a.voters).toEqual(['b']);
+    expect(a.leader).toBe('b');
   });
   expect(ended).toEqual([['one', 'two']]);
 });

@@ -36,7 +36,8 @@ it('one of three members is recovered, and the other two neither disturb it nor 
       ...saying(/recovery of a .* Keep the folder/),
     });
   await a.propose('after');
-  expect([await a.read('all'), a.voters]).toEqual([['before', 'after'], ['a']]);
+  expect(await a.read('all')).toEqual(['before', 'after']);
+  expect(a.voters).toEqual(['a']);
   await a.stop();
   await expect(local.start('b')).rejects.toMatchObject({ code: 'CANNOT_START', ...saying(/has replaced/) });
 

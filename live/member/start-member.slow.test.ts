@@ -67,7 +67,9 @@ describe('the members of a cluster', () => {
     if (a === undefined || b === undefined || c === undefined) throw new Error('there are three');
     const results = await Promise.all([a, b, c].flatMap((member) => [member.propose(1), member.propose(1)]));
     expect(results.toSorted()).toEqual([1, 2, 3, 4, 5, 6]);
-    expect([await a.read('sum'), await b.read('sum'), await c.read('sum')]).toEqual([6, 6, 6]);
+    expect(await a.read('sum')).toBe(6);
+    expect(await b.read('sum')).toBe(6);
+    expect(await c.read('sum')).toBe(6);
     await expect(b.propose('one' as never)).rejects.toMatchObject({
       code: 'COMMAND_FAILED',
       message: 'one is no number',

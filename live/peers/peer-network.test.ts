@@ -127,7 +127,8 @@ it.each<[string, Special, RegExp]>([
       await soon(() => {
         expect([...own.lines, ...other.lines].join('\n')).toMatch(reason);
       });
-      expect([...own.connected, ...own.messages]).toEqual([]);
+      expect(own.connected).toEqual([]);
+      expect(own.messages).toEqual([]);
     }
   },
 );

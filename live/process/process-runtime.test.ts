@@ -124,7 +124,8 @@ describe('a process on a real machine', () => {
         if (random.int(0, 3) === 0) await settled();
       }
       const isOver = (): void => {
-        expect([seen.length, durable]).toEqual([effects, saved]);
+        expect(seen).toHaveLength(effects);
+        expect(durable).toEqual(saved);
       };
       await vi.waitFor(isOver, { interval: 1 });
       expect(early).toEqual([]);
