@@ -5,10 +5,10 @@ import { expectSameAsRealServer } from './shared/testing/differential.ts';
 
 it('postgres() agrees with a real server on random scripts', async () => {
   const count = await expectSameAsRealServer(POSTGRES, 24, 1);
-  expect([count('still blocked'), count('crash')]).not.toContain(0);
+  for (const text of ['still blocked', 'crash']) expect(count(text), text).not.toBe(0);
 });
 
 it('redis() agrees with a real server on random scripts', async () => {
   const count = await expectSameAsRealServer(REDIS, 24, 1);
-  expect([count('abandoned'), count('released'), count('crash')]).not.toContain(0);
+  for (const text of ['abandoned', 'released', 'crash']) expect(count(text), text).not.toBe(0);
 });

@@ -35,13 +35,10 @@ it('accepts valid options', () => {
     isSynchronous: false,
     failoverAfter: null,
   });
-  expect([
-    pgbouncer({ to: 'db', settings: { pool_size: 10 } }),
-    redis({ replicaOf: 'a' }),
-    redisSentinel({ monitor: 'a', quorum: 1, downAfter: '1ms' }),
-  ]).toMatchObject([
-    { isDatabase: true },
-    { isDatabase: true, follows: 'a' },
-    { isDatabase: true, isSentinel: true },
-  ]);
+  expect(pgbouncer({ to: 'db', settings: { pool_size: 10 } })).toMatchObject({ isDatabase: true });
+  expect(redis({ replicaOf: 'a' })).toMatchObject({ isDatabase: true, follows: 'a' });
+  expect(redisSentinel({ monitor: 'a', quorum: 1, downAfter: '1ms' })).toMatchObject({
+    isDatabase: true,
+    isSentinel: true,
+  });
 });

@@ -37,10 +37,14 @@ it('lets HAProxy balance requests, and remove a server while its health checks f
     for (const name of ['a', 'b', 'client']) await world.start(name, web);
     await world.start('balancer', haproxy({ config: './testing/haproxy.cfg' }));
     const get = (length = 0) => world.call('client', 'get', 'http://balancer', length);
-    expect([await get(), await get(), await get(1_000_000)]).toEqual(['a', 'b', 1_000_000]);
+    expect({ first: await get(), second: await get(), large: await get(1_000_000) }).toEqual({
+      first: 'a',
+      second: 'b',
+      large: 1_000_000,
+    });
     await world.crash('a');
     await world.sleep('4s');
-    expect([await get(), await get()]).toEqual(['b', 'b']);
+    expect({ first: await get(), second: await get() }).toEqual({ first: 'b', second: 'b' });
     await world.crash('b');
     await world.sleep('4s');
     expect(await get()).toBe(504);
@@ -62,7 +66,9 @@ it.each([
 
 it('loads proxies without properties of their own, and reports a missing configuration', async () => {
   const [balancer, pool] = [haproxy({ config: './testing/haproxy.cfg' }), pgbouncer({ to: 'db' })];
-  expect([await balancer.load(), await pool.load()]).toEqual([expect.stringMatching(/^[\da-f]{16}$/), '']);
-  expect([balancer.properties?.(), pool.properties?.()]).toEqual([[], []]);
+  expect(await balancer.load()).toMatch(/^[\da-f]{16}$/);
+  expect(await pool.load()).toBe('');
+  expect(balancer.properties?.()).toEqual([]);
+  expect(pool.properties?.()).toEqual([]);
   await expect(haproxy({ config: './none.cfg' }).load()).rejects.toThrow('there is no such file');
 });

@@ -29,8 +29,6 @@ it.each([
     report,
   );
   for (const note of [failed, logged('earlier'), failed, ...notes]) monitor.onNote?.(0, note);
-  expect([report.exercise.mock.calls.length, messages]).toEqual([
-    checks,
-    errors.map((error) => `job fails repeatedly: ${error}`),
-  ]);
+  expect(report.exercise).toHaveBeenCalledTimes(checks);
+  expect(messages).toEqual(errors.map((error) => `job fails repeatedly: ${error}`));
 });

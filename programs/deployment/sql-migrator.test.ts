@@ -52,11 +52,9 @@ it.each([
       });
       await world.start('job', job);
       await world.upgrade('job');
-      expect([verbs, world.logs('job'), job.properties?.().map(({ name }) => name)]).toEqual([
-        expected,
-        [],
-        ['migration-succeeds'],
-      ]);
+      expect(verbs).toEqual(expected);
+      expect(world.logs('job')).toEqual([]);
+      expect(job.properties?.().map(({ name }) => name)).toEqual(['migration-succeeds']);
     });
   },
 );

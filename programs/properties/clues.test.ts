@@ -52,7 +52,8 @@ it('names the likely holder of a lock, and the pool that is empty because of it'
   bob.pool(bob.query(db, 'select 1'));
   const waiter = ann.query(db, 'delete from a', { activity: 'waits for a lock', isInTransaction: true });
   const blocked = 'a lock in db: ann is blocked in delete from a';
-  expect([clues()['waits for'], clues('other', 'always')]).toEqual([[blocked], {}]);
+  expect(clues()['waits for']).toEqual([blocked]);
+  expect(clues('other', 'always')).toEqual({});
   bob.query(db, 'do get_lock(1)');
   world.at(2);
   expect(clues()['waits for']).toEqual([
@@ -94,10 +95,10 @@ it('names a subscription whose connection has closed, until its program restarts
   ann.query(db, 'listen jobs');
   expect(clues('other')).toEqual({});
   ann.kernel.ports.established.pop();
-  expect([clues('other'), clues('other', 'always')]).toEqual([
-    { lost: [expect.stringMatching(/^ann sent listen jobs on a connection to db/)] },
-    {},
-  ]);
+  expect(clues('other')).toEqual({
+    lost: [expect.stringMatching(/^ann sent listen jobs on a connection to db/)],
+  });
+  expect(clues('other', 'always')).toEqual({});
   world.start(ANN);
   expect(clues('other')).toEqual({});
 });
@@ -132,9 +133,11 @@ it('shows the most frequent recent error, or else the last one of the stuck prog
   log(ANN, 'error', 'bad', 'bad', 'bad', 'gave up\nfor good');
   log(BOB, 'warn', 'job 1 is slow', 'job a2-f is slow', 'job 33 is slow', 'job ff4 is slow');
   log(ANN, 'info', 'ok', 'ok', 'ok', 'ok', 'ok');
-  expect([clues()['repeats'], clues()['error log']]).toEqual([['4 × bob logs: job ff4 is slow'], undefined]);
+  expect(clues()['repeats']).toEqual(['4 × bob logs: job ff4 is slow']);
+  expect(clues()['error log']).toBeUndefined();
   world.at(30);
-  expect([clues()['repeats'], clues()['error log']]).toEqual([undefined, ['ann at 0:00: gave up']]);
+  expect(clues()['repeats']).toBeUndefined();
+  expect(clues()['error log']).toEqual(['ann at 0:00: gave up']);
   world.start(ANN);
   expect(clues()).not.toHaveProperty('error log');
 });
@@ -146,7 +149,8 @@ it('shows the last lines before a failed exit that is recent, or belongs to the 
   const lines = ['ann: three', 'ann: four', 'ann: Error', 'ann: cause'];
   expect(clues()['last log']).toEqual(lines);
   world.at(30);
-  expect([clues()['last log'], clues('other')['last log']]).toEqual([undefined, lines]);
+  expect(clues()['last log']).toBeUndefined();
+  expect(clues('other')['last log']).toEqual(lines);
 });
 
 it('shares nine lines among the goroutines of stuck programs, or gives them to the one that has crashed', () => {

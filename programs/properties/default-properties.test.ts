@@ -121,7 +121,7 @@ describe('answersInTheEnd', () => {
       requests: [{ at: 2 * SECOND, node: 'app', body: { call: 'ask' } }],
       span: { chaos: 115 * SECOND, recovery: 120 * SECOND },
     });
-    expect([violation, responses]).toEqual([null, [{ result: true }]]);
+    expect({ violation, responses }).toEqual({ violation: null, responses: [{ result: true }] });
   });
 
   it.each([

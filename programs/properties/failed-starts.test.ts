@@ -54,7 +54,8 @@ it.each<[string, (world: MockWorld) => unknown, boolean]>([
 ])('decides on a program that has run, and then %s', (_name, history, isViolated) => {
   const world = fail(new MockWorld(programsRestart), 1, undefined, 1);
   history(world);
-  expect([world.end().violation !== null, world.neverStarted.size]).toEqual([isViolated, 0]);
+  expect(world.end().violation !== null).toEqual(isViolated);
+  expect(world.neverStarted.size).toBe(0);
 });
 
 it('extends the run to a minute after the first failure that follows a fault', () => {
@@ -86,10 +87,11 @@ it.each<[string, (world: MockWorld) => unknown, number[]]>([
 ])('gives up at once, after 30 s or at the end if a new program fails %s', (_name, history, expected) => {
   const world = new MockWorld(programsRestart);
   history(world);
-  expect([
-    world.at(30).neverStarted.size,
-    world.at(32).neverStarted.size,
-    world.end().neverStarted.size,
-  ]).toEqual(expected);
+  const [atOnce, after30s, atEnd] = expected;
+  expect({
+    atOnce: world.at(30).neverStarted.size,
+    after30s: world.at(32).neverStarted.size,
+    atEnd: world.end().neverStarted.size,
+  }).toEqual({ atOnce, after30s, atEnd });
   expect(world.violation).toBeNull();
 });

@@ -53,9 +53,7 @@ it.each([
   if (stops) world.emit('onStop', ANN);
   world.note(ANN, { kind: 'operation-failed', id: 1 }, { kind: 'operation-ok', id: 1 });
   world.note(BOB, { kind: 'operation-ok', id: 1, output });
-  expect([world.exercised, world.violation?.seen, world.violation?.evidence]).toEqual([
-    1,
-    seen,
-    seen && [2, world.view.events],
-  ]);
+  expect(world.exercised).toBe(1);
+  expect(world.violation?.seen).toEqual(seen);
+  expect(world.violation?.evidence).toEqual(seen && [2, world.view.events]);
 });

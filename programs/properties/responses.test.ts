@@ -66,7 +66,8 @@ it.each([
   [{ error: 'EOF in HEADER' }, 'an error', false],
   [{ error: "no answer has had 'id' yet" }, 'not made', null],
 ])('the response %j counts as %s', (response, kind, served) => {
-  expect([responseKind(response), isServed(response)]).toEqual([kind, served]);
+  expect(responseKind(response)).toEqual(kind);
+  expect(isServed(response)).toEqual(served);
 });
 
 it.each<[field: string, request: object, response: unknown, exercised: number[], origin?: number]>([

@@ -57,14 +57,14 @@ describe('a silent connection', () => {
 
   it('does not extend the run if a heartbeat notices it in time', async () => {
     const { violated, warnings, virtualMicros, properties } = await outcomeOf(heartbeat(4));
-    expect([violated, warnings]).toEqual([undefined, []]);
+    expect({ violated, warnings }).toEqual({ violated: undefined, warnings: [] });
     expect(virtualMicros).toBeLessThan(2 * MINUTE);
     expect(properties.find(({ id }) => id === 'answers-in-the-end')?.status).toBe('held');
   });
 
   it('extends the run until a slow heartbeat has noticed it', async () => {
     const { violated, warnings, virtualMicros } = await outcomeOf(heartbeat(240), { faults: ['blackhole'] });
-    expect([violated, warnings]).toEqual([undefined, []]);
+    expect({ violated, warnings }).toEqual({ violated: undefined, warnings: [] });
     expect(Math.round(virtualMicros / MINUTE)).toBe(4);
   });
 
@@ -171,7 +171,8 @@ it.each([
     const { world } = silenced(isNamed);
     world.monitors[0].overtime?.(0);
     world.view.events += events;
-    expect([world.end().view.now, world.exercised]).toEqual([seconds * SECOND, Number(isNamed)]);
+    expect(world.end().view.now).toBe(seconds * SECOND);
+    expect(world.exercised).toEqual(Number(isNamed));
   },
 );
 
@@ -195,9 +196,7 @@ it.each([
     const excused = Object.entries(kinds).filter(([id, kind]) =>
       world.monitors[0].excuses?.({ id, kind }, {}),
     );
-    expect([excused.map(([id]) => id), excusesLiveness(world.worldView)]).toEqual([
-      expected,
-      expected.length > 0,
-    ]);
+    expect(excused.map(([id]) => id)).toEqual(expected);
+    expect(excusesLiveness(world.worldView)).toBe(expected.length > 0);
   },
 );

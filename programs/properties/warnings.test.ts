@@ -63,26 +63,29 @@ it.each([
 it('explains exits by an uncaught error, or else by the last logged one', () => {
   const world = new MockWorld(programRecords());
   const uncaught = { error: { message: 'thrown', place: null } };
-  expect([
-    world
+  expect({
+    cleanExitOrKill: world
       .note(BOB, START)
       .exit(BOB, 0)
       .note(ANN, START, error('old'))
       .exit(ANN, 137, { signal: 'SIGKILL' })
       .warnings(),
-    world.note(ANN, START).exit(ANN, 2).warnings(),
-    world.note(ANN, START, error('bad\n    at main (app.js:10:20)'), INFO).exit(ANN, 1).warnings(),
-    world.exit(ANN, 1, uncaught).exit(ANN, 1).warnings(),
-    world.exit(ANN, 1, uncaught).warnings(),
-    world.warnings({ violation: { property: 'no-crash' } }),
-  ]).toEqual([
-    undefined,
-    ['ann exited with: exit code 2'],
-    ['ann exited 2 times, last with: bad (app.js:10:20)'],
-    ['ann exited with an uncaught error: thrown'],
-    ['ann exited 2 times with an uncaught error, last: thrown'],
-    undefined,
-  ]);
+    exitCode: world.note(ANN, START).exit(ANN, 2).warnings(),
+    loggedError: world
+      .note(ANN, START, error('bad\n    at main (app.js:10:20)'), INFO)
+      .exit(ANN, 1)
+      .warnings(),
+    uncaughtOnce: world.exit(ANN, 1, uncaught).exit(ANN, 1).warnings(),
+    uncaughtTwice: world.exit(ANN, 1, uncaught).warnings(),
+    besideViolation: world.warnings({ violation: { property: 'no-crash' } }),
+  }).toEqual({
+    cleanExitOrKill: undefined,
+    exitCode: ['ann exited with: exit code 2'],
+    loggedError: ['ann exited 2 times, last with: bad (app.js:10:20)'],
+    uncaughtOnce: ['ann exited with an uncaught error: thrown'],
+    uncaughtTwice: ['ann exited 2 times with an uncaught error, last: thrown'],
+    besideViolation: undefined,
+  });
   expect(world.findings({ neverStarted: 'ann' })).toMatchObject({
     findings: [{ times: 2 }],
     programs: [
@@ -129,10 +132,10 @@ it('names an invariant whose last query could not run', () => {
     ...note,
     unavailable: { message: 'locked' },
   });
-  expect([world.warnings(), world.note(DB, note).warnings()]).toEqual([
-    ["the invariant 'it' could not be checked: locked"],
-    undefined,
-  ]);
+  expect({ whileUnavailable: world.warnings(), afterCheck: world.note(DB, note).warnings() }).toEqual({
+    whileUnavailable: ["the invariant 'it' could not be checked: locked"],
+    afterCheck: undefined,
+  });
 });
 
 it.each([
@@ -149,10 +152,10 @@ it.each([
     if (response !== undefined) respond(response);
   }
   world.at(40).emit('onEnd');
-  expect([
-    world.warnings({ properties: [{ id: 'other' }] })?.[0],
-    world.warnings({ properties: [{ id: 'answers-in-the-end' }] }),
-  ]).toEqual([text, undefined]);
+  expect({
+    withOtherProperty: world.warnings({ properties: [{ id: 'other' }] })?.[0],
+    withLivenessProperty: world.warnings({ properties: [{ id: 'answers-in-the-end' }] }),
+  }).toEqual({ withOtherProperty: text, withLivenessProperty: undefined });
 });
 
 it('counts the requests and connections that fail', () => {

@@ -167,7 +167,10 @@ it.each<[string, Record<string, Server>, [start: number, serviceTime: number, pr
   ],
 ])('measures a service that %s', async (_name, servers, expected) => {
   const { start, serviceTime, probes } = await calibrated(servers);
-  expect([start / MILLISECOND, Math.round(serviceTime / MILLISECOND), probes.length]).toEqual(expected);
+  const [startMs, serviceMs, probeCount] = expected;
+  expect(start / MILLISECOND).toBe(startMs);
+  expect(Math.round(serviceTime / MILLISECOND)).toBe(serviceMs);
+  expect(probes).toHaveLength(probeCount);
 });
 
 it('probes each kind of request before it repeats one, skips links, and merges the profiles', async () => {

@@ -62,5 +62,6 @@ it('a violation has no hint about the option state when the property tolerates a
     ],
   });
   const { violation } = await runSystem(system, 1);
-  expect([violation?.property, violation?.remedy]).toEqual(['there-is-a-seat', undefined]);
+  expect(violation?.property).toBe('there-is-a-seat');
+  expect(violation?.remedy).toBeUndefined();
 });

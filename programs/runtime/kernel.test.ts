@@ -56,7 +56,11 @@ it('holds outputs while the program is busy, and then handles faults first and t
     kernel.respond(1, null);
   };
   expect(step(100, 'a', work)).toBe('a, wake in 50');
-  expect([step(110, 'b'), step(120, 'c'), step(149, 'SIGTERM')]).toEqual(['', '', '']);
+  expect({ firstInput: step(110, 'b'), secondInput: step(120, 'c'), signal: step(149, 'SIGTERM') }).toEqual({
+    firstInput: '',
+    secondInput: '',
+    signal: '',
+  });
   expect(Array.from({ length: 5 }, () => step(150, 'wake'))).toEqual([
     'since 100, send, respond, wake in 0',
     'since 149, SIGTERM, wake in 0',
@@ -83,7 +87,10 @@ it.each([
       kernel.isCrashing = true;
       kernel.respond(1, null);
     };
-    expect([step(100, 'a', work), step(110, 'b')]).toEqual([first, second]);
+    expect({ whileWorking: step(100, 'a', work), atNextInput: step(110, 'b') }).toEqual({
+      whileWorking: first,
+      atNextInput: second,
+    });
   },
 );
 
@@ -91,11 +98,11 @@ it('checks the condition of a blocked program every 100 ms, and lets only SIGKIL
   const { kernel, step } = mockedKernel();
   let isReachable = false;
   kernel.waitUntil(() => isReachable);
-  expect([step(100, 'SIGTERM'), step(200, 'a'), step(100_100, 'wake')]).toEqual([
-    'wake in 100000',
-    '',
-    'wake in 100000',
-  ]);
+  expect({ signal: step(100, 'SIGTERM'), input: step(200, 'a'), check: step(100_100, 'wake') }).toEqual({
+    signal: 'wake in 100000',
+    input: '',
+    check: 'wake in 100000',
+  });
   isReachable = true;
   expect(step(200_100, 'wake')).toBe('since 100, SIGTERM, wake in 0');
   kernel.waitUntil(() => false);

@@ -228,7 +228,8 @@ describe('a misconfigured system of programs', () => {
       const { properties } = await runSystem(system, 1);
       return (properties.find(({ id }) => id === 'requests-answered')?.exercised ?? 0) > 0;
     };
-    expect([await isExercised('server'), await isExercised('servr')]).toEqual([true, false]);
+    expect(await isExercised('server')).toBe(true);
+    expect(await isExercised('servr')).toBe(false);
   });
 });
 

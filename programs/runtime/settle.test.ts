@@ -41,7 +41,8 @@ it.each([
   const run = Object.assign(fiveEvents(), { hasPrograms });
   const [ended, log] = [runToEnd(run), run.log];
   await ended;
-  expect([log, run.log]).toEqual([atOnce, '12~.34~.5']);
+  expect(log).toEqual(atOnce);
+  expect(run.log).toBe('12~.34~.5');
 });
 
 it.each<unknown>(['e', new Error('e')])('rejects with an error if the simulator throws %o', async (error) => {

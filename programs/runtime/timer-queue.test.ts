@@ -22,21 +22,12 @@ it('behaves like a list that is sorted by due time, and then by age', () => {
         list = list.filter(({ callback }) => callback !== null).sort((a, b) => a.due - b.due);
         const own = list.filter((timer) => timer.owner !== null);
         const referenced = own.filter((timer) => timer.owner !== UNREFERENCED).length;
-        expect([
-          queue.pending.length,
-          queue.owners.length,
-          queue.hasProgramTimers,
-          queue.keepsProgramAlive,
-          queue.hasCachedKeepAlive,
-          queue.nextDue,
-        ]).toEqual([
-          list.length,
-          referenced,
-          own.length > 0,
-          referenced > 0,
-          referenced > 0,
-          list[0]?.due ?? null,
-        ]);
+        expect(queue.pending).toHaveLength(list.length);
+        expect(queue.owners).toHaveLength(referenced);
+        expect(queue.hasProgramTimers).toBe(own.length > 0);
+        expect(queue.keepsProgramAlive).toBe(referenced > 0);
+        expect(queue.hasCachedKeepAlive).toBe(referenced > 0);
+        expect(queue.nextDue).toEqual(list[0]?.due ?? null);
       }
     }),
     { seed: 1, numRuns: 20 },

@@ -75,7 +75,8 @@ describe('a service', () => {
       await ask(URL, post(2));
       expect(await ask(URL, post(3))).toMatchObject({ status: 429, headers: { 'retry-after': '7' } });
       await world.sleep('7s');
-      expect([(await ask(URL, post(4))).status, (await ask(URL, post(5))).status]).toEqual([201, 429]);
+      expect((await ask(URL, post(4))).status).toBe(201);
+      expect((await ask(URL, post(5))).status).toBe(429);
       expect(world.state('api')).toEqual({ sent: [1, 2, 4] });
     });
   });

@@ -28,7 +28,10 @@ it('prefers its own host, idempotency key and refusal to those of an OpenAPI fil
     const send = async () =>
       (await ask('http://own.example/v2/parcels', post({}, { 'X-Idempotency-Key': 'k' }))).body;
     for (const id of ['par_001', 'par_002']) {
-      expect([await send(), await send()]).toMatchObject([{ id }, 'rateLimit']);
+      expect({ withinQuota: await send(), beyondQuota: await send() }).toMatchObject({
+        withinQuota: { id },
+        beyondQuota: 'rateLimit',
+      });
       await world.sleep('1s');
     }
   });

@@ -79,7 +79,10 @@ it('keeps an injected rate limit until its Retry-After time, or until the recove
     expect(notes[0]).toBe('rateLimit rejects POST /a for 2 s: other clients have used up the quota');
     service.faults.force('rateLimit');
     beginRecovery();
-    expect([send(), send()]).toEqual(['429 rateLimit retry-after 2', '200 2']);
+    expect({ forced: send(), next: send() }).toEqual({
+      forced: '429 rateLimit retry-after 2',
+      next: '200 2',
+    });
   }));
 
 it('has its whole quota again after exactly one period', () =>
@@ -87,7 +90,10 @@ it('has its whole quota again after exactly one period', () =>
     const { send } = counter(random, { quota: { requests: 1, per: 3 * SECOND } });
     for (const id of [1, 2]) {
       await world.sleep('3s');
-      expect([send(), send()]).toEqual([`200 ${id}`, '429 rateLimit retry-after 3']);
+      expect({ withinQuota: send(), beyondQuota: send() }).toEqual({
+        withinQuota: `200 ${id}`,
+        beyondQuota: '429 rateLimit retry-after 3',
+      });
     }
     expect(notes[0]).toBe('rejects POST /a for 3 s: the quota is used up');
   }));

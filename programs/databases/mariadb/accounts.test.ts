@@ -11,10 +11,8 @@ function sessionWith(...rows: object[]) {
 it('lets only root and Lockstep write to a read-only server', async () => {
   const session = sessionWith({ definer: 'a@b@10.%' });
   await createAccounts(session);
-  expect([await createMissingDefiners(session), await createMissingDefiners(sessionWith())]).toEqual([
-    true,
-    false,
-  ]);
+  expect(await createMissingDefiners(session)).toBe(true);
+  expect(await createMissingDefiners(sessionWith())).toBe(false);
   expect(session.statements.flatMap((each) => /^revoke .* from (.*)/.exec(each)?.[1] ?? [])).toEqual([
     "''@'%'",
     "'a@b'@'10.%'",

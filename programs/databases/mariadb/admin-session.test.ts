@@ -8,7 +8,8 @@ it('advances the clock until the server greets and responds, and reports what it
   server.onConnect = (connection) => (connection.isClosed = connection.number === 0);
   server.onTimer = () => server.connections[1]?.output.push(okPacket(7));
   const session = await AdminSession.open(server);
-  expect([await session.query('sleep'), server.connections.length]).toMatchObject([{ changed: 7 }, 2]);
+  expect(await session.query('sleep')).toMatchObject({ changed: 7 });
+  expect(server.connections).toHaveLength(2);
   await session.execute('do');
   await expect(session.execute('fail')).rejects.toThrow("rejects 'fail': no");
   await expect(session.selectRows('fail')).rejects.toThrow(/: no$/);

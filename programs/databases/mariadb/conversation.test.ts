@@ -41,37 +41,93 @@ it('follows transactions through errors, waits and prepared statements', () => {
       actions.push([did.result ?? 'waits', of, did.then].filter(Boolean).join(', '));
     };
     for (const bytes of responses) expect(conversation.fromServer(bytes, trace)).toEqual(bytes);
-    return [statement, ...actions, conversation.isInTransaction, conversation.takeError()];
+    return {
+      statement,
+      actions,
+      isInTransaction: conversation.isInTransaction,
+      error: conversation.takeError(),
+    };
   };
-  expect([
-    exchange('\x03drop table a', okPacket()),
-    exchange('\x16bad', errorPacket(1064, 'syntax')),
-    exchange('\x16delete from a', packets(1, '\0\x07\0\0\0\0\0\0\0')),
-    exchange('\x17\x07\0\0\0', nothing, nothing, okPacket(2, 1)),
-    exchange('\x03create temporary table b', okPacket(0, 1)),
+  expect(exchange('\x03drop table a', okPacket())).toEqual({
+    statement: 'drop table a',
+    actions: ['DROP'],
+    isInTransaction: false,
+    error: null,
+  });
+  expect(exchange('\x16bad', errorPacket(1064, 'syntax'))).toEqual({
+    statement: null,
+    actions: ['the error 1064: syntax'],
+    isInTransaction: false,
+    error: 'syntax',
+  });
+  expect(exchange('\x16delete from a', packets(1, '\0\x07\0\0\0\0\0\0\0'))).toEqual({
+    statement: null,
+    actions: [],
+    isInTransaction: false,
+    error: null,
+  });
+  expect(exchange('\x17\x07\0\0\0', nothing, nothing, okPacket(2, 1))).toEqual({
+    statement: 'delete from a',
+    actions: ['waits', 'DELETE 2, transaction 1'],
+    isInTransaction: true,
+    error: null,
+  });
+  expect(exchange('\x03create temporary table b', okPacket(0, 1))).toEqual({
+    statement: 'create temporary table b',
+    actions: ['CREATE, transaction 1'],
+    isInTransaction: true,
+    error: null,
+  });
+  expect(
     exchange('\x03select sleep (1)', nothing, resultSet('\xfe\0\0\x01\0', '\x010', '\xfe\0\0\x01\0')),
-    exchange('\x03select 1', errorPacket(1205, 'timeout')),
-    exchange('\x03drop table a', errorPacket(1213, 'deadlock')),
-    exchange('\x03select 1', resultSet('\xfe\0\0\x01\0\0\0')),
-    exchange('\x0e', okPacket()),
-    exchange('\x03 commit -- drop', okPacket()),
-    exchange('\x03begin', okPacket(0, 1)),
-    exchange('\x1f', okPacket()),
-  ]).toEqual([
-    ['drop table a', 'DROP', false, null],
-    [null, 'the error 1064: syntax', false, 'syntax'],
-    [null, false, null],
-    ['delete from a', 'waits', 'DELETE 2, transaction 1', true, null],
-    ['create temporary table b', 'CREATE, transaction 1', true, null],
-    ['select sleep (1)', '1 row: 0, transaction 1', true, null],
-    ['select 1', 'the error 1205: timeout, transaction 1', true, 'timeout'],
-    ['drop table a', 'the error 1213: deadlock, transaction 1, ends', false, 'deadlock'],
-    ['select 1', '0 rows, transaction 2', true, null],
-    [null, true, null],
-    [' commit -- drop', 'COMMIT, transaction 2, ends', false, null],
-    ['begin', 'BEGIN, transaction 3', true, null],
-    [null, false, null],
-  ]);
+  ).toEqual({
+    statement: 'select sleep (1)',
+    actions: ['1 row: 0, transaction 1'],
+    isInTransaction: true,
+    error: null,
+  });
+  expect(exchange('\x03select 1', errorPacket(1205, 'timeout'))).toEqual({
+    statement: 'select 1',
+    actions: ['the error 1205: timeout, transaction 1'],
+    isInTransaction: true,
+    error: 'timeout',
+  });
+  expect(exchange('\x03drop table a', errorPacket(1213, 'deadlock'))).toEqual({
+    statement: 'drop table a',
+    actions: ['the error 1213: deadlock, transaction 1, ends'],
+    isInTransaction: false,
+    error: 'deadlock',
+  });
+  expect(exchange('\x03select 1', resultSet('\xfe\0\0\x01\0\0\0'))).toEqual({
+    statement: 'select 1',
+    actions: ['0 rows, transaction 2'],
+    isInTransaction: true,
+    error: null,
+  });
+  expect(exchange('\x0e', okPacket())).toEqual({
+    statement: null,
+    actions: [],
+    isInTransaction: true,
+    error: null,
+  });
+  expect(exchange('\x03 commit -- drop', okPacket())).toEqual({
+    statement: ' commit -- drop',
+    actions: ['COMMIT, transaction 2, ends'],
+    isInTransaction: false,
+    error: null,
+  });
+  expect(exchange('\x03begin', okPacket(0, 1))).toEqual({
+    statement: 'begin',
+    actions: ['BEGIN, transaction 3'],
+    isInTransaction: true,
+    error: null,
+  });
+  expect(exchange('\x1f', okPacket())).toEqual({
+    statement: null,
+    actions: [],
+    isInTransaction: false,
+    error: null,
+  });
 });
 
 it('hides TLS and passwords from the server, and its random challenges from the client', () => {
@@ -94,20 +150,16 @@ it('hides TLS and passwords from the server, and its random challenges from the 
     packets(3, `\xfemethod\0${'s'.repeat(20)}\0`),
   );
   expect(conversation.fromClient(packets(4, withoutTls))).toEqual({ passed: packets(3, '') });
-  expect([fromServer(packets(4, '\0\0\0\x02')), conversation.isLoggedIn]).toEqual([
-    packets(5, '\0\0\0\x02'),
-    true,
-  ]);
+  expect(fromServer(packets(4, '\0\0\0\x02'))).toEqual(packets(5, '\0\0\0\x02'));
+  expect(conversation.isLoggedIn).toBe(true);
 
   expect(conversation.fromClient(packets(0, '\x11bob\0\x02pwdb\0'))).toEqual({
     passed: packets(0, '\x11bob\0\0db\0'),
     user: 'bob',
   });
   expect(conversation.isLoggedIn).toBe(false);
-  expect([fromServer(errorPacket(1045, 'denied')), conversation.isLoggedIn]).toEqual([
-    errorPacket(1045, 'denied'),
-    true,
-  ]);
+  expect(fromServer(errorPacket(1045, 'denied'))).toEqual(errorPacket(1045, 'denied'));
+  expect(conversation.isLoggedIn).toBe(true);
 });
 
 it('passes on truncated packets and the later parts of a long command as they are', () => {
@@ -119,12 +171,11 @@ it('passes on truncated packets and the later parts of a long command as they ar
     packets(1, '\x11a\0\x01b', '\x03a'),
     packets(0, '\x17\0\0\0'),
     packets(0, '\x0e\x08'.padEnd(32)),
-  ])
-    expect([conversation.fromClient(bytes), conversation.isLoggedIn, conversation.statement]).toEqual([
-      { passed: bytes },
-      true,
-      null,
-    ]);
+  ]) {
+    expect(conversation.fromClient(bytes)).toEqual({ passed: bytes });
+    expect(conversation.isLoggedIn).toBe(true);
+    expect(conversation.statement).toBeNull();
+  }
 });
 
 it('traces the text of a statement only if it was prepared', () => {

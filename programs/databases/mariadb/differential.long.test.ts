@@ -10,5 +10,5 @@ it('agrees with a real server on 2,000 random scripts', { timeout: 3_600_000 }, 
     `${import.meta.dirname}/../shared/testing/session-steps.mjs`,
   );
   const count = await expectSameAsRealServer(MARIADB, 2_000, freshSeed());
-  expect([count('still blocked'), count('crash')]).not.toContain(0);
+  for (const text of ['still blocked', 'crash']) expect(count(text), text).not.toBe(0);
 });

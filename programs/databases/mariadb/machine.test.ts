@@ -46,35 +46,33 @@ it('seeds a session once, follows its activity, and hides the real data director
   const { program, server, admin, connect } = await started();
   program.kernel.random.int = (_low, high) => high;
   const { session, send } = await connect();
-  const after = async (statement: string) => [
-    await send(encodeQuery(statement)),
-    session?.activity,
-    session?.error,
-  ];
+  const after = async (statement: string) => ({
+    response: await send(encodeQuery(statement)),
+    activity: session?.activity,
+    error: session?.error,
+  });
   const masked = '////////var/lib/mysql '.repeat(2);
-  expect([
-    await after('begin'),
-    await after('fail'),
-    await after('sleep(1)'),
-    await after('sleep  (1)'),
-  ]).toEqual([
-    [okPacket(0, 1), 'idle', null],
-    [errorPacket(1, masked), 'idle', masked],
-    [NOTHING, 'working', null],
-    [NOTHING, 'working', null],
-  ]);
+  expect({
+    begun: await after('begin'),
+    failed: await after('fail'),
+    sleeping: await after('sleep(1)'),
+    sleepingWithSpaces: await after('sleep  (1)'),
+  }).toEqual({
+    begun: { response: okPacket(0, 1), activity: 'idle', error: null },
+    failed: { response: errorPacket(1, masked), activity: 'idle', error: masked },
+    sleeping: { response: NOTHING, activity: 'working', error: null },
+    sleepingWithSpaces: { response: NOTHING, activity: 'working', error: null },
+  });
   server.connections[0].output.push(resultSet());
-  expect(await after('lock')).toEqual([resultSet(), 'waits for a lock', null]);
+  expect(await after('lock')).toEqual({ response: resultSet(), activity: 'waits for a lock', error: null });
   expect(server.received.slice(1, 4)).toEqual([
     '\x03set rand_seed1 = 1073741822, rand_seed2 = 1073741822',
     '\x03begin',
     '\x03fail',
   ]);
-  expect([
-    program.actions[0].of,
-    admin.selectRows.mock.calls.length,
-    sessionsOf(program)?.errors.size,
-  ]).toEqual(['transaction 1', 1, 1]);
+  expect(program.actions[0].of).toBe('transaction 1');
+  expect(admin.selectRows).toHaveBeenCalledTimes(1);
+  expect(sessionsOf(program)?.errors.size).toBe(1);
 });
 
 it('responds in order after a delay, and checks invariants only after responses and disconnects', async () => {
@@ -84,22 +82,23 @@ it('responds in order after a delay, and checks invariants only after responses 
   program.kernel.out['profile'] = { statementLatency: [30, 30] };
   check.mockClear();
   for (const statement of ['a', 'b', 'lock']) await ann.send(encodeQuery(statement), 0);
-  expect([program.delays, check.mock.calls.length]).toEqual([[130, 131], 2]);
+  expect(program.delays).toEqual([130, 131]);
+  expect(check).toHaveBeenCalledTimes(2);
   ann.socket.destroy();
   await program.advance(1000);
-  expect([ann.socket.written, server.events.at(-1), check.mock.calls.length]).toEqual([
-    [],
-    'disconnect 0',
-    3,
-  ]);
+  expect(ann.socket.written).toEqual([]);
+  expect(server.events.at(-1)).toBe('disconnect 0');
+  expect(check).toHaveBeenCalledTimes(3);
   for (const delay of [700, 500]) {
     server.rounds.due = clockOf(program) + delay;
     await bob.send(encodeQuery('lock'), 0);
   }
-  expect([program.delays, bob.socket.state]).toEqual([[500], 'open']);
+  expect(program.delays).toEqual([500]);
+  expect(bob.socket.state).toBe('open');
   server.connections[1].isClosed = true;
   await program.advance(1000);
-  expect([bob.socket.written, bob.socket.state]).toEqual([[], 'ended']);
+  expect(bob.socket.written).toEqual([]);
+  expect(bob.socket.state).toBe('ended');
   await bob.send(encodeQuery('lock'), 0);
   expect(program.delays).toEqual([]);
 });
@@ -125,7 +124,8 @@ it("runs an administrator's statement in another database, and returns to its ow
   const { program, admin } = await started();
   for (const bytes of [okPacket(), resultSet('\x015', '\xfe\0\0\0\0'), errorPacket(1, 'no')])
     admin.query.mockReturnValueOnce(parseResponse(parsePackets(bytes).packets));
-  expect([await program.admin.query('a'), await program.admin.query('b')]).toEqual([[], [{ n: 5 }]]);
+  expect(await program.admin.query('a')).toEqual([]);
+  expect(await program.admin.query('b')).toEqual([{ n: 5 }]);
   await expect(program.admin.query('c', 'other')).rejects.toThrow(/^no$/);
   expect(admin.execute.mock.calls).toEqual([['use `other`'], ['use `shop`']]);
 });

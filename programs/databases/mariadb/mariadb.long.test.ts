@@ -186,7 +186,8 @@ it('gives the same run for a seed, with deadlocks and crashes', { timeout: 600_0
   const system = bank(true);
   for (let seed = 1; seed <= 6; seed += 1) {
     const [first, second] = [await runSystem(system, seed), await runSystem(system, seed)];
-    expect([first.violation, second.hash]).toEqual([null, first.hash]);
+    expect(first.violation).toBeNull();
+    expect(second.hash).toEqual(first.hash);
   }
 });
 

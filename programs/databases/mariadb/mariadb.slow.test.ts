@@ -55,15 +55,11 @@ it('serves sessions on the virtual clock, keeps their commits through crashes, a
       ]);
 
       // Accounts have their privileges, and only root writes to a read-only server.
-      expect([await reader('select * from doubled'), await reader('delete from accounts')]).toEqual([
-        [{ n: 6 }],
-        'error 1142',
-      ]);
+      expect(await reader('select * from doubled')).toEqual([{ n: 6 }]);
+      expect(await reader('delete from accounts')).toBe('error 1142');
       await root('set global read_only = 1');
-      expect([await ann('delete from transfers'), await root('delete from transfers')]).toEqual([
-        'error 1290',
-        1,
-      ]);
+      expect(await ann('delete from transfers')).toBe('error 1290');
+      expect(await root('delete from transfers')).toBe(1);
       await root('set global read_only = 0');
 
       // A wait for a lock ends with its timeout, or when the holder disconnects.
@@ -72,15 +68,14 @@ it('serves sessions on the virtual clock, keeps their commits through crashes, a
       await ann('update accounts set balance = 0');
       await bob('set innodb_lock_wait_timeout = 2');
       const before = world.now;
-      expect([await bob(payIn), Math.round((world.now - before) / SECOND), world.state('db')]).toEqual([
-        'error 1205',
-        2,
-        [{ balance: 100 }],
-      ]);
+      expect(await bob(payIn)).toBe('error 1205');
+      expect(Math.round((world.now - before) / SECOND)).toBe(2);
+      expect(world.state('db')).toEqual([{ balance: 100 }]);
       const waiting = bob(payIn);
       await world.sleep(500);
       socket.destroy();
-      expect([await waiting, world.state('db')]).toEqual([1, [{ balance: 105 }]]);
+      expect(await waiting).toBe(1);
+      expect(world.state('db')).toEqual([{ balance: 105 }]);
 
       // The state of a locked table stays as it was.
       await bob('lock tables accounts write');
@@ -169,7 +164,8 @@ it('has a test server whose snapshots restore every kind of value', async () => 
     { id: '2', name: null, flags: null, ratio: null },
   ]);
   expect(contents.schema.match(/(?<=CREATE TABLE )\S+/g)).toEqual(['`accounts`', '`it``s`', '`transfers`']);
-  expect([await snapshot(), server.isInTransaction]).toEqual([contents, false]);
+  expect(await snapshot()).toEqual(contents);
+  expect(server.isInTransaction).toBe(false);
   await query('do 1');
   expect(await snapshot()).toBe(contents);
   await query('delete from `it``s`');

@@ -35,10 +35,8 @@ it('starts its server five seconds early, and keeps it through a kill', () =>
       'now',
       expect.closeTo(Date.UTC(2026, 0, 1, 11, 59, 55) * 1000, -6),
     );
-    expect([
-      server.start.mock.calls.length,
-      server.events.includes('killed'),
-      world.state('db'),
-      db.isDatabase,
-    ]).toEqual([2, false, {}, true]);
+    expect(server.start).toHaveBeenCalledTimes(2);
+    expect(server.events).not.toContain('killed');
+    expect(world.state('db')).toEqual({});
+    expect(db.isDatabase).toBe(true);
   }));

@@ -25,13 +25,13 @@ function accepted() {
 
 it('redirects a login without its password, seeds the session, and reports its requests', async () => {
   const { server, client, requests, target, send } = accepted();
-  expect([
-    await send(packets(1, `${HEAD}ann\0\x02pwdev\0`)),
-    await send(packets(3, '\x03pw')),
-    await send(packets(0, '\x16a'), packets(0, '\x17b')),
-    await send(packets(0, '\x03c')),
-    await send(packets(0, '\x01')),
-  ]).toEqual([false, false, true, true, false]);
+  expect({
+    login: await send(packets(1, `${HEAD}ann\0\x02pwdev\0`)),
+    password: await send(packets(3, '\x03pw')),
+    preparedStatement: await send(packets(0, '\x16a'), packets(0, '\x17b')),
+    query: await send(packets(0, '\x03c')),
+    quit: await send(packets(0, '\x01')),
+  }).toEqual({ login: false, password: false, preparedStatement: true, query: true, quit: false });
   expect(requests).toEqual(['\x16a', '\x17b', '\x03c']);
   expect(server.received).toEqual([
     `${HEAD}ann\0\0shop\0`,
@@ -40,13 +40,16 @@ it('redirects a login without its password, seeds the session, and reports its r
     ...requests,
     '\x01',
   ]);
-  expect([client.take().length / okPacket().length, client.state]).toEqual([6, 'open']);
+  expect(client.take().length / okPacket().length).toBe(6);
+  expect(client.state).toBe('open');
   server.connections[0].isClosed = true;
   await send();
-  expect([client.state, await target.finish()]).toEqual(['ended', false]);
+  expect(client.state).toBe('ended');
+  expect(await target.finish()).toBe(false);
   client.destroy();
   await send(packets(0, '\x03late'));
-  expect([await target.finish(), server.events.slice(1)]).toEqual([false, ['disconnect 0']]);
+  expect(await target.finish()).toBe(false);
+  expect(server.events.slice(1)).toEqual(['disconnect 0']);
 });
 
 it('advances the clock of the server as long as a statement waits', async () => {
@@ -58,7 +61,8 @@ it('advances the clock of the server as long as a statement waits', async () => 
   await vi.waitUntil(() => rows.length === 0, { timeout: 60_000, interval: 1 });
   await target.finish();
   rows.push({});
-  expect([await target.finish(), onTimer.mock.calls.length]).toEqual([true, 2]);
+  expect(await target.finish()).toBe(true);
+  expect(onTimer).toHaveBeenCalledTimes(2);
 });
 
 it('disconnects its clients when the server fails, and reports the first error', async () => {
@@ -67,5 +71,6 @@ it('disconnects its clients when the server fails, and reports the first error',
   await send(packets(1, HEAD));
   target.accept(new MockSocket(), vi.fn());
   await expect(target.finish()).rejects.toThrow('exited');
-  expect([client.state, server.connections.length]).toEqual(['destroyed', 1]);
+  expect(client.state).toBe('destroyed');
+  expect(server.connections).toHaveLength(1);
 });

@@ -17,11 +17,12 @@ it('keeps the last state while a table is locked or missing, and notes why', asy
   for (const [code, cause] of [
     [1205, 'locked'],
     [1146, 'missing'],
-  ] as const)
-    expect([await watched.check(responding(errorPacket(code, ''))), watched.rows]).toMatchObject([
-      [{ unavailable: { cause } }],
-      rows,
+  ] as const) {
+    expect(await watched.check(responding(errorPacket(code, '')))).toMatchObject([
+      { unavailable: { cause } },
     ]);
+    expect(watched.rows).toMatchObject(rows);
+  }
 });
 
 it.each([

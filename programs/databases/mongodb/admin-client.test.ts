@@ -8,15 +8,11 @@ it('keeps its connection until a command has waited for its whole timeout', asyn
   server.respond = ({ find, $db }) => (find === undefined ? { ok: 1, $db } : null);
 
   expect(await admin.runCommand({ ping: 1 })).toEqual({ ok: 1, $db: 'admin' });
-  expect([await admin.request({ find: 'a' }, 30_000), admin.leadOver(start), server.connections]).toEqual([
-    null,
-    30_000,
-    1,
-  ]);
-  expect([await admin.request({ ping: 1, $db: 'shop' }), server.connections]).toEqual([
-    { ok: 1, $db: 'shop' },
-    2,
-  ]);
+  expect(await admin.request({ find: 'a' }, 30_000)).toBeNull();
+  expect(admin.leadOver(start)).toBe(30_000);
+  expect(server.connections).toBe(1);
+  expect(await admin.request({ ping: 1, $db: 'shop' })).toEqual({ ok: 1, $db: 'shop' });
+  expect(server.connections).toBe(2);
 });
 
 it('reports a rejected command, and a server that does not listen within a minute', async () => {

@@ -93,7 +93,8 @@ it.each([
   ]);
   bytes.writeInt32LE(bytes.length);
   bytes.writeInt32LE(operation, 12);
-  expect([parseMessage(bytes)?.body, expectsResponse(bytes)]).toEqual([body, hasResponse]);
+  expect(parseMessage(bytes)?.body).toEqual(body);
+  expect(expectsResponse(bytes)).toEqual(hasResponse);
 });
 
 it('takes at least a header from a stream, whatever length that states', () => {

@@ -85,7 +85,8 @@ it('gives the same run for a seed, with faults', { timeout: 600_000 }, async () 
   const system = signUps(true);
   for (let seed = 1; seed <= 3; seed += 1) {
     const [first, second] = [await runSystem(system, seed), await runSystem(system, seed)];
-    expect([first.violation, second.hash]).toEqual([null, first.hash]);
+    expect(first.violation).toBeNull();
+    expect(second.hash).toEqual(first.hash);
   }
 });
 

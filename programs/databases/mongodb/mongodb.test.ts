@@ -53,7 +53,9 @@ it('starts a single server three seconds early, and waits until it is the primar
     await world.start('docs', mongodb());
     await world.sleep('5s');
     const [server, node] = [created[1].server, created[1].node];
-    expect([server.commands.length, node.admin?.kind, world.state('docs')]).toEqual([2, 'mongodb', {}]);
+    expect(server.commands).toHaveLength(2);
+    expect(node.admin?.kind).toBe('mongodb');
+    expect(world.state('docs')).toEqual({});
     expect(server.now).toBeCloseTo(Date.UTC(2026, 0, 1, 11, 59, 57) * 1000, -6);
   }));
 
@@ -70,10 +72,8 @@ it('lets the first member try ten times to become the primary, but not after a r
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
   });
   await runProgram(system, 1, [{ at: 10 * SECOND, fault: { kind: 'crash', node: 'm0', for: SECOND } }]);
-  expect([Object.fromEntries(attempts()), created.flatMap(({ node }) => node.admin ?? [])]).toEqual([
-    { template: 0, m0: 8, m1: 0 },
-    [],
-  ]);
+  expect(Object.fromEntries(attempts())).toEqual({ template: 0, m0: 8, m1: 0 });
+  expect(created.flatMap(({ node }) => node.admin ?? [])).toEqual([]);
 });
 
 it.each([

@@ -55,11 +55,9 @@ it('initiates its replica set, and creates users once it is the primary', async 
 
 it('reads the collections again only after a response to a client, or after a failure', async () => {
   const { server, commands, commandLine, responses } = await started({});
-  expect([commands.length, commandLine.includes('--replSet'), server.isInTransaction]).toEqual([
-    1,
-    false,
-    false,
-  ]);
+  expect(commands).toHaveLength(1);
+  expect(commandLine).not.toContain('--replSet');
+  expect(server.isInTransaction).toBe(false);
   const { Long, BSONRegExp } = bson();
   const cursor = (...firstBatch: object[]) => ({ cursor: { id: Long.ZERO, firstBatch } });
   const tables = async () => (await server.snapshot())().tables;
@@ -69,7 +67,7 @@ it('reads the collections again only after a response to a client, or after a fa
     cursor({ r: new BSONRegExp('a', 'x') }),
   );
   const first = { 'shop.a': '[{"r":{"$regularExpression":{"pattern":"a","options":"x"}}}]' };
-  expect([await tables(), await tables()]).toEqual([first, first]);
+  expect({ read: await tables(), cached: await tables() }).toEqual({ read: first, cached: first });
   expect(commands[1]).toEqual({ listDatabases: 1, nameOnly: true, $db: 'admin' });
   const client = await connectTo(server);
   client.write(encodeCommand({ dropDatabase: 1 }));

@@ -26,10 +26,8 @@ it.each([
       await commits.scheduleFlush((work) => void work());
       await commits.scheduleFlush((work) => void work());
       await program.advance(600_000);
-      expect([server.holdCommits.mock.calls.length, server.flush.mock.calls.length]).toEqual([
-        count,
-        count * flushes,
-      ]);
+      expect(server.holdCommits).toHaveBeenCalledTimes(count);
+      expect(server.flush).toHaveBeenCalledTimes(count * flushes);
     }
   },
 );

@@ -19,9 +19,13 @@ it('returns the first value of each result, or throws', async () => {
   );
   const backend = await backendWith(wire('K\0\0\0\x07'), ...rows, wire('Z'), wire('N', 'EMno\0', 'Z'));
   while (backend.messages.length === 0) await backend.waitForData(1000);
-  expect([backend.pid, backend.isReady, await backend.isReadyWithin(0)]).toEqual([7, false, false]);
-  for (const value of ['a', '', null, null])
-    expect([await backend.query(''), backend.isReady]).toEqual([value, true]);
+  expect(backend.pid).toBe(7);
+  expect(backend.isReady).toBe(false);
+  expect(await backend.isReadyWithin(0)).toBe(false);
+  for (const value of ['a', '', null, null]) {
+    expect(await backend.query('')).toEqual(value);
+    expect(backend.isReady).toBe(true);
+  }
   await expect(backend.query('')).rejects.toThrow(/^no$/);
   await expect(backend.query('')).rejects.toThrow('has exited');
   expect(backend.isReady).toBe(false);

@@ -4,5 +4,5 @@ import { POSTGRES } from './testing/differential.ts';
 
 it('agrees with a real server on 2,000 random scripts', { timeout: 3_600_000 }, async () => {
   const count = await expectSameAsRealServer(POSTGRES, 2_000, freshSeed());
-  expect([count('still blocked'), count('crash')]).not.toContain(0);
+  for (const text of ['still blocked', 'crash']) expect(count(text), text).not.toBe(0);
 });

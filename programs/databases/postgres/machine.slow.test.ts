@@ -59,12 +59,10 @@ it('responds to the packets before a login without starting the server', async (
   };
   const silent = await connect(Buffer.of(0));
   sessionsOf(program)?.terminateOne();
-  expect([
-    await outcomeOf(REQUEST.tls),
-    await outcomeOf(REQUEST.gssapi),
-    await outcomeOf(1),
-    await outcomeOf(REQUEST.cancel, 9, 0),
-  ]).toEqual(['S open', 'N open', ' ended', ' ended']);
+  expect(await outcomeOf(REQUEST.tls)).toBe('S open');
+  expect(await outcomeOf(REQUEST.gssapi)).toBe('N open');
+  expect(await outcomeOf(1)).toBe(' ended');
+  expect(await outcomeOf(REQUEST.cancel, 9, 0)).toBe(' ended');
   for (const [hasRealTls, outcome] of [
     [true, 'N open'],
     [undefined, 'S open'],
@@ -73,7 +71,9 @@ it('responds to the packets before a login without starting the server', async (
     expect(await outcomeOf(REQUEST.tls)).toBe(outcome);
   }
   await machine.crash();
-  expect([silent.state, data.server, program.expiries()]).toEqual(['ended', null, []]);
+  expect(silent.state).toBe('ended');
+  expect(data.server).toBeNull();
+  expect(program.expiries()).toEqual([]);
 });
 
 it('tracks sessions that wait for a lock or sleep, and cancels only the one that is named', async () => {
@@ -94,12 +94,11 @@ it('tracks sessions that wait for a lock or sleep, and cancels only the one that
   expect(program.actions.filter(({ did }) => (did as StatementAction).then === 'waits')).toHaveLength(1);
   expect(program.expiries()).toMatchObject([{ kind: 'timeout', due: wakesAt }]);
   await ann.cancel();
-  expect([(await bob.cancel()).state, await bob.received(), await ann.received()]).toEqual([
-    'ended',
-    [CANCELED],
-    [],
-  ]);
-  expect([await eve.received(100 * SECOND), program.delays]).toEqual([['1 row: 1'], []]);
+  expect((await bob.cancel()).state).toBe('ended');
+  expect(await bob.received()).toEqual([CANCELED]);
+  expect(await ann.received()).toEqual([]);
+  expect(await eve.received(100 * SECOND)).toEqual(['1 row: 1']);
+  expect(program.delays).toEqual([]);
 
   // A session that says goodbye releases its locks, and one that is terminated learns why.
   await bob.query('select 1 from pg_advisory_lock(1)', 'listen news');
@@ -108,7 +107,8 @@ it('tracks sessions that wait for a lock or sleep, and cancels only the one that
   await eve.query('notify news');
   expect(new MessageReader().take(bob.socket.take()).map(({ kind }) => kind)).toEqual(['A']);
   bob.session?.terminate();
-  expect([await bob.received(), bob.socket.state]).toEqual([[TERMINATED], 'ended']);
+  expect(await bob.received()).toEqual([TERMINATED]);
+  expect(bob.socket.state).toBe('ended');
   bob.session?.terminate();
   await program.advance();
   expect(Math.min(...program.delays)).toBeGreaterThan(SECOND);
@@ -121,14 +121,14 @@ it('lets statements take time, in which they can be canceled but do not time out
   const { program, logIn } = started();
   const [bob, ann] = [await logIn(), await logIn()];
   program.kernel.out['profile'] = { statementLatency: [SECOND, SECOND] };
-  expect([await ann.query('begin', 'select 1', 'rollback'), await ann.received(SECOND)]).toEqual([
-    ['BEGIN'],
-    ['1 row: 1', 'ROLLBACK'],
-  ]);
+  expect(await ann.query('begin', 'select 1', 'rollback')).toEqual(['BEGIN']);
+  expect(await ann.received(SECOND)).toEqual(['1 row: 1', 'ROLLBACK']);
   program.kernel.random.chance = () => true;
   const request = await ann.cancel();
-  expect([request.state, request.allowHalfOpen]).toEqual(['open', true]);
-  expect([await ann.query('select 2'), request.state]).toEqual([[CANCELED], 'ended']);
+  expect(request.state).toBe('open');
+  expect(request.allowHalfOpen).toBe(true);
+  expect(await ann.query('select 2')).toEqual([CANCELED]);
+  expect(request.state).toBe('ended');
   await bob.query('set idle_in_transaction_session_timeout = 500', 'begin', 'select 3', 'commit');
   expect(await bob.received(SECOND)).toEqual(['1 row: 3', 'COMMIT']);
   await ann.query('create table t (n int)', 'insert into t values (4)');
@@ -144,22 +144,18 @@ it('applies the keep-alive settings of a login, a statement and a role', async (
     'set tcp_keepalives_idle = 5; select 1 / 0',
     'alter role shop set tcp_keepalives_count = 6',
   );
-  expect([ann.socket.keepAlive, (await logIn()).socket.keepAlive]).toEqual([
-    { ...SYSTEM_KEEP_ALIVE, count: 3, idle: 4 * SECOND },
-    { ...SYSTEM_KEEP_ALIVE, count: 6 },
-  ]);
+  expect(ann.socket.keepAlive).toEqual({ ...SYSTEM_KEEP_ALIVE, count: 3, idle: 4 * SECOND });
+  expect((await logIn()).socket.keepAlive).toEqual({ ...SYSTEM_KEEP_ALIVE, count: 6 });
 
   // The administrator has a session in each database, which never waits for a lock.
   const query = program.admin.query.bind(program.admin);
   const valueOf = async (statement: string, database?: string) =>
     (await query(statement, database))[0]['value'];
-  expect([
-    await valueOf("set a.b = ''"),
-    await valueOf('select current_database()', 'template1'),
-    await valueOf('show a.b'),
-    await valueOf('select null'),
-    await program.admin.otherDatabases(),
-  ]).toEqual([null, 'template1', '', null, []]);
+  expect(await valueOf("set a.b = ''")).toBeNull();
+  expect(await valueOf('select current_database()', 'template1')).toBe('template1');
+  expect(await valueOf('show a.b')).toBe('');
+  expect(await valueOf('select null')).toBeNull();
+  expect(await program.admin.otherDatabases()).toEqual([]);
   await ann.query('select pg_advisory_lock(1)');
   await expect(query('select pg_advisory_lock(1)')).rejects.toThrow('canceling statement');
   await expect(query('select pg_terminate_backend(pg_backend_pid())')).rejects.toThrow(
@@ -186,10 +182,10 @@ it('checks invariants before a waiting session can undo a commit, and restarts t
   await ann.query('select pg_advisory_lock(1)');
   await bob.query('select pg_advisory_lock(2)');
   await machine.crash();
-  expect([
-    await program.admin.query("select count(*) from pg_locks where locktype = 'advisory'"),
-    restart.mock.calls,
-  ]).toEqual([[{ value: '0' }], []]);
+  expect(await program.admin.query("select count(*) from pg_locks where locktype = 'advisory'")).toEqual([
+    { value: '0' },
+  ]);
+  expect(restart).not.toHaveBeenCalled();
   await program.admin.query('create unlogged table u ()');
   await machine.crash();
   expect(restart).toHaveBeenCalledOnce();
@@ -220,9 +216,9 @@ it('completes the statement of a client that has left, and notices idle sessions
     'set idle_in_transaction_session_timeout = 500',
     'begin',
   );
-  expect([await eve.received(), await bob.received(SECOND)]).toEqual([
-    [TERMINATED],
-    [expect.stringContaining('idle-in-transaction')],
-  ]);
-  expect([eve.socket.state, bob.socket.state, program.delays]).toEqual(['ended', 'ended', []]);
+  expect(await eve.received()).toEqual([TERMINATED]);
+  expect(await bob.received(SECOND)).toEqual([expect.stringContaining('idle-in-transaction')]);
+  expect(eve.socket.state).toBe('ended');
+  expect(bob.socket.state).toBe('ended');
+  expect(program.delays).toEqual([]);
 });

@@ -23,5 +23,6 @@ it('passes pipelined requests on only when the server is idle', () => {
     [7, ['select']],
     [7, ['copy']],
   ]);
-  expect([observer.onRequest.mock.calls.length, observer.onIdle.mock.calls.length]).toEqual([7, 3]);
+  expect(observer.onRequest).toHaveBeenCalledTimes(7);
+  expect(observer.onIdle).toHaveBeenCalledTimes(3);
 });

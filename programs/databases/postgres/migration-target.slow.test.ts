@@ -22,7 +22,8 @@ it('gives its database the name that a migration uses while no other session is 
       expect(await client.query('select current_database()')).toBe(expected[at]);
       await logOut(client);
     }
-    expect([await target.finish(), server.database]).toEqual([false, 'shop']);
+    expect(await target.finish()).toBe(false);
+    expect(server.database).toBe('shop');
   }
   const client = await open('shop');
   expect(await client.query('select gen_random_uuid()')).not.toBe(

@@ -30,11 +30,9 @@ it('has a digest of its schema and its migration, in the release that it starts 
     ].map((options) => digestOf(options)),
   );
   expect(new Set(digests.filter((digest) => /^[\da-f]{16}\+$/.test(digest))).size).toBe(5);
-  expect([
-    await digestOf({ schema: 'a.sql' }, { files: () => `${root}/b.sql` }),
-    await digestOf({ database: 'shop' }),
-    await digestOf({ replicaOf: 'db' }),
-  ]).toEqual([digests[1], '+', '']);
+  expect(await digestOf({ schema: 'a.sql' }, { files: () => `${root}/b.sql` })).toEqual(digests[1]);
+  expect(await digestOf({ database: 'shop' })).toBe('+');
+  expect(await digestOf({ replicaOf: 'db' })).toBe('');
 });
 
 it('reports the position of an error only if the schema has caused it', async () => {
@@ -51,12 +49,15 @@ it('recovers its data after a kill or a crash, which takes time, but not after i
     mockTemplate();
     const [db, crash] = [postgres(), vi.spyOn(DatabaseMachine.prototype, 'crash')];
     await world.start('db', db);
-    expect([world.now < SECOND / 10, world.state('db'), db.isDatabase]).toEqual([true, {}, true]);
+    expect(world.now).toBeLessThan(SECOND / 10);
+    expect(world.state('db')).toEqual({});
+    expect(db.isDatabase).toBe(true);
     await world.kill('db', 'SIGKILL');
     await world.sleep('5s');
     const crashedAt = world.now;
     await world.restart('db');
-    expect([world.now - crashedAt > SECOND / 10, crash.mock.calls.length]).toEqual([true, 2]);
+    expect(world.now - crashedAt).toBeGreaterThan(SECOND / 10);
+    expect(crash).toHaveBeenCalledTimes(2);
     await world.inject({ kind: 'diskWipe', node: 'db', for: SECOND });
     await world.sleep('2s');
     expect(crash).toHaveBeenCalledTimes(2);

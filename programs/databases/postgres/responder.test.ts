@@ -21,7 +21,8 @@ it('waits for the disk only after a write, and keeps the responses of a session 
   responder.send(ann, messages('Z'));
   responder.send(bob, []);
   responder.send(eve, messages('Z'));
-  expect([program.delays, server.markWritten.mock.calls.length]).toEqual([[50, 50, 750, 751], 1]);
+  expect(program.delays).toEqual([50, 50, 750, 751]);
+  expect(server.markWritten).toHaveBeenCalledTimes(1);
   eve.socket.destroy();
   await program.advance(751);
   expect([ann.socket, bob.socket, eve.socket].map((socket) => [socket.state, ...socket.written])).toEqual([

@@ -28,20 +28,21 @@ function launched(data?: object, name = 'run1') {
 }
 
 it.each([
-  [{ isUnnamed: true }, false, [true, true, false], 'shop'],
-  [{ isUnnamed: true }, true, [true, false, false], 'postgres'],
-  [undefined, false, [true, false, false], 'postgres'],
+  [{ isUnnamed: true }, false, true, 'shop'],
+  [{ isUnnamed: true }, true, false, 'postgres'],
+  [undefined, false, false, 'postgres'],
 ])(
   'lets one client name a database that has no name and no writes (%j, written: %s)',
-  async (data, hasWritten, provided, name) => {
+  async (data, hasWritten, isNamed, name) => {
     const { server } = launched(data);
     if (hasWritten) server.markWritten();
-    expect([
-      await server.provideDatabase('postgres'),
-      await server.provideDatabase('shop'),
-      await server.provideDatabase('other'),
-    ]).toEqual(provided);
-    expect([server.database, server.usesAsyncCommit]).toEqual([name, false]);
+    expect({
+      postgres: await server.provideDatabase('postgres'),
+      shop: await server.provideDatabase('shop'),
+      other: await server.provideDatabase('other'),
+    }).toEqual({ postgres: true, shop: isNamed, other: false });
+    expect(server.database).toEqual(name);
+    expect(server.usesAsyncCommit).toBe(false);
   },
 );
 
@@ -64,21 +65,18 @@ it('writes nothing to a standby, whose unknown users log in as postgres', async 
   const open = vi.spyOn(Backend, 'open').mockResolvedValue(null);
   expect(await server.ensureRole('ann')).toBe(true);
   query.mockResolvedValue('1');
-  expect([
-    await server.ensureRole('bob'),
-    await server.provideDatabase('postgres'),
-    await server.losesStateInCrash(),
-    await server.hasUnflushedWal(),
-  ]).toEqual([false, false, false, false]);
+  expect(await server.ensureRole('bob')).toBe(false);
+  expect(await server.provideDatabase('postgres')).toBe(false);
+  expect(await server.losesStateInCrash()).toBe(false);
+  expect(await server.hasUnflushedWal()).toBe(false);
   for (const user of ['ann', 'bob']) await server.open({ user });
-  expect([open.mock.calls.map(([, { user }]) => user), query.mock.calls.length]).toEqual([
-    ['postgres', 'bob'],
-    2,
-  ]);
+  expect(open.mock.calls.map(([, { user }]) => user)).toEqual(['postgres', 'bob']);
+  expect(query).toHaveBeenCalledTimes(2);
   const processes = vi.spyOn(server.machine, 'processes');
   server.machine.last = 5;
   await server.promote(() => (server.machine.last = 7));
-  expect([await server.hasUnflushedWal(), processes.mock.calls]).toEqual([true, [[[6, 7]]]]);
+  expect(await server.hasUnflushedWal()).toBe(true);
+  expect(processes.mock.calls).toEqual([[[6, 7]]]);
   query.mockResolvedValue(null);
   expect(await server.hasUnflushedWal()).toBe(false);
 });

@@ -161,7 +161,8 @@ describe('a client that loses power in a transaction', () => {
   it('is disconnected by the server, which releases its lock, if tcp_keepalives_idle is set', async () => {
     const system = counter({ OPTIONS: '-c tcp_keepalives_idle=15' });
     const { violation, responses } = await run(crash, requests, system, 2.3 * SECOND);
-    expect([violation, responses.length]).toEqual([null, 1]);
+    expect(violation).toBeNull();
+    expect(responses).toHaveLength(1);
   });
 });
 

@@ -22,5 +22,8 @@ it('resumes the woken sessions in the order in which they blocked, and then conn
     return next && Object.assign(next.session, { waitsSince: null }).id;
   });
   expect(order).toEqual([1, 2, 3, 0, null]);
-  expect([processesOf(null, sessions), processesOf(server, [{ backend: null }])]).toEqual([[], []]);
+  expect({
+    withoutServer: processesOf(null, sessions),
+    withoutBackend: processesOf(server, [{ backend: null }]),
+  }).toEqual({ withoutServer: [], withoutBackend: [] });
 });

@@ -17,13 +17,11 @@ it('splits requests into exchanges, and knows the last message of each response'
   ];
   const session = new Session(1, {});
   session.receive(Buffer.concat([encodeStartupMessage({}), wire('P')]));
-  expect([
-    session.nextStartupPacket()?.kind,
-    session.nextStartupPacket(),
-    session.nextExchange(),
-    session.hasResponse,
-    session.isAbandoned,
-  ]).toEqual(['start', null, null, true, false]);
+  expect(session.nextStartupPacket()?.kind).toBe('start');
+  expect(session.nextStartupPacket()).toBeNull();
+  expect(session.nextExchange()).toBeNull();
+  expect(session.hasResponse).toBe(true);
+  expect(session.isAbandoned).toBe(false);
   session.receive(wire(...exchanges.flatMap(([request]) => request.split('')).slice(1)));
   for (const [request, response] of exchanges) {
     expect(session.nextExchange()).toEqual(messages(...request));
@@ -39,5 +37,6 @@ it('takes a closed backend as a response, and finds the code of its error', () =
   session.expectReady();
   expect(session.rejectionCode).toBeNull();
   session.backend = { isClosed: true, messages: messages('R', 'ESFATAL\0C28000\0') };
-  expect([session.hasResponse, session.rejectionCode]).toEqual([true, '28000']);
+  expect(session.hasResponse).toBe(true);
+  expect(session.rejectionCode).toBe('28000');
 });

@@ -28,11 +28,9 @@ it.each([
   expect(delayCancel(kernel, session, cancel)).toBe(false);
   kernel.out['profile'] = { statementLatency: [10, 20] };
   kernel.random.chance = () => isLate;
-  expect([
-    delayCancel(kernel, undefined, cancel),
-    delayCancel(kernel, session, cancel),
-    program.delays,
-  ]).toEqual([false, true, [delay]]);
+  expect(delayCancel(kernel, undefined, cancel)).toBe(false);
+  expect(delayCancel(kernel, session, cancel)).toBe(true);
+  expect(program.delays).toEqual([delay]);
   beginSlow(session, [], {});
   expect(cancel).toHaveBeenCalledTimes(Number(isLate));
   await program.advance(delay);

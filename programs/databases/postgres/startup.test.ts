@@ -12,5 +12,7 @@ it.each([
   onStartup(client, start);
   for (const byte of Buffer.concat([startupPacket(REQUEST.gssapi), startupPacket(REQUEST.tls), packet]))
     client.emit('data', Buffer.of(byte));
-  expect([String(client.take()), start.mock.calls, client.state]).toEqual(['NN', starts, state]);
+  expect(String(client.take())).toBe('NN');
+  expect(start.mock.calls).toEqual(starts);
+  expect(client.state).toEqual(state);
 });

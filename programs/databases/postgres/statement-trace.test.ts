@@ -16,21 +16,21 @@ it('numbers transactions, and shows the text of statements that were prepared ea
     );
     return program.actions.splice(0).map(({ did, of }) => formatStatement(did) ?? of ?? 'nothing');
   };
-  expect([
-    traced(['Qcommit'], 'CCOMMIT'),
-    traced(['Qbegin', 'Qbegin']),
-    traced(['Pp\0delete from a', 'B\0p'], 'CDELETE 1'),
-    traced(['Qcopy a from stdin'], 'G'),
-    traced(['Qrollback'], 'CROLLBACK'),
-    traced(['B\0p'], 'CDELETE 2'),
-    traced(['Qbegin']),
-  ]).toEqual([
-    ['nothing'],
-    ['transaction 1', 'transaction 1'],
-    ['transaction 1 changes a: DELETE 1'],
-    [],
-    ['transaction 1 ends: ROLLBACK'],
-    ['executes delete from a: DELETE 2'],
-    ['transaction 2'],
-  ]);
+  expect({
+    commitOutsideTransaction: traced(['Qcommit'], 'CCOMMIT'),
+    repeatedBegin: traced(['Qbegin', 'Qbegin']),
+    preparedDelete: traced(['Pp\0delete from a', 'B\0p'], 'CDELETE 1'),
+    unfinishedCopy: traced(['Qcopy a from stdin'], 'G'),
+    rollback: traced(['Qrollback'], 'CROLLBACK'),
+    preparedEarlier: traced(['B\0p'], 'CDELETE 2'),
+    nextBegin: traced(['Qbegin']),
+  }).toEqual({
+    commitOutsideTransaction: ['nothing'],
+    repeatedBegin: ['transaction 1', 'transaction 1'],
+    preparedDelete: ['transaction 1 changes a: DELETE 1'],
+    unfinishedCopy: [],
+    rollback: ['transaction 1 ends: ROLLBACK'],
+    preparedEarlier: ['executes delete from a: DELETE 2'],
+    nextBegin: ['transaction 2'],
+  });
 });

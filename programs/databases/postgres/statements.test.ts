@@ -24,9 +24,7 @@ it('describes each result by itself, even if a row is truncated', () => {
 });
 
 it('recognizes the bounds of a transaction only at the start of a statement', () => {
-  expect([
-    beginsTransaction('start  transaction'),
-    endsTransaction('select case when a then 1 end'),
-    endsTransaction('rollback work to a'),
-  ]).toEqual([true, false, false]);
+  expect(beginsTransaction('start  transaction')).toBe(true);
+  expect(endsTransaction('select case when a then 1 end')).toBe(false);
+  expect(endsTransaction('rollback work to a')).toBe(false);
 });

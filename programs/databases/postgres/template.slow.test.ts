@@ -34,11 +34,9 @@ it.each([
         readdirSync(`${server.folder}/base/${name}`).filter((file) => /_vm|_fsm/.test(file)),
       ),
     ).toEqual([[]]);
-    expect([server.database, server.usesAsyncCommit, await server.provideDatabase('other')]).toEqual([
-      database,
-      false,
-      isUnnamed,
-    ]);
+    expect(server.database).toEqual(database);
+    expect(server.usesAsyncCommit).toBe(false);
+    expect(await server.provideDatabase('other')).toEqual(isUnnamed);
     expect(await server.query("select now() = '2026-01-01 12:00'")).toBe('t');
   },
 );

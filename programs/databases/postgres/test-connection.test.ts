@@ -28,14 +28,19 @@ it('can be borrowed between the statements of a transaction, without its client 
   const after = async (statement: string) => {
     client.write(wire(`Q${statement}\0`));
     expect(await once(client, 'data')).toEqual([responses[statement]]);
-    return [connection.isInTransaction, connection.canBeBorrowed];
+    return { isInTransaction: connection.isInTransaction, canBeBorrowed: connection.canBeBorrowed };
   };
-  expect([await after('fail'), await after('text'), await after('sleep'), await after('text')]).toEqual([
-    [true, false],
-    [true, true],
-    [true, false],
-    [true, true],
-  ]);
+  expect({
+    failed: await after('fail'),
+    afterFailure: await after('text'),
+    sleeping: await after('sleep'),
+    afterSleep: await after('text'),
+  }).toEqual({
+    failed: { isInTransaction: true, canBeBorrowed: false },
+    afterFailure: { isInTransaction: true, canBeBorrowed: true },
+    sleeping: { isInTransaction: true, canBeBorrowed: false },
+    afterSleep: { isInTransaction: true, canBeBorrowed: true },
+  });
   expect(
     await connection.borrow(async (query) => [
       await query('text'),
@@ -45,5 +50,6 @@ it('can be borrowed between the statements of a transaction, without its client 
     ]),
   ).toEqual(['a', '', null, null]);
   await expect(connection.borrow((query) => query('fail'))).rejects.toThrow(/^no$/);
-  expect([await after('commit'), onResponse.mock.calls.length]).toEqual([[false, false], 6]);
+  expect(await after('commit')).toEqual({ isInTransaction: false, canBeBorrowed: false });
+  expect(onResponse).toHaveBeenCalledTimes(6);
 });

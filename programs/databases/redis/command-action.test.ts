@@ -142,9 +142,7 @@ it('formats only whole commands, and quotes empty arguments', () => {
 
 it('names a key once, and as changed only if the command has succeeded', () => {
   const did = (name: string, reply: unknown) => commandAction({ command: [name, 'a'], reply }, commands).did;
-  expect([did('GET', 1), did('INCR', 1), did('INCR', new ErrorReply('no'))]).toMatchObject([
-    { reads: ['a'], changes: [] },
-    { reads: [], changes: ['a'] },
-    { changes: [] },
-  ]);
+  expect(did('GET', 1)).toMatchObject({ reads: ['a'], changes: [] });
+  expect(did('INCR', 1)).toMatchObject({ reads: [], changes: ['a'] });
+  expect(did('INCR', new ErrorReply('no'))).toMatchObject({ changes: [] });
 });

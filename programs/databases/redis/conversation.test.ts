@@ -42,9 +42,9 @@ it.each<[string, ...[string, string, string, boolean?][]]>([
   for (const [request, lines, completed, isInTransaction = false] of exchanges) {
     conversation.fromClient(Buffer.from(`${request}\n`));
     const done = conversation.fromServer(Buffer.from(`${lines} `.replaceAll(' ', '\r\n')));
-    expect([
-      done.map(({ command, reply }) => `${command[0]}: ${formatValue(reply)}`).join(),
-      conversation.isInTransaction,
-    ]).toEqual([completed, isInTransaction]);
+    expect(done.map(({ command, reply }) => `${command[0]}: ${formatValue(reply)}`).join()).toEqual(
+      completed,
+    );
+    expect(conversation.isInTransaction).toEqual(isInTransaction);
   }
 });

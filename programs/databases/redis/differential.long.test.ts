@@ -4,5 +4,5 @@ import { REDIS } from './testing/differential.ts';
 
 it('agrees with a real server on 2,000 random scripts', { timeout: 3_600_000 }, async () => {
   const count = await expectSameAsRealServer(REDIS, 2_000, freshSeed());
-  expect([count('abandoned'), count('released'), count('crash')]).not.toContain(0);
+  for (const text of ['abandoned', 'released', 'crash']) expect(count(text), text).not.toBe(0);
 });

@@ -25,7 +25,11 @@ it('runs rounds until the counters of the server agree with its own', async () =
     expect(counters.rounds).toBe(expected);
   };
   server.write(Buffer.concat([Buffer.alloc(48), report()]));
-  expect([loop.wait, await loop.waitUntilStarted(), loop.wait]).toEqual([-1, true, 7]);
+  expect({ waitBefore: loop.wait, hasStarted: await loop.waitUntilStarted(), waitAfter: loop.wait }).toEqual({
+    waitBefore: -1,
+    hasStarted: true,
+    waitAfter: 7,
+  });
 
   const peers: Socket[] = [];
   const address = await listenLocally((socket) => peers.push(socket));
@@ -47,5 +51,6 @@ it('runs rounds until the counters of the server agree with its own', async () =
   await run({ open: 3 }, { read: 3 });
   server.destroy();
   await expect(loop.run()).rejects.toThrow('the server has ended');
-  expect([String(bob.take()), await loop.waitUntilStarted()]).toEqual(['bye', false]);
+  expect(String(bob.take())).toBe('bye');
+  expect(await loop.waitUntilStarted()).toBe(false);
 });

@@ -11,10 +11,8 @@ it('reads the expiring keys once after each request, and assumes an expiry while
     .mockResolvedValue('{"b":1e18,"a":2,"c":1}');
   for (let requests = 0; requests < 3; requests += 1) {
     await keys.refreshIfWanted(0, evaluate);
-    expect([evaluate.mock.calls.length, keys.list(5)]).toEqual([
-      requests,
-      [{ kind: 'timeout', label: 'an expiry', due: 5 + SECOND }],
-    ]);
+    expect(evaluate).toHaveBeenCalledTimes(requests);
+    expect(keys.list(5)).toEqual([{ kind: 'timeout', label: 'an expiry', due: 5 + SECOND }]);
     await keys.refreshIfWanted(7, evaluate);
   }
   expect(keys.list(9).map(({ label, due }) => [label, due])).toEqual([

@@ -48,11 +48,9 @@ it('replies in order after a delay, and ends the connections that the server clo
   for (const client of [ann, ann, eve]) await client.send('INCR n', 0);
   expect(program.delays).toEqual([20, 20, 21]);
   eve.socket.destroy();
-  expect([await ann.send('CLIENT KILL TYPE normal'), await ann.send('PING', 0), program.delays]).toEqual([
-    '1; 2; 2',
-    null,
-    [20],
-  ]);
+  expect(await ann.send('CLIENT KILL TYPE normal')).toBe('1; 2; 2');
+  expect(await ann.send('PING', 0)).toBeNull();
+  expect(program.delays).toEqual([20]);
   expect([ann, bob, eve].map(({ socket }) => [socket.state, socket.written])).toEqual([
     ['open', []],
     ['ended', []],
@@ -75,10 +73,8 @@ it('gives new connections the keep-alive settings of the server', async () => {
   });
   for (const command of ['SET tcp-keepalive 1', 'CONFIG SET timeout 0', 'CONFIG SET tcp-keepalive -1'])
     expect(await after(command)).toEqual(settings(300, 100));
-  expect([await after('CONFIG SET TCP-KEEPALIVE 2'), await after('config set tcp-keepalive 0')]).toEqual([
-    settings(2, 1),
-    null,
-  ]);
+  expect(await after('CONFIG SET TCP-KEEPALIVE 2')).toEqual(settings(2, 1));
+  expect(await after('config set tcp-keepalive 0')).toBeNull();
   await connect().send('PING');
 });
 
@@ -111,11 +107,9 @@ it('creates the users that clients name, and leaves existing ones as they are', 
     'AUTH ann x',
   ])
     await send(command);
-  expect([await send('ACL USERS'), await send('AUTH off x'), await send('AUTH cat x')]).toEqual([
-    '[bob, default, off]',
-    expect.stringContaining('WRONGPASS'),
-    'OK',
-  ]);
+  expect(await send('ACL USERS')).toBe('[bob, default, off]');
+  expect(await send('AUTH off x')).toEqual(expect.stringContaining('WRONGPASS'));
+  expect(await send('AUTH cat x')).toBe('OK');
 });
 
 it('has one timer while keys expire, and shows the state after even a long command', async () => {
@@ -125,20 +119,17 @@ it('has one timer while keys expire, and shows the state after even a long comma
     encoding: 'OBJECT  ENCODING none',
   });
   const { send } = connect();
-  expect([program.expiries(), program.delays]).toEqual([[], []]);
+  expect(program.expiries()).toEqual([]);
+  expect(program.delays).toEqual([]);
   await send('HSET h f v');
   const due = program.kernel.now + SECOND;
   await send(`SET a ${'x'.repeat(400_000)} EX 1`);
-  expect([observer.observedState, program.expiries()]).toMatchObject([
-    { size: 400_000, hash: { f: 'v' }, encoding: null },
-    [{ kind: 'timeout' }],
-  ]);
+  expect(observer.observedState).toMatchObject({ size: 400_000, hash: { f: 'v' }, encoding: null });
+  expect(program.expiries()).toMatchObject([{ kind: 'timeout' }]);
   await send('PING');
   // The server does its periodic work ten times a second.
-  expect([program.expiries(), program.delays]).toEqual([
-    [{ kind: 'key', label: 'the key "a"', due }],
-    [expect.closeTo(SECOND / 10, -4)],
-  ]);
+  expect(program.expiries()).toEqual([{ kind: 'key', label: 'the key "a"', due }]);
+  expect(program.delays).toEqual([expect.closeTo(SECOND / 10, -4)]);
   expect(await program.admin.evaluate('return ARGV[1]', 'echo')).toBe('echo');
   await expect(program.admin.evaluate('return {err = "ERR no"}', '')).rejects.toThrow('ERR no');
   expect(await send('INFO clients')).toContain('connected_clients:3');
@@ -155,7 +146,8 @@ it.each([null, { copyAppended: vi.fn(), close: vi.fn() }])(
     await program.advance();
     disk.isFull = false;
     await program.advance(1.8 * SECOND);
-    expect([program.delays.length, program.exitCodes]).toEqual(log === null ? [0, []] : [1, [0]]);
+    expect(program.delays).toHaveLength(log === null ? 0 : 1);
+    expect(program.exitCodes).toEqual(log === null ? [] : [0]);
     await program.advance(0.4 * SECOND);
     expect(program.delays).toEqual([]);
   },

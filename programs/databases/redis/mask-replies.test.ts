@@ -23,5 +23,6 @@ it.each([
   ['a needless password', '-ERR AUTH <password> called without any password configured\r\n', '+OK\r\n'],
 ])('masks %s, and nothing around it', (_name, reply, masked) => {
   const mask = (text: string) => String(maskReplies(Buffer.from(text), '/tmp/real'));
-  expect([mask(reply), mask(`${UNCHANGED}${reply}+OK`)]).toEqual([masked, `${UNCHANGED}${masked}+OK`]);
+  expect(mask(reply)).toEqual(masked);
+  expect(mask(`${UNCHANGED}${reply}+OK`)).toBe(`${UNCHANGED}${masked}+OK`);
 });

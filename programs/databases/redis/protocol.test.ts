@@ -23,14 +23,12 @@ it.each([
   ['|1;+ttl;:9;:3', 3],
 ])('reads the RESP3 lines %s when their last byte arrives', (lines, value) => {
   const [reader, bytes] = [new ValueReader(), Buffer.from(`${lines};`.replaceAll(';', '\r\n'))];
-  expect([
-    [...bytes.subarray(0, -1)].flatMap((byte) => reader.take(Buffer.of(byte))),
-    reader.isEmpty,
-  ]).toEqual([[], false]);
-  expect([reader.take(bytes.subarray(-1)), reader.isEmpty]).toStrictEqual([
-    [{ value, end: bytes.length, isPushed: lines.startsWith('>') }],
-    true,
+  expect([...bytes.subarray(0, -1)].flatMap((byte) => reader.take(Buffer.of(byte)))).toEqual([]);
+  expect(reader.isEmpty).toBe(false);
+  expect(reader.take(bytes.subarray(-1))).toStrictEqual([
+    { value, end: bytes.length, isPushed: lines.startsWith('>') },
   ]);
+  expect(reader.isEmpty).toBe(true);
 });
 
 it('reads encoded and inline commands, wherever the stream is split', () => {

@@ -50,7 +50,8 @@ it.each([
       tap?.fromServer(Buffer.from('+OK\r\n'));
     }
     expect(create.mock.calls[0][1]['redis.conf']).toContain(`appendonly ${setting}`);
-    expect([node.actions.length, protocol.state]).toEqual([2, {}]);
+    expect(node.actions).toHaveLength(2);
+    expect(protocol.state).toEqual({});
   },
 );
 

@@ -40,9 +40,10 @@ it.each([
         'down-after-milliseconds mymaster 2000',
         'failover-timeout mymaster 5000',
       ]);
-      expect([world.logs('s3'), sentinel.properties?.()]).toEqual([
-        ['+sdown master cache 10.0.0.12', '-failover-abort-not-elected spare'],
-        [],
+      expect(world.logs('s3')).toEqual([
+        '+sdown master cache 10.0.0.12',
+        '-failover-abort-not-elected spare',
       ]);
+      expect(sentinel.properties?.()).toEqual([]);
     }),
 );

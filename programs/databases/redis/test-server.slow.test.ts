@@ -13,7 +13,8 @@ it('accepts any password, and takes snapshots of all keys in order, with their e
         parseValue(bytes, 0),
       )
     ).value;
-  expect([(await server.snapshot())().tables, server.isInTransaction]).toEqual([{}, false]);
+  expect((await server.snapshot())().tables).toEqual({});
+  expect(server.isInTransaction).toBe(false);
   for (const command of [
     'AUTH secret',
     'auth administrator secret',
@@ -24,9 +25,9 @@ it('accepts any password, and takes snapshots of all keys in order, with their e
   const { tables } = (await server.snapshot())();
   expect(Object.keys(tables)).toEqual(['0:a', '0:b', '0:c', '0:d', '0:e']);
   // The dump of the integer 1 begins with the bytes 00 c0 01.
-  expect([JSON.parse(tables['0:a']), JSON.parse(tables['0:b'])]).toEqual(
-    [9e12, null].map((expiresAt) => [{ dump: expect.stringMatching(/^AMAB/) as unknown, expiresAt }]),
-  );
+  const dump = expect.stringMatching(/^AMAB/) as unknown;
+  expect(JSON.parse(tables['0:a'])).toEqual([{ dump, expiresAt: 9e12 }]);
+  expect(JSON.parse(tables['0:b'])).toEqual([{ dump, expiresAt: null }]);
   await send('ACL SETUSER default -eval');
   await expect(server.snapshot()).rejects.toThrow('NOPERM');
 });

@@ -13,11 +13,9 @@ function opened(faults: Record<string, string> = {}) {
 
 it('tracks a session from its connection to its end', () => {
   const { program, socket, sessions, session } = opened();
-  expect([sessionsOf(program) === sessions, sessionsOf(undefined), sessionsOf({})]).toEqual([
-    true,
-    undefined,
-    undefined,
-  ]);
+  expect(sessionsOf(program)).toBe(sessions);
+  expect(sessionsOf(undefined)).toBeUndefined();
+  expect(sessionsOf({})).toBeUndefined();
   expect(session).toMatchObject({
     client: 1,
     clientPort: 40_000,
@@ -25,21 +23,18 @@ it('tracks a session from its connection to its end', () => {
     isInTransaction: false,
     hasSessionState: false,
   });
-  expect([
-    sessions.onLogin(session),
-    sessions.onStatement(session, 'listen a'),
-    sessions.onStatement(session, 'commit'),
-  ]).toEqual([true, true, true]);
+  expect(sessions.onLogin(session)).toBe(true);
+  expect(sessions.onStatement(session, 'listen a')).toBe(true);
+  expect(sessions.onStatement(session, 'commit')).toBe(true);
   sessions.onResponse(session, false, 2000);
-  expect([session.hasSessionState, [...sessions.phases], program.delays, socket.state]).toEqual([
-    true,
-    ['connect', 'statement', 'commit'],
-    [],
-    'open',
-  ]);
+  expect(session.hasSessionState).toBe(true);
+  expect([...sessions.phases]).toEqual(['connect', 'statement', 'commit']);
+  expect(program.delays).toEqual([]);
+  expect(socket.state).toBe('open');
   sessions.terminateOne();
   sessions.terminateOne();
-  expect([socket.state, sessions.all.size]).toEqual(['destroyed', 0]);
+  expect(socket.state).toBe('destroyed');
+  expect(sessions.all.size).toBe(0);
 });
 
 it.each([
@@ -78,11 +73,9 @@ it.each([
     const commits: boolean[] = [];
     sessions.onWrite = (_session, isCommit) => commits.push(isCommit);
     sessions.onStatement(session, statement);
-    expect([[...sessions.phases], commits, session.hasSessionState], statement).toEqual([
-      [...phases, 'statement'],
-      writes,
-      hasState,
-    ]);
+    expect([...sessions.phases], statement).toEqual([...phases, 'statement']);
+    expect(commits, statement).toEqual(writes);
+    expect(session.hasSessionState, statement).toEqual(hasState);
   }
 });
 
@@ -90,11 +83,9 @@ it.each(['begin', 'statement'])(
   'does not execute a statement if a fault ends its session in the phase %s',
   (phase) => {
     const { program, socket, sessions, session } = opened({ [phase]: 'session' });
-    expect([sessions.onStatement(session, 'begin'), socket.state, program.delays]).toEqual([
-      false,
-      'destroyed',
-      [],
-    ]);
+    expect(sessions.onStatement(session, 'begin')).toBe(false);
+    expect(socket.state).toBe('destroyed');
+    expect(program.delays).toEqual([]);
   },
 );
 
@@ -114,11 +105,9 @@ it.each([
     }));
     program.kernel.ports.established = connections;
     program.kernel.random.chance = () => truncates;
-    expect([sessions.onStatement(session, 'select 1'), socket.state, program.delays]).toEqual([
-      true,
-      'open',
-      [delay],
-    ]);
+    expect(sessions.onStatement(session, 'select 1')).toBe(true);
+    expect(socket.state).toBe('open');
+    expect(program.delays).toEqual([delay]);
     expect(connections.map(({ truncate }) => truncate.mock.calls.length)).toEqual([
       0,
       0,
@@ -150,10 +139,14 @@ it('counts the first hundred distinct errors, and keeps the error of the last st
   const { sessions, session } = opened();
   sessions.onStatement(session, 'last');
   for (let at = 0; at < 102; at += 1) sessions.onError(session, `error ${at}`, 'earlier');
-  expect([sessions.errors.size, session.error]).toEqual([100, null]);
+  expect(sessions.errors.size).toBe(100);
+  expect(session.error).toBeNull();
   sessions.onError(session, 'error 0');
-  expect([sessions.errors.get('error 0'), session.error]).toEqual([
-    { message: 'error 0', statement: 'last', times: 2, lastAt: 1000 },
-    'error 0',
-  ]);
+  expect(sessions.errors.get('error 0')).toEqual({
+    message: 'error 0',
+    statement: 'last',
+    times: 2,
+    lastAt: 1000,
+  });
+  expect(session.error).toBe('error 0');
 });

@@ -24,7 +24,8 @@ it.each(['0', '-1', 'soon'])('refuses LOCKSTEP_SERVER_TIMEOUT=%s', (stated) => {
 it('counts the time of all waits from the start of the deadline', async () => {
   vi.stubEnv('LOCKSTEP_SERVER_TIMEOUT', '2').useFakeTimers().advanceTimersByTime(100);
   const deadline = new Deadline('it has not started', `${temporaryProject({})}/log`);
-  expect([await deadline.limit(Promise.resolve(1)), vi.getTimerCount()]).toEqual([1, 0]);
+  expect(await deadline.limit(Promise.resolve(1))).toBe(1);
+  expect(vi.getTimerCount()).toBe(0);
   vi.advanceTimersByTime(500);
   const waiting = deadline.limit(new Promise(() => undefined));
   vi.advanceTimersToNextTimer();

@@ -59,11 +59,9 @@ it.each([
 ])('reads a process with the fields %j', (fields, expected) => {
   const { machine } = machineWith(fields);
   const state = { ...RUNNING, ...expected };
-  expect([machine.process(5), machine.processes([5, 3]), machine.processes([])]).toEqual([
-    state,
-    [state, RUNNING],
-    [],
-  ]);
+  expect(machine.process(5)).toEqual(state);
+  expect(machine.processes([5, 3])).toEqual([state, RUNNING]);
+  expect(machine.processes([])).toEqual([]);
 });
 
 it('writes the header and the seeds where the libraries read them', async () => {
@@ -74,13 +72,9 @@ it('writes the header and the seeds where the libraries read them', async () => 
   expect([...words().subarray(0, 4)]).toEqual([10n, 20n, 1n, 7n]);
   machine.set(10, 20);
   machine.seed(3, Buffer.alloc(32, 0xff));
-  expect([words()[2], ...words().subarray(SEEDS + 2, SEEDS + 5), machine.isLoaded]).toEqual([
-    0n,
-    0n,
-    -1n,
-    0n,
-    false,
-  ]);
+  expect(words()[2]).toBe(0n);
+  expect([...words().subarray(SEEDS + 2, SEEDS + 5)]).toEqual([0n, -1n, 0n]);
+  expect(machine.isLoaded).toBe(false);
   store(SEEDS + 4096, [1]);
   expect(machine.isLoaded).toBe(true);
 });

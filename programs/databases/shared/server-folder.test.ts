@@ -15,7 +15,9 @@ function foldersNamed(...names: readonly string[]): readonly string[] {
 it.each(['x'.repeat(60), 'a b', 'a:b', 'a,b', 'Zoë', 'a\nb'])('passes over the folder %j', (name) => {
   const parents = foldersNamed(name, 'plain');
   const folder = createServerFolder('server-', null, parents);
-  expect([dirname(folder), readdirSync(folder), readdirSync(parents[0])]).toEqual([parents[1], [], []]);
+  expect(dirname(folder)).toEqual(parents[1]);
+  expect(readdirSync(folder)).toEqual([]);
+  expect(readdirSync(parents[0])).toEqual([]);
 });
 
 it("passes over a folder that the server's user cannot reach", () => {

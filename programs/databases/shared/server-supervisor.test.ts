@@ -27,7 +27,8 @@ it.each([undefined, false])(
   'reports the exit and the output of a server (preloads: %s)',
   async (preloads) => {
     const supervisor = await afterOneServer(preloads);
-    expect([supervisor.hasEnded('one'), supervisor.hasEnded('other')]).toEqual([true, false]);
+    expect(supervisor.hasEnded('one')).toBe(true);
+    expect(supervisor.hasEnded('other')).toBe(false);
     expect(supervisor.outputOf('one')).toEqual([
       preloads === false ? '[]' : `[${supervisor.folder}/preloaded0.so]`,
     ]);
@@ -54,7 +55,8 @@ it('refuses a server that has written or started without its libraries', async (
     isRefused('silent', 0, 400),
   ]);
   await vi.advanceTimersByTimeAsync(500);
-  expect([await results, vi.getTimerCount()]).toEqual([[false, true, false, false, true], 0]);
+  expect(await results).toEqual([false, true, false, false, true]);
+  expect(vi.getTimerCount()).toBe(0);
 });
 
 it('ends every server at once if its shell has failed', async () => {
@@ -63,9 +65,7 @@ it('ends every server at once if its shell has failed', async () => {
   expect(ended).not.toHaveBeenCalled();
   (Reflect.get(supervisor, 'shell') as ChildProcess).emit('error', new Error('no shell'));
   supervisor.start('after', ended);
-  expect([ended.mock.calls.length, supervisor.hasEnded('after'), supervisor.outputOf('after')]).toEqual([
-    2,
-    true,
-    ['no shell'],
-  ]);
+  expect(ended).toHaveBeenCalledTimes(2);
+  expect(supervisor.hasEnded('after')).toBe(true);
+  expect(supervisor.outputOf('after')).toEqual(['no shell']);
 });

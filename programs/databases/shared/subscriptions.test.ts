@@ -18,7 +18,11 @@ it.each([
   for (const statement of [begin, begin, 'select listen', 'select unlisten']) send(one, statement);
   send(other, end);
   send(other, 'listen b');
-  expect([listed(), listed(2), listed(1, 5)]).toEqual([[begin, 'listen b'], [], []]);
+  expect({ ofClient: listed(), ofOtherNode: listed(2), afterRestart: listed(1, 5) }).toEqual({
+    ofClient: [begin, 'listen b'],
+    ofOtherNode: [],
+    afterRestart: [],
+  });
   send(one, end);
   expect(listed()).toEqual(['listen b']);
 });

@@ -14,18 +14,17 @@ function connection() {
 
 it('lets one writer wait for the readers, and keeps new readers out meanwhile', () => {
   const [locks, writer, reader, late] = [new FileLocks(), connection(), connection(), connection()];
-  expect([
-    locks.lock(writer, LOCK.shared),
-    locks.isReserved,
-    locks.lock(writer, LOCK.reserved),
-    locks.isReserved,
-  ]).toEqual([true, false, true, true]);
-  expect([
-    locks.lock(reader, LOCK.shared),
-    locks.lock(reader, LOCK.reserved),
-    locks.lock(writer, LOCK.exclusive),
-  ]).toEqual([true, false, false]);
-  expect([locks.lock(late, LOCK.shared), locks.lock(reader, LOCK.shared)]).toEqual([false, true]);
+  expect({
+    shared: locks.lock(writer, LOCK.shared),
+    isReservedBefore: locks.isReserved,
+    reserved: locks.lock(writer, LOCK.reserved),
+    isReservedAfter: locks.isReserved,
+  }).toEqual({ shared: true, isReservedBefore: false, reserved: true, isReservedAfter: true });
+  expect(locks.lock(reader, LOCK.shared)).toBe(true);
+  expect(locks.lock(reader, LOCK.reserved)).toBe(false);
+  expect(locks.lock(writer, LOCK.exclusive)).toBe(false);
+  expect(locks.lock(late, LOCK.shared)).toBe(false);
+  expect(locks.lock(reader, LOCK.shared)).toBe(true);
   reader.program.hasTerminated = true;
   expect(locks.lock(writer, LOCK.exclusive)).toBe(true);
   locks.unlock(writer, LOCK.shared);
@@ -42,17 +41,17 @@ it('locks ranges of the slots of a WAL index', () => {
   // The flags of xShmLock.
   const [UNLOCK, READ, WRITE] = [1 | 8, 2 | 4, 2 | 8];
   const [index, a, b] = [new SharedIndex(), connection(), connection()];
-  expect([
-    index.lock(a, 1, 1, READ),
-    index.lock(b, 1, 1, READ),
-    index.lock(b, 0, 2, WRITE),
-    index.lock(b, 0, 1, WRITE),
-  ]).toEqual([true, true, false, true]);
-  expect([index.lock(a, 0, 2, UNLOCK), index.lock(a, 0, 1, READ), index.lock(b, 0, 2, WRITE)]).toEqual([
-    true,
-    false,
-    true,
-  ]);
+  expect({
+    firstReader: index.lock(a, 1, 1, READ),
+    secondReader: index.lock(b, 1, 1, READ),
+    writerOnReadSlot: index.lock(b, 0, 2, WRITE),
+    writerOnFreeSlot: index.lock(b, 0, 1, WRITE),
+  }).toEqual({ firstReader: true, secondReader: true, writerOnReadSlot: false, writerOnFreeSlot: true });
+  expect({
+    unlock: index.lock(a, 0, 2, UNLOCK),
+    readerOnWrittenSlot: index.lock(a, 0, 1, READ),
+    writerAfterUnlock: index.lock(b, 0, 2, WRITE),
+  }).toEqual({ unlock: true, readerOnWrittenSlot: false, writerAfterUnlock: true });
   b.program.hasTerminated = true;
   expect(index.lock(a, 0, 2, WRITE)).toBe(true);
 });
@@ -66,10 +65,8 @@ it('shares a WAL index among programs until its last user is gone', () => {
   expect(b.library.bytes.toString('utf8', inB, inB + 4)).toBe('once');
   b.library.bytes.write('more', inB);
   index.unmap(b);
-  expect([a.library.bytes.toString('utf8', inA, inA + 4), b.library.calls.free.mock.calls.length]).toEqual([
-    'more',
-    2,
-  ]);
+  expect(a.library.bytes.toString('utf8', inA, inA + 4)).toBe('more');
+  expect(b.library.calls.free).toHaveBeenCalledTimes(2);
   a.program.hasTerminated = true;
   expect(index.map(c, 0, 4, false)).toBe(0);
 });
@@ -77,19 +74,20 @@ it('shares a WAL index among programs until its last user is gone', () => {
 it('does not raise a lock by unlocking, and ignores its own locks and those of terminated readers', () => {
   const [locks, index, a, b] = [new FileLocks(), new SharedIndex(), connection(), connection()];
   locks.unlock(a, LOCK.shared);
-  expect([locks.lock(b, LOCK.exclusive), locks.lock(b, LOCK.shared), locks.isReserved]).toEqual([
-    true,
-    true,
-    true,
-  ]);
+  expect(locks.lock(b, LOCK.exclusive)).toBe(true);
+  expect(locks.lock(b, LOCK.shared)).toBe(true);
+  expect(locks.isReserved).toBe(true);
   const [READ, WRITE] = [2 | 4, 2 | 8];
-  expect([index.lock(a, 0, 1, READ), index.lock(b, 0, 1, READ), index.lock(b, 0, 1, WRITE)]).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect({
+    firstReader: index.lock(a, 0, 1, READ),
+    secondReader: index.lock(b, 0, 1, READ),
+    writerBesideReader: index.lock(b, 0, 1, WRITE),
+  }).toEqual({ firstReader: true, secondReader: true, writerBesideReader: false });
   a.program.hasTerminated = true;
-  expect([index.lock(b, 0, 1, WRITE), index.lock(b, 0, 1, WRITE)]).toEqual([true, true]);
+  expect({
+    afterReaderTerminated: index.lock(b, 0, 1, WRITE),
+    besideOwnLock: index.lock(b, 0, 1, WRITE),
+  }).toEqual({ afterReaderTerminated: true, besideOwnLock: true });
 });
 
 it("keeps a program's copy of a WAL index while another of its connections uses it", () => {
@@ -97,5 +95,6 @@ it("keeps a program's copy of a WAL index while another of its connections uses 
   const second = { ...a };
   const [at] = [a, second, connection()].map((each) => index.map(each, 0, 4, true));
   index.unmap(a);
-  expect([index.map(second, 0, 4, false), a.library.calls.free.mock.calls]).toEqual([at, []]);
+  expect(index.map(second, 0, 4, false)).toEqual(at);
+  expect(a.library.calls.free).not.toHaveBeenCalled();
 });

@@ -29,19 +29,17 @@ function created() {
 it('opens and removes files as their flags say', () =>
   simulate(1, () => {
     const { library, vfs, file, result, named, open } = created();
-    expect([
-      open('/a', READONLY),
-      open('/a', CREATE),
-      open('/a', CREATE | EXCLUSIVE),
-      open('/a', READONLY),
-      library.readInt(result),
-    ]).toEqual([CANTOPEN, OK, CANTOPEN, OK, READONLY]);
-    expect([
-      vfs.write(file, result, 1, 0n),
-      vfs.truncate(file, 0n),
-      vfs.close(file),
-      vfs.read(file, result, 1, 0n),
-    ]).toEqual([WRITE, TRUNCATE, OK, READ]);
+    expect({
+      missing: open('/a', READONLY),
+      created: open('/a', CREATE),
+      exclusive: open('/a', CREATE | EXCLUSIVE),
+      existing: open('/a', READONLY),
+      flags: library.readInt(result),
+    }).toEqual({ missing: CANTOPEN, created: OK, exclusive: CANTOPEN, existing: OK, flags: READONLY });
+    expect(vfs.write(file, result, 1, 0n)).toEqual(WRITE);
+    expect(vfs.truncate(file, 0n)).toEqual(TRUNCATE);
+    expect(vfs.close(file)).toEqual(OK);
+    expect(vfs.read(file, result, 1, 0n)).toEqual(READ);
     expect(() => vfs.close(file)).toThrow('has not opened');
     open('/b', CREATE | DELETEONCLOSE);
     expect(['/a', '/a', '/b', '/'].map((name) => named('remove', name, 0))).toEqual([
@@ -50,11 +48,11 @@ it('opens and removes files as their flags say', () =>
       DELETE_NOENT,
       DELETE,
     ]);
-    expect([
-      named('fullPath', 'ab', 3, result),
-      named('fullPath', 'ab', 4, result),
-      library.text(result),
-    ]).toEqual([CANTOPEN, OK, '/ab']);
+    expect({
+      bufferTooSmall: named('fullPath', 'ab', 3, result),
+      bufferFits: named('fullPath', 'ab', 4, result),
+      path: library.text(result),
+    }).toEqual({ bufferTooSmall: CANTOPEN, bufferFits: OK, path: '/ab' });
   }));
 
 it('fills a short read with zeros, and reports a full disk', () =>
@@ -62,12 +60,12 @@ it('fills a short read with zeros, and reports a full disk', () =>
     const { library, vfs, file, result, open } = created();
     open('/a', CREATE);
     library.bytes.write('abcd', result);
-    expect([
-      vfs.write(file, result, 3, 0n),
-      vfs.read(file, result, 3, 0n),
-      vfs.read(file, result, 3, 1n),
-      library.text(result),
-    ]).toEqual([OK, OK, SHORT_READ, 'bc']);
+    expect({
+      write: vfs.write(file, result, 3, 0n),
+      fullRead: vfs.read(file, result, 3, 0n),
+      shortRead: vfs.read(file, result, 3, 1n),
+      content: library.text(result),
+    }).toEqual({ write: OK, fullRead: OK, shortRead: SHORT_READ, content: 'bc' });
     vi.spyOn(Files.prototype, 'write').mockImplementation(() => {
       throw Object.assign(new Error('full'), { code: 'ENOSPC' });
     });
@@ -101,7 +99,8 @@ it("has the machine's clock and random numbers, and takes a round trip to the di
     // This is the Julian day that begins at noon on 1 January 2026.
     expect(library.bytes.readDoubleLE(result)).toBeCloseTo(2_461_042, 3);
     const int = vi.spyOn(kernel.random, 'int').mockReturnValue(65);
-    expect([vfs.random(0, 3, result + 8), library.text(result + 8)]).toEqual([3, 'AAA']);
+    expect(vfs.random(0, 3, result + 8)).toBe(3);
+    expect(library.text(result + 8)).toBe('AAA');
     int.mockRestore();
     open('/a', CREATE);
     vi.spyOn(files.disk, 'oneWayMicros').mockReturnValue(1000);
@@ -115,7 +114,8 @@ it('needs the defaults of a write-ahead log until the program sets synchronous',
   simulate(1, () => {
     const { library, system, vfs, file, result, open } = created();
     open('/a', CREATE);
-    expect([system.needsWalDefaults(0), system.needsWalDefaults(file)]).toEqual([false, false]);
+    expect(system.needsWalDefaults(0)).toBe(false);
+    expect(system.needsWalDefaults(file)).toBe(false);
     expect(
       [0, 1].map((extend) => (vfs.mapIndex(file, 0, 8, extend, result), library.readInt(result) > 0)),
     ).toEqual([false, true]);
@@ -127,10 +127,10 @@ it('needs the defaults of a write-ahead log until the program sets synchronous',
         return system.needsWalDefaults(file);
       });
     const PRAGMA = 14;
-    expect([
-      after(1, 'synchronous', 1),
-      after(PRAGMA, 'other', 1),
-      after(PRAGMA, 'synchronous', 0),
-      after(PRAGMA, 'Synchronous', 1),
-    ]).toEqual([true, true, true, false]);
+    expect({
+      otherOperation: after(1, 'synchronous', 1),
+      otherPragma: after(PRAGMA, 'other', 1),
+      readsSetting: after(PRAGMA, 'synchronous', 0),
+      changesSetting: after(PRAGMA, 'Synchronous', 1),
+    }).toEqual({ otherOperation: true, otherPragma: true, readsSetting: true, changesSetting: false });
   }));

@@ -8,7 +8,8 @@ it('allocates zeros, and grows its memory only as far as needed', () => {
   expect(library.bytes.subarray(small, small + 100)).toEqual(Buffer.alloc(100));
   const last = library.allocate(1e7) + 1e7 - 4;
   library.writeInt(last, 7);
-  expect([library.bytes[last], library.bytes.length - last < 2 ** 17]).toEqual([7, true]);
+  expect(library.bytes[last]).toBe(7);
+  expect(library.bytes.length - last).toBeLessThan(2 ** 17);
   expect(() => library.allocate(2 ** 31)).toThrow('out of memory');
 });
 

@@ -44,7 +44,8 @@ it('ends an iterator for good, without disturbing a later one, and refuses a clo
     const [stale, rows] = [statement.iterate(), statement.iterate()];
     rows.next();
     stale.return?.();
-    expect([[...rows], rows.next().done]).toEqual([[[2]], true]);
+    expect([...rows]).toEqual([[2]]);
+    expect(rows.next().done).toBe(true);
     statement.close();
     expect(() => statement.get()).toThrow('statement has been finalized');
   }));

@@ -186,6 +186,7 @@ it('separates the progress of `go` from its errors', async () => {
     ['3', ''],
   ])
     results.push(await go.build(args, new Set(['app']), onCompile));
-  expect([results, onCompile.mock.calls.length]).toEqual([[null, 'bad', '3'], 2]);
+  expect(results).toEqual([null, 'bad', '3']);
+  expect(onCompile).toHaveBeenCalledTimes(2);
   expect(() => go.run(['list', '-e', '1', 'bad\\n'])).toThrow(/`go list` fails:\nbad$/);
 });

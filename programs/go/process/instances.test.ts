@@ -38,6 +38,10 @@ it('leaves nothing of a process in the instance that it reuses', () => {
   view.bytes.fill(9, 0, untouched.start).fill(9, untouched.end, 5 * PAGE_BYTES);
   pool.release(used, [untouched]);
 
-  expect([pool.take() === used, pool.take() === used]).toEqual([true, false]);
-  expect([view.bytes[0], view.slice(0, 6 * PAGE_BYTES).indexOf(9)]).toEqual([7, -1]);
+  expect({ firstIsReused: pool.take() === used, secondIsReused: pool.take() === used }).toEqual({
+    firstIsReused: true,
+    secondIsReused: false,
+  });
+  expect(view.bytes[0]).toBe(7);
+  expect(view.slice(0, 6 * PAGE_BYTES).indexOf(9)).toBe(-1);
 });

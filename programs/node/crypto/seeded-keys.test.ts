@@ -79,9 +79,7 @@ it('generates a Diffie-Hellman key for a safe prime of the requested length', as
   );
   const parameter = (at: number): bigint =>
     bytesToBigInt(elementAt(publicKey as Buffer, 0, 0, 1, at).content);
-  expect([bitLength(parameter(0)), real.checkPrimeSync(parameter(0) / 2n), parameter(1)]).toEqual([
-    512,
-    true,
-    5n,
-  ]);
+  expect(bitLength(parameter(0))).toBe(512);
+  expect(real.checkPrimeSync(parameter(0) / 2n)).toBe(true);
+  expect(parameter(1)).toBe(5n);
 });

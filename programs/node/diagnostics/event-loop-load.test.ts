@@ -13,10 +13,8 @@ it('splits the time since the start into idle and busy time', () =>
     kernel.spend(10_000);
     const after = eventLoopUtilization();
     const difference = { idle: near(30), active: near(10), utilization: near(0.25) };
-    expect([eventLoopUtilization(before), eventLoopUtilization(after, before)]).toEqual([
-      difference,
-      difference,
-    ]);
+    expect(eventLoopUtilization(before)).toEqual(difference);
+    expect(eventLoopUtilization(after, before)).toEqual(difference);
     expect(after.active).toEqual(near(15));
     expect(nodeTiming).toMatchObject({
       loopStart: BOOT_MS,

@@ -74,10 +74,8 @@ it('resolves the records of nodes without a DNS server, except during an outage'
     expect(await cancelled).toBe('Error: queryMx ECANCELLED db');
     await world.inject({ kind: 'isolate', node: 'test', only: 'dns', for: SECOND });
     expect(await failureOf('db')).toBe('Error: queryMx ESERVFAIL db');
-    expect([await resultOf(lookup, 'db'), await resultOf(lookup, 'localhost')]).toMatchObject([
-      [{ code: 'EAI_AGAIN', errno: -3001 }],
-      [null, '127.0.0.1', 4],
-    ]);
+    expect(await resultOf(lookup, 'db')).toMatchObject([{ code: 'EAI_AGAIN', errno: -3001 }]);
+    expect(await resultOf(lookup, 'localhost')).toMatchObject([null, '127.0.0.1', 4]);
   }));
 
 it.each([

@@ -50,7 +50,8 @@ it.each([callNow, callAsync])('%o takes the time of the network, the disk and th
     expect(await timeOf(calls.stat('file'))).toBe(base + read);
     const busy = kernel.busy;
     await run(calls.unlink('file'));
-    expect([kernel.now, kernel.busy > busy]).toEqual([ahead + 1000, run === callNow]);
+    expect(kernel.now).toBe(ahead + 1000);
+    expect(kernel.busy > busy).toBe(run === callNow);
   }),
 );
 

@@ -12,15 +12,13 @@ it('lasts until its last user has ended', () => {
   endFirst();
   const between = state();
   endSecond();
-  expect([between, state()]).toEqual([
-    [DEFAULT_LOCALE, LocaleDate, LocaleDate],
-    [null, original, original],
-  ]);
+  expect({ whileInUse: between, afterLastUser: state() }).toEqual({
+    whileInUse: [DEFAULT_LOCALE, LocaleDate, LocaleDate],
+    afterLastUser: [null, original, original],
+  });
   const local = new Date(2026, 0, 2).getTime();
-  expect([new LocaleDate(2026, 0, 2).getTime(), LocaleDate.parse('2026-01-02T00:00')]).toEqual([
-    local,
-    local,
-  ]);
+  expect(new LocaleDate(2026, 0, 2).getTime()).toEqual(local);
+  expect(LocaleDate.parse('2026-01-02T00:00')).toEqual(local);
 });
 
 it('leaves a `Date` in place that fake timers have installed meanwhile', () => {

@@ -16,7 +16,8 @@ it.each([
     return inProgram(({ kernel }) => {
       const before = kernel.now;
       expect(() => vm.runInContext('', {}, { timeout })).toThrow(`timed out after ${timeout}ms`);
-      expect([run.mock.lastCall?.[2], kernel.now - before]).toEqual([{ timeout: realMs }, timeout * 1000]);
+      expect(run.mock.lastCall?.[2]).toEqual({ timeout: realMs });
+      expect(kernel.now - before).toBe(timeout * 1000);
     });
   },
 );

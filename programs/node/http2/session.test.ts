@@ -67,7 +67,8 @@ it('refuses streams beyond its limit and after its GOAWAY, and does not reopen a
     expect(await peer.send(world, frame(FRAME.goaway, 0, 0, '00'.repeat(8)), request(7))).toBe(
       'goaway: 0, reset 7: 7',
     );
-    expect([ids, session.destroyed]).toEqual([[1, 3], false]);
+    expect(ids).toEqual([1, 3]);
+    expect(session.destroyed).toBe(false);
   }));
 
 it('queues requests until the settings of the server allow them, also while it closes', () =>
@@ -78,7 +79,8 @@ it('queues requests until the settings of the server allow them, also while it c
     session.request([':method', 'POST']).end('a');
     cancelled.close(8);
     session.close();
-    expect([await peer.send(world), cancelled.destroyed]).toEqual(['goaway: 0', true]);
+    expect(await peer.send(world)).toBe('goaway: 0');
+    expect(cancelled.destroyed).toBe(true);
     expect(await peer.send(world, frame(FRAME.settings, 0, 0))).toBe('headers 1');
     expect(session.state).toMatchObject({ remoteWindowSize: 65_534 });
   }));
@@ -107,7 +109,8 @@ it('keeps a complete response readable when its connection closes', () =>
     const stream = new ClientHttp2Session(peer, {}, ORIGIN).request();
     await peer.send(world, frame(FRAME.headers, END_HEADERS, 1, '88'), frame(FRAME.data, 1, 1, '61'));
     await peer.destroy().send(world);
-    expect([stream.destroyed, String(stream.read())]).toEqual([false, 'a']);
+    expect(stream.destroyed).toBe(false);
+    expect(String(stream.read())).toBe('a');
   }));
 
 it('fails if its socket closes while it connects', () =>

@@ -16,10 +16,8 @@ it.each([true, false])(
         return Object.getOwnPropertyDescriptors(Object.getPrototypeOf(prototype));
       };
       expect(wrap()).toEqual(wrap());
-      expect([Reflect.get(prototype, 'bytesRead'), Object.hasOwn(prototype, 'bytesRead')]).toEqual([
-        7,
-        !configurable,
-      ]);
+      expect(Reflect.get(prototype, 'bytesRead')).toBe(7);
+      expect(Object.hasOwn(prototype, 'bytesRead')).toBe(!configurable);
       expect(warn.mock.calls).toEqual([[expect.any(String), 'DeprecationWarning', 'DEP0108']]);
     }),
 );

@@ -24,11 +24,10 @@ it("copies the names, lengths and enumerability of Node's functions and methods"
     'anonymous/1',
     'value/0',
   ]);
-  expect([Object.keys(own), Object.keys(Own.prototype)]).toEqual([
-    ['promises', 'anonymous', 'value', 'extra'],
-    ['method'],
-  ]);
-  expect([withDetailsOf(null, own), withDetailsOf(real, null)]).toEqual([own, null]);
+  expect(Object.keys(own)).toEqual(['promises', 'anonymous', 'value', 'extra']);
+  expect(Object.keys(Own.prototype)).toEqual(['method']);
+  expect(withDetailsOf(null, own)).toEqual(own);
+  expect(withDetailsOf(real, null)).toBeNull();
 });
 
 it('imitates a lazy property by a value, unless it must stay replaceable', () => {
@@ -46,7 +45,9 @@ it('imitates a lazy property by a value, unless it must stay replaceable', () =>
     configurable: false,
   });
   const accessor = descriptorLike(real, 'lazy', 1, true);
-  expect([accessor.get?.(), accessor.set?.(2), accessor.get?.()]).toEqual([1, undefined, 2]);
+  expect(accessor.get?.()).toBe(1);
+  expect(accessor.set?.(2)).toBeUndefined();
+  expect(accessor.get?.()).toBe(2);
 });
 
 it('wraps only a factory that accepts `new` in Node, but not in the simulation', () => {

@@ -49,10 +49,12 @@ it('passes the keep-alive options on to its connection', () =>
 
 it('keeps the program alive only while it connects, reads or writes', () =>
   withPair(async (client, peer, world) => {
-    expect([client.hasRef(), peer.hasRef()]).toEqual([true, false]);
+    expect(client.hasRef()).toBe(true);
+    expect(peer.hasRef()).toBe(false);
     peer.write(LARGE);
     await world.sleep(1);
-    expect([client.hasRef(), peer.hasRef()]).toEqual([false, true]);
+    expect(client.hasRef()).toBe(false);
+    expect(peer.hasRef()).toBe(true);
     peer.end();
     await once(client.resume(), 'end');
     expect(client.hasRef()).toBe(false);

@@ -9,11 +9,9 @@ const GROUP = '239.1.1.1';
 it('validates options and memberships as Linux does', () =>
   simulate(1, async (world) => {
     const handle = new UdpHandle();
-    expect([handle.setBroadcast(), handle.getsockname({}), handle.getpeername({})]).toEqual([
-      EBADF,
-      EBADF,
-      EBADF,
-    ]);
+    expect(handle.setBroadcast()).toEqual(EBADF);
+    expect(handle.getsockname({})).toEqual(EBADF);
+    expect(handle.getpeername({})).toEqual(EBADF);
     expect(['name', '10.239.1.1', GROUP, GROUP].map((group) => handle.addMembership(group))).toEqual([
       EINVAL,
       EINVAL,
@@ -25,11 +23,9 @@ it('validates options and memberships as Linux does', () =>
       0,
       EADDRNOTAVAIL,
     ]);
-    expect([handle.bind('0.0.0.0', 1), handle.setBroadcast(), handle.setMulticastLoopback(1)]).toEqual([
-      EINVAL,
-      0,
-      0,
-    ]);
+    expect(handle.bind('0.0.0.0', 1)).toEqual(EINVAL);
+    expect(handle.setBroadcast()).toBe(0);
+    expect(handle.setMulticastLoopback(1)).toBe(0);
     expect(['name', '0.0.0.0'].map((at) => handle.setMulticastInterface(at))).toEqual([EINVAL, 0]);
     expect([0, 1, 255, 256].map((ttl) => [handle.setTTL(ttl), handle.setMulticastTTL(ttl)])).toEqual([
       [EINVAL, 0],
@@ -101,21 +97,17 @@ it('binds to the family of the group that it joins, and frees its port when it i
       const [handle, own] = [new UdpHandle(), { port: 0 }];
       const senders: string[] = [];
       handle.onmessage = (_size, _handle, _data, sender) => senders.push(sender.address);
-      expect([handle.addSourceSpecificMembership(from, group), handle.getsockname(own), own]).toMatchObject([
-        0,
-        0,
-        { address, family },
-      ]);
+      expect(handle.addSourceSpecificMembership(from, group)).toBe(0);
+      expect(handle.getsockname(own)).toBe(0);
+      expect(own).toMatchObject({ address, family });
       handle.setMulticastLoopback(1);
       for (const to of [group, '10.9.9.9']) handle.send6(null, [], 0, own.port, to);
       await world.sleep(1);
       expect(senders).toEqual([from]);
-      expect([
-        handle.setMulticastTTL(-2),
-        handle.addMembership('::ff'),
-        handle.addMembership(group, 'name'),
-        handle.dropMembership('name'),
-      ]).toEqual([EINVAL, EINVAL, EINVAL, EINVAL]);
+      expect(handle.setMulticastTTL(-2)).toEqual(EINVAL);
+      expect(handle.addMembership('::ff')).toEqual(EINVAL);
+      expect(handle.addMembership(group, 'name')).toEqual(EINVAL);
+      expect(handle.dropMembership('name')).toEqual(EINVAL);
       expect([from, group].map((each) => handle.dropSourceSpecificMembership(from, each))).toEqual([
         EINVAL,
         0,

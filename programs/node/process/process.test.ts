@@ -17,12 +17,10 @@ it('derives every clock from the virtual time', () =>
     const profiler = new (builtin()('v8').GCProfiler)();
     kernel.spend(10_250_000 - kernel.now);
     const age = 10_250 - kernel.startedAt / 1000;
-    expect([own.hrtime(), own.hrtime([3, 5e8]), own.hrtime.bigint(), os.uptime()]).toEqual([
-      [10, 25e7],
-      [6, 75e7],
-      10_250_000_000n,
-      10,
-    ]);
+    expect(own.hrtime()).toEqual([10, 25e7]);
+    expect(own.hrtime([3, 5e8])).toEqual([6, 75e7]);
+    expect(own.hrtime.bigint()).toBe(10_250_000_000n);
+    expect(os.uptime()).toBe(10);
     expect(own.uptime()).toBeCloseTo(age / 1000, 6);
     const [timer, item] = [setTimeout(() => undefined, 500), { _idleTimeout: 5 }];
     active(item);
@@ -30,10 +28,10 @@ it('derives every clock from the virtual time', () =>
     kernel.spend(100_000);
     expect(Math.abs(timer._idleStart - age)).toBeLessThan(5);
     expect(item).toMatchObject({ _idleStart: Math.floor(age) });
-    expect([profiler.stop(), profiler.stop()]).toMatchObject([
-      { startTime: 10_250, endTime: 10_350 },
-      undefined,
-    ]);
+    expect({ first: profiler.stop(), again: profiler.stop() }).toMatchObject({
+      first: { startTime: 10_250, endTime: 10_350 },
+      again: undefined,
+    });
   }));
 
 it('prints console timers in milliseconds below one second', async () => {
@@ -55,13 +53,13 @@ it('describes a machine with consistent memory sizes and network interfaces', ()
       lo: [{ internal: true, netmask: '255.0.0.0', cidr: '127.0.0.1/8' }],
       eth0: [{ internal: false, netmask: '255.255.255.0' }],
     });
-    expect([
-      os.getPriority(),
-      os.setPriority(3),
-      os.getPriority(),
-      os.setPriority(0, 4),
-      os.getPriority(),
-    ]).toEqual([0, undefined, 3, undefined, 4]);
+    expect({
+      initial: os.getPriority(),
+      setOwn: os.setPriority(3),
+      afterSetOwn: os.getPriority(),
+      setByPid: os.setPriority(0, 4),
+      afterSetByPid: os.getPriority(),
+    }).toEqual({ initial: 0, setOwn: undefined, afterSetOwn: 3, setByPid: undefined, afterSetByPid: 4 });
   }));
 
 it('lets an unprivileged user keep its identity, but not change it', () => {

@@ -7,10 +7,8 @@ it('recognizes each prefix of a message, and decodes it once it is complete', ()
   const stream = Buffer.concat([encoded, Buffer.from('data')]);
   for (let length = 0; length <= stream.length; length += 1) {
     const [bytes, rest] = [stream.subarray(0, length), stream.subarray(encoded.length, length)];
-    expect([isHandshake(bytes), decodeHandshake(bytes), afterHandshake(bytes)]).toEqual([
-      true,
-      length < encoded.length ? null : { message, rest },
-      rest,
-    ]);
+    expect(isHandshake(bytes)).toBe(true);
+    expect(decodeHandshake(bytes)).toEqual(length < encoded.length ? null : { message, rest });
+    expect(afterHandshake(bytes)).toEqual(rest);
   }
 });

@@ -25,6 +25,7 @@ it('reads a revocation list from text or from bytes', () =>
   simulate(1, async (world) => {
     const text = certificateFiles['certificates/revoked.pem'] ?? '';
     const [first, second] = createSecureContext({ crl: [text, Buffer.from(text)] }).revocations;
-    expect([first?.serialNumbers.length, second]).toEqual([1, first]);
+    expect(first?.serialNumbers.length).toBe(1);
+    expect(second).toEqual(first);
     await world.sleep(1);
   }));

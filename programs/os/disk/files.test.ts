@@ -24,7 +24,8 @@ it('traces each operation once, unless tracing is off', () =>
       files.openFile('/tmp', 0, 0);
       expect(() => files.unlink('a')).toThrow('ENOENT');
       expect(() => files.truncate(fd, -1)).toThrow('EINVAL');
-      expect([[...files.written], files.takeTransferred()]).toEqual([['/a', '/b'], 0]);
+      expect([...files.written]).toEqual(['/a', '/b']);
+      expect(files.takeTransferred()).toBe(0);
     }
     const expected = [
       { kind: 'create' },

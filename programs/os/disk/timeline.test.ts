@@ -37,7 +37,8 @@ it('shows a call exactly the changes up to its time', () => {
       expect(seen).toEqual([`node ${time}`, contentsOf(model)]);
       model.apply(next, time + 1);
     }
-    expect([timeline.unseen, contentsOf(volume)]).toEqual([null, contentsOf(model)]);
+    expect(timeline.unseen).toBeNull();
+    expect(contentsOf(volume)).toEqual(contentsOf(model));
     expect([1, 4, 5].map((time) => timeline.waitAt(time))).toEqual([3, 0, 0]);
   });
   fc.assert(property, { seed: 1, numRuns: 60 });

@@ -33,7 +33,8 @@ describe('the link count of a file', () => {
     timeline.change(volume, { change, at: 10, now: 0, by: 'ann' });
     const countAt = (time: number): number =>
       timeline.callAt(volume, time, 0, () => volume.linkCountOf(node));
-    expect([countAt(5), countAt(10)]).toEqual([1, 2]);
+    expect(countAt(5)).toBe(1);
+    expect(countAt(10)).toBe(2);
   });
 
   it('is known without a scan of the folders, since every stat needs it', () => {

@@ -77,7 +77,8 @@ describe('programs on one machine', () => {
   it('share its host name and process ids, and a kill affects only one of them', () =>
     onMachine(async (world) => {
       const [ann, bob] = [await identityOf(world, 'ann'), await identityOf(world, 'bob')];
-      expect([ann.host, bob.host]).toEqual(['host', 'host']);
+      expect(ann.host).toBe('host');
+      expect(bob.host).toBe('host');
       expect(await world.call('eve', 'signal', bob.pid, 0)).toBe('ESRCH');
       expect(await world.call('ann', 'signal', bob.pid, 'SIGUSR2')).toBe(true);
       await world.sleep('1ms');
@@ -186,7 +187,8 @@ describe('a shared disk', () => {
     overNetwork(async (world) => {
       const create = (node: string): Promise<unknown> =>
         world.call(node, 'call', 'writeFile', '/shared/lock', node, { flag: 'wx' });
-      expect([await create('ann'), await create('bob')]).toEqual([null, 'EEXIST']);
+      expect(await create('ann')).toBeNull();
+      expect(await create('bob')).toBe('EEXIST');
       expect(await world.call('bob', 'call', 'readdir', '/shared')).toEqual(['count', 'lock']);
       expect(await world.call('bob', 'call', 'rename', '/shared/lock', '/tmp/lock')).toBe('EXDEV');
       expect(await world.call('bob', 'call', 'rmdir', '/shared')).toBe('EBUSY');

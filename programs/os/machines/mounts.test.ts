@@ -42,9 +42,7 @@ it('treats a mounted disk as another device, with its own faults', async () => {
     expect(await world.call('app', 'read', '/shared/file')).not.toBe('content');
     await world.inject({ kind: 'diskWipe', node: 'nas', for: 1000 });
     await world.sleep('1s');
-    expect([await call('fstat', fd), await call('readFile', '/shared/file', 'utf8')]).toEqual([
-      'ESTALE',
-      'content',
-    ]);
+    expect(await call('fstat', fd)).toBe('ESTALE');
+    expect(await call('readFile', '/shared/file', 'utf8')).toBe('content');
   });
 });

@@ -101,10 +101,13 @@ describe('a connection', () => {
         wire.ends.client.end();
         wire.ends.server.end();
         wire.run(1_000 * SECOND);
-        expect([client.failure, server.failure]).toEqual([null, null]);
+        expect(client.failure).toBeNull();
+        expect(server.failure).toBeNull();
         expect(server.text === up.join('') && client.text === down.join('')).toBe(true);
-        expect([client.hasEnded, server.hasEnded]).toEqual([true, true]);
-        expect([wire.ends.client.isDone, wire.ends.server.isDone]).toEqual([true, true]);
+        expect(client.hasEnded).toBe(true);
+        expect(server.hasEnded).toBe(true);
+        expect(wire.ends.client.isDone).toBe(true);
+        expect(wire.ends.server.isDone).toBe(true);
       }),
       { seed: 1, numRuns: 60 },
     );
@@ -137,7 +140,8 @@ describe('a connection', () => {
     wire.ends.server.end();
     wire.run(20 * SECOND);
     expect(wire.ends.client.isDone).toBe(true);
-    expect([client.hasEnded, client.failure]).toEqual([false, null]);
+    expect(client.hasEnded).toBe(false);
+    expect(client.failure).toBeNull();
   });
 
   it('sends no more than the reader has room for', () => {
@@ -175,7 +179,8 @@ describe('a connection', () => {
     wire.ends.server.resume();
     wire.ends.server.settle();
     wire.run(7210 * SECOND);
-    expect([client.failure, server.text.length]).toEqual([null, 5e6]);
+    expect(client.failure).toBeNull();
+    expect(server.text).toHaveLength(5e6);
   });
 
   it('regains its former speed once a cut network is restored', () => {

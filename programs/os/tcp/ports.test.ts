@@ -54,23 +54,27 @@ it.each(['listen', 'listenForDatagrams'] as const)(
   '%s refuses a port that the node uses, and draws a free one for 0',
   (listen) => {
     const { main, child } = machine(80, 81);
-    expect([main[listen](80, ignore), child[listen](80, ignore), child[listen](0, ignore)]).toEqual([
-      80,
-      null,
-      81,
-    ]);
-    expect([main.isTaken(81), main.isTaken(81, 'udp')]).toEqual([listen === 'listen', listen !== 'listen']);
+    expect({
+      ofMain: main[listen](80, ignore),
+      usedPort: child[listen](80, ignore),
+      freePort: child[listen](0, ignore),
+    }).toEqual({ ofMain: 80, usedPort: null, freePort: 81 });
+    expect(main.isTaken(81)).toBe(listen === 'listen');
+    expect(main.isTaken(81, 'udp')).toBe(listen !== 'listen');
   },
 );
 
 it('shares a port only between different programs that all ask for it', () => {
   const { main, child } = machine();
-  expect([main.listen(80, ignore), child.listen(80, ignore, true)]).toEqual([80, null]);
-  expect([main.listen(81, ignore, true), main.listen(81, ignore, true), child.listen(81, ignore)]).toEqual([
-    81,
-    null,
-    null,
-  ]);
+  expect({ unshared: main.listen(80, ignore), sharedByChild: child.listen(80, ignore, true) }).toEqual({
+    unshared: 80,
+    sharedByChild: null,
+  });
+  expect({
+    first: main.listen(81, ignore, true),
+    bySameProgram: main.listen(81, ignore, true),
+    withoutSharing: child.listen(81, ignore),
+  }).toEqual({ first: 81, bySameProgram: null, withoutSharing: null });
   expect(child.listen(81, ignore, true)).toBe(81);
 });
 
@@ -100,11 +104,12 @@ it.each<[Segment, boolean, string]>([
   [{ kind: 'keep-alive', connection: 'a', to: 'server' }, false, 'rst to client'],
   [{ kind: 'keep-alive', connection: 'a', to: 'client' }, false, 'rst to server'],
   [{ kind: 'rst', connection: 'a', to: 'client' }, false, ''],
-])('handles %j without a connection', (segment, ...expected) => {
+])('handles %j without a connection', (segment, isHandled, sent) => {
   const { main, clock } = machine();
   main.listen(80, ignore);
   main.listenForDatagrams(53, ignore);
-  expect([main.handleSegment(PEER, segment), clock.run()]).toEqual(expected);
+  expect(main.handleSegment(PEER, segment)).toBe(isHandled);
+  expect(clock.run()).toBe(sent);
 });
 
 it('ignores a late SYN of a broken connection, also after a restart', () => {
@@ -162,19 +167,26 @@ it('wraps around at the last ephemeral port', () => {
 
 it('keeps the program alive by its referenced ports and connections', () => {
   const { main } = machine();
-  const state = () => [main.openPorts, main.openConnections, main.keepsProgramAlive];
+  const state = () => ({
+    ports: main.openPorts,
+    connections: main.openConnections,
+    keepsAlive: main.keepsProgramAlive,
+  });
   for (const port of ['/socket', 80]) {
     main.listen(port, ignore);
     main.setPortRef(port, false);
   }
   main.connect(PEER, 7);
-  expect([main.first, ...state()]).toEqual([80, 0, 0, false]);
+  expect(main.first).toBe(80);
+  expect(state()).toEqual({ ports: 0, connections: 0, keepsAlive: false });
   main.handleSegment(PEER, syn('a'));
-  expect([...state(), main.hasCachedKeepAlive]).toEqual([0, 1, true, true]);
+  expect(state()).toEqual({ ports: 0, connections: 1, keepsAlive: true });
+  expect(main.hasCachedKeepAlive).toBe(true);
   main.setPortRef(80, true);
-  expect(state()).toEqual([1, 1, true]);
+  expect(state()).toEqual({ ports: 1, connections: 1, keepsAlive: true });
   main.closeAll();
-  expect([main.first, ...state()]).toEqual([null, 0, 0, false]);
+  expect(main.first).toBeNull();
+  expect(state()).toEqual({ ports: 0, connections: 0, keepsAlive: false });
 });
 
 it('keeps a neighbour in the ARP cache for 35 s', () => {

@@ -33,12 +33,10 @@ it('delivers the gapless start of the stream and then its end, unless it is paus
         }
         const next = arrived.indexOf(false);
         if (!isPaused) read = hasFin && next === TEXT.length ? `${TEXT}.` : TEXT.slice(0, next);
-        expect([
-          chunks.join(''),
-          receiver.nextSequence,
-          receiver.isInOrder(next),
-          receiver.isInOrder(next + 1),
-        ]).toEqual([read, next, !hasFin && !arrived.includes(true, next), false]);
+        expect(chunks.join('')).toEqual(read);
+        expect(receiver.nextSequence).toEqual(next);
+        expect(receiver.isInOrder(next)).toEqual(!hasFin && !arrived.includes(true, next));
+        expect(receiver.isInOrder(next + 1)).toBe(false);
       }
       expect(chunks).not.toContain('');
     }),

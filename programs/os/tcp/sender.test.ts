@@ -56,13 +56,21 @@ it('fills the window exactly, joins the writes that wait, and sends the FIN afte
   path.ack(0, 5);
   expect(path.write(2, 3, 1, 16_384)).toBe('0-2, 2-5');
   path.sender.end();
-  expect([path.ack(2, 3), path.run(210), path.ack(5)]).toEqual([
-    '',
-    '2-5@208.75',
-    '5-16389, 16389-16390, fin 16390',
-  ]);
-  expect([path.ack(16_390), path.sender.isOver, path.run(210)]).toEqual(['', false, 'fin 16390@207.656']);
-  expect([path.ack(16_391), path.sender.isOver, path.run(1e7)]).toEqual(['', true, '']);
+  expect({
+    partialAck: path.ack(2, 3),
+    retransmission: path.run(210),
+    afterWindowOpens: path.ack(5),
+  }).toEqual({
+    partialAck: '',
+    retransmission: '2-5@208.75',
+    afterWindowOpens: '5-16389, 16389-16390, fin 16390',
+  });
+  expect(path.ack(16_390)).toBe('');
+  expect(path.sender.isOver).toBe(false);
+  expect(path.run(210)).toBe('fin 16390@207.656');
+  expect(path.ack(16_391)).toBe('');
+  expect(path.sender.isOver).toBe(true);
+  expect(path.run(1e7)).toBe('');
 });
 
 it('is full from 64 KiB on, and reports once that it has room again', () => {
@@ -78,35 +86,54 @@ it('doubles its timeout up to two minutes, and gives up after 15 retransmissions
   expect(waits.map((ms) => [path.run(ms), path.sender.isBackingOff])).toEqual(
     waits.map((ms, at) => [`0-1@${ms}`, at > 0]),
   );
-  expect([path.run(1e7), path.sender.isBackingOff]).toEqual(['exhausted@120000', false]);
+  expect(path.run(1e7)).toBe('exhausted@120000');
+  expect(path.sender.isBackingOff).toBe(false);
 });
 
 it('holds new data back after two timeouts, and takes no round trip from a retransmission', () => {
   const path = new Path();
   path.write(1);
-  expect([path.run(310), path.write(1), path.run(110), path.write(1)]).toEqual([
-    '0-1@210',
-    '1-2',
-    '0-2@110',
-    '',
-  ]);
-  expect([path.ack(2), path.run(100), path.ack(2), path.run(110)]).toEqual(['2-3', '', '', '2-3@110']);
+  expect({
+    firstTimeout: path.run(310),
+    writeAfterOne: path.write(1),
+    secondTimeout: path.run(110),
+    writeAfterTwo: path.write(1),
+  }).toEqual({ firstTimeout: '0-1@210', writeAfterOne: '1-2', secondTimeout: '0-2@110', writeAfterTwo: '' });
+  expect({
+    ack: path.ack(2),
+    beforeTimeout: path.run(100),
+    duplicateAck: path.ack(2),
+    retransmission: path.run(110),
+  }).toEqual({ ack: '2-3', beforeTimeout: '', duplicateAck: '', retransmission: '2-3@110' });
 });
 
 it('probes after two round trips if several segments are in flight, and retransmits at each partial acknowledgement', () => {
   const path = new Path();
   path.write(16_383, 1, 1);
-  expect([path.run(20), path.write(1)]).toEqual(['0-16384@20', '16385-16386']);
-  expect([path.ack(16_384), path.ack(16_385)]).toEqual(['16384-16386', '']);
+  expect(path.run(20)).toBe('0-16384@20');
+  expect(path.write(1)).toBe('16385-16386');
+  expect(path.ack(16_384)).toBe('16384-16386');
+  expect(path.ack(16_385)).toBe('');
 });
 
 it('probes a zero window without giving up, and retransmits as soon as it opens', () => {
   const path = new Path();
-  expect([path.ack(0, 0), path.write(1, 1), path.ack(0, 0)]).toEqual(['', '0-1', '']);
+  expect({ windowCloses: path.ack(0, 0), probe: path.write(1, 1), stillClosed: path.ack(0, 0) }).toEqual({
+    windowCloses: '',
+    probe: '0-1',
+    stillClosed: '',
+  });
   for (let probes = 0; probes < 20; probes += 1) {
     const ms = 210 * 2 ** Math.min(Math.max(probes - 1, 0), 8);
-    expect([path.run(ms), path.ack(0, 0), path.sender.isBackingOff]).toEqual([`0-1@${ms}`, '', false]);
+    expect(path.run(ms)).toBe(`0-1@${ms}`);
+    expect(path.ack(0, 0)).toBe('');
+    expect(path.sender.isBackingOff).toBe(false);
   }
-  expect([path.ack(0, 1), path.run(210)]).toEqual(['0-1', '0-1@210']);
-  expect([path.ack(0, 0), path.ack(1), path.ack(1)]).toEqual(['', '1-2', '']);
+  expect(path.ack(0, 1)).toBe('0-1');
+  expect(path.run(210)).toBe('0-1@210');
+  expect({ windowCloses: path.ack(0, 0), windowOpens: path.ack(1), duplicateAck: path.ack(1) }).toEqual({
+    windowCloses: '',
+    windowOpens: '1-2',
+    duplicateAck: '',
+  });
 });

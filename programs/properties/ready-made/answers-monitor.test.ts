@@ -64,7 +64,8 @@ it.each<[string, (world: MockWorld) => unknown, boolean]>([
   const world = worldWith().exchange(ANN, WORK);
   history(world);
   world.at(40).exchange(ANN, WORK, FAILED).end();
-  expect([world.violation === null, world.undecided.length > 0]).toEqual([isUndecided, isUndecided]);
+  expect(world.violation === null).toEqual(isUndecided);
+  expect(world.undecided.length > 0).toEqual(isUndecided);
 });
 
 it.each([
@@ -84,7 +85,8 @@ it.each([
 ])('repeats a failed request once if it then gets %j', (response, message) => {
   const world = worldWith(3600).exchange(ANN, PAGE).at(40).exchange(ANN, PAGE, FAILED);
   world.onProbe = () => response;
-  expect([world.end().violation?.message, world.probes]).toEqual([message, [60]]);
+  expect(world.end().violation?.message).toEqual(message);
+  expect(world.probes).toEqual([60]);
 });
 
 it.each([
@@ -101,7 +103,8 @@ it.each([
       { status: 200 }
     );
     world.note(ANN, null).at(time).exchange(ANN, PAGE, TIMED_OUT).end();
-    expect([world.violation, world.probes.length]).toEqual([null, repeats]);
+    expect(world.violation).toBeNull();
+    expect(world.probes).toHaveLength(repeats);
   },
 );
 

@@ -18,7 +18,8 @@ describe('with reads', () => {
   ])('compares %j with %j', (first, second, exercised, seen) => {
     const world = worldWith().exchange(ANN, set('k')).exchange(DB, GET, 'early').at(40);
     world.exchange(ANN, GET, first).exchange(ANN, GET, second).exchange(BOB, GET, second);
-    expect([world.exercised, world.violation?.seen]).toEqual([exercised, seen]);
+    expect(world.exercised).toEqual(exercised);
+    expect(world.violation?.seen).toEqual(seen);
   });
 
   it.each([

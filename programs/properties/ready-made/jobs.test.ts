@@ -42,7 +42,8 @@ describe('doneAtLeastOnce', () => {
   ])('with a job submitted again at %i s and done %i times, passes: %s', (time, times, passes) => {
     const world = worldWith(3600).at(time).exchange(ANN, submit('a')).at(60);
     world.note(ANN, ...Array.from({ length: times }, () => done('a'))).end();
-    expect([world.violation === null, world.violation?.remedy]).toEqual([passes, undefined]);
+    expect(world.violation === null).toEqual(passes);
+    expect(world.violation?.remedy).toBeUndefined();
   });
 });
 

@@ -48,7 +48,8 @@ it.each<[string, (parts: ReturnType<typeof system>) => unknown, number, string?]
 ])('decides on %s', (_name, history, exercised, seen) => {
   const parts = system();
   history(parts);
-  expect([parts.world.end().violation?.seen, parts.world.exercised]).toEqual([seen, exercised]);
+  expect(parts.world.end().violation?.seen).toEqual(seen);
+  expect(parts.world.exercised).toEqual(exercised);
 });
 
 it('checks 50 s after the last request of the workload', () => {

@@ -7,7 +7,8 @@ const FIELDS = { key: 'key-1', job: 'job2', value: 'value3' };
 it('recognizes its own requests, and none that differs in one part', () => {
   const template = new RequestTemplate('write', PUT, []);
   const own = template.with(FIELDS) as typeof PUT;
-  expect([Object.keys(own), template.fieldsOf(own)]).toEqual([Object.keys(PUT), FIELDS]);
+  expect(Object.keys(own)).toEqual(Object.keys(PUT));
+  expect(template.fieldsOf(own)).toEqual(FIELDS);
   const changes = [
     { method: 'POST' },
     { body: '' },

@@ -73,7 +73,8 @@ it('repeats each kind of request three times, after the final requests of other 
   expect(planOf(property, 1, planned).map(({ at }) => at / SECOND)).toEqual([40, 41.666, 43.332]);
   planned.push({ at: 10 * SECOND, node: 'app', body: { call: 'final' } });
   expect(planOf(property, 1, planned).map(({ at }) => at / SECOND)).toEqual([45, 46.666, 48.332]);
-  expect([store.recovery, property.recovery]).toEqual([56 * SECOND, 61 * SECOND]);
+  expect(store.recovery).toBe(56 * SECOND);
+  expect(property.recovery).toBe(61 * SECOND);
 });
 
 it('keeps the plan of each seed, so that a reported seed still reproduces its failure', () => {

@@ -146,7 +146,8 @@ describe('the wait for a recovery', () => {
     ['an input without maxRecovery', {}, { span: { chaos: CHAOS, recovery: 70 * SECOND } }],
   ])('does not exceed %s', async (_name, parts, options) => {
     const { outcome, virtualMicros } = await runOf({ ...asking(after(180)), ...parts }, options);
-    expect([outcome, virtualMicros <= 72 * SECOND]).toEqual(['violated', true]);
+    expect(outcome).toBe('violated');
+    expect(virtualMicros).toBeLessThanOrEqual(72 * SECOND);
   });
 
   it('does not lengthen a run in which nothing is outstanding', async () => {

@@ -67,7 +67,8 @@ it.each([
   const { world, db } = stuck({ isOverdue: false });
   db.connect(world.start(ANN), { keepAliveIdle: minutes * MINUTE });
   world.start(ANN);
-  expect([world.end().undecided.length, world.violation === null]).toEqual([undecided, undecided > 0]);
+  expect(world.end().undecided).toHaveLength(undecided);
+  expect(world.violation === null).toBe(undecided > 0);
 });
 
 it('takes a stated quiet period as a deadline', () => {
@@ -84,5 +85,6 @@ it.each([
   const retries: number[] = [];
   const { world, db } = stuck({ needsExpiry: true, retry: () => retries.push(world.view.now / SECOND) });
   db.expireAt(due);
-  expect([world.end().violation?.at, retries]).toEqual([at, expected]);
+  expect(world.end().violation?.at).toEqual(at);
+  expect(retries).toEqual(expected);
 });

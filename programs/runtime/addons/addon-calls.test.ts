@@ -163,10 +163,15 @@ it('treats a call with a callback as synchronous if it returns a value, and repe
       hash: { isExpensive: true },
     }) as typeof real;
     const hash = () => new Promise((resolve) => addon.hash((...all) => resolve(all)));
-    expect([addon.subscribe(hash), addon.subscribe(hash), await hash(), await hash()]).toEqual([
-      '1',
-      '2',
-      [undefined, '3'],
-      [undefined, '3'],
-    ]);
+    expect({
+      firstSubscription: addon.subscribe(hash),
+      secondSubscription: addon.subscribe(hash),
+      firstHash: await hash(),
+      cachedHash: await hash(),
+    }).toEqual({
+      firstSubscription: '1',
+      secondSubscription: '2',
+      firstHash: [undefined, '3'],
+      cachedHash: [undefined, '3'],
+    });
   }));

@@ -67,15 +67,15 @@ it.each([
         await world.start('second', changer);
         await world.sleep('1s');
         expect(world.logs('other')).toEqual(['none', 'none']);
-        expect([world.logs('changer'), world.logs('second')]).toEqual([
-          ['none', all],
-          ['none', all],
-        ]);
+        expect(world.logs('changer')).toEqual(['none', all]);
+        expect(world.logs('second')).toEqual(['none', all]);
       });
     const left = [Reflect, [], Object(''), Object(1n), globalThis, new EventEmitter()].filter(
       (each) => 'added' in each,
     );
-    expect([left, 'implicit' in globalThis, Number.isSafeInteger]).toEqual([[], false, isSafeInteger]);
+    expect(left).toEqual([]);
+    expect('implicit' in globalThis).toBe(false);
+    expect(Number.isSafeInteger).toEqual(isSafeInteger);
   },
 );
 

@@ -153,6 +153,7 @@ it("keeps a program's replacements of Date.now and Math.random private to that p
   const world = createWorld(system.build({ ...input, plan: { ...input.plan, faults: [] } }));
   await runToEnd(world);
   const seen = { before: [false, false], after: [true, true] };
-  expect([world.view.state(0), world.view.state(1)]).toEqual([seen, seen]);
+  expect(world.view.state(0)).toEqual(seen);
+  expect(world.view.state(1)).toEqual(seen);
   expect(Date.now).toBe(now);
 });

@@ -28,9 +28,10 @@ it('undoes and reapplies additions, removals and repeated changes', () => {
   const changed = { ...target };
   expect(changes).toHaveLength(5);
   objects.undo(changes);
-  expect([target, objects.changes()]).toEqual([original, []]);
+  expect({ target, changes: objects.changes() }).toEqual({ target: original, changes: [] });
   objects.apply(changes);
-  expect([target, objects.changes()]).toEqual([changed, []]);
+  expect(target).toEqual(changed);
+  expect(objects.changes()).toEqual([]);
   Object.freeze(target);
   objects.undo(changes);
   expect(objects.changes()).toEqual([]);
@@ -41,12 +42,12 @@ it('compares accessors only for a suspect object, and never calls them', () => {
   const objects = watching(target);
   objects.apply([{ target, key: 'b', before: undefined, after: { value: 1 } }]);
   Object.defineProperty(target, 'a', { set() {} });
-  expect([
-    changedKeys(objects),
-    objects.markSuspect({}),
-    objects.markSuspect(target),
-    changedKeys(objects),
-  ]).toEqual([[], false, true, ['a']]);
+  expect({
+    beforeSuspicion: changedKeys(objects),
+    marksUnwatched: objects.markSuspect({}),
+    marksWatched: objects.markSuspect(target),
+    afterSuspicion: changedKeys(objects),
+  }).toEqual({ beforeSuspicion: [], marksUnwatched: false, marksWatched: true, afterSuspicion: ['a'] });
 });
 
 it("watches a class's prototype chain and Node's settings, but not what Lockstep sets itself", () => {

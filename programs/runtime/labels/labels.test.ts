@@ -46,7 +46,8 @@ it.each([
   ['releases a', { kind: 'owns-no-more', name: 'a' }],
   [undefined, null],
 ])('labels a note: %s', (label, note, isRoutine = false) => {
-  expect([programLabels.note?.(note), programLabels.isRoutine?.(note)]).toEqual([label, isRoutine]);
+  expect(programLabels.note?.(note)).toEqual(label);
+  expect(programLabels.isRoutine?.(note)).toEqual(isRoutine);
 });
 
 it.each([
@@ -76,11 +77,9 @@ it.each([
   ['404 (GET /) gone', { url: '/', method: 'GET', status: 404, body: 'gone' }],
   [undefined, 5],
 ])('labels a message: %s', (label, message, isRoutine = false) => {
-  expect([
-    programLabels.message?.(message),
-    programLabels.isRoutine?.(message),
-    programLabels.isAnswer?.(message),
-  ]).toEqual([label, isRoutine, label?.startsWith('200') === true]);
+  expect(programLabels.message?.(message)).toEqual(label);
+  expect(programLabels.isRoutine?.(message)).toEqual(isRoutine);
+  expect(programLabels.isAnswer?.(message)).toBe(label?.startsWith('200') === true);
 });
 
 it('labels requests and timers', () => {

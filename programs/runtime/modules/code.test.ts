@@ -104,7 +104,10 @@ describe('the code digest', () => {
     expect(
       readdirSync(join(folder, 'node_modules/.cache/lockstep/modules'), { recursive: true }),
     ).not.toEqual([]);
-    expect([await digestIn(folder), await digestIn(temporaryProject(TREE))]).toEqual([first, first]);
+    expect({
+      warmCache: await digestIn(folder),
+      otherFolder: await digestIn(temporaryProject(TREE)),
+    }).toEqual({ warmCache: first, otherFolder: first });
   });
 
   it.each([

@@ -58,7 +58,8 @@ it('lets other modules overwrite the exports of compiled TypeScript', () => {
   defineTranspiledExports(exports, ['default', 'early'], [() => 1, () => expect.unreachable()]);
   const namespace = {};
   fillImported(namespace, exports, ['default'], false);
-  expect([exports['__esModule'], { ...exports }]).toStrictEqual([true, { default: 1, early: undefined }]);
+  expect(exports['__esModule']).toBe(true);
+  expect({ ...exports }).toStrictEqual({ default: 1, early: undefined });
   for (const value of [2, 3]) exports['default'] = value;
   expect(namespace).toEqual({ default: 3 });
 });

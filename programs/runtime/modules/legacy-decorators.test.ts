@@ -13,7 +13,8 @@ it.each([
   [{ A: 0, B: 'b' }, Object],
   [{}, Object],
 ])('gives %j the design-time type that tsc gives it', (type, expected) => {
-  expect([decorateMetadata('type', type), decorateMetadata('types', [type])]).toEqual([expected, [expected]]);
+  expect(decorateMetadata('type', type)).toEqual(expected);
+  expect(decorateMetadata('types', [type])).toEqual([expected]);
 });
 
 it('applies the decorators of a class from the last to the first', () => {
@@ -28,8 +29,6 @@ it('passes a descriptor for a method, an index for a parameter, and neither for 
   decorate([double, undefined, decorateParam(3, ofParameter), double], target, 'method', null);
   decorate([ofField], target, 'field');
   expect(target).toEqual({ method: 4, field: 1 });
-  expect([ofParameter.mock.lastCall, ofField.mock.lastCall]).toEqual([
-    [target, 'method', 3],
-    [target, 'field', undefined],
-  ]);
+  expect(ofParameter.mock.lastCall).toEqual([target, 'method', 3]);
+  expect(ofField.mock.lastCall).toEqual([target, 'field', undefined]);
 });

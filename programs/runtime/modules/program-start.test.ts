@@ -147,7 +147,8 @@ describe("the report of a program's exit", () => {
 
   it('is empty if the program finishes normally', async () => {
     const { record, remark } = await outcomeOf('done.mjs', 'console.error("a warning"); process.exit();');
-    expect([record, remark]).toEqual([{ node: 'app', starts: 1, ends: 1, lastError: null }, undefined]);
+    expect(record).toEqual({ node: 'app', starts: 1, ends: 1, lastError: null });
+    expect(remark).toBeUndefined();
   });
 });
 

@@ -84,5 +84,6 @@ it('compiles each text once, and notices assertions', () => {
   expect(modules.compileText('/a.js', '1')).toBe(generated);
   expect(modules.hasAssertions).toBe(false);
   modules.compileFile('/node_modules/b.js');
-  expect([modules.hasAssertions, ...modules.ownTexts.keys()]).toEqual([true, '/a.js']);
+  expect(modules.hasAssertions).toBe(true);
+  expect([...modules.ownTexts.keys()]).toEqual(['/a.js']);
 });

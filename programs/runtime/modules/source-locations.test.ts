@@ -84,7 +84,8 @@ it("keeps only the program's frames of a stack", () => {
   expect(locations.mapLoggedStacks(`${error.stack} {`)).toBe(`${own('')} {`);
   const foreign = errorAt('/other.js:1:1');
   for (const each of [error, foreign, null]) locations.restore(each);
-  expect([error.stack, foreign.stack]).toEqual([own(`${root}/`), errorAt('/other.js:1:1').stack]);
+  expect(error.stack).toEqual(own(`${root}/`));
+  expect(foreign.stack).toEqual(errorAt('/other.js:1:1').stack);
 });
 
 it('locates an error by four frames at most, with the source of the first if that is a real file', () => {
@@ -108,5 +109,6 @@ it.each([
 ])('names the origin of a resource from %s', (filename, expected) => {
   const [owner, resource] = [{ sourceLocations: threeModules().locations } as never, {}];
   compileFunction('record()', ['record'], { filename }).call(null, () => recordOrigin(owner, resource));
-  expect([formatOrigin(owner, resource), formatOrigin(owner, {})]).toEqual([expected, '']);
+  expect(formatOrigin(owner, resource)).toEqual(expected);
+  expect(formatOrigin(owner, {})).toBe('');
 });

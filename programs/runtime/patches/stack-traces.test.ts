@@ -15,5 +15,6 @@ it.each([
     installStackTraces(program);
     return Reflect.get(Error, name) === value;
   });
-  expect([seen, other.stackSettings]).toEqual([[false, true, false], null]);
+  expect(seen).toEqual([false, true, false]);
+  expect(other.stackSettings).toBeNull();
 });

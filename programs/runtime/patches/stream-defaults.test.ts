@@ -9,9 +9,6 @@ it('changes only the limit of byte streams, streams an empty blob too, and can b
   const undo = setStreamDefaults();
   const [during, streams] = [limits(), ['', 'a'].map((content) => new Blob([content]).stream())];
   undo();
-  expect([during, limits(), await Promise.all(streams.map((stream) => text(stream)))]).toEqual([
-    [16_384, 16],
-    before,
-    ['', 'a'],
-  ]);
+  expect({ during, after: limits() }).toEqual({ during: [16_384, 16], after: before });
+  expect(await Promise.all(streams.map((stream) => text(stream)))).toEqual(['', 'a']);
 });

@@ -123,10 +123,8 @@ describe('HttpSession', () => {
       Promise.resolve({ status: 200, body: headers ?? { token: 1 } });
     const sent = async (options: HttpClientOptions) =>
       (await new HttpSession(options, null).send({ url: '/', headers: { a: 'own' } }, echo)).body;
-    expect([await sent({ headers: { a: '1', b: '2' } }), await sent({ login })]).toEqual([
-      { a: 'own', b: '2' },
-      { a: 'own' },
-    ]);
+    expect(await sent({ headers: { a: '1', b: '2' } })).toEqual({ a: 'own', b: '2' });
+    expect(await sent({ login })).toEqual({ a: 'own' });
     for (const headers of ['a', { a: '1', b: 2 }])
       expect(() => httpClient({ headers } as never)).toThrow('headers must map');
   });

@@ -15,11 +15,9 @@ it.each([
   [{ call: 1, url: 1 }, undefined, undefined],
   [null, undefined, undefined],
 ])('formats the request %j', (request, whole, target) => {
-  expect([formatRequest(request), formatTarget(request), formatResponse(request)]).toEqual([
-    whole,
-    target,
-    undefined,
-  ]);
+  expect(formatRequest(request)).toEqual(whole);
+  expect(formatTarget(request)).toEqual(target);
+  expect(formatResponse(request)).toBeUndefined();
 });
 
 it.each([
@@ -59,10 +57,8 @@ it('sends a text as it is, and other content as JSON', () =>
   simulate(1, async (world) => {
     await world.start('server', programAt('../../testing/echo-server.ts'));
     const url = 'http://server:8080/';
-    expect([await execute({ url, body: 'a' }), await execute({ url, json: 'a' })]).toMatchObject([
-      { body: { body: 'a' } },
-      { body: { body: '"a"' } },
-    ]);
+    expect(await execute({ url, body: 'a' })).toMatchObject({ body: { body: 'a' } });
+    expect(await execute({ url, json: 'a' })).toMatchObject({ body: { body: '"a"' } });
   }));
 
 it('fills in placeholders only where JSON has strings, and merges only objects', () => {

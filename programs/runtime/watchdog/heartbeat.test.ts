@@ -38,5 +38,6 @@ it('keeps a step that the watchdog has claimed from ending, until the claim time
     [claim, true],
     [claim, true],
   ]);
-  expect([read(), isLeavingStep()]).toEqual([0, false]);
+  expect(read()).toBe(0);
+  expect(isLeavingStep()).toBe(false);
 });

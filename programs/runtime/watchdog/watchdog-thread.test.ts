@@ -101,7 +101,8 @@ async function reactions(ticks: readonly Tick[], threadId: number, statFile: str
     tick();
     await new Promise(setImmediate);
     await new Promise(setImmediate);
-    expect([heartbeat[0], ...open]).toEqual([now.beat]);
+    expect(heartbeat[0]).toBe(now.beat);
+    expect([...open]).toEqual([]);
     seen.push([change, events.splice(0).join(' ')]);
   }
   return seen.slice(1);

@@ -76,17 +76,24 @@ it('counts only live objects, and does not collect a heap that stays at the limi
   const heap = mockHeap(0);
   const check = (excess: number, garbage: number) => {
     Object.assign(heap, { live: MAX_HEAP_BYTES + excess, garbage });
-    return [isHeapFull(), heap.garbage];
+    return { isFull: isHeapFull(), garbage: heap.garbage };
   };
   const slack = MAX_HEAP_BYTES / 24;
-  expect([check(-1, 1), check(0, 1), check(0, slack), check(1, slack), check(1, 1), check(-1, 1)]).toEqual([
-    [false, 1],
-    [false, 0],
-    [false, slack],
-    [true, 0],
-    [true, 0],
-    [false, 1],
-  ]);
+  expect({
+    belowLimit: check(-1, 1),
+    atLimit: check(0, 1),
+    withinSlack: check(0, slack),
+    beyondSlack: check(1, slack),
+    stillFull: check(1, 1),
+    belowAgain: check(-1, 1),
+  }).toEqual({
+    belowLimit: { isFull: false, garbage: 1 },
+    atLimit: { isFull: false, garbage: 0 },
+    withinSlack: { isFull: false, garbage: slack },
+    beyondSlack: { isFull: true, garbage: 0 },
+    stillFull: { isFull: true, garbage: 0 },
+    belowAgain: { isFull: false, garbage: 1 },
+  });
 });
 
 it.each([
@@ -108,7 +115,8 @@ it.each([
   mockHeap(live);
   const failRun = vi.fn();
   for (let step = 0; step < 16; step += 1) checkHeap({ sourceLocations, termination: { failRun } } as never);
-  expect([failRun.mock.calls.length, watching[0]]).toEqual([failures, Number(isOn)]);
+  expect(failRun).toHaveBeenCalledTimes(failures);
+  expect(watching[0]).toEqual(Number(isOn));
 });
 
 it("fails a stopped step with the program's innermost frames, and discards its stack only where that is safe", async () => {

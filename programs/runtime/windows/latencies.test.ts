@@ -37,9 +37,9 @@ it('slows every statement, and one handler in 32 until the recovery', () => {
       );
     });
   const slow = { statementLatency, handlerLatency };
-  expect([shares(slow, false), shares(slow, true), shares({}, false)]).toEqual([
-    [32, 1],
-    [32, 0],
-    [0, 0],
-  ]);
+  expect({
+    slow: shares(slow, false),
+    recovering: shares(slow, true),
+    withoutLatency: shares({}, false),
+  }).toEqual({ slow: [32, 1], recovering: [32, 0], withoutLatency: [0, 0] });
 });

@@ -69,8 +69,6 @@ it('it comes after 30 % to 90 % of the time in which the service is ready, and l
   const crashes = generatedFaults(withPowerOutage, { kinds: [], general: [], seeds: 400, faults }).flatMap(
     (run) => run.slice(1, -1),
   );
-  expect([rangeOf(crashes, 'at'), rangeOf(crashes, 'for')]).toEqual([
-    [5000, 11_000],
-    [100, 3000],
-  ]);
+  expect(rangeOf(crashes, 'at')).toEqual([5000, 11_000]);
+  expect(rangeOf(crashes, 'for')).toEqual([100, 3000]);
 });

@@ -225,7 +225,8 @@ it.each([
   ['v1.beta2', [], '/v1.beta2'],
 ])('reads the server %s', (url, hosts, base) => {
   const api = load(withServer(url));
-  expect([api.hosts, Object.keys(api.routes)]).toEqual([hosts, [`GET ${base}/a`]]);
+  expect(api.hosts).toEqual(hosts);
+  expect(Object.keys(api.routes)).toEqual([`GET ${base}/a`]);
 });
 
 it('takes the servers of an operation, or else those of its path, or else those of the file', () => {

@@ -194,9 +194,10 @@ it.each<[string, number, string | undefined]>([
   ...['created[eq]=1', 'created=x', 'expand=customer', 'expand[]=a.b.c.d.e'].map(
     (query): [string, number, string] => [`charges?${query}`, 400, 'parameter_invalid'],
   ),
-])('rejects a GET of %s', (path, ...expected) => {
+])('rejects a GET of %s', (path, expectedStatus, code) => {
   const { status, body } = payments().get(path);
-  expect([status, (body as { error: { code?: string } }).error.code]).toEqual(expected);
+  expect(status).toBe(expectedStatus);
+  expect((body as { error: { code?: string } }).error.code).toBe(code);
 });
 
 it.each([

@@ -64,10 +64,12 @@ it('decodes a message, keeps it through a crash, and lists it over HTTP', () =>
       headers: { to: 'ann@example.org' },
       attachments: [{ filename: 'bill.pdf', contentType: 'application/pdf', size: 5 }],
     });
-    expect([mail?.text.trim(), mail?.html.trim()]).toEqual([message.text, html]);
+    expect(mail?.text.trim()).toEqual(message.text);
+    expect(mail?.html.trim()).toEqual(html);
     const inbox = async (to: string): Promise<unknown> =>
       (await world.fetch(`http://mail/messages?to=${to}`)).json();
-    expect([await inbox('bob@example.org'), await inbox('eve@example.org')]).toEqual([[mail], []]);
+    expect(await inbox('bob@example.org')).toEqual([mail]);
+    expect(await inbox('eve@example.org')).toEqual([]);
   }));
 
 it.each([

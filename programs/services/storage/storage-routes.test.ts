@@ -135,11 +135,13 @@ it.each([
   ['bytes=-99', 206, 'bytes 0-12/13', 'abcdefghijklm'],
   ['bytes=0-1,3-4', 200, undefined, 'abcdefghijklm'],
   ['bytes=13-', 416, undefined, expect.stringContaining('InvalidRange')],
-])('reads the range %s', (range, ...expected) => {
+])('reads the range %s', (range, expectedStatus, contentRange, expectedBody) => {
   const { call } = storage();
   call('PUT /b/a', 'abcdefghijklm', { 'content-type': 'text/plain' });
   const { status, headers, body } = call('GET /b/a', '', { range });
-  expect([status, headers['content-range'], body]).toEqual(expected);
+  expect(status).toBe(expectedStatus);
+  expect(headers['content-range']).toBe(contentRange);
+  expect(body).toEqual(expectedBody);
 });
 
 it.each<[string, Record<string, string>, string | number, string | undefined]>([
@@ -159,9 +161,10 @@ it.each<[string, Record<string, string>, string | number, string | undefined]>([
   ['GET /b/a?response-expires=1&response-content-type=a%0A', {}, 'InvalidArgument', 'x'],
   ['GET /b?list-type=2&max-keys=-1', {}, 'InvalidArgument', 'x'],
   ['POST /b/a?uploadId=none', {}, 'NoSuchUpload', 'x'],
-])('responds to %s with %j: %s', (line, headers, ...expected) => {
+])('responds to %s with %j: %s', (line, headers, expected, stored) => {
   const { outcome, state } = storage();
-  expect([outcome(line, 'y', headers), state.objects['b/a']?.text]).toEqual(expected);
+  expect(outcome(line, 'y', headers)).toEqual(expected);
+  expect(state.objects['b/a']?.text).toBe(stored);
 });
 
 it('stores a chunked upload with its headers, which a copy keeps or replaces', () => {
@@ -199,10 +202,8 @@ it('lists keys and common prefixes in pages', () => {
   const first = list('max-keys=2');
   expect(first.slice(0, 3)).toEqual(['d/a&b', 'd/ d/e/', 'true']);
   expect(list(`max-keys=2&continuation-token=${first[3]}`)).toEqual(['d/y d/z', 'd/', 'false', '']);
-  expect([list('start-after=d/y'), list('max-keys=0')]).toEqual([
-    ['d/z', 'd/', 'false', ''],
-    ['', 'd/', 'false', ''],
-  ]);
+  expect(list('start-after=d/y')).toEqual(['d/z', 'd/', 'false', '']);
+  expect(list('max-keys=0')).toEqual(['', 'd/', 'false', '']);
 });
 
 it('has only short texts in its state, and restores other contents as zeros', () => {

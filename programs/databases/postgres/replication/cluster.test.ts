@@ -32,23 +32,23 @@ it('starts all servers from the same data, and diverges when a second primary st
   const { template, db, ann } = programs();
   const cluster = Cluster.of(db, 'db');
   const begin = vi.spyOn(cluster.wal, 'begin');
-  expect([cluster.hasData, cluster.hasDiverged]).toEqual([false, false]);
+  expect(cluster.hasData).toBe(false);
+  expect(cluster.hasDiverged).toBe(false);
   expect(await Membership.of(ann, standby, false)?.start('a', 'b')).toMatchObject({ role: 'standby' });
   expect(await Membership.of(db, null, false)?.start('c', 'd')).toMatchObject({
     role: 'primary',
     usesAsyncCommit: true,
   });
-  expect([cluster.hasData, cluster.hasDiverged]).toEqual([true, false]);
+  expect(cluster.hasData).toBe(true);
+  expect(cluster.hasDiverged).toBe(false);
   const joined = Membership.of(ann, standby, false);
   cluster.promoted = 'ann';
   joined?.join(ann, {}, {});
   for (const membership of [joined, Membership.of(ann, standby, false)])
     expect(await membership?.start('a', 'b')).toMatchObject({ role: 'primary' });
-  expect([cluster.hasDiverged, begin.mock.calls, template.replicatedData.mock.calls]).toEqual([
-    true,
-    [[7]],
-    [['a', 'b']],
-  ]);
+  expect(cluster.hasDiverged).toBe(true);
+  expect(begin.mock.calls).toEqual([[7]]);
+  expect(template.replicatedData.mock.calls).toEqual([['a', 'b']]);
 });
 
 it('reads positions from lines that arrive in parts', () => {

@@ -51,16 +51,12 @@ it('ships the log in order, at once to a synchronous standby, and answers heartb
   bob.writable = false;
   bob.destroy();
   await program.advance(1);
-  expect([String(ann.take()), String(bob.take())]).toEqual([
-    'WAL up to 10\nWAL up to 20\n',
-    'WAL up to 10\nWAL up to 10\n',
-  ]);
+  expect(String(ann.take())).toBe('WAL up to 10\nWAL up to 20\n');
+  expect(String(bob.take())).toBe('WAL up to 10\nWAL up to 10\n');
   await flush(30);
-  expect([program.delays.length, connect('eve').state, ann.setNoDelay.mock.calls]).toEqual([
-    2,
-    'destroyed',
-    [[true]],
-  ]);
+  expect(program.delays).toHaveLength(2);
+  expect(connect('eve').state).toBe('destroyed');
+  expect(ann.setNoDelay.mock.calls).toEqual([[true]]);
 });
 
 it.each([
@@ -95,10 +91,13 @@ it('ships nothing after its log has diverged, and disconnects its clients after 
   cluster.hasDiverged = true;
   await flush(10);
   await program.advance(500_000);
-  expect([connect('ann').state, client.state]).toEqual(['destroyed', 'open']);
+  expect(connect('ann').state).toBe('destroyed');
+  expect(client.state).toBe('open');
   Object.assign(cluster, { hasDiverged: false, promoted: 'ann' });
   await flush(10);
   primary.respond(send);
   await program.advance(500_000);
-  expect([cluster.wal.end, send.mock.calls, client.state]).toEqual([0, [], 'destroyed']);
+  expect(cluster.wal.end).toBe(0);
+  expect(send).not.toHaveBeenCalled();
+  expect(client.state).toBe('destroyed');
 });

@@ -74,31 +74,28 @@ it('replays each part of the log once, resumes conflicting sessions, and reconne
     states.push({ isIdle: false }, { isIdle: true, waitsFor: 'others' }, { realPid: 0 });
     primary.position = 25;
     await world.sleep('2s');
-    expect([copied, resumeNext.mock.calls, server.query.mock.calls.length, primary.connections]).toEqual([
-      [
-        [0, 10],
-        [10, 25],
-      ],
-      [[3], [1]],
-      1,
-      1,
+    expect(copied).toEqual([
+      [0, 10],
+      [10, 25],
     ]);
+    expect(resumeNext.mock.calls).toEqual([[3], [1]]);
+    expect(server.query).toHaveBeenCalledTimes(1);
+    expect(primary.connections).toBe(1);
     // There are two heartbeats a second, and an acknowledgement for each new position.
     expect(primary.acknowledged.length).toBeCloseTo(26, -1);
     primary.position = null;
     await world.sleep('5s');
-    expect([primary.connections, world.logs('replica')]).toEqual([3, []]);
+    expect(primary.connections).toBe(3);
+    expect(world.logs('replica')).toEqual([]);
   }));
 
 it('replaces a primary that never responds, after the stated time', () =>
   simulate(1, async (world) => {
     const { server, promotedAfter } = await started(world, { failoverAfter: 3 * SECOND }, null);
     await world.sleep('10s');
-    expect([promotedAfter, server.promote.mock.calls, world.logs('replica')]).toEqual([
-      [expect.closeTo(3, 1)],
-      [],
-      ['promoted in place of db'],
-    ]);
+    expect(promotedAfter).toEqual([expect.closeTo(3, 1)]);
+    expect(server.promote).not.toHaveBeenCalled();
+    expect(world.logs('replica')).toEqual(['promoted in place of db']);
   }));
 
 it('is promoted only with a majority, and first replays what it has acknowledged', () =>
@@ -116,15 +113,15 @@ it('is promoted only with a majority, and first replays what it has acknowledged
     cluster.wal.end = 17;
     await world.isolate('replica');
     await world.sleep('10s');
-    expect([primary.acknowledged.at(-1), copied, cluster.promoted]).toEqual([10, [], null]);
+    expect(primary.acknowledged.at(-1)).toBe(10);
+    expect(copied).toEqual([]);
+    expect(cluster.promoted).toBeNull();
     await world.crash('db');
     await world.heal();
     await world.sleep('2s');
-    expect([copied, server.promote.mock.calls.length, world.logs('replica')]).toEqual([
-      [[0, 10]],
-      1,
-      ['promoted in place of db, without its last 7 bytes of WAL'],
-    ]);
+    expect(copied).toEqual([[0, 10]]);
+    expect(server.promote).toHaveBeenCalledTimes(1);
+    expect(world.logs('replica')).toEqual(['promoted in place of db, without its last 7 bytes of WAL']);
   }));
 
 it('stops following, and is not promoted, once another standby has been', () =>
@@ -133,5 +130,6 @@ it('stops following, and is not promoted, once another standby has been', () =>
     await world.sleep('700ms');
     cluster.promoted = 'other';
     await world.sleep('5s');
-    expect([promotedAfter, primary.acknowledged]).toEqual([[], [0, 0]]);
+    expect(promotedAfter).toEqual([]);
+    expect(primary.acknowledged).toEqual([0, 0]);
   }));

@@ -24,15 +24,17 @@ it('copies exactly the requested part of the log, and leaves the files of the te
       .sort()
       .map((name) => /\w+/.exec(readFileSync(`${standby}/pg_wal/${name}`, 'latin1'))?.[0]);
   };
-  expect([wal.end, copied(0, 0), copied(0, 2)]).toEqual([7, ['old'], ['ab']]);
+  expect(wal.end).toBe(7);
+  expect({ empty: copied(0, 0), withinSegment: copied(0, 2) }).toEqual({
+    empty: ['old'],
+    withinSegment: ['ab'],
+  });
   // The server keeps a segment open, so its file must stay the same.
   const { ino } = statSync(`${standby}/pg_wal/${FIRST}`);
-  expect([copied(5, 6), copied(2, 7)]).toEqual([
-    ['ab', 'ef'],
-    ['abcd', 'efg'],
-  ]);
-  expect([statSync(`${standby}/pg_wal/${FIRST}`).ino, readFileSync(`${standby}/template`, 'utf8')]).toEqual([
-    ino,
-    'old',
-  ]);
+  expect({ inSecondSegment: copied(5, 6), acrossSegments: copied(2, 7) }).toEqual({
+    inSecondSegment: ['ab', 'ef'],
+    acrossSegments: ['abcd', 'efg'],
+  });
+  expect(statSync(`${standby}/pg_wal/${FIRST}`).ino).toEqual(ino);
+  expect(readFileSync(`${standby}/template`, 'utf8')).toBe('old');
 });

@@ -4,10 +4,8 @@ import { MockSocket } from '../testing/mock-socket.ts';
 import { exchange, listensAt, shareUnchanged, startServer } from './test-server.ts';
 
 it('tells whether a server listens', async () => {
-  expect([await listensAt(await listenLocally(() => undefined)), await listensAt(socketPath())]).toEqual([
-    true,
-    false,
-  ]);
+  expect(await listensAt(await listenLocally(() => undefined))).toBe(true);
+  expect(await listensAt(socketPath())).toBe(false);
 });
 
 it('reads until a response is complete, or the connection closes', async () => {
@@ -42,5 +40,6 @@ it('quotes the log of a server that exits while it starts', async () => {
   await expect(startServer(supervisor, '', () => check.mock.calls.length > 1)).rejects.toThrow(
     'the temporary mock server does not start: no\nroom',
   );
-  expect([check.mock.calls.length, supervisor.close.mock.calls.length]).toEqual([1, 1]);
+  expect(check).toHaveBeenCalledTimes(1);
+  expect(supervisor.close).toHaveBeenCalledTimes(1);
 });

@@ -28,13 +28,14 @@ it('starts a server for its first client, and warns of one that is not installed
   const start = vi.spyOn(RedisTestServer, 'start').mockResolvedValue(server);
   vi.spyOn(MongodbTestServer, 'start').mockRejectedValue(new ProgramError('no mongod', null));
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  expect([await text(open(6379)), await text(open(6379)), await text(open(27_017))]).toEqual([
-    'hello',
-    'hello',
-    '',
-  ]);
+  expect({
+    firstClient: await text(open(6379)),
+    secondClient: await text(open(6379)),
+    notInstalled: await text(open(27_017)),
+  }).toEqual({ firstClient: 'hello', secondClient: 'hello', notInstalled: '' });
   expect(warn.mock.calls).toEqual([['a migration connects to a server that cannot be started: no mongod']]);
-  expect([start.mock.calls.length, server.close.mock.calls.length]).toEqual([1, 0]);
+  expect(start).toHaveBeenCalledTimes(1);
+  expect(server.close).not.toHaveBeenCalled();
   companions.close();
   expect(server.close).toHaveBeenCalledOnce();
 });

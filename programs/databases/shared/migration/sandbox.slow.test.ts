@@ -98,10 +98,8 @@ it('gives sandboxed processes the same time and random numbers in each run, and 
     });
   const [before = '', after = ''] = await twice();
   expect(await twice()).toEqual([before, after]);
-  expect([before.slice(0, 24), after.slice(0, 24)]).toEqual([
-    '2026-01-01T11:00:00.000Z',
-    '2026-01-01T11:00:00.001Z',
-  ]);
+  expect(before.slice(0, 24)).toBe('2026-01-01T11:00:00.000Z');
+  expect(after.slice(0, 24)).toBe('2026-01-01T11:00:00.001Z');
   for (const at of [1, 2]) expect(after.split(' ')[at]).not.toBe(before.split(' ')[at]);
 });
 
@@ -133,7 +131,8 @@ it.runIf(process.getuid?.() === 0)('rejects connections from other users', () =>
     const read = async (uid: number): Promise<string> =>
       (await promisify(execFile)('bash', ['-c', `cat </dev/tcp/127.0.0.1/${port}; true`], { uid, cwd: '/' }))
         .stdout;
-    expect([await read(0), await read(65_534)]).toEqual(['gateway', '']);
+    expect(await read(0)).toBe('gateway');
+    expect(await read(65_534)).toBe('');
   }),
 );
 
@@ -172,9 +171,7 @@ it('shares the routes and the flags of ports with the library', () =>
     expect(sandbox.ports()).toEqual({ listening: [80, 81, 83], refused: [82] });
     sandbox.routeTests(new Map([[81, 1234]]));
     const routed = await readFile(file);
-    expect([sandbox.ports(), routed.readUInt16LE(routes + 162), routed.length]).toEqual([
-      { listening: [], refused: [] },
-      1234,
-      routes + 131_072,
-    ]);
+    expect(sandbox.ports()).toEqual({ listening: [], refused: [] });
+    expect(routed.readUInt16LE(routes + 162)).toBe(1234);
+    expect(routed).toHaveLength(routes + 131_072);
   }));

@@ -67,18 +67,15 @@ it('forwards both directions of a connection, and ends each by itself', () =>
       connection.output.push(Buffer.from('pong'));
       connection.options = { ...connection.options, isOn: 1 };
     });
-    expect([events, refused, server.events]).toEqual([
-      ['pong'],
-      ['ECONNREFUSED'],
-      ['connect to 80 from 10.0.0.1', 'end 0'],
-    ]);
+    expect(events).toEqual(['pong']);
+    expect(refused).toEqual(['ECONNREFUSED']);
+    expect(server.events).toEqual(['connect to 80 from 10.0.0.1', 'end 0']);
     await round(() => (connection.isClosed = true));
-    expect([events, tapped, server.events.at(-1)]).toEqual([
-      ['pong', 'end'],
-      ['> ping', '< pong'],
-      'disconnect 0',
-    ]);
-    expect([keepAlive.mock.calls, noDelay.mock.calls]).toEqual([[[null], [connection.options]], [[true]]]);
+    expect(events).toEqual(['pong', 'end']);
+    expect(tapped).toEqual(['> ping', '< pong']);
+    expect(server.events.at(-1)).toBe('disconnect 0');
+    expect(keepAlive.mock.calls).toEqual([[null], [connection.options]]);
+    expect(noDelay.mock.calls).toEqual([[true]]);
   }));
 
 it('closes a connection only when the server has released it', () =>
@@ -88,7 +85,8 @@ it('closes a connection only when the server has released it', () =>
     await round();
     const [connection] = server.connections;
     await round(() => (connection.isClosed = true));
-    expect([events, server.events.slice(1)]).toEqual([['end'], []]);
+    expect(events).toEqual(['end']);
+    expect(server.events.slice(1)).toEqual([]);
     await round(() => (connection.isReleased = true));
     expect(server.events.slice(1)).toEqual(['disconnect 0']);
   }));

@@ -31,14 +31,17 @@ it('has a clock that goes back only with a restart', async () => {
   await expect(server.advanceClock()).rejects.toThrow('the server hangs. Its log ends with:\nlast words');
   server.set({ now: 50, random: 1 });
   server.rounds.due = 130;
-  expect([server.now, server.microsUntilDue]).toEqual([100, 30]);
+  expect(server.now).toBe(100);
+  expect(server.microsUntilDue).toBe(30);
   await server.advanceClock(20);
   expect(server.now).toBe(130);
   await server.advanceClock(20);
-  expect([server.now, server.microsUntilDue]).toEqual([150, 0]);
+  expect(server.now).toBe(150);
+  expect(server.microsUntilDue).toBe(0);
   await server.start({ now: 10, random: 1 });
   server.end();
-  expect([server.now, orders]).toEqual([10, ['start', 'restart', 'end']]);
+  expect(server.now).toBe(10);
+  expect(orders).toEqual(['start', 'restart', 'end']);
 });
 
 it('returns each part of the output once, and does not stop a server that has not started', async () => {
@@ -58,8 +61,6 @@ it('tells the exit of a server from other errors', async () => {
   await expect(server.shutDown(() => Promise.reject(error))).rejects.toBe(error);
   expect(server.explainError(error)).toBe(error);
   await server.shutDown(() => server.rounds.end());
-  expect([server.explainError(error), orders]).toEqual([
-    new Error('the server mock has exited: last words'),
-    ['start'],
-  ]);
+  expect(server.explainError(error)).toEqual(new Error('the server mock has exited: last words'));
+  expect(orders).toEqual(['start']);
 });

@@ -38,7 +38,8 @@ async function started() {
 
 it('passes the input of clients on in parts, until their connection is released', async () => {
   const { rounds, commands } = await started();
-  expect([[...rounds.ports], rounds.due]).toEqual([[80], 0]);
+  expect([...rounds.ports]).toEqual([80]);
+  expect(rounds.due).toBe(0);
   await rounds.connect(80);
   const connection = await rounds.connect(81, '10.0.0.2');
   for (let twice = 0; twice < 2; twice += 1) {
@@ -77,11 +78,9 @@ it('collects the output, the options and the end of a connection, from frames th
     options: { isOn: 0, userTimeout: 7000 },
   });
   await rounds.run();
-  expect([String(connection.take()), connection.isClosed, connection.isReleased]).toEqual([
-    'abc',
-    true,
-    false,
-  ]);
+  expect(String(connection.take())).toBe('abc');
+  expect(connection.isClosed).toBe(true);
+  expect(connection.isReleased).toBe(false);
   await rounds.run();
   expect(connection.isReleased).toBe(true);
 });
@@ -96,6 +95,7 @@ it.each([
   const [connection, to] = [rounds.requested[0].connection, rounds.requested[0].to];
   await rounds.completeConnect(connection, errno);
   await rounds.completeConnect(connection, errno);
-  expect([to, connection.isReleased]).toEqual([{ host: '10.1.2.3', port: 5432 }, errno !== 0]);
+  expect(to).toEqual({ host: '10.1.2.3', port: 5432 });
+  expect(connection.isReleased).toBe(errno !== 0);
   expect(commands.slice(1)).toEqual(Array.from({ length: count }, () => ['connected', 1, errno]));
 });

@@ -14,7 +14,9 @@ it.each(['whole', 'discard'] as const)('is full at 64 KiB, until %s() reads it',
   const { body, calls } = arriving();
   expect([65_535, 1].map((size) => body.add(Buffer.alloc(size)))).toEqual([true, false]);
   void body[read]();
-  expect([[...calls], body.add(Buffer.alloc(1)), body.bytes]).toEqual([['resume'], true, 65_537]);
+  expect([...calls]).toEqual(['resume']);
+  expect(body.add(Buffer.alloc(1))).toBe(true);
+  expect(body.bytes).toBe(65_537);
 });
 
 it.each([

@@ -75,7 +75,8 @@ it('lowers `using` at the last level, and keeps the metadata of decorators and t
   const compilerOptions = { experimentalDecorators: true, emitDecoratorMetadata: true };
   const settings = { ...PACKAGE_FILE, language: 'ts', compilerOptions } as const;
   const source = 'class A { @d a: string } { using b = c; }';
-  expect([transform(source, settings, 'quick'), transform('1', settings, 'parse')]).toEqual([null, null]);
+  expect(transform(source, settings, 'quick')).toBeNull();
+  expect(transform('1', settings, 'parse')).toBeNull();
   const { code, sourceMap } = transform(source, settings, 'lower') ?? {};
   expect(code).toMatch(/__name\([^]*"design:type", String/);
   expect(sourceMap).toContain('module.ts');
