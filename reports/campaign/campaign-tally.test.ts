@@ -56,7 +56,8 @@ describe('the tally of a campaign', () => {
     tally.add({ ...run, attempts: tried(3), findings });
     for (const seed of [6, 7]) tally.add({ ...run, seed, attempts: tried(0) });
     const summary = tally.summary(1);
-    expect([summary.verdict, summary.vacuous]).toEqual(['passed', []]);
+    expect(summary.verdict).toBe('passed');
+    expect(summary.vacuous).toEqual([]);
     expect(summary.attention.remarks?.at(-1)).toEqual({
       kind: 'nothing-tested',
       text: 'a run tested nothing: none of 30 requests succeeded: 30 × 404',
@@ -86,9 +87,9 @@ describe('the tally of a campaign', () => {
         files: {},
       },
     ]);
-    expect([tally.failures, tally.failuresOf(sampleViolation.property), tally.failuresOf('other')]).toEqual([
-      1, 1, 0,
-    ]);
+    expect(tally.failures).toBe(1);
+    expect(tally.failuresOf(sampleViolation.property)).toBe(1);
+    expect(tally.failuresOf('other')).toBe(0);
   });
 
   it('computes measures from the observations of all runs, not from per-run summaries', () => {

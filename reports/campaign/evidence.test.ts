@@ -13,7 +13,8 @@ it('copies only the fields that are set', () => {
     duration: 0,
   };
   expect(evidenceIn({ ...fields, other: 1 })).toStrictEqual(fields);
-  expect([evidenceIn({}), evidenceFields(evidenceOf({}))]).toStrictEqual([{}, {}]);
+  expect(evidenceIn({})).toStrictEqual({});
+  expect(evidenceFields(evidenceOf({}))).toStrictEqual({});
 });
 
 it('sums the starts of a program, and counts the runs in which it never ran', () => {

@@ -24,9 +24,9 @@ describe('the failures of a campaign', () => {
       ['one-leader-per-term', 1, 5],
       ['leader-belief', 1, 9],
     ]);
-    expect([list.count, list.of('one-leader-per-term'), list.kindsOf('one-leader-per-term')]).toEqual([
-      4, 3, 2,
-    ]);
+    expect(list.count).toBe(4);
+    expect(list.of('one-leader-per-term')).toBe(3);
+    expect(list.kindsOf('one-leader-per-term')).toBe(2);
     expect(list.isNew(failure(1, 'Term 99 has two leaders: ctrl8 and ctrl9.').violation)).toBe(false);
     expect(list.isNew(failure(1, 'Term 99 has three leaders.').violation)).toBe(true);
   });
@@ -37,7 +37,9 @@ describe('the failures of a campaign', () => {
       const word = [...String(seed)].map((digit) => 'abcdefghij'[Number(digit)]).join('');
       list.add(failure(seed, word));
     }
-    expect([list.count, list.all().length, list.kinds().length]).toEqual([10_005, 10_000, 1_000]);
+    expect(list.count).toBe(10_005);
+    expect(list.all()).toHaveLength(10_000);
+    expect(list.kinds()).toHaveLength(1_000);
     expect(list.all().at(-1)?.seed).toBe(10_000);
   });
 });
@@ -52,5 +54,8 @@ it.each([
   for (const property of ['old', 'old', 'old', 'new']) next.add(failure(2, '', property));
   list.append({ ...next.state(), kept: next.all().slice(0, 1) }, (each) => each);
   const ofKind = (id: string) => list.kinds().find(({ property }) => property === id)?.failures;
-  expect([list.count, list.of('old'), ofKind('old'), ofKind('new')]).toEqual([length + 5, 4, 4, ofNewKind]);
+  expect(list.count).toBe(length + 5);
+  expect(list.of('old')).toBe(4);
+  expect(ofKind('old')).toBe(4);
+  expect(ofKind('new')).toEqual(ofNewKind);
 });

@@ -35,7 +35,8 @@ it('names no request as never succeeding if there were few attempts, or if no re
 it('names the most frequent requests that never succeeded, and counts the others', () => {
   const refused = { 'POST /a': 3, 'POST /b': 6, 'POST /c': 5, 'POST /d': 4, 'POST /e': 3 };
   const [first, , , more] = inVain(requests({ 'GET /': 1 }, refused));
-  expect([first, more]).toEqual(['POST /b never succeeded: 6 × 409 (sold)', 'nor did 2 other requests']);
+  expect(first).toBe('POST /b never succeeded: 6 × 409 (sold)');
+  expect(more).toBe('nor did 2 other requests');
 });
 
 it('combines the requests that never succeeded over all runs, provided that each run has a count for each request', () => {

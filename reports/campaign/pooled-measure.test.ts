@@ -56,7 +56,9 @@ describe('a pooled measure', () => {
     if (seen === null || exact === null) throw new Error('there are observations');
     const state = measure.state();
     expect(state.counts.length).toBeLessThanOrEqual(32_768);
-    expect([seen.n, seen.min, seen.max]).toEqual([exact.n, exact.min, exact.max]);
+    expect(seen.n).toEqual(exact.n);
+    expect(seen.min).toEqual(exact.min);
+    expect(seen.max).toEqual(exact.max);
     expect(seen.mean).toBeCloseTo(exact.mean, 6);
     const cell = (exact.max - exact.min) / 8_192;
     expect(state.grid).toBeLessThanOrEqual(cell);

@@ -51,7 +51,8 @@ it('ends a fault after its duration, or else with the run', () => {
 it('has a slice for each event of a node, and a flow for each message', () => {
   const slices = entries('X', 1).map(({ args }) => args);
   expect(slices.map(({ event }) => event)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 13, 14, 15]);
-  expect([slices[0].effects, slices[5].effects]).toEqual([undefined, 'sends yes to ann']);
+  expect(slices[0].effects).toBeUndefined();
+  expect(slices[5].effects).toBe('sends yes to ann');
   expect(
     entries('sf', 1)
       .map(({ pid, ts }) => `${pid}@${ts / 1000}`)

@@ -115,12 +115,17 @@ it('explains a timeout before the end only if it has a note, and only by earlier
     timer('a', NOTE),
     { ...crash('b'), t: 1 },
   ]);
-  expect([causes.of(2), causes.of(3)]).toEqual([[], [near(1)]]);
+  expect({ withoutNote: causes.of(2), withNote: causes.of(3) }).toEqual({
+    withoutNote: [],
+    withNote: [near(1)],
+  });
 });
 
 it('knows nothing about a position outside the trace', () => {
   const causes = causesIn([IDLE]);
-  expect([causes.of(1), causes.trigger(1), causes.timerOrigin(1)]).toEqual([[], null, null]);
+  expect(causes.of(1)).toEqual([]);
+  expect(causes.trigger(1)).toBeNull();
+  expect(causes.timerOrigin(1)).toBeNull();
 });
 
 it('recognises the starts at time 0', () => {
@@ -168,9 +173,7 @@ it('finds the last lost message that a timer can have waited for', () => {
     timer('a', { since: 0 }),
     timer('c', send('a', 'lost')),
   ]);
-  expect([causes.lostBetween(0, 4), causes.lostBetween(2, 4), causes.lostBetween(0, 5)]).toEqual([
-    2,
-    null,
-    1,
-  ]);
+  expect(causes.lostBetween(0, 4)).toBe(2);
+  expect(causes.lostBetween(2, 4)).toBeNull();
+  expect(causes.lostBetween(0, 5)).toBe(1);
 });

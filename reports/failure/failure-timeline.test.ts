@@ -59,7 +59,10 @@ describe('the context of a failure', () => {
       timeline
         .context({ ...violation, others: [], event: 1, atMicros: 1 }, [], { isShrunk })
         .chain.flatMap(({ node, words }) => (words.includes('errs') ? `${node ?? 'fault'}: ${words}` : []));
-    expect([faults(false), faults(true)]).toEqual([['fault: a errs'], ['fault: c errs', 'fault: a errs']]);
+    expect({ original: faults(false), shrunk: faults(true) }).toEqual({
+      original: ['fault: a errs'],
+      shrunk: ['fault: c errs', 'fault: a errs'],
+    });
   });
 
   it('shows the very last events of the named nodes, and only notable events before those', () => {

@@ -71,7 +71,7 @@ describe('the remaining faults and requests of a shrunk plan', () => {
     const violation = { ...sampleViolation, node: 'ann', others: [], event: 1, atMicros: 1 };
     const isKept = (isShrunk: boolean): boolean[] =>
       timeline.context(violation, [], { isShrunk }).chain.map(({ isNeeded }) => isNeeded === true);
-    expect([isKept(true), isKept(false)]).toEqual([[true], [false]]);
+    expect({ shrunk: isKept(true), original: isKept(false) }).toEqual({ shrunk: [true], original: [false] });
   });
 
   it('are limited to the last three faults at the involved nodes, and to at most three requests', () => {

@@ -83,11 +83,11 @@ it.each([
 it('adds each new label to the next event once, in place of a state change', () => {
   const events = after(STATES, { label: ({ last }: Log) => `at ${last}` });
   const event = { n: 2, t: 2, e: 'timer' };
-  expect([events.enrich(event), events.enrich(event), events.stateChange(2)]).toStrictEqual([
-    { ...event, effects: [{ becomes: 'at 38' }] },
-    event,
-    null,
-  ]);
+  expect({
+    first: events.enrich(event),
+    again: events.enrich(event),
+    stateChange: events.stateChange(2),
+  }).toStrictEqual({ first: { ...event, effects: [{ becomes: 'at 38' }] }, again: event, stateChange: null });
 });
 
 it.each([

@@ -35,11 +35,9 @@ describe('the JSON of a run', () => {
     expect(Object.keys(document).join(' ')).toBe(
       'schema scenario seed verdict virtualMs events hash nodes checklist properties measures plan files',
     );
-    expect([document.virtualMs, document.plan, document.properties]).toStrictEqual([
-      330_000,
-      { faults: 1 },
-      passedResult.properties,
-    ]);
+    expect(document.virtualMs).toBe(330_000);
+    expect(document.plan).toStrictEqual({ faults: 1 });
+    expect(document.properties).toStrictEqual(passedResult.properties);
     expect(serviceDocument(unserved)).toStrictEqual(unserved);
   });
 
@@ -61,10 +59,8 @@ describe('the JSON of a run', () => {
       shrunk: { ...sampleShrunk, kept, robustness },
       findings: [{ kind: 'slow', subjects: ['ann'], text: 'ann is slow' }],
     });
-    expect([document.violation, document.remarks]).toStrictEqual([
-      violation,
-      [{ kind: 'slow', text: 'ann is slow' }],
-    ]);
+    expect(document.violation).toStrictEqual(violation);
+    expect(document.remarks).toStrictEqual([{ kind: 'slow', text: 'ann is slow' }]);
     expect(document).toMatchObject({
       kept,
       explanation: { runs: 40 },

@@ -97,9 +97,7 @@ it('gives the same verdicts as JSON, each with its evidence', () => {
       'verdict',
       searchSummary(search, plainPaint)[0]?.split(' ')[0]?.toLowerCase(),
     );
-    expect(['failedSeed' in document, 'counterexample' in document]).toEqual([
-      search === SEARCHES['A seed fails'],
-      search.ending === 'violated',
-    ]);
+    expect('failedSeed' in document).toBe(search === SEARCHES['A seed fails']);
+    expect('counterexample' in document).toBe(search.ending === 'violated');
   }
 });

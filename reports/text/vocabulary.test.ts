@@ -19,6 +19,8 @@ it.each(['isFault', 'isRoutine', 'isAnswer', 'hasFailed'] as const)(
   'takes %s from the system, or else as false',
   (name) => {
     const own = vocabularyOf({ [name]: Boolean });
-    expect([own[name]?.(1), own[name]?.(0), vocabularyOf()[name]?.(1)]).toEqual([true, false, false]);
+    expect(own[name]?.(1)).toBe(true);
+    expect(own[name]?.(0)).toBe(false);
+    expect(vocabularyOf()[name]?.(1)).toBe(false);
   },
 );
