@@ -72,7 +72,8 @@ it('resumes a queued campaign by itself, and starts over if its scenario has cha
   expect(await run(queued, 4)).toMatchObject({ from: 4, notes: [expect.stringMatching(/^resuming/)] });
   scenario.digest = 'new';
   const { from, notes } = await run({ ...queued, resume: true }, 3);
-  expect([from, notes[0]]).toEqual([3, expect.stringMatching(/^starting over: the content .*\.old$/)]);
+  expect(from).toBe(3);
+  expect(notes[0]).toMatch(/^starting over: the content .*\.old$/);
 });
 
 it('needs a coverage goal only for --until-covered', async () => {

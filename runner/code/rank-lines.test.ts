@@ -27,7 +27,8 @@ it('ranks the cited step first, and then the latest', () => {
 
 it('names at most five files and eight lines', () => {
   const files = filesOf(step(...Array.from({ length: 100 }, (_, line) => effect(`file${line % 10}`, line))));
-  expect([new Set(files).size, files.length]).toEqual([5, 8]);
+  expect(new Set(files).size).toBe(5);
+  expect(files).toHaveLength(8);
 });
 
 it('adds further effects to the best line of a file, but no reads and no repeated actions', () => {

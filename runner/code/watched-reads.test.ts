@@ -21,5 +21,7 @@ it('keeps identities, leaves instances of classes alone, and protects the origin
   const list = [1];
   const view = withWatchedReads({ a: list, b: list, map: new Map([[1, 2]]) }, () => undefined);
   view.a.push(2);
-  expect([view.a === view.b, view.map.get(1), list]).toEqual([true, 2, [1]]);
+  expect(view.a).toBe(view.b);
+  expect(view.map.get(1)).toBe(2);
+  expect(list).toEqual([1]);
 });

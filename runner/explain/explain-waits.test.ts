@@ -50,7 +50,7 @@ it('names the fault that has made clients wait', async () => {
   expect(waits.map(({ parts }) => parts)).toEqual([
     [{ ...CRASH, position: 0, words: 'crash backup1, back after 8 s' }],
   ]);
-  expect([open, ending, realMs]).toEqual([[], 'complete', 100 * runs]);
+  expect({ open, ending, realMs }).toEqual({ open: [], ending: 'complete', realMs: 100 * runs });
 });
 
 it('starts no run that cannot end in time, and stops on Ctrl-C', async () => {

@@ -17,12 +17,17 @@ function check(failing: number, ms: number, mutant: string | null = null, gate?:
 }
 
 it('tries ten seeds, for at most a second', async () => {
-  expect([await check(10, 0), await check(11, 0), await check(3, 499), await check(3, 500)]).toMatchObject([
-    { seed: 10, property: 'safe' },
-    null,
-    { seed: 3 },
-    null,
-  ]);
+  expect({
+    tenthSeed: await check(10, 0),
+    eleventhSeed: await check(11, 0),
+    withinSecond: await check(3, 499),
+    afterSecond: await check(3, 500),
+  }).toMatchObject({
+    tenthSeed: { seed: 10, property: 'safe' },
+    eleventhSeed: null,
+    withinSecond: { seed: 3 },
+    afterSecond: null,
+  });
 });
 
 it('gives the command that repeats a failure, except in a gate', async () => {

@@ -136,7 +136,8 @@ describe('a kept scenario', () => {
     ["system: '../a #1.ts'", 'regressions', 'system: "../a #1.ts"'],
   ])('with %j is stored in %s', (text, folder, kept) => {
     const { scenario } = keep(text);
-    expect([dirname(scenario), read(scenario)]).toEqual([folder, kept]);
+    expect(dirname(scenario)).toEqual(folder);
+    expect(read(scenario)).toEqual(kept);
   });
 
   it('has a short name that depends on its content, but not on the code that shrank it', () => {
@@ -149,9 +150,7 @@ describe('a kept scenario', () => {
 
   it('has a test that quotes an apostrophe, and needs no further package', () => {
     const { test, install } = keep('name: x', "it's-safe");
-    expect([read(test), install]).toEqual([
-      expect.stringContaining(`gate("it's-safe holds", "./it's-safe-`),
-      undefined,
-    ]);
+    expect(read(test)).toEqual(expect.stringContaining(`gate("it's-safe holds", "./it's-safe-`));
+    expect(install).toBeUndefined();
   });
 });

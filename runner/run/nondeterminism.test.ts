@@ -11,7 +11,8 @@ it('compares the hash, the events and the verdict, unless both runs were out of 
   expect(isSameRun(result(), result())).toBe(true);
   for (const change of [{ hash: 'b' }, { events: 2 }, { verdict: 'violated' }]) {
     const other = result({ ...change, violation });
-    expect([isSameRun(result(), other), isSameRun(result({ violation }), other)]).toEqual([false, true]);
+    expect(isSameRun(result(), other)).toBe(false);
+    expect(isSameRun(result({ violation }), other)).toBe(true);
   }
 });
 

@@ -81,7 +81,8 @@ it('uses its helpers, throws the error of a candidate only when it is due, and t
   const runHere = (list: List) =>
     list.length > 0 ? Promise.reject(new Error(String(list))) : after(1, resultOf(list));
   const trials = orderedTrials([[], [1], [2]], runHere, helpers);
-  expect([(await trials.next()).value, (await trials.next()).value]).toEqual([[], [1]].map(resultOf));
+  expect((await trials.next()).value).toEqual(resultOf([]));
+  expect((await trials.next()).value).toEqual(resultOf([1]));
   await expect(trials.next()).rejects.toThrow('2');
   expect(calls).toEqual({ runs: 1, cancels: 1 });
 });

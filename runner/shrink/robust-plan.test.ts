@@ -42,7 +42,8 @@ it('measures a candidate plan with all runs if it fails more reliably than the c
 
 it('leaves a plan alone that fails in 36 of 40 runs', async () => {
   const { plans, inputs } = await searched(({ seed }) => Number(seed) <= 18);
-  expect([plans, inputs.length]).toEqual([[[SECOND, 18, 18]], 40]);
+  expect(plans).toEqual([[SECOND, 18, 18]]);
+  expect(inputs).toHaveLength(40);
 });
 
 it('moves a plan from the edge of the failing times towards their middle', async () => {
@@ -59,7 +60,8 @@ it.each<[number, string, (input: SystemInput) => boolean]>([
   [3, 'its exact times', ({ span }) => span.chaos === SECOND],
 ])('gives up after %i rounds of moving a plan that depends on %s', async (rounds, _name, fails) => {
   const { plans, inputs } = await searched(fails);
-  expect([plans.length, inputs.filter(({ seed }) => Number(seed) > 20).length]).toEqual([1, 20 * rounds]);
+  expect(plans).toHaveLength(1);
+  expect(inputs.filter(({ seed }) => Number(seed) > 20)).toHaveLength(20 * rounds);
 });
 
 it.each([

@@ -74,7 +74,8 @@ it.each([
   await search.reduce(yieldNow, NO_HELPERS);
   await search.makeRobust(yieldNow, NO_HELPERS);
   const { best, effort, attempts } = search;
-  expect([typeof best === 'string' ? best : best.file, effort.runs]).toEqual([expected, attempts + 1]);
+  expect(typeof best === 'string' ? best : best.file).toEqual(expected);
+  expect(effort.runs).toBe(attempts + 1);
   expect(best).not.toHaveProperty('robustness');
   expect((await search.nearestPass(yieldNow)) === null).toBe(typeof best === 'string');
 });
@@ -87,7 +88,8 @@ it('moves the smallest run away from the edge of the failing times, and compares
   const { prepared, robustness, violation } = search.best;
   const [write = NaN, read = NaN] = prepared.plan.requests.map(({ at }) => at);
   expect(read - write).toBeGreaterThan(1.05 * SECOND);
-  expect([robustness, violation.atMicros]).toMatchObject([{ seeds: 20, timings: 20 }, read]);
+  expect(robustness).toMatchObject({ seeds: 20, timings: 20 });
+  expect(violation.atMicros).toBe(read);
   expect(await search.nearestPass(yieldNow)).toMatchObject({ event: { at: read } });
 });
 
@@ -117,7 +119,8 @@ it('rejects an invalid candidate at no cost, and passes on any other error', asy
     });
   const search = throwing(new SpecError('plan', 'invalid'));
   await search.reduce(yieldNow, NO_HELPERS);
-  expect([search.best, search.effort]).toEqual(['not-reproduced', { runs: 1, events: 0 }]);
+  expect(search.best).toBe('not-reproduced');
+  expect(search.effort).toEqual({ runs: 1, events: 0 });
   await expect(throwing(new Error('a bug')).reduce(yieldNow, NO_HELPERS)).rejects.toThrow('a bug');
 });
 

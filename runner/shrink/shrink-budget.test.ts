@@ -9,7 +9,8 @@ it.each([
   [{ kind: 'processes' }, 5, 5, 0],
 ])('limits %j with --shrink-for %s to %d ms, and counts its work as %d', (system, shrinkMs, ms, share) => {
   const budget = shrinkBudget({ system } as never, shrinkMs);
-  expect([budget.ms, workShare(budget, { runs: 100, events: 180_000 })]).toEqual([ms, share]);
+  expect(budget.ms).toEqual(ms);
+  expect(workShare(budget, { runs: 100, events: 180_000 })).toEqual(share);
 });
 
 it.each([

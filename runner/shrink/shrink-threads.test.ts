@@ -57,7 +57,10 @@ it.each([
   [null, 7],
 ])('for %s jobs, starts %i threads after 300 ms, with three tasks each', async (jobs, size) => {
   const { seen, threads, helpers, hasCapacityAfter } = helping({ jobs });
-  expect([await hasCapacityAfter(299), await hasCapacityAfter(1)]).toEqual([false, true]);
+  expect({ at299Ms: await hasCapacityAfter(299), at300Ms: await hasCapacityAfter(1) }).toEqual({
+    at299Ms: false,
+    at300Ms: true,
+  });
   const results = [...Array(30).keys()].flatMap((at) => (helpers.hasCapacity() ? helpers.run(() => at) : []));
   expect(await Promise.all(results)).toEqual([...Array(3 * size).keys()]);
   await threads.close();
@@ -87,5 +90,6 @@ it.each([
   [{ exits: true }, 'a thread exited during shrinking: out of memory'],
 ])('says once that threads with %j cannot help', async (options, reason) => {
   const { seen, hasCapacityAfter } = helping({ jobs: 3, ...options });
-  expect([await hasCapacityAfter(300), seen.lines]).toEqual([false, [expect.stringContaining(reason)]]);
+  expect(await hasCapacityAfter(300)).toBe(false);
+  expect(seen.lines).toEqual([expect.stringContaining(reason)]);
 });

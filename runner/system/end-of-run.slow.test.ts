@@ -39,10 +39,8 @@ it.each([
       seeds,
     ] as const;
     const { code, output } = await command(...given);
-    expect([code, output]).toEqual([
-      0,
-      expect.stringMatching(/^PASSED.*\n +warning +answers-in-the-end is undecided/),
-    ]);
+    expect(code).toBe(0);
+    expect(output).toMatch(/^PASSED.*\n +warning +answers-in-the-end is undecided/);
     const { properties } = schema.parse(JSON.parse((await command(...given, '--json')).output));
     expect(properties.find(({ id }) => id === 'answers-in-the-end')).toMatchObject({
       status: 'not-exercised',
@@ -59,10 +57,8 @@ it('a shrunk failure keeps its clues and its wait', async () => {
     '--seeds',
     '1..1',
   );
-  expect([code, output]).toEqual([
-    1,
-    expect.stringMatching(/seed 1, shrunk[^]*waits for +nothing that can end/),
-  ]);
+  expect(code).toBe(1);
+  expect(output).toMatch(/seed 1, shrunk[^]*waits for +nothing that can end/);
   expect(readFileSync(join(directory, 'reports/out/system-1/scenario.yaml'), 'utf8')).toContain(
     'maxRecovery: 1h',
   );

@@ -35,14 +35,12 @@ it('records files under the same names and digests in any checkout, unless their
 it("records the variables that the user's own code reads or tests for", () => {
   const recorder = new InputRecorder('/', ({ message }) => !message.includes('OF_A_PACKAGE'));
   const { env, pid } = recorder.moduleFor('process', process) as typeof process;
-  expect([
-    pid,
-    env['PATH'],
-    'UNSET' in env,
-    env['OF_A_PACKAGE'],
-    Symbol.iterator in env,
-    Reflect.get(env, Symbol.iterator),
-  ]).toEqual([process.pid, process.env['PATH'], false, undefined, false, undefined]);
+  expect(pid).toEqual(process.pid);
+  expect(env['PATH']).toEqual(process.env['PATH']);
+  expect('UNSET' in env).toBe(false);
+  expect(env['OF_A_PACKAGE']).toBeUndefined();
+  expect(Symbol.iterator in env).toBe(false);
+  expect(Reflect.get(env, Symbol.iterator)).toBeUndefined();
   expect(Object.keys(recorder.all)).toEqual(['the variable PATH', 'the variable UNSET']);
   expect(recorder.moduleFor('other', fs)).toBe(fs);
 });

@@ -88,10 +88,8 @@ it('applies the patches of a known bug in turn, if each matches once', async () 
       ),
     ).toThrow(message);
   const bare = { ...loaded, system: {} } as never;
-  expect([mutantsOf(bare, directory), scenariosOf(bare, plainForm(loaded, directory), directory)]).toEqual([
-    [],
-    [],
-  ]);
+  expect(mutantsOf(bare, directory)).toEqual([]);
+  expect(scenariosOf(bare, plainForm(loaded, directory), directory)).toEqual([]);
 });
 
 it.each([

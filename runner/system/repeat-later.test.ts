@@ -12,6 +12,7 @@ it.each([
 ] as const)('reports an impure %s, caused by %s, with the kind %s', (impurity, cause, kind, expected) => {
   const error = new ImpureProcessError(impurity, 'impure', cause);
   const located = faultOf(error, () => [{ name: 'step', path: '/own.ts', position }]);
-  expect([located.kind, located.position ?? null]).toEqual([kind, expected]);
+  expect(located.kind).toEqual(kind);
+  expect(located.position ?? null).toEqual(expected);
   expect(faultOf(error, () => [])).toMatchObject({ kind, message: 'impure', cause });
 });

@@ -34,27 +34,21 @@ it('copies the contents, modes and links of a commit, and nothing else', async (
     ['a b.sql', 'run.sh', 'new.sql', '..'].map((file) => release.files(pathOf(file))),
   );
   if (!sql || !script) expect.unreachable();
-  expect([readFileSync(sql, 'utf8'), readlinkSync(join(sql, '../link')), added, outside]).toEqual([
-    'old\nü',
-    'run.sh',
-    null,
-    null,
-  ]);
+  expect(readFileSync(sql, 'utf8')).toBe('old\nü');
+  expect(readlinkSync(join(sql, '../link'))).toBe('run.sh');
+  expect(added).toBeNull();
+  expect(outside).toBeNull();
   expect([sql, script].map((file) => statSync(file).mode & 0o100)).toEqual([0, 0o100]);
   expect(readdirSync(join(project.cache, 'lockstep/releases')).join()).toMatch(/\b\w{16}-files\b/);
 });
 
 it("installs a program's package once, and refuses one whose versions are unknown", async () => {
   for (const release of [await releaseOf('v1'), await releaseOf('v1')]) {
-    expect([
-      await release.program(pathOf('api/new.js')),
-      await release.program(pathOf('../a.js')),
-      release.hasProgram,
-    ]).toEqual([null, null, false]);
-    expect([await release.program(pathOf('api/src/main')), release.hasProgram]).toEqual([
-      expect.stringMatching(/releases\/\w{16}-\w{8}\/api\/src\/main$/),
-      true,
-    ]);
+    expect(await release.program(pathOf('api/new.js'))).toBeNull();
+    expect(await release.program(pathOf('../a.js'))).toBeNull();
+    expect(release.hasProgram).toBe(false);
+    expect(await release.program(pathOf('api/src/main'))).toMatch(/releases\/\w{16}-\w{8}\/api\/src\/main$/);
+    expect(release.hasProgram).toBe(true);
     await expect(release.program(pathOf('web/a.js'))).rejects.toThrow(
       'no lock file for the dependencies in web/package.json',
     );

@@ -54,7 +54,9 @@ it('closes each connection once, and is silent afterwards', async () => {
   await server.release(released);
   await server.close();
   open.emit('error', new Error('closed'));
-  expect([released, open, lines]).toMatchObject([{ disconnects: 1 }, { disconnects: 1 }, []]);
+  expect(released).toMatchObject({ disconnects: 1 });
+  expect(open).toMatchObject({ disconnects: 1 });
+  expect(lines).toMatchObject([]);
   expect(await server.withRetries(() => Promise.resolve('a result'))).toBeNull();
 });
 

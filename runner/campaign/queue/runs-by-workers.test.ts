@@ -114,7 +114,8 @@ it('says once why each worker refuses, and that none is connected', () =>
         /^no worker is connected/,
       ].map((pattern) => expect.stringMatching(pattern) as unknown),
     );
-    expect([starter.updates[3]?.workers, starter.updates.at(-1)?.workers]).toEqual([undefined, 0]);
+    expect(starter.updates[3]?.workers).toBeUndefined();
+    expect(starter.updates.at(-1)?.workers).toBe(0);
     void machineOn(clock).work();
     expect(withoutTimes((await ended).summary)).toEqual(await onOneMachine({ to: 2 }));
     expect(refusing.flatMap(({ backend }) => backend.runs)).toEqual([]);
@@ -131,7 +132,8 @@ it('counts the runs behind a slow one as progress, and does not repeat them afte
       summary: { seeds: { done: 19 } },
     });
     expect(starter.updates.at(-1)).toMatchObject({ done: 23, workers: 1 });
-    expect([starter.lines, queues.jobIds.includes('runs-1')]).toEqual([[], false]);
+    expect(starter.lines).toEqual([]);
+    expect(queues.jobIds).not.toContain('runs-1');
     first.pressCtrlC();
     await pause(15_000);
     void second.work();
@@ -198,7 +200,8 @@ it('reports failures without files after Ctrl-C during their rerun', () =>
     const starter = machineOn(clock, { yieldNow: () => Promise.resolve(void starter.pressCtrlC()) });
     void machineOn(clock).work();
     const { summary, isCutShort } = await starter.start({ to: 6 });
-    expect([isCutShort, summary.failures.map(({ files }) => files)]).toEqual([false, [{}, {}]]);
+    expect(isCutShort).toBe(false);
+    expect(summary.failures.map(({ files }) => files)).toEqual([{}, {}]);
   }));
 
 it.each([

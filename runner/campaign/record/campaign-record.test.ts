@@ -272,7 +272,8 @@ describe('a record', () => {
 
   it('distinguishes a missing file from an unreadable one', () => {
     const record = recordOf();
-    expect([record.read(), record.setAside()]).toEqual([null, null]);
+    expect(record.read()).toBeNull();
+    expect(record.setAside()).toBeNull();
     mkdirSync(join(sandbox.directory, record.shown), { recursive: true });
     expect(() => record.read()).toThrow('cannot read');
   });

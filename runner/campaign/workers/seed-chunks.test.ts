@@ -57,6 +57,9 @@ describe('the seeds of a campaign', () => {
     expect(chunks.take()).toEqual({ from: 1, to: 1 });
     chunks.endAt(2);
     chunks.endAt(5);
-    expect([chunks.take(), chunks.take()]).toEqual([{ from: 2, to: 2 }, null]);
+    expect({ last: chunks.take(), afterEnd: chunks.take() }).toEqual({
+      last: { from: 2, to: 2 },
+      afterEnd: null,
+    });
   });
 });
