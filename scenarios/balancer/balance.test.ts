@@ -65,7 +65,10 @@ it.each([undefined, 'first', 'source', 'leastconn', 'random'])(
 it("counts as load only other clients' connections, and in HTTP mode only those with a pending request", () => {
   const choice = (mode: string, client: number, tag: number) =>
     choiceOf({ balance: 'leastconn', mode }, 9, [{ server: 0, client, tag }]);
-  expect([choice('tcp', 8, 0), choice('tcp', 9, 1), choice('http', 8, 0), choice('http', 8, 1)]).toEqual([
-    1, 0, 0, 1,
-  ]);
+  expect({
+    otherClient: choice('tcp', 8, 0),
+    ownConnection: choice('tcp', 9, 1),
+    idleInHttp: choice('http', 8, 0),
+    pendingInHttp: choice('http', 8, 1),
+  }).toEqual({ otherClient: 1, ownConnection: 0, idleInHttp: 0, pendingInHttp: 1 });
 });

@@ -162,13 +162,14 @@ describe('the load balancer (S3.3)', () => {
 
   it('sends clients round robin to the servers that are up, and responds NO_SERVER if none is', () => {
     const standing = new Standing('http').checks(0, 200).checks(1, 200);
-    expect([standing.ask(CLIENT), standing.ask(OTHER), standing.ask(CLIENT)]).toEqual([
-      '→0 read',
-      '→1 read',
-      '→0 read',
-    ]);
+    expect({ first: standing.ask(CLIENT), second: standing.ask(OTHER), third: standing.ask(CLIENT) }).toEqual(
+      { first: '→0 read', second: '→1 read', third: '→0 read' },
+    );
     standing.checks(0, 429, 429);
-    expect([standing.ask(CLIENT), standing.ask(CLIENT)]).toEqual(['→1 read', '→1 read']);
+    expect({ first: standing.ask(CLIENT), second: standing.ask(CLIENT) }).toEqual({
+      first: '→1 read',
+      second: '→1 read',
+    });
     standing.checks(1, 429, 429);
     expect(standing.ask(CLIENT, 99)).toBe('→7 NO_SERVER (99)');
   });
@@ -205,7 +206,10 @@ describe('the load balancer in tcp mode (S3.4)', () => {
 
   it('opens a new connection for a client that has given up waiting', () => {
     const standing = new Standing('tcp');
-    expect([standing.ask(CLIENT, 5), standing.ask(CLIENT, 5)]).toEqual(['→0 read', '→1 read']);
+    expect({ first: standing.ask(CLIENT, 5), afterGivingUp: standing.ask(CLIENT, 5) }).toEqual({
+      first: '→0 read',
+      afterGivingUp: '→1 read',
+    });
   });
 
   it('opens a new connection for a client that sends a different request after a refusal', () => {
@@ -328,10 +332,10 @@ describe('a balancer with two clients', () => {
 
   it('ignores timeouts and responses without a check, and messages between members', () => {
     const balancer = connected();
-    expect([
-      balancer.step({ kind: 'timer', timer: 2 }),
-      balancer.from(0, { kind: 'connected', tag: 0 }),
-      balancer.from(0, { kind: 'timeout-now' } as Message),
-    ]).toEqual([[], [], []]);
+    expect({
+      timeout: balancer.step({ kind: 'timer', timer: 2 }),
+      response: balancer.from(0, { kind: 'connected', tag: 0 }),
+      memberMessage: balancer.from(0, { kind: 'timeout-now' } as Message),
+    }).toEqual({ timeout: [], response: [], memberMessage: [] });
   });
 });

@@ -46,7 +46,8 @@ describe('the time that the load balancer takes to mark a server down or up (S3.
         fc.property(anySettings, (settings) => {
           const responses = [200, ...Array.from({ length: settings.fall }, () => answer)] as const;
           const [down, up] = simulatedMarks(settings, [{ name: 'ctrl1', responses }], 60);
-          expect([down?.up, up?.up]).toEqual([false, true]);
+          expect(down?.up).toBe(false);
+          expect(up?.up).toBe(true);
           expect((down?.after ?? 0) * SECOND).toBeLessThanOrEqual(downWithin(settings, failing) + ANSWERED);
           expect((up?.after ?? 0) * SECOND).toBeLessThanOrEqual(upWithin(settings, ANSWERED));
         }),

@@ -35,7 +35,8 @@ describe('the comparison of adaptive failure detection with a fixed 15 s timeout
     );
     expect(runs).toBe(2);
     expect(built?.convergence?.max).toBeLessThanOrEqual(3_000);
-    expect([built?.late, built?.right]).toEqual([0, built?.observed]);
+    expect(built?.late).toBe(0);
+    expect(built?.right).toEqual(built?.observed);
     expect(old?.late).toBeGreaterThan(0);
     expect(old?.convergence?.max).toBeGreaterThan(3_000);
     expect(old?.right).toBeLessThan(old?.observed ?? 0);

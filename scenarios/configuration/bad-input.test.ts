@@ -21,7 +21,8 @@ describe('an invalid controller file (S0.1, S4.1)', () => {
     ({ text, at, found, nearest, expected }) => {
       const problems = problemsOf(text);
       const [problem] = problems;
-      expect([problem?.line, problem?.column]).toEqual(at);
+      const [line, column] = at;
+      expect(problem).toMatchObject({ line, column });
       expect(problem?.found).toContain(found);
       expect(problem?.nearest ?? undefined).toBe(nearest);
       expect(problem?.expected).toContain(expected ?? '');

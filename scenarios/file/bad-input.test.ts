@@ -30,7 +30,8 @@ describe('an invalid scenario file', () => {
     ({ lines, at, found, nearest }) => {
       const [problem] = problemsOf(...lines);
       expect(problem).toBeDefined();
-      expect([problem?.line, problem?.column]).toEqual(at);
+      const [line, column] = at;
+      expect(problem).toMatchObject({ line, column });
       expect(problem?.found).toContain(found);
       expect(problem?.nearest ?? undefined).toBe(nearest);
       expect(problem?.expected).not.toBe('');
@@ -65,7 +66,8 @@ describe('an invalid scenario file', () => {
   it('is reported with correct line numbers even if it is not YAML', () => {
     const problems = problemsOfText(' name:\nx\nsummary: y\n  z\nseed: 1\n');
     const seed = problems.find(({ found }) => found.includes('"seed"'));
-    expect([seed?.line, seed?.column]).toEqual([5, 1]);
+    expect(seed?.line).toBe(5);
+    expect(seed?.column).toBe(1);
   });
 
   it('is reported with the same expected content whether it is empty or is not a mapping', () => {

@@ -46,6 +46,7 @@ describe("the clients' unserved operations in a run's findings", () => {
   it('exclude an operator’s requests', () => {
     const attempts = new ClientAttempts();
     attempts.onRequest(1, 1, { kind: 'operation', op: 'transfer', target: null }, -1);
-    expect([attempts.unserved(true), attempts.attempts]).toEqual([null, null]);
+    expect(attempts.unserved(true)).toBeNull();
+    expect(attempts.attempts).toBeNull();
   });
 });

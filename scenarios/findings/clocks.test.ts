@@ -31,10 +31,10 @@ it("reports each member's largest drift beyond the bound", () => {
 });
 
 it('reports nothing if the clocks are right, or if nothing relies on a lease', () => {
-  expect([watched([[500]]).findings(), watched([[900]], { controller: undefined }).findings()]).toEqual([
-    [],
-    [],
-  ]);
+  expect({
+    rightClocks: watched([[500]]).findings(),
+    withoutLease: watched([[900]], { controller: undefined }).findings(),
+  }).toEqual({ rightClocks: [], withoutLease: [] });
 });
 
 it('reports the longest stop of a clock, but no pause in which it runs', () => {

@@ -76,24 +76,24 @@ it('reports an election that replaces a leader whose disk has hung for a heartbe
       world.node(node).savingSince = savingSince;
       watcher.onNote?.(1, { kind } as never);
     });
-  expect([touched(0, 0), touched(0, 1), touched(0, -1), touched(2, 0), touched(0, 0, 'gossip')]).toEqual([
-    'hung-disk',
-    '',
-    '',
-    '',
-    '',
-  ]);
+  expect({
+    hungLeader: touched(0, 0),
+    savingBriefly: touched(0, 1),
+    notSaving: touched(0, -1),
+    hungFollower: touched(2, 0),
+    otherNote: touched(0, 0, 'gossip'),
+  }).toEqual({ hungLeader: 'hung-disk', savingBriefly: '', notSaving: '', hungFollower: '', otherNote: '' });
 });
 
 it('reports the lost disk of a node only while it is a member', () => {
   const touched = (node: string, kind: 'diskWipe' | 'crash', ended = false) =>
     touchedBy((watcher) => watcher.onFault?.({ kind, node, for: 1 }, ended));
-  expect([
-    touched('ctrl4', 'diskWipe'),
-    touched('ctrl5', 'diskWipe'),
-    touched('ctrl4', 'crash'),
-    touched('ctrl4', 'diskWipe', true),
-  ]).toEqual(['lost-disk', '', '', '']);
+  expect({
+    member: touched('ctrl4', 'diskWipe'),
+    nonMember: touched('ctrl5', 'diskWipe'),
+    crash: touched('ctrl4', 'crash'),
+    faultEnded: touched('ctrl4', 'diskWipe', true),
+  }).toEqual({ member: 'lost-disk', nonMember: '', crash: '', faultEnded: '' });
 });
 
 it.each([
@@ -109,5 +109,9 @@ it.each([
 it('reports a leader whose endpoint denies that it leads', () => {
   const touched = (node: number, status: number) =>
     touchedBy((watcher) => watcher.onRespond?.(node, 1, { kind: 'http-response', status } as never, -1));
-  expect([touched(0, 429), touched(0, 200), touched(1, 429)]).toEqual(['endpoint-lease', '', '']);
+  expect({
+    leaderDenies: touched(0, 429),
+    leaderConfirms: touched(0, 200),
+    followerDenies: touched(1, 429),
+  }).toEqual({ leaderDenies: 'endpoint-lease', leaderConfirms: '', followerDenies: '' });
 });

@@ -27,7 +27,10 @@ function listed(world: FakeCluster, ...notes: object[]): string[] {
 }
 
 it('lists neither members nor nodes that are down', () => {
-  expect([listed(new FakeCluster()), listed(withOutsider().stop(4))]).toEqual([[], []]);
+  expect({ members: listed(new FakeCluster()), stoppedNonMember: listed(withOutsider().stop(4)) }).toEqual({
+    members: [],
+    stoppedNonMember: [],
+  });
 });
 
 it('lists a removed node, which needs an operator to join again unless it is a controller', () => {
@@ -47,7 +50,8 @@ it('lists a node that only the recovery has started if it was evicted', () => {
   world.node(4).up = false;
   world.facts.absences.onConditions();
   world.node(4).up = true;
-  expect([listed(world), listed(world, EVICTED)]).toEqual([[], [expect.stringContaining('evicted')]]);
+  expect(listed(world)).toEqual([]);
+  expect(listed(world, EVICTED)).toEqual([expect.stringContaining('evicted')]);
 });
 
 it('explains why a blank node has not joined', () => {

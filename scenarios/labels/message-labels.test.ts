@@ -86,5 +86,6 @@ it.each<[string, string | undefined, object]>([
     { kind: 'cluster-event', event: { eventType: 'state.has_leader', leader: 0 } },
   ],
 ])('labels the note "%s", with the mark %s', (label, mark, note) => {
-  expect([formatters.note?.(note), formatters.mark?.(note)]).toEqual([label, mark]);
+  expect(formatters.note?.(note)).toEqual(label);
+  expect(formatters.mark?.(note)).toEqual(mark);
 });

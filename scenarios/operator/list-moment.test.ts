@@ -21,12 +21,8 @@ it('merges equal lists, puts the most common first, and sorts their rows by numb
   const snapshot = snapshotOf(states, world, truth as never, [[7]]);
   expect(snapshot).toMatchObject({ observers: 3, checkable: 9 });
   const { lists, wrong, unjudged } = listMoment(snapshot, '', new FakeWorld(10));
-  expect([wrong, unjudged, ...lists.map(({ observers }) => observers)]).toEqual([
-    2,
-    3,
-    ['ctrl2', 'ctrl3'],
-    ['ctrl1'],
-  ]);
+  expect({ wrong, unjudged }).toEqual({ wrong: 2, unjudged: 3 });
+  expect(lists.map(({ observers }) => observers)).toEqual([['ctrl2', 'ctrl3'], ['ctrl1']]);
   expect(
     lists[1]?.rows.map(({ id, role, verdict, lastConnected }) => `${id} ${role} ${verdict} ${lastConnected}`),
   ).toEqual([
@@ -43,8 +39,6 @@ it('remembers the time of each connection until the observer restarts', () => {
     connections.onEvent(0, { eventType, peers: [{ id: 1 }] } as never, now);
   const before = connections.now;
   connections.onStart(0, 9);
-  expect([before, connections.now]).toEqual([
-    [[undefined, 0], []],
-    [[9], []],
-  ]);
+  expect(before).toEqual([[undefined, 0], []]);
+  expect(connections.now).toEqual([[9], []]);
 });

@@ -28,7 +28,8 @@ it('rings each alarm once, and never in the past', () => {
   alarms.set(0, 0);
   alarms.setAfter(1, -5);
   alarms.setAfter(2, 5);
-  expect([alarms.isSet(0), alarms.isSet(3)]).toEqual([true, false]);
+  expect(alarms.isSet(0)).toBe(true);
+  expect(alarms.isSet(3)).toBe(false);
   const rung: string[] = [];
   bench.runUntil(9, () =>
     alarms.ring((node) => {

@@ -142,9 +142,7 @@ it.each<[boolean, Patch]>([
   expect(bootstraps.isRequested(1, partial(found))).toBe(false);
   bootstraps.onRequest(1, 5, partial({ kind: 'init' }));
   bootstraps.onStop(2);
-  expect([
-    isSameInitialConfiguration(partial(requested), partial(found)),
-    bootstraps.isRequested(1, partial(found)),
-    bootstraps.isRequested(2, partial(found)),
-  ]).toEqual([expected, expected, expected]);
+  expect(isSameInitialConfiguration(partial(requested), partial(found))).toEqual(expected);
+  expect(bootstraps.isRequested(1, partial(found))).toEqual(expected);
+  expect(bootstraps.isRequested(2, partial(found))).toEqual(expected);
 });

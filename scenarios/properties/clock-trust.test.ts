@@ -7,9 +7,11 @@ import { FakeWorld } from './testing/fake-world.ts';
 function expectProblem(world: FakeWorld, problem: string | null): void {
   const trust = ClockTrust.of(context, world);
   world.now = 400_099;
-  expect([trust.isTrusted, trust.problem]).toEqual([problem === null, problem]);
+  expect(trust.isTrusted).toBe(problem === null);
+  expect(trust.problem).toEqual(problem);
   world.now += 1;
-  expect([trust.isTrusted, trust.problem]).toEqual([true, null]);
+  expect(trust.isTrusted).toBe(true);
+  expect(trust.problem).toBeNull();
 }
 
 it.each([

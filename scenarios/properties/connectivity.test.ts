@@ -36,9 +36,7 @@ it.each<[string, { node?: object; link?: object; heldUntil?: number }]>([
         .filter((level) => connectivity.heldSince(level, from, to, NOW))
         .join(' '),
     ).toBe(expected);
-    expect([connectivity.allWork([0, 1], NOW), connectivity.allWork([0, 1], NOW - 1)]).toEqual([
-      expected !== '',
-      false,
-    ]);
+    expect(connectivity.allWork([0, 1], NOW)).toBe(expected !== '');
+    expect(connectivity.allWork([0, 1], NOW - 1)).toBe(false);
   }
 });

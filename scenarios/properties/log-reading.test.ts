@@ -55,5 +55,9 @@ it('finds all configurations, and the latest one that is known to be committed',
 it("measures a majority's progress towards a new leader's first entry", () => {
   const backlog = (match: number[], firstIndex = 4) =>
     inheritedBacklog(asLeader(follower(0, image), [0, ...match], { firstIndex }));
-  expect([backlog([2, 0, 3, 1]), backlog([4, 0, 4, 1]), backlog([2, 0, 3, 1], 5)]).toEqual([2, null, null]);
+  expect({
+    majorityBehind: backlog([2, 0, 3, 1]),
+    majorityCaughtUp: backlog([4, 0, 4, 1]),
+    entryNotAppended: backlog([2, 0, 3, 1], 5),
+  }).toEqual({ majorityBehind: 2, majorityCaughtUp: null, entryNotAppended: null });
 });

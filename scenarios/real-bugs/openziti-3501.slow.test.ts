@@ -32,16 +32,16 @@ describe("OpenZiti #3501, #2683: after a snapshot or a restart, a controller's m
       expect(run.notes.some(({ at, node, note }) => at > 40e6 && node === 'ctrl3' && isInstall(note))).toBe(
         true,
       );
-      for (const name of four) expect([name, run.configurationOf(name)]).toEqual([name, four]);
+      for (const name of four) expect(run.configurationOf(name), name).toEqual(four);
       run.until(76);
       expect(run.up).toEqual(four);
       // Each controller recovers the member from its own disk: the snapshot and the rest of the log.
-      for (const name of four) expect([name, run.configurationOf(name)]).toEqual([name, four]);
+      for (const name of four) expect(run.configurationOf(name), name).toEqual(four);
       run.until(99);
-      for (const name of four) expect([name, run.membersOf(name)]).toEqual([name, four]);
+      for (const name of four) expect(run.membersOf(name), name).toEqual(four);
       run.until(140);
       const three = four.slice(0, 3);
-      for (const name of three) expect([name, run.configurationOf(name)]).toEqual([name, three]);
+      for (const name of three) expect(run.configurationOf(name), name).toEqual(three);
       run.end('snapshot-configuration', 'listed-members', 'membership-events', 'configuration-discipline');
     },
   );

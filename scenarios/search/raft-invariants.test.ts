@@ -169,7 +169,8 @@ it.each([
   respond({ kind: 'result', result: 1 });
   fixture.pass(delay);
   respond({ kind: 'answer', answer });
-  expect([fixture.violated.length, fixture.exercised.size]).toEqual([violations, checked]);
+  expect(fixture.violated).toHaveLength(violations);
+  expect(fixture.exercised.size).toEqual(checked);
 });
 
 it('lets a member cast one vote in a term that it has entered without voting', () => {

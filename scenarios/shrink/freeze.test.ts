@@ -19,11 +19,9 @@ it.each(['raft', 'controllers'])('states no default of the system %s in a frozen
   const ideal = frozen(
     scenarioOf('network: { order: any, loss: 0%, duplicate: 0% }\nclocks: { drift: 0ppm }'),
   );
-  expect([ideal.clocks, ideal.network?.order, ideal.network?.loss]).toEqual([
-    undefined,
-    undefined,
-    undefined,
-  ]);
+  expect(ideal.clocks).toBeUndefined();
+  expect(ideal.network?.order).toBeUndefined();
+  expect(ideal.network?.loss).toBeUndefined();
 });
 
 it.each([

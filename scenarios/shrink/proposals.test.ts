@@ -155,7 +155,8 @@ describe('the shrinker proposes', () => {
     } as const;
     const kept = ({ requests = [] }: Scenario): string => requests.map(({ at }) => at).join('');
     expect(proposals(lessWork, work).slice(0, 5).map(kept)).toEqual(['', '1', '12', '13', '23']);
-    expect([proposals(noWork, work).map(kept), proposals(noWork, {})]).toEqual([[''], []]);
+    expect(proposals(noWork, work).map(kept)).toEqual(['']);
+    expect(proposals(noWork, {})).toEqual([]);
   });
 
   it('instant saves, and a network without jitter or reordering', () => {
@@ -176,10 +177,10 @@ describe('the shrinker proposes', () => {
       [...withExtraTime(otherSeeds(3, 600))({ scenario: { ...BASE, recovery }, seed: 2 })].map(
         ({ scenario, seed }) => `${seed}: ${timesOf(scenario)}`,
       );
-    expect([draw(0), draw(1)]).toEqual([
-      ['1: 12.5', '3: 12.5'],
-      ['1: 10', '3: 10'],
-    ]);
+    expect({ withoutRecovery: draw(0), withRecovery: draw(1) }).toEqual({
+      withoutRecovery: ['1: 12.5', '3: 12.5'],
+      withRecovery: ['1: 10', '3: 10'],
+    });
     expect(costOf({ ...BASE, cluster: { nodes: [3, 3], spares: [1, 1] }, recovery: 5 * SECOND })).toBe(60);
   });
 });

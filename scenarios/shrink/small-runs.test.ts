@@ -141,7 +141,11 @@ describe('the parts of a very small run', () => {
   it('are fewer faults than before, and rarely none', () => {
     const counts = (length: number) =>
       new Set(drawn(ORIGINAL.slice(0, length)).map((run) => faultsOf(run).length));
-    expect([counts(0), counts(1), counts(2)]).toEqual([new Set(), new Set([0]), new Set([0, 1])]);
+    expect({ ofNone: counts(0), ofOne: counts(1), ofTwo: counts(2) }).toEqual({
+      ofNone: new Set(),
+      ofOne: new Set([0]),
+      ofTwo: new Set([0, 1]),
+    });
     for (const length of [1, 2])
       expect(plans.filter((plan) => plan.length === length).length).toBeGreaterThan(0.35 * plans.length);
   });

@@ -106,7 +106,8 @@ describe('a network with limited bandwidth', () => {
     const wide = run(prepare(generateRun(scenario, 1, { duration: MINUTE })));
     const network = { latency: [1_000, 20_000] as const, bandwidth: 5_000 };
     const narrow = run(prepare(generateRun({ ...scenario, network }, 1, { duration: MINUTE })));
-    expect([wide.verdict, narrow.verdict]).toEqual(['passed', 'passed']);
+    expect(wide.verdict).toBe('passed');
+    expect(narrow.verdict).toBe('passed');
     expect(narrow.hash).not.toBe(wide.hash);
   });
 });
@@ -146,7 +147,7 @@ describe('the calm scenario', () => {
         'outcome-unknown',
         'command-retried',
       ]) {
-        expect([seed, id, exercised(result, id)]).toEqual([seed, id, 0]);
+        expect(exercised(result, id), `${id} with seed ${seed}`).toBe(0);
       }
       expect(exercised(result, 'leader-stays')).toBeGreaterThan(0);
     }

@@ -63,5 +63,6 @@ it.each<[[number, number, number][], number, number, number]>([
     );
   }
   world.now = 20_000;
-  expect([leases.sinceOf(0) / 1000, leases.takeTotals()]).toEqual([since, { right, n }]);
+  expect(leases.sinceOf(0) / 1000).toEqual(since);
+  expect(leases.takeTotals()).toEqual({ right, n });
 });

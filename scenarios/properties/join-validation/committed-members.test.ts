@@ -25,6 +25,7 @@ it.each([{ 'membership.joining.cluster': 1 }, { 'membership.founding.decided.clu
       removed: voters(3).slice(2),
     });
     expect(members.recordState(1, LEADING)).toEqual({ added: [], removed: [] });
-    expect([isMember(), members.wasEverMember(1, 3, 4)]).toEqual([false, true]);
+    expect(isMember()).toBe(false);
+    expect(members.wasEverMember(1, 3, 4)).toBe(true);
   },
 );

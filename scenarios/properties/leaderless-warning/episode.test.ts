@@ -18,5 +18,6 @@ it.each([
   episodes.settle(99);
   expect(episodes).toMatchObject(expected);
   episodes.leave();
-  expect([episodes.isLeaderless, episodes.hasFlapped]).toEqual([false, false]);
+  expect(episodes.isLeaderless).toBe(false);
+  expect(episodes.hasFlapped).toBe(false);
 });

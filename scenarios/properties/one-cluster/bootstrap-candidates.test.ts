@@ -52,5 +52,8 @@ it.each<[boolean, Patch, Partial<LinkView>]>([
 
 it('knows in true time since when the services respond correctly', () => {
   const since = (patch: Patch): number => truthfulSince(Object.assign(worldWith(patch), { now: 100 }));
-  expect([since({ '4.offset': 10 }), since({ '4.state.lying': {} })]).toEqual([20, 100]);
+  expect({ withClockOffset: since({ '4.offset': 10 }), whileLying: since({ '4.state.lying': {} }) }).toEqual({
+    withClockOffset: 20,
+    whileLying: 100,
+  });
 });

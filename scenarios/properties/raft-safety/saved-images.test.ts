@@ -22,5 +22,6 @@ it.each<[number, Patch]>([
     long,
     patched(long, { log: { baseIndex: 350, baseTerm: 2, entries: long.log.entries.slice(349), length: 51 } }),
   );
-  expect([checkers.committed.first, bench.lines]).toEqual([expected, []]);
+  expect(checkers.committed.first).toEqual(expected);
+  expect(bench.lines).toEqual([]);
 });

@@ -237,7 +237,8 @@ describe('the property leader-stays', () => {
     recent.world.setLink(0, 2, {});
     recent.conditions().pass(100_000);
     fall(recent, 2);
-    expect([...cut.violated, ...recent.violated]).toEqual([]);
+    expect(cut.violated).toEqual([]);
+    expect(recent.violated).toEqual([]);
   });
 
   it('allows a leader to step down only as long as delayed messages hold up an ordered link', () => {
@@ -332,7 +333,8 @@ describe('the property leader-stays', () => {
     const state = stateOf(demoted, 0);
     demoted.step(0, withImage(state, { ...state.durable, log: append(state, configure(2, members)) }));
     fall(demoted, 2);
-    expect([...handed.violated, ...demoted.violated]).toEqual([]);
+    expect(handed.violated).toEqual([]);
+    expect(demoted.violated).toEqual([]);
   });
 });
 

@@ -339,7 +339,8 @@ describe('the property transfer-ends', () => {
     const paused = transferring();
     paused.world.node(0).paused = true;
     paused.pass(3 * options.electionTimeout);
-    expect([...b.violated, ...paused.violated]).toEqual([]);
+    expect(b.violated).toEqual([]);
+    expect(paused.violated).toEqual([]);
     paused.world.node(0).paused = false;
     paused.pass(options.electionTimeout);
     expect(paused.violated).toEqual(['transfer-ends']);

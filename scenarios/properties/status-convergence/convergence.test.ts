@@ -119,7 +119,8 @@ describe('the property converges-in-3s', () => {
     ]) {
       const fixture = connectedControllers(of).setOnline(0, 1, false);
       fixture.pass(20 * SECOND).end();
-      expect([fixture.violated, fixture.exercised.get('converges-in-3s')]).toEqual([[], undefined]);
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.exercised.get('converges-in-3s')).toBeUndefined();
     }
   });
 });
@@ -150,7 +151,8 @@ describe('the property lists-are-right', () => {
   it('is not checked if there are too few observations', () => {
     const fixture = lossy(12);
     fixture.pass(SECOND).end();
-    expect([fixture.violated, fixture.exercised.get('lists-are-right')]).toEqual([[], undefined]);
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('lists-are-right')).toBeUndefined();
   });
 
   it('excludes only the wrong observations made while slow messages had lengthened a relevant timeout', () => {
@@ -161,7 +163,8 @@ describe('the property lists-are-right', () => {
       .pass(5 * SECOND);
     fixture.peer(0, 1, { delay: 100 * MS }).setOnline(0, 1, true);
     ended(fixture);
-    expect([fixture.violated, fixture.exercised.get('lists-are-right')]).toEqual([[], 1]);
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('lists-are-right')).toBe(1);
     fixture.setOnline(0, 1, false).pass(2 * SECOND);
     expect(fixture.end().violated).toEqual(['lists-are-right']);
   });

@@ -23,13 +23,13 @@ it('gives each combination of conditions its own code, and rates a pair by its w
     world.now += 1;
     states.refresh();
     const expected = ['broken', 'unclear', 'works'][Math.min(a, b, forth, back)];
-    expect([states.between(1, 2), states.since(2, 1)]).toEqual([
-      expected,
-      expected === before ? since : world.now,
-    ]);
+    expect(states.between(1, 2)).toEqual(expected);
+    expect(states.since(2, 1)).toEqual(expected === before ? since : world.now);
     codes.add(states.conditions(1, 2)).add(states.conditions(1, 1));
   }
-  expect([codes.size, Math.min(...codes), Math.max(...codes)]).toEqual([81 + 3, 0, CONDITION_CODES - 1]);
+  expect(codes.size).toBe(81 + 3);
+  expect(Math.min(...codes)).toBe(0);
+  expect(Math.max(...codes)).toBe(CONDITION_CODES - 1);
 });
 
 it.each([
@@ -45,7 +45,8 @@ it.each([
     world.node(0).savingSince = savingSince;
     states.onFault(partial({ kind, node: 'ctrl1' }), ended);
     states.refresh();
-    expect([states.condition(0), states.onSaveEnd(0)]).toEqual([expected, expected === 'unclear']);
+    expect(states.condition(0)).toEqual(expected);
+    expect(states.onSaveEnd(0)).toBe(expected === 'unclear');
     states.refresh();
     expect(states.condition(0)).toBe('works');
   },

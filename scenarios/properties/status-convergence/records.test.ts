@@ -71,7 +71,8 @@ describe('the property record-converges', () => {
     for (const node of [0, 1])
       alone.setOnline(2, node, false).setOnline(node, 2, false).status(node, { leaderReport: null });
     alone.passAsLeader(2, 3 * bound);
-    expect([leaderless.violated, alone.violated]).toEqual([[], []]);
+    expect(leaderless.violated).toEqual([]);
+    expect(alone.violated).toEqual([]);
   });
 
   it('restarts its time limit after a leadership transfer', () => {

@@ -78,7 +78,9 @@ describe('the property nobody-offline-when-slow', () => {
       .startController(2)
       .pass(20 * SECOND)
       .setOnline(0, 1, false);
-    expect([down.violated, cut.violated, cold.violated]).toEqual([[], [], []]);
+    expect(down.violated).toEqual([]);
+    expect(cut.violated).toEqual([]);
+    expect(cold.violated).toEqual([]);
   });
 
   it('applies to slow networks, but not to lossy or extremely slow ones', () => {
@@ -90,7 +92,8 @@ describe('the property nobody-offline-when-slow', () => {
         .pass(20 * SECOND)
         .setOnline(0, 1, false)
         .end();
-      expect([fixture.violated, fixture.exercised.get('nobody-offline-when-slow')]).toEqual([[], undefined]);
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.exercised.get('nobody-offline-when-slow')).toBeUndefined();
     }
   });
 });

@@ -59,7 +59,8 @@ describe('the property dynamic-threshold', () => {
     hears(beats(held), heartbeat(1, 0, { echo: 0, latest: 0 }), 125 * MS);
     const paused = bare().pass(5 * SECOND);
     hears(paused, heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), 125 * MS);
-    expect([held.violated, paused.violated]).toEqual([[], []]);
+    expect(held.violated).toEqual([]);
+    expect(paused.violated).toEqual([]);
     const other = bare().pass(200 * MS);
     const stranger = heartbeat(1, 0, { incarnation: 99, echo: 0, latest: 0, held: 0 });
     hears(hears(beats(other), heartbeat(1, 0, {}), 125 * MS), stranger, 125 * MS - 3125);
@@ -158,8 +159,13 @@ it('counts an average as warm from its 32nd sample until the peer is forgotten',
       threshold.onDeliver(node, 0, partial({ incarnation: 3, latest: 0, held: 0 }), partial(status));
     return threshold.warmPairs;
   };
-  expect([warmAfter(1, 31), warmAfter(1, 1), warmAfter(2, 40)]).toEqual([0, 1, 2]);
+  expect({
+    after31Samples: warmAfter(1, 31),
+    after32Samples: warmAfter(1, 1),
+    withSecondNode: warmAfter(2, 40),
+  }).toEqual({ after31Samples: 0, after32Samples: 1, withSecondNode: 2 });
   threshold.checkTimeouts(1, partial(status), partial({ peers: [] }), true);
   threshold.onStart(2);
-  expect([threshold.warmPairs, warmAfter(2, 32)]).toEqual([0, 1]);
+  expect(threshold.warmPairs).toBe(0);
+  expect(warmAfter(2, 32)).toBe(1);
 });

@@ -75,18 +75,25 @@ class Stand {
 describe("the reference node, whose links decide the true statuses in an observer's list,", () => {
   it('is the observer itself if there is no leader', () => {
     const stand = new Stand().cut(0, 1);
-    expect([stand.reference(0, 1), stand.online(0, 1), stand.online(1, 0)]).toEqual([0, false, false]);
-    expect([stand.reference(2, 1), stand.online(2, 1), stand.online(2, 0)]).toEqual([2, true, true]);
+    expect(stand.reference(0, 1)).toBe(0);
+    expect(stand.online(0, 1)).toBe(false);
+    expect(stand.online(1, 0)).toBe(false);
+    expect(stand.reference(2, 1)).toBe(2);
+    expect(stand.online(2, 1)).toBe(true);
+    expect(stand.online(2, 0)).toBe(true);
   });
 
   it('is a leader that is connected to the observer, so a broken link between two followers makes neither offline', () => {
     const stand = new Stand().lead(4).cut(0, 1).cut(1, 0);
-    expect([stand.reference(0, 1), stand.online(0, 1), stand.online(1, 0)]).toEqual([4, true, true]);
+    expect(stand.reference(0, 1)).toBe(4);
+    expect(stand.online(0, 1)).toBe(true);
+    expect(stand.online(1, 0)).toBe(true);
   });
 
   it('determines that a node is offline even if the observer can reach that node', () => {
     const stand = new Stand().lead(4).cut(4, 1);
-    expect([stand.online(0, 1), stand.online(4, 1)]).toEqual([false, false]);
+    expect(stand.online(0, 1)).toBe(false);
+    expect(stand.online(4, 1)).toBe(false);
   });
 
   it('is the observer itself if its link to the leader works in only one direction', () => {
@@ -95,7 +102,9 @@ describe("the reference node, whose links decide the true statuses in an observe
       [4, 0],
     ] as const) {
       const stand = new Stand().lead(4).cut(from, to).cut(0, 1);
-      expect([stand.reference(0, 1), stand.online(0, 1), stand.online(0, 4)]).toEqual([0, false, false]);
+      expect(stand.reference(0, 1)).toBe(0);
+      expect(stand.online(0, 1)).toBe(false);
+      expect(stand.online(0, 4)).toBe(false);
     }
   });
 
@@ -145,12 +154,10 @@ describe('the true status', () => {
     stand.world.node(1).up = false;
     stand.world.node(2).paused = true;
     stand.settle();
-    expect([stand.online(0, 0), stand.online(0, 1), stand.online(0, 2), stand.online(0, 3)]).toEqual([
-      true,
-      false,
-      false,
-      true,
-    ]);
+    expect(stand.online(0, 0)).toBe(true);
+    expect(stand.online(0, 1)).toBe(false);
+    expect(stand.online(0, 2)).toBe(false);
+    expect(stand.online(0, 3)).toBe(true);
   });
 
   it('is undefined if the observer is down or paused', () => {
@@ -158,7 +165,8 @@ describe('the true status', () => {
     stand.world.node(0).paused = true;
     stand.world.node(1).state = undefined;
     stand.settle();
-    expect([stand.online(0, 3), stand.online(1, 3)]).toEqual([undefined, undefined]);
+    expect(stand.online(0, 3)).toBeUndefined();
+    expect(stand.online(1, 3)).toBeUndefined();
   });
 
   it('is undefined if a link is clogged, slower than the profile, or loses more than 5 %', () => {
@@ -166,11 +174,9 @@ describe('the true status', () => {
       const stand = new Stand();
       stand.world.setOneWay(1, 0, change);
       stand.settle();
-      expect([stand.online(0, 1), stand.online(1, 0), stand.online(0, 2)]).toEqual([
-        undefined,
-        undefined,
-        true,
-      ]);
+      expect(stand.online(0, 1)).toBeUndefined();
+      expect(stand.online(1, 0)).toBeUndefined();
+      expect(stand.online(0, 2)).toBe(true);
     }
     const stand = new Stand();
     stand.world.setLink(0, 1, { loss: 0.05 });
@@ -219,7 +225,8 @@ describe('the members whose status is checked', () => {
     const stand = new Stand();
     stand.world.node(1).state = follower(1, { ...preparedDisk(1, COUNT), incarnation: 77 });
     stand.settle();
-    expect([stand.online(0, 1), stand.online(1, 0)]).toEqual([false, undefined]);
+    expect(stand.online(0, 1)).toBe(false);
+    expect(stand.online(1, 0)).toBeUndefined();
   });
 
   it('exclude, without a leader, a subject that does not know yet that the observer is a member', () => {
@@ -227,7 +234,8 @@ describe('the members whose status is checked', () => {
     const [, ...rest] = voters(COUNT);
     stand.world.node(1).state = follower(1, withEntries(preparedDisk(1, COUNT), configure(1, rest)));
     stand.settle();
-    expect([stand.online(0, 1), stand.online(2, 1)]).toEqual([undefined, true]);
+    expect(stand.online(0, 1)).toBeUndefined();
+    expect(stand.online(2, 1)).toBe(true);
     expect(stand.lead(4).online(0, 1)).toBe(true);
   });
 
@@ -235,7 +243,8 @@ describe('the members whose status is checked', () => {
     const stand = new Stand();
     stand.world.node(1).state = follower(1, { ...preparedDisk(1, COUNT), removed: true });
     stand.settle();
-    expect([stand.online(0, 1), stand.online(1, 0)]).toEqual([undefined, undefined]);
+    expect(stand.online(0, 1)).toBeUndefined();
+    expect(stand.online(1, 0)).toBeUndefined();
   });
 });
 
@@ -270,7 +279,8 @@ describe('the period for which a true status counts as unchanged', () => {
     const stand = new Stand();
     stand.world.now = 10;
     stand.cut(2, 3);
-    expect([stand.truth.of(0, 1)?.since, stand.truth.of(2, 3)?.since]).toEqual([0, 10]);
+    expect(stand.truth.of(0, 1)?.since).toBe(0);
+    expect(stand.truth.of(2, 3)?.since).toBe(10);
   });
 });
 
@@ -305,7 +315,8 @@ describe('a change of membership', () => {
 
   it('leaves no majority to a leader that reaches a learner and half of the voters', () => {
     const stand = new Stand().lead(0).cut(0, 1).cut(0, 2);
-    expect([stand.truth.leader.node, stand.reference(3, 4)]).toEqual([0, 0]);
+    expect(stand.truth.leader.node).toBe(0);
+    expect(stand.reference(3, 4)).toBe(0);
     stand.world.node(0).state = patched(stand.world.state(0), {
       'configuration.members.3.suffrage': 'learner',
     });
@@ -325,7 +336,9 @@ it('starts the period of a status only when delayed messages can arrive in time'
   const stand = new Stand();
   stand.world.holdUp(0, 4, 100 + context.profile.network.latency[1]);
   const { truth } = stand.lead(4);
-  expect([truth.of(0, 1)?.since, truth.of(1, 0)?.since, truth.of(1, 2)?.since]).toEqual([100, 100, 0]);
+  expect(truth.of(0, 1)?.since).toBe(100);
+  expect(truth.of(1, 0)?.since).toBe(100);
+  expect(truth.of(1, 2)?.since).toBe(0);
 });
 
 it('wakes at the end of a new or shortened lease, and follows a renewed one from there', () => {
@@ -341,6 +354,10 @@ it('wakes at the end of a new or shortened lease, and follows a renewed one from
   world.now = lease + 20;
   expect(truth.wake()).toBe(false);
   world.now = lease + 30;
-  expect([truth.wake(), acknowledge(30), acknowledge(-1)]).toEqual([true, false, false]);
+  expect({
+    atEndOfLease: truth.wake(),
+    afterExpiredLease: acknowledge(30),
+    withoutLease: acknowledge(-1),
+  }).toEqual({ atEndOfLease: true, afterExpiredLease: false, withoutLease: false });
   expect(wakes.slice(2)).toEqual([lease + 30]);
 });

@@ -107,7 +107,7 @@ class ReproductionRun {
     expect(result.violation).toBeNull();
     for (const id of exercised) {
       const found = result.properties.find((property) => property.id === id);
-      expect([id, found?.status]).toEqual([id, 'held']);
+      expect(found?.status, id).toBe('held');
     }
     return result;
   }

@@ -35,7 +35,9 @@ it('reads compacted entries from the history, along the branch that was committe
   committed.onCommit(0, 1, 2, compacted);
   expect(committed.last).toBe(1);
   committed.onCommit(0, 1, 3, compacted);
-  expect([committed.at(2), committed.at(3)]).toEqual([noop(3), noop(4)]);
+  expect(committed.at(2)).toEqual(noop(3));
+  expect(committed.at(3)).toEqual(noop(4));
   committed.onCommit(0, 3, 4, LEADING);
-  expect([committed.last, committed.commitTerm]).toEqual([4, 4]);
+  expect(committed.last).toBe(4);
+  expect(committed.commitTerm).toBe(4);
 });

@@ -160,7 +160,8 @@ describe('the property votes-for-up-to-date', () => {
     write(later, 0, noop(2));
     write(later, 1, noop(1), noop(1));
     vote(later, 1, 0, 3);
-    expect([...longer.end().violated, ...later.end().violated]).toEqual([]);
+    expect(longer.end().violated).toEqual([]);
+    expect(later.end().violated).toEqual([]);
     expect(later.exercised.get('votes-for-up-to-date')).toBe(1);
   });
 });

@@ -11,10 +11,8 @@ it.each([
   for (let at = 0; at < length; at += 1) values.push(at);
   values.forgetBelow(10 + outdated);
   values.push(length);
-  expect([values.first, values.last, values.at(9 + dropped), values.at(10 + dropped)]).toEqual([
-    10 + dropped,
-    10 + length,
-    undefined,
-    dropped,
-  ]);
+  expect(values.first).toBe(10 + dropped);
+  expect(values.last).toBe(10 + length);
+  expect(values.at(9 + dropped)).toBeUndefined();
+  expect(values.at(10 + dropped)).toEqual(dropped);
 });

@@ -184,7 +184,8 @@ describe('the property match-index-sound', () => {
     write(b, 1, noop(5));
     const other = led();
     other.step(0, withLeaderRole(stateOf(other, 0), { progress: [undefined, peer(88, 2), peer(3, 0)] }));
-    expect([...b.violated, ...other.violated]).toEqual([]);
+    expect(b.violated).toEqual([]);
+    expect(other.violated).toEqual([]);
   });
 
   it('fails match-monotonic if a match index decreases, except for a new incarnation', () => {
