@@ -7,8 +7,7 @@ describe('the simulator with a primary-backup register', () => {
     for (let seed = 0; seed < 60; seed += 1) {
       const result = run(registerRun(seed));
       expect(result.violation).toBe(null);
-      for (const property of result.properties)
-        expect([property.id, property.status]).toEqual([property.id, 'held']);
+      for (const property of result.properties) expect(property.status, property.id).toBe('held');
     }
   });
 

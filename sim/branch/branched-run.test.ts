@@ -59,7 +59,10 @@ it('after the branch point, injects only the planned faults that the branch keep
     while (view.now <= from + SECOND && run.step());
     expect(view.now).toBeGreaterThan(from + SECOND);
     for (const node of nodes) {
-      expect([seed, view.isUp(node), view.isPaused(node)]).toEqual([seed, true, false]);
+      expect({ isUp: view.isUp(node), isPaused: view.isPaused(node) }, `seed ${seed}`).toEqual({
+        isUp: true,
+        isPaused: false,
+      });
       for (const other of nodes)
         if (other !== node)
           expect(view.link(node, other)).toMatchObject({ cut: false, clogged: false, loss: 0.02 });

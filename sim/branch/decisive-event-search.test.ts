@@ -20,7 +20,8 @@ it.each([1, 2, 57, 999, 1_000])(
     const { rise, isCertain } = searched(1_000, (after) => (after < at ? 0.1 : 0.8));
     const [before, after] = rise;
     expect(isCertain).toBe(false);
-    expect([before.after, after.after]).toEqual([at - 1, at]);
+    expect(before.after).toBe(at - 1);
+    expect(after.after).toEqual(at);
     expect(before.failed / before.runs).toBeLessThan(0.3);
     // No continuation starts after the violation itself.
     if (at < 1_000) expect(after.failed / after.runs).toBeGreaterThan(0.6);

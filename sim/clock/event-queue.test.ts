@@ -82,7 +82,11 @@ describe('the event queue', () => {
     queue.push({ time: far - 1, next: null, id: 0 });
     expect(queue.pop()?.id).toBe(0);
     queue.push({ time: far, next: null, id: 2 });
-    expect([queue.pop()?.id, queue.pop()?.id, queue.pop()]).toEqual([1, 2, null]);
+    expect({ first: queue.pop()?.id, second: queue.pop()?.id, afterLast: queue.pop() }).toEqual({
+      first: 1,
+      second: 2,
+      afterLast: null,
+    });
   });
 
   it('counts its entries', () => {

@@ -8,7 +8,9 @@ const time = fc.integer({ min: 0, max: 2 ** 40 });
 describe("a node's clock", () => {
   it('reads true time plus its offset when it has no drift', () => {
     const clock = new NodeClock(1_000, 0);
-    expect([clock.read(0), clock.read(5), clock.trueTimeOf(1_005)]).toEqual([1_000, 1_005, 5]);
+    expect(clock.read(0)).toBe(1_000);
+    expect(clock.read(5)).toBe(1_005);
+    expect(clock.trueTimeOf(1_005)).toBe(5);
   });
 
   it('gains or loses one microsecond a second for each ppm of drift', () => {
@@ -20,12 +22,16 @@ describe("a node's clock", () => {
     const clock = new NodeClock(0, 0);
     clock.stop(100, 300);
     expect([100, 299, 300, 310].map((at) => clock.read(at))).toEqual([100, 100, 100, 110]);
-    expect([clock.isStopped(299), clock.isStopped(300)]).toEqual([true, false]);
-    expect([clock.trueTimeOf(100), clock.trueTimeOf(105)]).toEqual([300, 305]);
+    expect(clock.isStopped(299)).toBe(true);
+    expect(clock.isStopped(300)).toBe(false);
+    expect(clock.trueTimeOf(100)).toBe(300);
+    expect(clock.trueTimeOf(105)).toBe(305);
     clock.setPpm(200, 10_000);
-    expect([clock.read(299), clock.read(400)]).toEqual([100, 201]);
+    expect(clock.read(299)).toBe(100);
+    expect(clock.read(400)).toBe(201);
     clock.stop(250, 250);
-    expect([clock.read(250), clock.read(350)]).toEqual([100, 201]);
+    expect(clock.read(250)).toBe(100);
+    expect(clock.read(350)).toBe(201);
   });
 
   it('is monotonic, even across rate changes', () => {

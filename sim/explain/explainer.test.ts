@@ -174,7 +174,8 @@ it.each([
     let next = look.next();
     for (; next.done !== true; made += 1)
       next = look.next(waiting(next.value.branch === null ? seconds.without : seconds.calm));
-    expect([next.value, made]).toEqual([isDisturbed, runs]);
+    expect(next.value).toEqual(isDisturbed);
+    expect(made).toEqual(runs);
   },
 );
 
@@ -249,7 +250,8 @@ describe('with given outages', () => {
     'decides quickly whether faults matter if the same seed waits %j without them, and others %j',
     (without, calm, matter, runs) => {
       const { result, trials } = answer(explainerOf().look(withOutages([100, 90])), without, calm);
-      expect([result, trials.length]).toEqual([matter, runs]);
+      expect(result).toEqual(matter);
+      expect(trials).toHaveLength(runs);
       expect(answer(explainerOf(specOf({})).look(withOutages([100])))).toEqual({ result: false, trials: [] });
     },
   );

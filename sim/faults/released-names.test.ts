@@ -8,5 +8,6 @@ it.each([
   [{ kind: 'restart', version: 'old' }, 'restart', 'downgrade'],
   [{ kind: 'isolate', only: 'dns' }, 'isolate', 'isolate'],
 ])('names %j', (fault, name, word) => {
-  expect([faultName(fault as Fault), faultWord(fault as Fault)]).toEqual([name, word]);
+  expect(faultName(fault as Fault)).toEqual(name);
+  expect(faultWord(fault as Fault)).toEqual(word);
 });

@@ -19,7 +19,8 @@ it.each(DISKS)('accepts %j at the first start, and nothing else at the second', 
 
 it('follows saves and lost disks, and describes each difference', () => {
   const disk = new DiskTracker();
-  expect([disk.onDurable(0, 1), disk.onDurable(1, 2)]).toEqual([null, null]);
+  expect(disk.onDurable(0, 1)).toBeNull();
+  expect(disk.onDurable(1, 2)).toBeNull();
   expect(disk.onDurable(1, 3)?.seen).toBe('another image');
   expect(disk.onStart({ kind: 'durable', durable: 2 })).toMatchObject({
     expected: 'what was saved last',

@@ -81,9 +81,7 @@ it('combines the highest latencies, and finds a fault that has outlived its dura
   tracker.inject({ kind: 'slow', target: 'a', latency: [1, 9] }, 0);
   tracker.inject(brief, 100);
   expect(tracker.expectedCondition(0, 1, 100)).toEqual({ ...HEALTHY, latency: [5, 9] });
-  expect([tracker.findOverdue(110), tracker.findOverdue(111), tracker.isFlapping]).toEqual([
-    null,
-    brief,
-    false,
-  ]);
+  expect(tracker.findOverdue(110)).toBeNull();
+  expect(tracker.findOverdue(111)).toEqual(brief);
+  expect(tracker.isFlapping).toBe(false);
 });

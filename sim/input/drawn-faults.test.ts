@@ -11,11 +11,9 @@ it.each<[StatedFaults, string, string, boolean]>([
   [{ also: ['reset', 'dns'], except: ['dns', 'blackhole'] }, 'reset', 'reset terminate startup kill', true],
   [{ except: ['powerOutage', 'kill'] }, 'blackhole', 'reset terminate dns startup blackhole', false],
 ])('derives the faults of programs and of services from %j', (stated, ofPrograms, ofServices, hasOutages) => {
-  expect([
-    serviceFaults(stated, false).join(' '),
-    serviceFaults(stated, true).join(' '),
-    hasPowerOutages(stated),
-  ]).toEqual([ofPrograms, ofServices, hasOutages]);
+  expect(serviceFaults(stated, false).join(' ')).toEqual(ofPrograms);
+  expect(serviceFaults(stated, true).join(' ')).toEqual(ofServices);
+  expect(hasPowerOutages(stated)).toEqual(hasOutages);
 });
 
 it('leaves out the kinds that other generators draw, and adds those that options imply', () => {

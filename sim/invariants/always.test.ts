@@ -112,9 +112,13 @@ it('reuses a result only for the same frozen state and the same nodes', () => {
     monitor.onStep?.(0, before, after, null);
     return calls;
   };
-  expect([step(frozen), step(frozen), step(open), step(open, frozen), step(undefined)]).toEqual([
-    1, 1, 2, 3, 4,
-  ]);
+  expect({
+    frozen: step(frozen),
+    sameFrozen: step(frozen),
+    notFrozen: step(open),
+    changed: step(open, frozen),
+    started: step(undefined),
+  }).toEqual({ frozen: 1, sameFrozen: 1, notFrozen: 2, changed: 3, started: 4 });
   Object.assign(view, { nodeCount: 4 });
   expect(step(frozen)).toBe(5);
 });

@@ -81,8 +81,6 @@ it('pairs only the requests of the plan with their first response', () => {
   for (const [id, origin] of [-1, -1, 0].entries()) hooks.onRequest?.(1, id, `body ${id}`, origin, 0);
   view.now = 5;
   for (const origin of [0, -1, -1]) hooks.onRespond?.(0, 0, origin, origin);
-  expect([log.all, log.unanswered]).toEqual([
-    [{ node: 'b', request: 'body 0', response: -1, askedAt: 1, answeredAt: 5 }],
-    ['body 1'],
-  ]);
+  expect(log.all).toEqual([{ node: 'b', request: 'body 0', response: -1, askedAt: 1, answeredAt: 5 }]);
+  expect(log.unanswered).toEqual(['body 1']);
 });

@@ -223,7 +223,9 @@ describe('long histories', () => {
     const sound = randomHistory(drawing, { ...FAIR, operations: 5_000 }, diceOf('keys'));
     const history = [...sound, asks('late', { ...read, key: 7 }), ok('late', 'never written')];
     const { verdict, window } = checkLinearizability(drawing.model, history);
-    expect([verdict, window?.key, window?.culprit.process]).toEqual(['not-linearizable', 7, 'late']);
+    expect(verdict).toBe('not-linearizable');
+    expect(window?.key).toBe(7);
+    expect(window?.culprit.process).toBe('late');
   });
 });
 
@@ -243,7 +245,8 @@ describe('the window of a history that is not linearizable', () => {
   it('is found in few steps even if the operations have very many possible orders', () => {
     const { model, steps } = counted(keyValueStore);
     const { verdict, window } = checkLinearizability(model, manyOrders);
-    expect([verdict, window?.culprit.answeredAt]).toEqual(['not-linearizable', 25]);
+    expect(verdict).toBe('not-linearizable');
+    expect(window?.culprit.answeredAt).toBe(25);
     expect(steps()).toBeLessThan(100_000);
   });
 

@@ -69,11 +69,9 @@ it.each([
   (model, isFirst, left, invoked, fromStart, mayBeSmaller) => {
     const object = objectOf([1, -1, 2, -2, -2, -1]);
     const window = atOnce(findBadWindow(model, object, { position: 11, isFirst }, { left }));
-    expect([
-      window.operations.map(({ invokedAt }) => invokedAt),
-      window.fromStart,
-      window.mayBeSmaller,
-    ]).toEqual([invoked, fromStart, mayBeSmaller]);
+    expect(window.operations.map(({ invokedAt }) => invokedAt)).toEqual(invoked);
+    expect(window.fromStart).toEqual(fromStart);
+    expect(window.mayBeSmaller).toEqual(mayBeSmaller);
   },
 );
 // A write takes two steps, so the first key needs more than half of these budgets.

@@ -17,7 +17,9 @@ describe('a summary', () => {
         if (summary === null) throw new Error('there are observations');
         const { min, p50, p99, max } = summary;
         for (const one of [min, p50, p99, max]) expect(values).toContain(one);
-        expect([min, p50, p99, max]).toEqual([min, p50, p99, max].sort((a, b) => a - b));
+        expect(min).toBeLessThanOrEqual(p50);
+        expect(p50).toBeLessThanOrEqual(p99);
+        expect(p99).toBeLessThanOrEqual(max);
         expect(values.filter((value) => value <= p50).length).toBeGreaterThanOrEqual(values.length / 2);
         expect(summarise([...values].reverse())).toEqual(summary);
       }),

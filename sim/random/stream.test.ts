@@ -59,7 +59,8 @@ describe('a random stream', () => {
     const stream = new Stream('chance');
     const hits = Array.from({ length: 10_000 }, () => stream.chance(0.2)).filter(Boolean).length;
     expect(Math.abs(hits - 2_000)).toBeLessThan(200);
-    expect([stream.chance(0), stream.chance(1)]).toEqual([false, true]);
+    expect(stream.chance(0)).toBe(false);
+    expect(stream.chance(1)).toBe(true);
   });
 
   it('picks by weight, and never picks an item of weight 0', () => {

@@ -17,7 +17,7 @@ function counterOf(attempts: Attempt[]) {
 function expectCounts({ tried, succeeded, failures }: Attempts, attempts: Attempt[]) {
   const count = (reason) => attempts.filter((each) => each[1] === reason).length;
   const times = failures.map((failure) => failure.times);
-  expect([tried, succeeded]).toEqual([attempts.length, count(null)]);
+  expect({ tried, succeeded }).toEqual({ tried: attempts.length, succeeded: count(null) });
   expect(times).toEqual(failures.map(({ reason }) => count(reason)));
   expect(times).toEqual(times.toSorted((a, b) => b - a));
   expect(times.reduce((sum, each) => sum + each, succeeded)).toBe(tried);

@@ -188,7 +188,8 @@ it('finds the states and the shortest violations that a naive search finds, with
       const reduced = searchInThread(system, protocol.bounds, { depth: DEPTH, bytes: 2 ** 20 });
       if (typeof expected === 'number') {
         met.violations += 1;
-        expect([full.found?.order.length, reduced.found?.order.length]).toEqual([expected, expected]);
+        expect(full.found?.order.length).toEqual(expected);
+        expect(reduced.found?.order.length).toEqual(expected);
         const order = reduced.found?.order ?? [];
         expect(runInOrder(system, order)).toMatchObject({ violation: { property: 'allowed' } });
         for (const spared of order.keys())
@@ -197,10 +198,13 @@ it('finds the states and the shortest violations that a naive search finds, with
           ).toBeNull();
         return;
       }
-      expect([full.found, reduced.found, full.states]).toEqual([null, null, expected.states]);
+      expect(full.found).toBeNull();
+      expect(reduced.found).toBeNull();
+      expect(full.states).toEqual(expected.states);
       if (protocol.isAlike) {
         met.symmetric += 1;
-        expect([reduced.alike, reduced.states]).toEqual([[['a', 'b', 'c']], expected.classes]);
+        expect(reduced.alike).toEqual([['a', 'b', 'c']]);
+        expect(reduced.states).toEqual(expected.classes);
       } else if (reduced.alike.length === 0) {
         met.asymmetric += 1;
         expect(reduced.states).toBe(expected.states);

@@ -77,11 +77,9 @@ it.each([
 
 it('only walks once a state has not fitted into memory', () => {
   const { take, next, search } = searchOf({ strategy: 'breadth' }, 2);
-  expect([take(0, { found: Int32Array.of(9, 0, 0, 0, 9, 0, 0, 0) }), take(1), take(0)]).toEqual([
-    true,
-    false,
-    true,
-  ]);
+  expect(take(0, { found: Int32Array.of(9, 0, 0, 0, 9, 0, 0, 0) })).toBe(true);
+  expect(take(1)).toBe(false);
+  expect(take(0)).toBe(true);
   expect(next()).toHaveLength(64);
   expect(search.progress).toMatchObject({ isFull: true, depth: 1, states: 2 });
 });

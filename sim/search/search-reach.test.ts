@@ -45,7 +45,8 @@ describe('the bounds that a search has reached', () => {
     [{}, { ...NO_CRASHES, explore: { within: (state: Peer) => state.pings < 3 } }, []],
   ])('for the search bounds %j and the system options %j are %j', (bounds, parts, expected) => {
     const { isComplete, reached } = searchInThread(pings(parts), bounds);
-    expect([isComplete, reached.bounds]).toEqual([true, expected]);
+    expect(isComplete).toBe(true);
+    expect(reached.bounds).toEqual(expected);
   });
 });
 

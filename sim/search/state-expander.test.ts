@@ -27,9 +27,11 @@ function movesByDepth(reduces: boolean, parts = {}, damage = [0, 0, 0, 0]) {
 
 it('tries commuting deliveries in one order, unless an invariant has a memory', () => {
   const invariants = [{ id: '', holds: () => true, remember: () => 0 }];
-  expect([movesByDepth(true), movesByDepth(false), movesByDepth(true, { invariants })].join(' ')).toBe(
-    '2,1 2,2 2,2',
-  );
+  expect({
+    reduced: movesByDepth(true),
+    unreduced: movesByDepth(false),
+    withMemory: movesByDepth(true, { invariants }),
+  }).toEqual({ reduced: [2, 1], unreduced: [2, 2], withMemory: [2, 2] });
 });
 
 it.each([[[1, 0, 0, 0]], [[0, 0, 0, 4096]]])(

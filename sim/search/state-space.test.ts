@@ -189,7 +189,8 @@ it('counts an invariant that throws as violated, and only one with a result as e
       ),
     }),
   );
-  expect([space.isFirstViolated, space.checks.exercised]).toEqual([true, [false, true, false]]);
+  expect(space.isFirstViolated).toBe(true);
+  expect(space.checks.exercised).toEqual([false, true, false]);
 });
 
 it('updates a history variable beside an invariant that has none', () => {

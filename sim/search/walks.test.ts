@@ -49,12 +49,18 @@ it.each([
   [2, 'b x'],
 ])('holds back the messages from and to the isolated node %i', (node, moves) => {
   const int = (min: number, max: number) => (min < 0 ? max - 2 + node : min);
-  expect([walked(NODES, [CUT], int), walked(NODES, [], int)]).toEqual([moves, 'b x,c y']);
+  expect({ withCut: walked(NODES, [CUT], int), withoutCut: walked(NODES, [], int) }).toEqual({
+    withCut: moves,
+    withoutCut: 'b x,c y',
+  });
 });
 
 it('takes an external event when nothing is in flight, or by chance', () => {
   const nodes = [...NODES, { autostart: false }];
-  expect([walked(nodes, []), walked(nodes, [0.3])]).toEqual(['b x,c y,start d', 'start d']);
+  expect({ whenIdle: walked(nodes, []), byChance: walked(nodes, [0.3]) }).toEqual({
+    whenIdle: 'b x,c y,start d',
+    byChance: 'start d',
+  });
 });
 
 it('ends after 200 steps, unless it draws a crash', () => {

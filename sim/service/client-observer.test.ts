@@ -83,7 +83,8 @@ it.each([
     },
   });
   const { findings, counts } = observer.findings(result);
-  expect([findings?.map(({ kind }) => kind), counts?.recovery?.fault]).toEqual([kinds, 'pause b']);
+  expect(findings?.map(({ kind }) => kind)).toEqual(kinds);
+  expect(counts?.recovery?.fault).toBe('pause b');
   // After a violation, pending requests do not count as unserved.
   expect(Object.keys(observer.findings({ ...result, violation: {} as Violation }).counts ?? {})).toEqual([
     'outage',

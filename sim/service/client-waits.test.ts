@@ -107,6 +107,7 @@ describe('the recording of waits', () => {
       { what: 'refused', from: 3, until: 9 },
       { what: 'pending', until: Infinity },
     ]);
-    expect([waits.servedFrom, waits.onSend]).toEqual([Infinity, undefined]);
+    expect(waits.servedFrom).toBe(Infinity);
+    expect(waits.onSend).toBeUndefined();
   });
 });

@@ -187,7 +187,8 @@ it('gives a hint only if no request got a response', () => {
   expect(none?.remedy).toContain('out.respond');
   // Seven starts and the operator's request come first.
   expect(none?.evidence).toEqual([9]);
-  expect([some?.remedy, some?.cause]).toEqual([undefined, 'others had been served before']);
+  expect(some?.remedy).toBeUndefined();
+  expect(some?.cause).toBe('others had been served before');
 });
 
 it('names the clients that waited during a slow recovery, which needs a fault to be exercised', () => {

@@ -9,8 +9,6 @@ it('replaces the name of each node with its group', () => {
       { property: 'p', node, message: 'a lost web.eu-1.' } as Violation,
       specOf({ clients: ['web.eu-1'] }),
     );
-  expect([kind('b'), kind(null)]).toEqual([
-    'p | member | member# lost client#.',
-    'p | all | member# lost client#.',
-  ]);
+  expect(kind('b')).toBe('p | member | member# lost client#.');
+  expect(kind(null)).toBe('p | all | member# lost client#.');
 });

@@ -48,7 +48,8 @@ describe('a shrink search', () => {
   it('can be stopped after any candidate, and keeps the best so far', () => {
     const start = { candidate: { size: 9, seed: 0 }, failure: 'it fails' };
     const shrinker = new Shrinker(start, repeated(smaller), (run) => JSON.stringify(run));
-    expect([shrinker.best, shrinker.attempts]).toEqual([start, 0]);
+    expect(shrinker.best).toEqual(start);
+    expect(shrinker.attempts).toBe(0);
     expect(shrinker.next).toEqual({ size: 8, seed: 0 });
     shrinker.tell('it fails too');
     expect(shrinker.next).toEqual({ size: 7, seed: 0 });

@@ -20,6 +20,7 @@ it('predicts the remaining candidates, without repetitions', () => {
     expect(search.next).toBe(candidate);
     search.tell(null);
   }
-  expect([search.next, search.attempts]).toEqual([null, 5]);
+  expect(search.next).toBeNull();
+  expect(search.attempts).toBe(5);
   expect(() => search.tell(null)).toThrow('nothing to try');
 });

@@ -7,5 +7,6 @@ it('marks a name once, and keeps the name and the summary within the limits of a
     shrunkTitle(name, 7, { property: 'p', message } as Violation);
   expect(title('a-b-shrunk', 'x\n y')).toEqual({ name: 'a-b-shrunk', summary: 'p as in a-b, seed 7: x y' });
   const { name, summary } = title(`${'a'.repeat(51)}--b`, 'x'.repeat(400));
-  expect([name, summary.length]).toEqual([`${'a'.repeat(51)}-shrunk`, 300]);
+  expect(name).toBe(`${'a'.repeat(51)}-shrunk`);
+  expect(summary).toHaveLength(300);
 });

@@ -51,10 +51,8 @@ it('lets the recovery of programs grow, unless the stated one suffices', () => {
   const spanOf = (recovery: number) =>
     define({ nodes: { a: scriptedProgram() }, recovery, properties: [{ ...fine, recovery: 5 }] }).generate(1)
       .span;
-  expect([spanOf(4), spanOf(6)]).toMatchObject([
-    { recovery: 5, maxRecovery: 60 * MINUTE },
-    { recovery: 6, maxRecovery: 6 },
-  ]);
+  expect(spanOf(4)).toMatchObject({ recovery: 5, maxRecovery: 60 * MINUTE });
+  expect(spanOf(6)).toMatchObject({ recovery: 6, maxRecovery: 6 });
   expect(define({}).generate(1).span).toEqual({ chaos: SECOND, recovery: 10 * SECOND });
   expect(Object.keys(define({}).generate(1))).toEqual(['seed', 'profile', 'plan', 'span']);
 });
@@ -167,17 +165,13 @@ it('derives a system with its own scenario format from its parts', () => {
       nodeNoun: () => 'peer',
     }),
   ];
-  expect([plain.nodes, plain.properties, plain.describe?.(input)]).toEqual([
-    ['a', 'b', 'c'],
-    fine.properties,
-    {},
-  ]);
+  expect(plain.nodes).toEqual(['a', 'b', 'c']);
+  expect(plain.properties).toEqual(fine.properties);
+  expect(plain.describe?.(input)).toEqual({});
   expect(added(full, plain)).toBe('clientTerms scenarios knownBugs variations observe');
-  expect([full.variations?.(input), full.observe?.(input, true), full.describe?.(input)]).toEqual([
-    [1],
-    2,
-    { words: {}, clients: 3, nodeNoun: 'peer' },
-  ]);
+  expect(full.variations?.(input)).toEqual([1]);
+  expect(full.observe?.(input, true)).toBe(2);
+  expect(full.describe?.(input)).toEqual({ words: {}, clients: 3, nodeNoun: 'peer' });
   expect([plain.build(input, true), plain.build(input)].map(({ system }) => system === input.system)).toEqual(
     [true, false],
   );

@@ -41,7 +41,9 @@ it.each<[string, unknown, unknown[]]>([
   const lines = (value: unknown) =>
     name in FOOTER ? [HEADER, { ...FOOTER, [name]: value }] : [{ ...HEADER, [name]: value }, FOOTER];
   const { header, footer } = parseTrace(`${textOf(...lines(valid))}\n \n`);
-  expect([header, footer]).toEqual(lines(valid));
+  const [validHeader, validFooter] = lines(valid);
+  expect(header).toEqual(validHeader);
+  expect(footer).toEqual(validFooter);
   for (const value of invalid)
     expect(() => parseTrace(textOf(...lines(value)))).toThrow(`expected "${name}" to be`);
 });

@@ -161,9 +161,11 @@ describe('a trace', () => {
     expect(replayRegister([...lines.slice(0, 10), ...lines.slice(11)]).divergence?.line).toBe(11);
     const last = lines[lines.length - 2] ?? '';
     const doubled = replayRegister([...lines.slice(0, -1), last, ...lines.slice(-1)]).divergence;
-    expect([doubled?.line, doubled?.seen]).toEqual([lines.length, 'the end of the run']);
+    expect(doubled?.line).toEqual(lines.length);
+    expect(doubled?.seen).toBe('the end of the run');
     const short = replayRegister([...lines.slice(0, -2), ...lines.slice(-1)]).divergence;
-    expect([short?.line, short?.expected]).toEqual([lines.length - 1, 'the end of the run']);
+    expect(short?.line).toBe(lines.length - 1);
+    expect(short?.expected).toBe('the end of the run');
   });
 
   it('whose header was edited diverges at line 1', () => {
@@ -219,7 +221,8 @@ describe('an invalid trace is rejected with its line, column and expected conten
 
   it('when it is truncated between two lines', () => {
     const fault = faultIn(written.lines.slice(0, 20).join('\n') + '\n');
-    expect([fault.line, fault.column]).toEqual([21, 1]);
+    expect(fault.line).toBe(21);
+    expect(fault.column).toBe(1);
     expect(fault.message).toContain('expected another event, or the footer with the verdict');
   });
 
@@ -256,7 +259,8 @@ describe('an invalid trace is rejected with its line, column and expected conten
     ],
   ])('when the file is %s', (_name, text, line, column, expected) => {
     const fault = faultIn(text);
-    expect([fault.line, fault.column]).toEqual([line, column]);
+    expect(fault.line).toEqual(line);
+    expect(fault.column).toEqual(column);
     expect(fault.message).toContain(expected);
   });
 

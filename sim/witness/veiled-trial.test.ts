@@ -68,14 +68,10 @@ it('disables a monitor that throws, and passes its other members on', () => {
     },
   };
   const { masked, log } = trialOf(() => monitor);
-  expect([calls, masked.overtime?.(0), Object.keys(masked).sort()]).toEqual([
-    1,
-    7,
-    Object.keys(monitor).sort(),
-  ]);
-  expect([log.lastChange(1, ['event']), log.lastChange(1, ['other']), log.before(1, 9)]).toEqual([
-    4,
-    0,
-    { event: 4, half: true },
-  ]);
+  expect(calls).toBe(1);
+  expect(masked.overtime?.(0)).toBe(7);
+  expect(Object.keys(masked).sort()).toEqual(Object.keys(monitor).sort());
+  expect(log.lastChange(1, ['event'])).toBe(4);
+  expect(log.lastChange(1, ['other'])).toBe(0);
+  expect(log.before(1, 9)).toEqual({ event: 4, half: true });
 });

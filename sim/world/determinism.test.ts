@@ -21,9 +21,11 @@ describe('a run', () => {
     const spec = registerRun(7);
     const { hash, events } = run(spec);
     const traced = run({ ...spec, trace: { event: () => true } });
-    expect([traced.hash, traced.events]).toEqual([hash, events]);
+    expect(traced.hash).toEqual(hash);
+    expect(traced.events).toEqual(events);
     const unchecked = run({ ...spec, families: [] });
-    expect([unchecked.hash, unchecked.events]).toEqual([hash, events]);
+    expect(unchecked.hash).toEqual(hash);
+    expect(unchecked.events).toEqual(events);
     const wakeful = run({
       ...spec,
       families: [
@@ -41,7 +43,8 @@ describe('a run', () => {
         },
       ],
     });
-    expect([wakeful.hash, wakeful.events]).toEqual([hash, events]);
+    expect(wakeful.hash).toEqual(hash);
+    expect(wakeful.events).toEqual(events);
   });
 
   it('has a different hash if one message, request or timer differs', () => {
@@ -114,7 +117,9 @@ describe('a run', () => {
         },
       },
     });
-    expect([told, result.events, result.verdict]).toEqual([10, 10, 'passed']);
+    expect(told).toBe(10);
+    expect(result.events).toBe(10);
+    expect(result.verdict).toBe('passed');
   });
 
   it('reports what it is still waiting for at the end', () => {

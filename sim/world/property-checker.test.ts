@@ -46,7 +46,8 @@ describe('the properties of a run', () => {
         })),
       ],
     });
-    expect([result.violation?.pattern, asked]).toEqual(['wrong', 1]);
+    expect(result.violation?.pattern).toBe('wrong');
+    expect(asked).toBe(1);
   });
 
   it('are reported as held, violated or not exercised, with their exercise counts', () => {

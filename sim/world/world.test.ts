@@ -51,7 +51,8 @@ it.each([
     });
     let steps = 0;
     while (world.step()) steps += 1;
-    expect([steps, world.step()]).toEqual([events, false]);
+    expect(steps).toEqual(events);
+    expect(world.step()).toBe(false);
     expect(world.result()).toMatchObject({ verdict: 'passed', neverStarted: 'b', virtualMicros: at, events });
   }
 });
@@ -74,12 +75,10 @@ it('omits faults from the recovery on, and requests from the end on', () => {
 
 it("takes no event until a program's step has settled", () => {
   const world = startScripted({ programs: { a: { goesOn: () => true } } });
-  expect([world.hasPrograms, startScripted({}).hasPrograms, world.step(), world.unsettled]).toEqual([
-    true,
-    false,
-    true,
-    true,
-  ]);
+  expect(world.hasPrograms).toBe(true);
+  expect(startScripted({}).hasPrograms).toBe(false);
+  expect(world.step()).toBe(true);
+  expect(world.unsettled).toBe(true);
   expect(() => world.step()).toThrow('cannot run synchronously');
   expect(world.view.state(0)).toBeUndefined();
   world.settle();

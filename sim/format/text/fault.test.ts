@@ -114,5 +114,6 @@ it.each([
   ],
 ] as const)('describes a crash with %j as planned and as injected', (fields, start, planned, fired) => {
   const fault = { kind: 'crash', node: 'a', ...fields } as const;
-  expect([formatFault(fault), formatFired(fault)]).toEqual([start + planned, start + fired]);
+  expect(formatFault(fault)).toBe(start + planned);
+  expect(formatFired(fault)).toBe(start + fired);
 });

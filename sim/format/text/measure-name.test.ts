@@ -7,5 +7,6 @@ it.each([
   ['sentMsgs', 'sent msgs', '1,500'],
 ])('takes the unit of %s from its end', (name, label, text) => {
   const found = measureFormatOf(name);
-  expect([found.label, found.format(1500)]).toEqual([label, text]);
+  expect(found.label).toEqual(label);
+  expect(found.format(1500)).toEqual(text);
 });

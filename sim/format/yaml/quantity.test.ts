@@ -162,13 +162,12 @@ describe('the schema of a quantity', () => {
   const [one, two] = [single(durations, [2e6, 20e6]), range(durations, [2e6, 20e6])];
 
   it('includes both bounds', () => {
-    expect([
-      readWith(one, '2s'),
-      readWith(one, '20s'),
-      readWith(two, '2s..20s'),
-      readWith(two, '3s'),
-    ]).toEqual([2e6, 20e6, [2e6, 20e6], [3e6, 3e6]]);
-    expect([two.print([2e6, 3e6]), two.print([2e6, 2e6])]).toEqual(['2s..3s', '2s']);
+    expect(readWith(one, '2s')).toBe(2e6);
+    expect(readWith(one, '20s')).toBe(20e6);
+    expect(readWith(two, '2s..20s')).toEqual([2e6, 20e6]);
+    expect(readWith(two, '3s')).toEqual([3e6, 3e6]);
+    expect(two.print([2e6, 3e6])).toBe('2s..3s');
+    expect(two.print([2e6, 2e6])).toBe('2s');
   });
 
   it.each([
@@ -181,7 +180,8 @@ describe('the schema of a quantity', () => {
     ['3000m', null],
     ['[]', null],
   ])('rejects %s, and suggests %s', (text, nearest) => {
-    expect([readWith(one, text), readWith(two, text)]).toMatchObject([[{ nearest }], [{ nearest }]]);
+    expect(readWith(one, text)).toMatchObject([{ nearest }]);
+    expect(readWith(two, text)).toMatchObject([{ nearest }]);
   });
 
   it.each([

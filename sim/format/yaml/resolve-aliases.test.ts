@@ -16,7 +16,8 @@ it.each([
   '{ "<<": { a: 1 } }',
 ])('expands %s as the yaml package does', (text) => {
   const { contents, problems } = resolved(text);
-  expect([contents?.toJSON(), problems]).toEqual([parse(text, { merge: true }), []]);
+  expect(contents?.toJSON()).toEqual(parse(text, { merge: true }));
+  expect(problems).toEqual([]);
 });
 
 it.each([

@@ -43,9 +43,7 @@ it.each([
 });
 
 it('uses the short form for a single choice or number', () => {
-  expect([oneOf(['a']).expected, SCHEMAS.choice.expected, SCHEMAS.range.print([3, 3])]).toEqual([
-    'a',
-    'one of any, fifo',
-    3,
-  ]);
+  expect(oneOf(['a']).expected).toBe('a');
+  expect(SCHEMAS.choice.expected).toBe('one of any, fifo');
+  expect(SCHEMAS.range.print([3, 3])).toBe(3);
 });

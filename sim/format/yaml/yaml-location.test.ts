@@ -15,6 +15,9 @@ it('retracts only the problems at the position of a node', () => {
     column,
   });
   const top = new YamlLocation(source, '', [at(2, 2), at(1, 2), at(2, 1), at(2, 2)], []);
-  expect([top.retract(source.root), top.retract(source.root)]).toEqual([true, false]);
+  expect({ first: top.retract(source.root), again: top.retract(source.root) }).toEqual({
+    first: true,
+    again: false,
+  });
   expect(top.problems).toEqual([at(1, 2), at(2, 1)]);
 });

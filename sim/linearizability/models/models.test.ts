@@ -31,11 +31,9 @@ describe.each<[SequentialModel<ScalarState, object, Scalar>, Call[]]>([
       const results = [...new Set(after)].filter((state) => state !== undefined);
       const observes = possible.every((state) => model.step(state, ...call) === state);
       const isTotal = possible.length === VALUES.length;
-      expect([
-        model.observes?.(...call),
-        model.overwrites?.(...call),
-        model.isTotal?.(...call) ?? isTotal,
-      ]).toEqual([observes, isTotal && results.length === 1, isTotal]);
+      expect(model.observes?.(...call)).toEqual(observes);
+      expect(model.overwrites?.(...call)).toEqual(isTotal && results.length === 1);
+      expect(model.isTotal?.(...call) ?? isTotal).toEqual(isTotal);
       expect(model.finds?.(...call)).toBe(possible.length === 1 ? possible[0] : undefined);
       expect(model.step(ANYTHING, ...call)).toBe(results.length === 1 ? results[0] : ANYTHING);
       if (call[1] !== false)

@@ -18,10 +18,8 @@ it.each([
   } as LinearizationSearch<0, 0, 0>;
   const budget = { left };
   const slices = searchInSlices(search, budget);
-  expect([slices.next().done, slices.next().done, slices.next(), budget.left]).toEqual([
-    false,
-    false,
-    { done: true, value: verdict },
-    rest,
-  ]);
+  expect({ firstIsDone: slices.next().done, secondIsDone: slices.next().done, third: slices.next() }).toEqual(
+    { firstIsDone: false, secondIsDone: false, third: { done: true, value: verdict } },
+  );
+  expect(budget.left).toEqual(rest);
 });

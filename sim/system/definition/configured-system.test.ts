@@ -50,13 +50,11 @@ it('asks the first program for default properties only if nothing else is checke
     configured({ nodes: { a, b: scriptedProgram(b) }, properties: [], ...parts })
       .properties.map(({ name }) => name)
       .join();
-  expect([
-    names({}),
-    names({ isDatabase: true }),
-    names({ invariants: [fine] }),
-    names({}, { objectives: { p50: 1 } }),
-    names({}, { objectives: { p50: 1 }, properties: [fine] }),
-  ]).toEqual(['database-false', 'database-true', '', '', 'fine']);
+  expect(names({})).toBe('database-false');
+  expect(names({ isDatabase: true })).toBe('database-true');
+  expect(names({ invariants: [fine] })).toBe('');
+  expect(names({}, { objectives: { p50: 1 } })).toBe('');
+  expect(names({}, { objectives: { p50: 1 }, properties: [fine] })).toBe('fine');
   expect(
     configured({ nodes: { a: scriptedProgram({ invariants: [fine] }) }, properties: [] }).properties,
   ).toEqual([]);
@@ -88,5 +86,6 @@ it('gives a run the kinds of message that its triggers name, and the sources of 
   }).systemFor(input);
   expect(system.messageKinds.slice(0, 2)).toEqual(['vote', '']);
   expect(system.sources?.()).toEqual([pure.start.toString(), pure.step.toString(), 'code']);
-  expect([system.deployment, system.faultModel]).toEqual([undefined, undefined]);
+  expect(system.deployment).toBeUndefined();
+  expect(system.faultModel).toBeUndefined();
 });

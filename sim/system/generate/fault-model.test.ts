@@ -68,7 +68,8 @@ describe('atMost', () => {
       Math.max(
         ...results({ faults: ['crash', 'diskWipe'], atMost }).map(({ counts }) => counts.faults[kind] ?? 0),
       );
-    expect([most({ crashes: 2 }, 'crash'), most({ lostDisks: 1 }, 'diskWipe')]).toEqual([2, 1]);
+    expect(most({ crashes: 2 }, 'crash')).toBe(2);
+    expect(most({ lostDisks: 1 }, 'diskWipe')).toBe(1);
   });
 
   it('also applies to an explicit order of events', () => {
@@ -78,7 +79,8 @@ describe('atMost', () => {
       { kind: 'crash', node: 'b' },
       { kind: 'timer', node: 'c', timer: 'work', crashAtSave: 1 },
     ]);
-    expect([result.counts.crashes, result.skippedSteps]).toEqual([1, [3]]);
+    expect(result.counts.crashes).toBe(1);
+    expect(result.skippedSteps).toEqual([3]);
   });
 
   it.each([

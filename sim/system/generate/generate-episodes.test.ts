@@ -154,7 +154,10 @@ describe('the limits of episodes', () => {
         ),
       );
     expect(stale().slice(0, 3)).toEqual(['clog ba 1000+1980', 'cut ab 2980+4000', 'clog ba 7980+1980']);
-    expect([stale().length, drawn('min', [], {}, 99_000, []).length]).toEqual([24, 24]);
+    expect({ stale: stale().length, series: drawn('min', [], {}, 99_000, []).length }).toEqual({
+      stale: 24,
+      series: 24,
+    });
     expect(
       [
         { servers: ['a'] },

@@ -32,15 +32,14 @@ it.each([
   'with the chances %j and %j, draws at most %i faults and %i requests',
   (chances, choices, faults, requests) => {
     const { plan } = largest(chances, choices);
-    expect([plan.faults.length, plan.requests.length]).toEqual([faults, requests]);
+    expect(plan.faults).toHaveLength(faults);
+    expect(plan.requests).toHaveLength(requests);
   },
 );
 
 it('stays within the chaos phase, half of the recovery, and the slowest profile', () => {
   const { plan, profile } = largest([], { programs });
   expect(plan.requests.map(({ at }) => at / 1000)).toEqual([2999, 2999, 2999, 4999, 4999]);
-  expect([profile.network.latency, profile.disk.latency]).toEqual([
-    [1000, 200_000],
-    [0, 50_000],
-  ]);
+  expect(profile.network.latency).toEqual([1000, 200_000]);
+  expect(profile.disk.latency).toEqual([0, 50_000]);
 });

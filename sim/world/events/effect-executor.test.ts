@@ -38,7 +38,8 @@ describe("a program's disk", () => {
       { faults: [[1, fault]], spec: { watch: () => ({ onFault: (_fault, ended) => ends.push(ended) }) } },
       [10, 'c', (out) => [out.changed(), out.takeCrash('change', ['SIGTERM'])]],
     );
-    expect([outlineOf(run), ends]).toEqual([outline, [false]]);
+    expect(outlineOf(run)).toEqual(outline);
+    expect(ends).toEqual([false]);
   });
 
   it('is full for the whole machine, and does not crash it', () => {
@@ -52,7 +53,8 @@ describe("a program's disk", () => {
       [5, 'c', save],
       [20, 'b', save],
     );
-    expect([run.returned, outlineOf(run)]).toEqual([[true, false, false], '']);
+    expect(run.returned).toEqual([true, false, false]);
+    expect(outlineOf(run)).toBe('');
   });
 });
 
@@ -73,11 +75,9 @@ it('injects only the faults whose session phase has come', () => {
     [10, 'c', commit],
     [20, 'c', commit],
   );
-  expect([run.returned, outlineOf(run), run.result.counts.faults]).toEqual([
-    [null, 'session'],
-    '10 c SIGKILL',
-    { crash: 1, terminate: 1 },
-  ]);
+  expect(run.returned).toEqual([null, 'session']);
+  expect(outlineOf(run)).toBe('10 c SIGKILL');
+  expect(run.result.counts.faults).toEqual({ crash: 1, terminate: 1 });
   expect(seen).toEqual(['10 crash false', '20 isolate false']);
 });
 

@@ -37,11 +37,9 @@ describe('the effects of a step', () => {
   it('are all released at once if saves take no time, and the saves are durable', () => {
     const world = startScripted({ script: threeWords });
     world.step();
-    expect([world.view.now, world.view.durable(0), world.view.state(0)?.self]).toEqual([
-      0,
-      payloadOf('image', 2),
-      0,
-    ]);
+    expect(world.view.now).toBe(0);
+    expect(world.view.durable(0)).toEqual(payloadOf('image', 2));
+    expect(world.view.state(0)?.self).toBe(0);
     expect(said({ script: threeWords })).toEqual([1, 2, 3]);
   });
 
@@ -100,7 +98,9 @@ describe('the effects of a step', () => {
     const world = startScripted(setup);
     while (world.step());
     const { counts } = world.result();
-    expect([world.view.durable(0)?.n, counts.crashes, counts.faults]).toEqual([2, 0, { isolate: 1 }]);
+    expect(world.view.durable(0)?.n).toBe(2);
+    expect(counts.crashes).toBe(0);
+    expect(counts.faults).toEqual({ isolate: 1 });
   });
 
   it('can trigger several armed faults at once, and a crash disarms the rest', () => {
@@ -222,18 +222,14 @@ describe('a node that waits for its disk', () => {
   it('shows its new state and its durable image only when the save is durable', () => {
     const world = startScripted(echo);
     while (world.view.events < 3) world.step();
-    expect([world.view.state(0), world.view.durable(0), world.view.savingSince(0)]).toEqual([
-      undefined,
-      undefined,
-      0,
-    ]);
+    expect(world.view.state(0)).toBeUndefined();
+    expect(world.view.durable(0)).toBeUndefined();
+    expect(world.view.savingSince(0)).toBe(0);
     world.step();
     expect(world.view.now).toBe(10 * MILLISECOND);
-    expect([world.view.state(0)?.self, world.view.durable(0), world.view.savingSince(0)]).toEqual([
-      0,
-      payloadOf('image'),
-      -1,
-    ]);
+    expect(world.view.state(0)?.self).toBe(0);
+    expect(world.view.durable(0)).toEqual(payloadOf('image'));
+    expect(world.view.savingSince(0)).toBe(-1);
   });
 
   it('drops a queued timer expiry if the timer was cleared or restarted', () => {

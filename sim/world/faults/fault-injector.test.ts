@@ -147,7 +147,10 @@ describe('a branch', () => {
 
   it('restarts a node only if the last fault that stopped it is dropped', () => {
     const faults = [{ ...crash, for: 1 }, crash, { ...crash, node: 'b' }];
-    expect([conditionAfter(faults, [1]), conditionAfter(faults, [0, 2])]).toEqual(['down', '']);
+    expect({
+      earlierDropped: conditionAfter(faults, [1]),
+      lastDropped: conditionAfter(faults, [0, 2]),
+    }).toEqual({ earlierDropped: 'down', lastDropped: '' });
   });
 
   it.each<Fault>([drift, pause(1), { ...crash, for: 1 }])(

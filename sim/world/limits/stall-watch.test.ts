@@ -37,9 +37,11 @@ describe('a run whose system makes no progress', () => {
 
   it('continues while there is progress, and always through the whole chaos phase', () => {
     const lively = runScripted({ ...talking, progress: (view) => view.events }).result;
-    expect([lively.stalled, lively.virtualMicros]).toEqual([undefined, 11 * SECOND]);
+    expect(lively.stalled).toBeUndefined();
+    expect(lively.virtualMicros).toBe(11 * SECOND);
     const dead = runScripted({ ...talking, chaos: 20 * SECOND, progress: () => 0 }).result;
-    expect([dead.stalled, dead.virtualMicros]).toEqual([true, 20.5 * SECOND]);
+    expect(dead.stalled).toBe(true);
+    expect(dead.virtualMicros).toBe(20.5 * SECOND);
   });
 
   it('cannot have a stall limit if the system does not report its progress', () => {

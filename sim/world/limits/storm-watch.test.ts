@@ -116,7 +116,10 @@ describe('no-storm', () => {
     };
     expect(looping(Infinity, 0)).toMatchObject({ property: 'no-storm', node: 'a', atMicros: 5 });
     expect(looping(Infinity, 0)?.event).toBeLessThan(8_000);
-    expect([looping(5_000, 0), looping(10_000, 1)]).toEqual([null, null]);
+    expect({ short: looping(5_000, 0), withDelay: looping(10_000, 1) }).toEqual({
+      short: null,
+      withDelay: null,
+    });
   });
 
   it('names the faults if they cause the storm', () => {

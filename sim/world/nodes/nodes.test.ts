@@ -314,12 +314,10 @@ describe('recovery', () => {
     const world = startScripted(setup);
     while (world.view.now <= 510_000) world.step();
     const { view } = world;
-    expect([view.isUp(0), view.isPaused(1), view.driftPpm(2), view.link(2, 0).cut]).toEqual([
-      true,
-      false,
-      0,
-      false,
-    ]);
+    expect(view.isUp(0)).toBe(true);
+    expect(view.isPaused(1)).toBe(false);
+    expect(view.driftPpm(2)).toBe(0);
+    expect(view.link(2, 0).cut).toBe(false);
     expect(view.recoveryFrom).toBe(500_000);
   });
 });

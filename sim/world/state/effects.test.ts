@@ -28,9 +28,11 @@ it('knows no peers, faults or trace outside a world', () => {
   const out = outbox();
   out.tell(() => ({}));
   expect(() => out.peer(1)).toThrow('belongs to no world');
-  expect([out.followsFault(), out.isRecovering(), out.isDnsDown(), out.disk.isFull, out.list.length]).toEqual(
-    [false, false, false, false, 0],
-  );
+  expect(out.followsFault()).toBe(false);
+  expect(out.isRecovering()).toBe(false);
+  expect(out.isDnsDown()).toBe(false);
+  expect(out.disk.isFull).toBe(false);
+  expect(out.list).toHaveLength(0);
 });
 
 it.each([
