@@ -9,7 +9,7 @@ import { watchModule } from '../runtime/isolation/builtin-changes.ts';
 import { isTypeScriptLoader, registersTypeScriptLoader } from '../runtime/modules/typescript-hooks.ts';
 import { assertions } from './assert/assert.ts';
 import { assertModule } from './assert/node-assert.ts';
-import { childProcess } from './children/child-process.ts';
+import { childProcess } from './children/spawn.ts';
 import { clusterModule } from './children/cluster.ts';
 import { ThreadStream } from './children/thread-stream.ts';
 import { workerThreadsModule } from './children/worker-threads.ts';

@@ -1,139 +1,31 @@
-import real from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { Duplex } from 'node:stream';
 import type { Readable, Writable } from 'node:stream';
-import { inspect, promisify } from 'node:util';
+import { inspect } from 'node:util';
 import type { ExitStatus } from '../../os/processes/exit-status.ts';
-import { startChild } from './start-child.ts';
 import { notify } from '../../os/processes/notify.ts';
-import type { ChildSource } from './start-child.ts';
 import { program } from '../../runtime/current.ts';
-import type { RunningProgram } from '../../runtime/running-program.ts';
-import { STOP_SIGNALS, toSignalName } from '../../runtime/signals.ts';
-import type { Timer } from '../../runtime/timer-queue.ts';
-import { withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
-import { abortError } from '../internal/abort-error.ts';
-import { withCode, invalidType, unknownSignal } from '../internal/argument-errors.ts';
-import { collectOutput } from './collected-output.ts';
-import type { Done } from './collected-output.ts';
-import { createStdinPipe } from './child-input.ts';
 import { log } from '../../runtime/log.ts';
-import { pathOf } from '../fs/arguments.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { STOP_SIGNALS } from '../../runtime/signals.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
-import { MessagePort } from './message-ports.ts';
-import { NODE_ONLY_HINT, synchronousCalls } from './missing-commands.ts';
+import { pathOf } from '../fs/arguments.ts';
+import { abortError } from '../internal/abort-error.ts';
 import { clearTimeout, setTimeout } from '../timers/timers.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
+import { createStdinPipe } from './child-input.ts';
+import { expectSignal } from './child-options.ts';
+import type { ChildOptions } from './child-options.ts';
+import { alreadyDisconnectedError, attachIpcChannel, sendFrom, serialiserFor } from './ipc-channel.ts';
+import type { Serialise } from './ipc-channel.ts';
+import { MessagePort } from './message-ports.ts';
+import { startChild } from './start-child.ts';
+import type { ChildSource } from './start-child.ts';
 
-/** Options of `fork`, `spawn`, `exec` and `execFile`. */
-export interface ChildOptions {
-  readonly cwd?: unknown;
-  readonly env?: Readonly<Record<string, string>>;
-  readonly silent?: boolean;
-  readonly stdio?: unknown;
-  readonly signal?: AbortSignal;
-  /** Milliseconds after which the child is killed. */
-  readonly timeout?: number;
-  /** The signal sent on timeout or abort. */
-  readonly killSignal?: unknown;
-  readonly serialization?: string;
-  /** The value of `process.argv0` in the child process. */
-  readonly argv0?: string;
-  readonly execArgv?: readonly string[];
-  /** Max bytes of buffered stdout, and of buffered stderr. */
-  readonly maxBuffer?: number;
-  readonly encoding?: string | null;
-}
-
-const NODE_PATH = '/usr/bin/node';
 const START_MICROS = 40_000;
 const FOR_EVER = 1e13;
 const STREAMS = [1, 2] as const;
-
-type Serialise = (message: unknown) => unknown;
-
-const serialiseAsJson: Serialise = (message) => JSON.parse(JSON.stringify(message)) as unknown;
-/**
- * The serializer for `serialization: 'advanced'`. It returns the message unchanged, because the message port
- * clones it.
- */
-const passThrough: Serialise = (message) => message;
-
-const MESSAGE_TYPES = ['string', 'object', 'function', 'number', 'boolean'];
-
-/** One end of the IPC channel between parent and child. */
-interface IpcEndpoint {
-  readonly connected: boolean;
-  emit(name: string, error: Error): unknown;
-}
-
-/** Implements `send` for either end of an IPC channel. `given` holds the program's arguments. */
-function sendFrom(
-  end: IpcEndpoint,
-  port: MessagePort | null,
-  serialise: Serialise,
-  given: readonly unknown[],
-): boolean {
-  const [message] = given;
-  const done = given.find((value, at) => at > 0 && typeof value === 'function') as
-    | ((error: Error | null) => void)
-    | undefined;
-  if (!end.connected) {
-    const error = withCode(new Error('Channel closed'), 'ERR_IPC_CHANNEL_CLOSED');
-    process.nextTick(() => (done === undefined ? end.emit('error', error) : done(error)));
-    return false;
-  }
-  if (message === undefined)
-    throw withCode(new TypeError('The "message" argument must be specified'), 'ERR_MISSING_ARGS');
-  if (!MESSAGE_TYPES.includes(typeof message))
-    throw invalidType('message', 'one of type string, object, number, or boolean', message);
-  port?.postMessage(serialise(message));
-  if (done !== undefined) process.nextTick(done, null);
-  return true;
-}
-
-const alreadyDisconnectedError = (): Error =>
-  withCode(new Error('IPC channel is already disconnected'), 'ERR_IPC_DISCONNECTED');
-
-/** Returns the name of a signal that is given by name or number. @throws if the signal is unknown */
-function expectSignal(given: unknown): string {
-  const name = toSignalName(typeof given === 'string' ? given.toUpperCase() : given);
-  if (name === undefined) throw unknownSignal(given);
-  return name;
-}
-
-type Call = (...given: unknown[]) => unknown;
-
-const isRecord = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/**
- * An invalid signal. Node validates `killSignal` last, so it checks all other arguments and then throws instead of
- * spawning.
- */
-const INVALID_SIGNAL = 'none';
-/**
- * A working directory that cannot exist. It is passed to Node's real `spawn`, which is called only to
- * validate arguments, so that no real process can start.
- */
-const INVALID_CWD = '/dev/null/nowhere';
-
-/** Validates spawn arguments with Node's own function, `start`. @throws Node's validation error */
-function expectSpawnArguments(start: unknown, [file, ...given]: readonly unknown[]): void {
-  const at = given[0] === undefined || given[0] === null || Array.isArray(given[0]) ? 1 : 0;
-  const values = [...given];
-  if (values[at] === undefined || isRecord(values[at])) {
-    const options = { ...(values[at] as { readonly cwd?: unknown } | undefined) };
-    const { cwd = INVALID_CWD } = options;
-    values[at] = { ...options, cwd: typeof cwd === 'string' ? INVALID_CWD : cwd, killSignal: INVALID_SIGNAL };
-  }
-  try {
-    (start as Call)(file, ...values);
-  } catch (error) {
-    if (!String(error).endsWith(`Unknown signal: ${INVALID_SIGNAL}`)) throw error;
-  }
-  const { killSignal } = Object(given[at]) as { readonly killSignal?: unknown };
-  if (killSignal !== undefined && killSignal !== null) expectSignal(killSignal);
-}
 
 /** The parent's end of a child's stdout or stderr pipe. As in Node, it behaves like a socket. */
 class Output extends Duplex {
@@ -148,7 +40,7 @@ class Output extends Duplex {
 }
 
 /** The parameters of a child process. */
-interface ChildStart {
+export interface ChildStart {
   /** The command and arguments as the parent passed them. */
   readonly spawned: readonly [file: string, ...args: string[]];
   readonly source: ChildSource;
@@ -204,7 +96,7 @@ export class ChildProcess extends EventEmitter {
     this.stdio = [this.stdin, stdout, stderr];
     const [own, inside] = stdio.includes('ipc') ? MessagePort.pair() : [null, null];
     this.port = own;
-    this.serialise = options.serialization === 'advanced' ? passThrough : serialiseAsJson;
+    this.serialise = serialiserFor(options.serialization);
     this.connected = own !== null;
     // `send` and `disconnect` exist only with an IPC channel.
     if (own !== null)
@@ -356,145 +248,3 @@ export class ChildProcess extends EventEmitter {
     if (open === 0) notify(program(), closed);
   }
 }
-
-/** Adds the IPC channel to a child's `process`. */
-function attachIpcChannel(child: RunningProgram, port: MessagePort, serialise: Serialise): void {
-  const { process: own } = child;
-  const end: IpcEndpoint = {
-    get connected() {
-      return Reflect.get(own, 'connected') === true;
-    },
-    emit: (name, error) => own.emit(name, error),
-  };
-  port.moveTo(child);
-  Object.assign(own, {
-    connected: true,
-    channel: { ref: () => port.ref(), unref: () => port.unref() },
-    send: (...given: unknown[]) => sendFrom(end, port, serialise, given),
-    disconnect() {
-      if (end.connected) port.close();
-      else own.emit('error', alreadyDisconnectedError());
-    },
-  });
-  port.on('close', () => {
-    Object.assign(own, { connected: false });
-    own.emit('disconnect');
-  });
-  // Messages wait here for a listener: in the port's queue, they would hold back its `close` event.
-  const pending: unknown[] = [];
-  const deliver = (...messages: unknown[]): void => {
-    pending.push(...messages);
-    while (pending.length > 0 && own.listenerCount('message') > 0)
-      own.emit('message', pending.shift(), undefined);
-  };
-  // The channel keeps the child alive once it has a listener.
-  own.on('newListener', (name) => {
-    if (name !== 'message' && name !== 'disconnect') return;
-    if (port.listenerCount('message') === 0) port.on('message', deliver);
-    if (name === 'disconnect') port.ref();
-    else if (pending.length > 0) process.nextTick(deliver);
-  });
-}
-
-function normalizeStdio(given: unknown, fallback: string): readonly unknown[] {
-  if (Array.isArray(given))
-    return given.map((kind: unknown, at) => (kind === at ? 'inherit' : (kind ?? 'pipe')));
-  return Array.from({ length: 3 }, () => given ?? fallback);
-}
-
-/** Implements `child_process.fork`: starts a module as a child process with an IPC channel. */
-export function fork(file: unknown, ...given: unknown[]): ChildProcess {
-  expectSpawnArguments(real.fork, [file, ...given]);
-  const args = Array.isArray(given[0]) ? given[0].map(String) : [];
-  const options = (given.findLast((value) => typeof value === 'object' && !Array.isArray(value)) ??
-    {}) as ChildOptions;
-  const { files } = program();
-  const stdio = normalizeStdio(options.stdio, options.silent === true ? 'pipe' : 'inherit');
-  const path = pathOf(file, 'modulePath');
-  const spawned = [NODE_PATH, path, ...args] as const;
-  const source = { path: files.absolutePath(path) };
-  const { execArgv = [] } = options;
-  return new ChildProcess({ spawned, source, args, execArgv, options, stdio: [...stdio, 'ipc'] });
-}
-
-/**
- * Parses the arguments of a `node` command into the script or inline code, its arguments and Node's flags.
- * Returns null if they name nothing to run.
- */
-function parseNodeArguments(
-  args: readonly string[],
-): Pick<ChildStart, 'source' | 'args' | 'execArgv'> | null {
-  const at = args.findIndex((each) => !each.startsWith('-') || /^(?:-e|--eval|-p|--print)$/.test(each));
-  const first = args[at];
-  if (first === undefined) return null;
-  const end = first.startsWith('-') ? at + 2 : at;
-  const execArgv = args.slice(0, end);
-  if (end === at)
-    return { source: { path: program().files.absolutePath(first) }, args: args.slice(at + 1), execArgv };
-  const code = args[at + 1] ?? '';
-  const text = first.includes('p') ? `console.log(eval(${JSON.stringify(code)}));` : code;
-  return { source: { path: '/[eval]', text }, args: args.slice(end), execArgv };
-}
-
-const NODE = /(?:^|\/)node$/;
-
-/** Implements `child_process.spawn`. Only the `node` command is supported. */
-function spawn(command: unknown, ...given: unknown[]): ChildProcess {
-  expectSpawnArguments(real.spawn, [command, ...given]);
-  const args = Array.isArray(given[0]) ? given[0].map(String) : [];
-  const options = (given.find((value) => typeof value === 'object' && !Array.isArray(value)) ??
-    {}) as ChildOptions;
-  const found = NODE.test(String(command)) ? parseNodeArguments(args) : null;
-  if (found === null) return unsupported('child_process.spawn', NODE_ONLY_HINT, spawn);
-  const spawned = [String(command), ...args] as const;
-  return new ChildProcess({ ...found, spawned, options, stdio: normalizeStdio(options.stdio, 'pipe') });
-}
-
-const optionsIn = (given: readonly unknown[]): ChildOptions => given.find(isRecord) ?? {};
-
-const callbackIn = (given: readonly unknown[]): Done | undefined =>
-  given.find((value) => typeof value === 'function') as Done | undefined;
-
-/** Implements `child_process.execFile`. Only the `node` command is supported. */
-function execFile(command: unknown, ...given: unknown[]): ChildProcess {
-  const args = Array.isArray(given[0]) ? given[0].map(String) : [];
-  if (!NODE.test(String(command)) || parseNodeArguments(args) === null)
-    return unsupported('child_process.execFile', NODE_ONLY_HINT, execFile);
-  const options = optionsIn(given);
-  const child = spawn(command, ...given.filter((value) => typeof value !== 'function'));
-  return collectOutput(child, [command, ...args].join(' '), options, callbackIn(given));
-}
-
-/**
- * Implements `child_process.exec`. Only `node` commands whose arguments need no shell expansion are
- * supported.
- */
-function exec(command: unknown, ...given: unknown[]): ChildProcess {
-  const tokens = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
-  const [name = '', ...args] = tokens.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
-  const isPlain = tokens.every(([, , , , other]) => other === undefined);
-  if (!isPlain || !NODE.test(name) || parseNodeArguments(args) === null)
-    return unsupported('child_process.exec', NODE_ONLY_HINT, exec);
-  const options = optionsIn(given);
-  return collectOutput(spawn(name, args, options), String(command), options, callbackIn(given));
-}
-
-for (const each of [exec, execFile])
-  Object.defineProperty(each, promisify.custom, {
-    value: (...given: unknown[]) =>
-      new Promise((resolve, reject) => {
-        const done: Done = (error, stdout, stderr) =>
-          error === null ? resolve({ stdout, stderr }) : reject(Object.assign(error, { stdout, stderr }));
-        (each as (...values: unknown[]) => void)(...given, done);
-      }),
-  });
-
-/** The exports of the simulated `node:child_process`. */
-export const childProcess = withUnsupportedStubs('child_process', real, NODE_ONLY_HINT, {
-  ...synchronousCalls,
-  ChildProcess,
-  exec,
-  execFile,
-  fork,
-  spawn,
-});

@@ -2,8 +2,9 @@ import { EventEmitter } from 'node:events';
 import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { SimulatedProcess } from '../../runtime/simulated-process.ts';
-import type { ChildOptions, ChildProcess } from './child-process.ts';
-import { fork } from './child-process.ts';
+import type { ChildOptions } from './child-options.ts';
+import type { ChildProcess } from './child-process.ts';
+import { fork } from './spawn.ts';
 import { joinCluster, currentClusterWorker } from './cluster-worker-state.ts';
 import type { ClusterWorkerState } from './cluster-worker-state.ts';
 

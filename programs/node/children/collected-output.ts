@@ -1,5 +1,6 @@
 import { withCode } from '../internal/argument-errors.ts';
-import type { ChildOptions, ChildProcess } from './child-process.ts';
+import type { ChildOptions } from './child-options.ts';
+import type { ChildProcess } from './child-process.ts';
 
 /** The callback of `execFile`. */
 export type Done = (error: Error | null, stdout: unknown, stderr: unknown) => void;
