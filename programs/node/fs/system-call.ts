@@ -1,4 +1,6 @@
 import type { Micros } from '../../../sim/index.ts';
+import { systemError } from '../../os/disk/system-error.ts';
+import type { ErrorCode } from '../../os/disk/system-error.ts';
 import { ExitError, program } from '../../runtime/current.ts';
 import { callMicros, transferMicros } from '../../os/disk/call-time.ts';
 import type { DiskUse } from '../../os/disk/call-time.ts';
@@ -121,5 +123,18 @@ function outcomeOf<R>(call: () => R): Outcome<R> | null {
     return { result: call() };
   } catch (error) {
     return error instanceof ExitError ? null : { error };
+  }
+}
+
+/** A validated system call that has not run yet. `withDiskUses` makes it a {@link SystemCall}. */
+export type Action<R> = () => R;
+
+/** Runs several operations as one system call: errors are reported under its name. */
+export function asCall<R>(call: string, paths: readonly [string, string?], action: () => R): R {
+  try {
+    return action();
+  } catch (error) {
+    const { code, errno } = error as NodeJS.ErrnoException;
+    throw errno === undefined ? error : systemError(code as ErrorCode, call, ...paths);
   }
 }
