@@ -2,62 +2,30 @@ import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { PeerCertificate } from 'node:tls';
-import type { NegotiatedParameters, HandshakeListener } from './negotiated-parameters.ts';
-import { certificateOf, withIssuers } from './certificate-chain.ts';
-import { TlsChannel } from './channel.ts';
-import { SIGNATURES, describeCipher } from './ciphers.ts';
-import { ClientHandshake } from './client-handshake.ts';
-import { sslError } from './errors.ts';
-import { convertALPNProtocols, parseAlpnProtocols } from './protocol-names.ts';
-import { createSecureContext, toSecureContext } from './secure-context.ts';
-import type { SecureContext } from './secure-context.ts';
-import { keylogLines, deriveSecret } from './secrets.ts';
-import { ServerHandshake } from './server-handshake.ts';
 import { program } from '../../runtime/current.ts';
-import { unsupported } from '../unsupported/unsupported.ts';
 import {
   withCode,
-  expectBoolean,
   expectBuffer,
   expectFunction,
   expectInteger,
   expectObject,
   expectString,
 } from '../internal/argument-errors.ts';
-import { Socket } from '../net/socket.ts';
 import type { Handle } from '../net/socket-handle.ts';
-import type { ConnectOptions } from '../net/socket-options.ts';
-import {
-  clientPskCallback,
-  contextFinder,
-  protocolChooser,
-  serverPskCallback,
-  sessionStore,
-  statusFinder,
-} from './tls-callbacks.ts';
-import type { TlsCallbacks } from './tls-callbacks.ts';
-
-/** The options of a `TLSSocket`, from `tls.connect` or a server. */
-export interface SecureOptions extends TlsCallbacks {
-  readonly isServer?: boolean;
-  readonly server?: EventEmitter;
-  readonly secureContext?: unknown;
-  readonly requestCert?: boolean | undefined;
-  readonly rejectUnauthorized?: boolean | undefined;
-  readonly session?: unknown;
-  readonly requestOCSP?: boolean | undefined;
-  readonly enableTrace?: boolean | undefined;
-  readonly allowHalfOpen?: boolean | undefined;
-  readonly pauseOnConnect?: boolean | undefined;
-  readonly highWaterMark?: number | undefined;
-  readonly signal?: AbortSignal | undefined;
-  readonly onread?: ConnectOptions['onread'];
-  readonly handshakeTimeout?: number | undefined;
-  /** A server's session ticket keys. */
-  readonly ticketKeys?: Buffer | undefined;
-}
-
-type Writable = { -readonly [name in keyof SecureOptions]: SecureOptions[name] };
+import { Socket } from '../net/socket.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
+import { certificateOf, withIssuers } from './certificate-chain.ts';
+import { TlsChannel } from './channel.ts';
+import { SIGNATURES, describeCipher } from './ciphers.ts';
+import { createClientHandshake, createServerHandshake } from './create-handshake.ts';
+import { sslError } from './errors.ts';
+import type { NegotiatedParameters, HandshakeListener } from './negotiated-parameters.ts';
+import { ResumableSession } from './resumable-session.ts';
+import { keylogLines, deriveSecret } from './secrets.ts';
+import { createSecureContext, toSecureContext } from './secure-context.ts';
+import type { SecureContext } from './secure-context.ts';
+import { parseSecureOptions } from './tls-socket-options.ts';
+import type { SecureOptions } from './tls-socket-options.ts';
 
 const MAX_UINT32 = 2 ** 32 - 1;
 const MAX_HINT_BYTES = 256;
@@ -99,24 +67,13 @@ export class TLSSocket extends Socket implements HandshakeListener {
   #agreement: NegotiatedParameters | null = null;
   /** The server name that the client will request (SNI). */
   #requestedServername: string | null = null;
-  #session: Buffer | null = null;
-  #ticket: Buffer | undefined;
+  readonly #session = new ResumableSession(this);
   #selectedCertificate: X509Certificate | undefined;
   #hasSentHello = false;
-  /** Whether the server is verified; `session` events are held back until then. */
-  #isVerified = false;
-  #pendingSession: Buffer | null = null;
 
   constructor(stream?: Duplex | null, given: SecureOptions = {}) {
-    const { enableTrace, highWaterMark, signal, onread, secureContext, isServer } = given;
-    if (enableTrace !== undefined && enableTrace !== null) expectBoolean('options.enableTrace', enableTrace);
-    const options: Writable = { ...given };
-    if (Boolean(options.ALPNProtocols)) convertALPNProtocols(options.ALPNProtocols, options);
-    const context = Boolean(secureContext)
-      ? toSecureContext(secureContext)
-      : createSecureContext(options as object);
-    if (context === null)
-      throw withCode(new TypeError('context must be a SecureContext'), 'ERR_TLS_INVALID_CONTEXT');
+    const { highWaterMark, signal, onread, isServer } = given;
+    const { options, context } = parseSecureOptions(given);
     super({
       allowHalfOpen: stream?.allowHalfOpen ?? options.allowHalfOpen ?? false,
       ...(highWaterMark !== undefined && { highWaterMark }),
@@ -144,7 +101,10 @@ export class TLSSocket extends Socket implements HandshakeListener {
     return this._handle === null || this.connecting;
   }
 
-  /** Returns one of the socket's methods unbound, so that it can be added as a listener and removed later. */
+  /**
+   * Returns one of the socket's methods without binding it, so that the same function can be added as an
+   * event listener and removed later.
+   */
   private unboundMethod(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
     return Reflect.get(this, name) as () => void;
   }
@@ -210,13 +170,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     const channel = this.#channel;
     if (channel === null || this.#hasSentHello || this.destroyed || options.isServer === true) return;
     this.#hasSentHello = true;
-    const client = new ClientHandshake(this, this.#context, {
-      servername: this.#requestedServername,
-      protocols: parseAlpnProtocols(options.ALPNProtocols),
-      session: this.#session,
-      wantsStatus: options.requestOCSP === true,
-      sharedKey: clientPskCallback(this, options),
-    });
+    const client = createClientHandshake(this, this.#context, this.#requestedServername, this.#session.data);
     client.sendClientHello(channel);
     channel.begin(client);
   }
@@ -228,7 +182,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   onSecure(agreement: NegotiatedParameters): void {
     const { _tlsOptions: options } = this;
     this.#agreement = agreement;
-    if (!agreement.isContinued) this.#session = this.#ticket ?? null;
+    if (!agreement.isContinued) this.#session.onFullHandshake();
     if (this.listenerCount('keylog') > 0)
       for (const line of keylogLines(agreement.text, agreement.version)) this.emit('keylog', line);
     if (options.requestOCSP === true) this.emit('OCSPResponse', agreement.status);
@@ -255,21 +209,12 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   onTickets(tickets: readonly string[]): void {
-    for (const ticket of tickets) {
-      const session = Buffer.from(ticket, 'base64');
-      this.#session = session;
-      this.#ticket = session;
-      if (!this.#isVerified) this.#pendingSession = session;
-      else if (this.listenerCount('session') > 0) this.emit('session', session);
-    }
+    this.#session.onTickets(tickets);
   }
 
   /** Marks the peer as verified, and emits any `session` event that was held back. */
   markVerified(): void {
-    const pendingSession = this.#pendingSession;
-    this.#isVerified = true;
-    this.#pendingSession = null;
-    if (pendingSession !== null && this.listenerCount('session') > 0) this.emit('session', pendingSession);
+    this.#session.onVerified();
   }
 
   onHandshakeError(error?: Error): void {
@@ -318,10 +263,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   setSession(given: unknown): void {
-    const session = typeof given === 'string' ? Buffer.from(given, 'latin1') : given;
-    if (!ArrayBuffer.isView(session))
-      throw withCode(new TypeError('Session must be a buffer'), 'ERR_INVALID_ARG_TYPE');
-    this.#session = Buffer.from(session.buffer, session.byteOffset, session.byteLength);
+    this.#session.set(given);
   }
 
   setKeyCert(given: unknown): void {
@@ -392,11 +334,11 @@ export class TLSSocket extends Socket implements HandshakeListener {
   }
 
   getSession(): Buffer | null | undefined {
-    return this._handle === null ? null : (this.#session ?? this.secret('session'));
+    return this._handle === null ? null : (this.#session.data ?? this.secret('session'));
   }
 
   getTLSTicket(): Buffer | null | undefined {
-    return this._handle === null ? null : this.#ticket;
+    return this._handle === null ? null : this.#session.ticket;
   }
 
   isSessionReused(): boolean | null {
@@ -480,21 +422,6 @@ export class TLSSocket extends Socket implements HandshakeListener {
     const transport = tap?.accepted(program(), this.#channel) ?? this.#channel;
     this.connection = transport;
     transport.use(this);
-    if (this._tlsOptions.isServer === true) this.#channel.begin(this.newServer());
-  }
-
-  private newServer(): ServerHandshake {
-    const { _tlsOptions: options } = this;
-    return new ServerHandshake(this, this.#context, {
-      ticketKeys: options.ticketKeys ?? null,
-      requestCert: this._requestCert,
-      rejectUnauthorized: this._rejectUnauthorized,
-      hint: options.pskIdentityHint ?? null,
-      findContext: contextFinder(this, options),
-      chooseProtocol: protocolChooser(this, options, parseAlpnProtocols(options.ALPNProtocols)),
-      findStatus: statusFinder(this, options.server),
-      sessions: sessionStore(this, options.server),
-      keyOf: serverPskCallback(this, options),
-    });
+    if (this._tlsOptions.isServer === true) this.#channel.begin(createServerHandshake(this, this.#context));
   }
 }

@@ -19,7 +19,7 @@ import type { SecureServerOptions } from './secure-server.ts';
 import { SocketDetails } from '../net/socket-details.ts';
 import { normalizeArgs } from '../net/socket-options.ts';
 import { TLSSocket } from './tls-socket.ts';
-import type { SecureOptions } from './tls-socket.ts';
+import type { SecureOptions } from './tls-socket-options.ts';
 
 /** The options of `tls.connect`. */
 interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>, SecureOptions {
