@@ -2,6 +2,7 @@ import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import type { Server } from './server.ts';
+import type { Session } from './session.ts';
 
 /** Matches SQL that may change a TCP keep-alive or user timeout setting. */
 export const MENTIONS_KEEP_ALIVE = /tcp_(?:keepalives_|user_timeout)/i;
@@ -34,6 +35,13 @@ export function withAssignments(before: KeepAliveSettings, text: string): KeepAl
     settings = { ...settings, [option]: value || SYSTEM_KEEP_ALIVE[option] };
   }
   return settings;
+}
+
+/** Applies the keep-alive assignments in a text to the client's socket. */
+export function setKeepAlive(session: Session, text: string): void {
+  if (!MENTIONS_KEEP_ALIVE.test(text.replaceAll('-', '_'))) return;
+  session.keepAlive = withAssignments(session.keepAlive ?? SYSTEM_KEEP_ALIVE, text);
+  session.client.socket._keepAlive(session.keepAlive);
 }
 
 /**

@@ -41,3 +41,9 @@ export function findWokenSession(
     ) ?? null
   );
 }
+
+/** Resolves when the session's process is idle or has exited. */
+export async function waitUntilIdle(server: Server | null, backend: Backend): Promise<void> {
+  const machine = server?.machine;
+  while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.waitForData(1);
+}

@@ -18,7 +18,7 @@ const COMPLETION_MESSAGES = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
 /**
  * A client's connection, and the session of the real server that serves it.
  *
- * `DatabaseMachine` drives it, and describes its states. After the startup packets, it repeats these steps:
+ * `SessionScheduler` drives it, and describes its states. After the startup packets, it repeats these steps:
  * get `nextExchange`, send it, wait for `hasResponse`, and take the backend's messages. `nextExchange` sets
  * what `hasResponse` expects, so only one exchange may be in progress.
  */
