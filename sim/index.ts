@@ -14,10 +14,15 @@ export {
 export { HiddenState, UnseenState } from './process/process.ts';
 export { isSettling } from './world/spec/settling-process.ts';
 export type {
-  Disk,
   DiskMoment,
   HostOutbox,
   PeerCondition,
+  ProgramTiming,
+  ToldAction,
+  TracedAction,
+} from './process/host-outbox.ts';
+export type {
+  Disk,
   Input,
   NamedOutbox,
   NamedProcess,
@@ -25,9 +30,6 @@ export type {
   Outbox,
   Process,
   ProcessTypes,
-  ProgramTiming,
-  ToldAction,
-  TracedAction,
 } from './process/process.ts';
 export type { SettlingProcess } from './world/spec/settling-process.ts';
 export type {
@@ -69,7 +71,7 @@ export { buildFault, drawFault, isValueField, propertiesOf } from './faults/fiel
 export type { FieldDraws } from './faults/field-values.ts';
 export type { ArmableFault } from './plan/fault-plan.ts';
 export type { Version } from './plan/fault-plan.ts';
-export type { NodeVersion } from './process/process.ts';
+export type { NodeVersion } from './process/host-outbox.ts';
 export { DEPLOYMENT_COMPLETES } from './invariants/deployment-steps.ts';
 export type { DeploymentSteps } from './invariants/deployment-steps.ts';
 export { withProcesses } from './world/spec/system.ts';

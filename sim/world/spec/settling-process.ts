@@ -1,5 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { Disk, HostOutbox, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
+import type { HostOutbox } from '../../process/host-outbox.ts';
+import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { PropertyFamily } from '../../property/property.ts';
 

@@ -1,6 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
-import type { Disk, NodeIndex, Process, ProcessTypes, ProgramTiming } from '../../process/process.ts';
+import type { ProgramTiming } from '../../process/host-outbox.ts';
+import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { WorldView } from '../../property/world-view.ts';
 import type { FaultModel } from './fault-limits.ts';
 

@@ -3,12 +3,12 @@ import type {
   DiskCondition,
   DiskMoment,
   HostOutbox,
-  NodeIndex,
+  HostServices,
   NodeVersion,
   PeerCondition,
-  ProcessTypes,
   TracedAction,
-} from '../../process/process.ts';
+} from '../../process/host-outbox.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { ArmedFault } from './simulated-node.ts';
 import type { SessionPhase } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
@@ -119,7 +119,7 @@ export class EffectListPool<T extends ProcessTypes> {
  * sets the fields of the stepping node before each step: `timers` for every process, and those from `disk` to
  * `node` only for programs.
  */
-export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
+export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, HostServices<T> {
   /**
    * The effects of the current step. `EffectExecutor` then clears the list, or replaces it if the node holds
    * it.

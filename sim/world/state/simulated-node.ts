@@ -1,15 +1,8 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeClock } from '../../clock/node-clock.ts';
 import type { ArmableFault, Fault, MicrosRange, SessionPhase, FaultTrigger } from '../../plan/fault-plan.ts';
-import type {
-  Disk,
-  DiskCondition,
-  Input,
-  NodeIndex,
-  NodeVersion,
-  Process,
-  ProcessTypes,
-} from '../../process/process.ts';
+import type { DiskCondition, NodeVersion } from '../../process/host-outbox.ts';
+import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { SettlingProcess } from '../spec/settling-process.ts';
 import type { NodeSpec } from '../spec/system.ts';
