@@ -1,4 +1,4 @@
-import type { Bytes, ConnectionUser, FailureCode, Transport } from '../../programs/os/tcp/connection.ts';
+import type { Bytes, ConnectionUser, FailureCode, Transport } from '../../programs/os/tcp/transport.ts';
 import type { Protocol, Unit } from '../protocols/protocol.ts';
 import type { Actor, Call, Origin, ServerKind } from './actor.ts';
 import type { TrackedConnection, Traffic } from './traffic.ts';

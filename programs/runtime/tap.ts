@@ -1,4 +1,4 @@
-import type { Transport } from '../os/tcp/connection.ts';
+import type { Transport } from '../os/tcp/transport.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import type { RunningProgram } from './running-program.ts';
 

@@ -1,6 +1,6 @@
 import type { Connection as SqliteConnection } from '../../../programs/databases/sqlite/connection.ts';
 import type { SqliteTap } from '../../../programs/databases/sqlite/sqlite-tap.ts';
-import type { Transport } from '../../../programs/os/tcp/connection.ts';
+import type { Transport } from '../../../programs/os/tcp/transport.ts';
 import type { Segment } from '../../../programs/os/tcp/segment.ts';
 import type { Admin } from '../../../programs/runtime/admin.ts';
 import { ExitError, program } from '../../../programs/runtime/current.ts';

@@ -2,7 +2,7 @@ import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { program } from '../../runtime/current.ts';
 import { expectInteger, withCode } from '../internal/argument-errors.ts';
 import type { ClientResponse } from './client/client-connection.ts';
-import type { Bytes } from '../../os/tcp/connection.ts';
+import type { Bytes } from '../../os/tcp/transport.ts';
 import { headerOf } from './client/header-of.ts';
 import { FetchResponse } from './fetch-response.ts';
 import { recordFetchTiming, timeOfRequest } from '../diagnostics/resource-timing.ts';

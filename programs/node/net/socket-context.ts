@@ -1,4 +1,4 @@
-import type { ConnectionUser } from '../../os/tcp/connection.ts';
+import type { ConnectionUser } from '../../os/tcp/transport.ts';
 import { program } from '../../runtime/current.ts';
 import { captureContext } from '../timers/timers.ts';
 

@@ -1,7 +1,8 @@
 import { addAbortSignal } from 'node:stream';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
-import type { Connection, FailureCode, Transport, ConnectionUser } from '../../os/tcp/connection.ts';
+import type { Connection } from '../../os/tcp/connection.ts';
+import type { FailureCode, Transport, ConnectionUser } from '../../os/tcp/transport.ts';
 import type { Reader } from '../../os/tcp/receiver.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { systemFailure } from '../../os/tcp/failures.ts';
@@ -16,59 +17,48 @@ import { ConnectionAttempts } from './socket-attempts.ts';
 import { SocketDetails } from './socket-details.ts';
 import { NO_ADDRESS, endpointAt, endpointsOf } from './socket-endpoints.ts';
 import { Handle } from './socket-handle.ts';
-import {
-  brokenPipeError,
-  closedBeforeConnectionError,
-  alreadyConnectedError,
-  socketClosedError,
-  invalidHandleTypeError,
-  writeError,
-} from './socket-errors.ts';
+import { alreadyConnectedError, socketClosedError, invalidHandleTypeError } from './socket-errors.ts';
 import { connectArguments, socketOptions } from './socket-options.ts';
 import type { SocketOptions } from './socket-options.ts';
 import { expectTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
+import { SocketWriter, failWritesAfterEnd } from './socket-writer.ts';
+import type { Done } from './socket-writer.ts';
 import { pathIn } from './unix-socket.ts';
-import { bytesOf } from './written-bytes.ts';
+import { joinChunks } from './written-bytes.ts';
+import type { WrittenChunk } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
 
-type Done = (error?: Error | null) => void;
-
-/** Simulates `net.Socket` on the simulated network. */
+/**
+ * Simulates `net.Socket` on the simulated network: it ties a stream to a connection, from `connect` to `close`.
+ * `ConnectionAttempts` finds the peer, and `SocketWriter` handles the writes.
+ */
 export class Socket extends SocketDetails implements ConnectionUser {
   bytesRead = 0;
   /** The number of the simulation event in which data last arrived. */
   #lastReadEvent = 0;
-  /** The bytes passed to the connection. `#waitingBytes` counts those written while connecting. */
-  #sentBytes = 0;
-  #waitingBytes = 0;
+  readonly #writer = new SocketWriter(this);
   declare timeout?: number;
   readonly #whenClosed: (() => void)[] = [];
   /** Receives data instead of the stream, with the `onread` option. */
   readonly #ownBuffer: OnReadBuffer | null;
-  /** Whether reading has stopped: the socket was paused before its first read, or its buffer is full. */
+  /** Whether reading has stopped, because the socket was paused before its first read or its buffer is full. */
   #isHeld = false;
   /** Whether the stream has ever called `_read`. */
   #wasReadCalled = false;
   readonly #program: RunningProgram;
   /** Null before `open` or `attach`, and after a failure or a close. `_handle` stays until `_destroy`. */
   #connection: Transport | null = null;
-  /** The callback of a write that is blocked by backpressure. */
-  #pendingWriteCallback: Done | null = null;
   readonly #idle = new IdleTimeout(this);
   #referenced = true;
   #hasSeenEnd = false;
-  /** Whether the peer has reset the connection after its FIN, so that writes fail with `EPIPE`. */
-  #isBroken = false;
   #afterRead: (() => void) | null = null;
   /** Receives data instead of the stream; see `divertTo`. */
   #reader: Reader | null = null;
   #attempts: ConnectionAttempts | null = null;
   #hasPath = false;
-  /** The size of the write queue at the last check, to detect progress. */
-  #lastQueued = 0;
 
   constructor(given?: SocketOptions | number | null) {
     const { signal, onread, ...others } = socketOptions(given);
@@ -77,7 +67,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this.#program = program();
     this.#program.sockets.add(this);
     this.#ownBuffer = typeof onread?.callback === 'function' ? new OnReadBuffer(this, onread) : null;
-    this.on('end', () => this.onPeerEnd());
+    this.on('end', () => failWritesAfterEnd(this));
     if (signal !== undefined && signal !== null) addAbortSignal(signal, this);
   }
 
@@ -85,7 +75,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     // As in Node, `bytesWritten` is undefined on objects that are not sockets, such as the prototype.
     Object.defineProperty(this.prototype, 'bytesWritten', {
       get(this: Socket): number | undefined {
-        return #sentBytes in this ? this.totalBytesWritten() : undefined;
+        return #writer in this ? this.#writer.totalBytes : undefined;
       },
     });
   }
@@ -102,12 +92,12 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   get _bytesDispatched(): number {
-    return this.#sentBytes;
+    return this.#writer.sentBytes;
   }
 
   /** The number of written bytes that are blocked by backpressure. */
   get queued(): number {
-    return this.#pendingWriteCallback === null ? 0 : (this.#connection?.queued ?? 0);
+    return this.#writer.isBlocked ? (this.#connection?.queued ?? 0) : 0;
   }
 
   get isReading(): boolean {
@@ -132,34 +122,6 @@ export class Socket extends SocketDetails implements ConnectionUser {
   /** Sets the byte stream, such as a simulated TCP connection, over which the socket sends and receives. */
   protected set connection(connection: Transport) {
     this.#connection = connection;
-  }
-
-  private totalBytesWritten(): number {
-    const { writableBuffer = [] } = this as {
-      writableBuffer?: readonly { chunk: Buffer | string; encoding: BufferEncoding }[];
-    };
-    let bytes = this.#sentBytes + this.#waitingBytes;
-    for (const { chunk, encoding } of writableBuffer)
-      bytes += typeof chunk === 'string' ? Buffer.byteLength(chunk, encoding) : chunk.length;
-    return bytes;
-  }
-
-  /**
-   * Handles the peer's FIN: without `allowHalfOpen`, a write after the local end fails with Node's specific `EPIPE`
-   * error.
-   */
-  private onPeerEnd(): void {
-    if (this.allowHalfOpen) return;
-    const write = this.write.bind(this) as (...given: unknown[]) => boolean;
-    this.write = (...given: unknown[]): boolean => {
-      if (!this.writableEnded) return write(...given);
-      const message = 'This socket has been ended by the other party';
-      const error = Object.assign(new Error(message), { code: 'EPIPE' });
-      const done = given.find((value) => typeof value === 'function') as Done | undefined;
-      if (done !== undefined) process.nextTick(done, error);
-      this.destroy(error);
-      return false;
-    };
   }
 
   /** Creates the server-side socket for an accepted connection. */
@@ -220,8 +182,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this.#program.sockets.add(this);
     this.#hasSeenEnd = false;
     this.#wasReadCalled = false;
-    this.#sentBytes = 0;
-    this.#waitingBytes = 0;
+    this.#writer.resetCounts();
     this.bytesRead = 0;
     Reflect.deleteProperty(this, 'write');
   }
@@ -310,23 +271,14 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   drained(): void {
-    this.#completeWrite(null);
-  }
-
-  /** Completes the blocked write: the buffer has drained, or the connection has failed. */
-  #completeWrite(error: Error | null): void {
-    const waiting = this.#pendingWriteCallback;
-    this.#pendingWriteCallback = null;
-    if (waiting !== null) this._unrefTimer();
-    waiting?.(error);
+    this.#writer.complete(null);
   }
 
   failed(code: FailureCode): void {
     this.#connection = null;
     if (this.#hasSeenEnd && code === 'ECONNRESET') {
       // Reading has ended, so only a write reports the reset.
-      this.#isBroken = true;
-      this.#completeWrite(brokenPipeError());
+      this.#writer.breakPipe();
       return;
     }
     const { address, port } = this.ends?.peer ?? NO_ADDRESS;
@@ -398,40 +350,12 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
-    if (this.connecting) {
-      this.#waitingBytes = typeof chunk === 'string' ? Buffer.byteLength(chunk, encoding) : chunk.length;
-      const failed = (): void => done(closedBeforeConnectionError());
-      this.once('close', failed);
-      this.once('connect', () => {
-        this.off('close', failed);
-        this.#waitingBytes = 0;
-        this._write(chunk, encoding, done);
-      });
-      return;
-    }
-    if (this.#connection === null || this._handle === null) {
-      const failure = this.#isBroken ? brokenPipeError() : writeError('EBADF', -9);
-      done(this._handle === null ? socketClosedError() : failure);
-      return;
-    }
-    const data = bytesOf(chunk, encoding);
-    this.#sentBytes += data.length;
-    this._unrefTimer();
-    if (this.#connection.write(data)) {
-      done();
-      return;
-    }
-    this.#pendingWriteCallback = done;
-    this.#lastQueued = this.queued;
+    this.#writer.write(this.#connection, chunk, encoding, done);
   }
 
   /** Corked writes are sent together, as on a real machine. */
-  override _writev(chunks: { chunk: Buffer | string; encoding: BufferEncoding }[], done: Done): void {
-    const parts = chunks.map(({ chunk, encoding }) => bytesOf(chunk, encoding));
-    const whole = parts.every((part) => typeof part === 'string')
-      ? parts.join('')
-      : Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'latin1') : part)));
-    this._write(whole, 'latin1', done);
+  override _writev(chunks: WrittenChunk[], done: Done): void {
+    this._write(joinChunks(chunks), 'latin1', done);
   }
 
   override _final(done: Done): void {
@@ -445,10 +369,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   override _destroy(error: Error | null, done: Done): void {
-    const waiting = this.#pendingWriteCallback;
-    // Data in flight still arrives, and its callback is called.
-    if (waiting !== null) process.nextTick(waiting);
-    this.#pendingWriteCallback = null;
+    this.#writer.close();
     const wasOpened = this._handle !== null;
     this.#program.sockets.delete(this);
     this.connecting = false;
@@ -479,13 +400,10 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this.begin();
   }
 
-  /** Emits `timeout`, unless a slow write has made progress since the last check. */
+  /** Emits `timeout` when the idle timer fires, unless a slow write has made progress since the last check. */
   _onTimeout(): void {
-    const { queued } = this;
-    if (queued > 0 && queued !== this.#lastQueued) {
-      this.#lastQueued = queued;
-      this._unrefTimer();
-    } else this.emit('timeout');
+    if (this.#writer.checkProgress()) this._unrefTimer();
+    else this.emit('timeout');
   }
 
   /** Restarts the idle timeout. */
@@ -494,7 +412,10 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 }
 
-/** Calls back after pending ticks and microtasks, which is when Node reports a completed operation. */
+/**
+ * Calls back after the pending ticks and microtasks, as Node reports completed operations at the end of a loop
+ * iteration.
+ */
 function afterMicrotasks(callback: () => void): void {
   void Promise.resolve().then(() => process.nextTick(callback));
 }

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { Socket } from '../net/socket.ts';
-import type { Bytes, Transport, ConnectionUser } from '../../os/tcp/connection.ts';
+import type { Bytes, Transport, ConnectionUser } from '../../os/tcp/transport.ts';
 import { decodeHandshake, encodeHandshake, isHandshake } from './handshake.ts';
 import type { Handshake } from './handshake.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';

@@ -4,7 +4,7 @@ import { SECOND, streams } from '../../../sim/index.ts';
 import type { Micros, Stream } from '../../../sim/index.ts';
 import { TimerQueue } from '../../runtime/timer-queue.ts';
 import { Connection } from './connection.ts';
-import type { FailureCode, ConnectionUser } from './connection.ts';
+import type { FailureCode, ConnectionUser } from './transport.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { LINUX_ACK_DELAY } from './delayed-ack.ts';
 import type { Segment, Side } from './segment.ts';

@@ -1,17 +1,17 @@
 import { inspect } from 'node:util';
-import { SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { DelayedAck } from './delayed-ack.ts';
+import { Handshake } from './handshake.ts';
 import { PendingRequests } from './pending-requests.ts';
 import { Receiver } from './receiver.ts';
-import type { Reader } from './receiver.ts';
 import type { Segment, Side } from './segment.ts';
 import { Sender } from './sender.ts';
 import type { SenderConnection } from './sender.ts';
 import { KeepAlive } from './keep-alive.ts';
 import type { KeepAliveSettings } from './keep-alive.ts';
+import type { Bytes, ConnectionUser, FailureCode, Transport } from './transport.ts';
 
 /** The endpoints of a connection, and which side this is. */
 export interface ConnectionEnd {
@@ -23,52 +23,6 @@ export interface ConnectionEnd {
   /** The port of the client. */
   readonly sender: number;
 }
-
-/** The callbacks of a connection's owner, such as a socket. */
-export interface ConnectionUser extends Reader {
-  connected(): void;
-  /** Called when there is room to send again. */
-  drained(): void;
-  failed(code: FailureCode): void;
-  /** Whether the connection keeps the program alive. */
-  hasRef(): boolean;
-}
-
-/** Data to send: a buffer, or a latin1 string. */
-export type Bytes = Buffer | string;
-
-/** The byte stream under a socket. */
-export interface Transport {
-  /** Bytes written but not yet acknowledged. Absent if unknown. */
-  readonly queued?: number;
-  use(user: ConnectionUser): void;
-  /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
-  write(data: Bytes): boolean;
-  /** Half-closes: sends a FIN after the written data. */
-  end(): void;
-  /** Resumes reading. */
-  resume(): void;
-  /** Pauses reading until `resume`. If absent, incoming data is buffered in the socket. */
-  hold?(): void;
-  /** Sets the keep-alive options; null turns probes off. Absent if the transport has no keep-alive. */
-  keepAlive?(settings: KeepAliveSettings | null): void;
-  /** Closes the connection. Written data still arrives. */
-  close(): void;
-  /** Aborts the connection with a RST. */
-  reset(): void;
-}
-
-/** The system error codes of a failed connection. */
-export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH';
-
-/**
- * The initial SYN timeout, which doubles with each attempt. It and `MAX_SYN_ATTEMPTS` have the values of
- * Linux.
- */
-const INITIAL_SYN_TIMEOUT = SECOND;
-const MAX_SYN_ATTEMPTS = 7;
-/** The number of SYN-ACK retransmissions, as in Linux's `tcp_synack_retries`. */
-const SYN_ACK_RETRIES = 5;
 
 /**
  * One end of a TCP connection over a network that loses, duplicates and reorders: written data arrives complete and
@@ -83,6 +37,7 @@ export class Connection implements Transport, SenderConnection {
   readonly sender: number;
   /** The ports of the owning program. After a restart, `orphan` replaces them with the next start's. */
   private link: ConnectionHost;
+  private readonly handshake: Handshake;
   private readonly sending = new Sender(this);
   private readonly receiving = new Receiver();
   private readonly pendingRequests = new PendingRequests();
@@ -93,9 +48,6 @@ export class Connection implements Transport, SenderConnection {
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
   /** Whether the program has closed its end. */
   private isClosed = false;
-  private handshakeTimer: Timer | null = null;
-  /** When the SYN or SYN-ACK was sent, for the first RTT sample; null after a retransmission. */
-  private synSentAt: Micros | null;
   /** Whether `settle` must send an ACK. `takeAckNumber` clears it, and sets `lastAckNumber`. */
   private owesAcknowledgement = false;
   private lastAckNumber = 0;
@@ -119,7 +71,7 @@ export class Connection implements Transport, SenderConnection {
     this.peer = end.peer;
     this.port = end.port;
     this.sender = end.sender;
-    this.synSentAt = link.now;
+    this.handshake = new Handshake(link, end);
     const { ackDelay } = link;
     this.delayedAck = ackDelay === undefined || this.isLocal ? null : new DelayedAck(this, ackDelay);
   }
@@ -156,42 +108,25 @@ export class Connection implements Transport, SenderConnection {
     return this.user?.hasRef() === true && !this.isOver;
   }
 
-  /** Sends the client's SYN, and again on timeout. `wasOff` is whether ARP failed at the last timeout. */
-  open(attempt = 1, wasOff = false): void {
-    if (attempt > 1) this.discardHandshakeRtt();
-    const { id: connection, port, sender } = this;
-    this.link.send(this.peer, { kind: 'syn', connection, port, sender });
-    this.handshakeTimer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** (attempt - 1), () => {
-      const isOff = this.link.isUnresolved?.(this.peer) === true;
-      // ARP gives up after 3 s, which is the time of the second retransmission.
-      if (isOff && wasOff) this.fail('EHOSTUNREACH');
-      else if (attempt === MAX_SYN_ATTEMPTS) this.fail('ETIMEDOUT');
-      else this.open(attempt + 1, isOff);
-    });
+  /** Starts the handshake at the client's end. The connection fails if the server never responds. */
+  open(): void {
+    this.handshake.sendSyn((code) => this.fail(code));
   }
 
-  /**
-   * Retransmits the SYN-ACK until the client's acknowledgement arrives. A client that waits for a greeting sends nothing else,
-   * so it would hang if that one were lost.
-   */
-  awaitHandshake(retries = 0): void {
-    this.handshakeTimer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** retries, () => {
-      if (retries === SYN_ACK_RETRIES) return this.break();
-      this.discardHandshakeRtt();
-      this.link.send(this.peer, { kind: 'syn-ack', connection: this.id, to: 'client' });
-      this.awaitHandshake(retries + 1);
-    });
+  /** Waits at the server's end, which has sent its SYN-ACK. The connection breaks if the client never responds. */
+  awaitHandshake(): void {
+    this.handshake.retransmitSynAck(() => this.break());
   }
 
   /** Marks a loopback connection as established, without waiting for the handshake. */
   establishLoopback(): void {
-    this.synSentAt = null;
+    this.handshake.discardRtt();
     this.establish();
   }
 
   /** Discards the handshake's RTT sample after a retransmission (Karn's algorithm). */
   discardHandshakeRtt(): void {
-    this.synSentAt = null;
+    this.handshake.discardRtt();
   }
 
   /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
@@ -416,8 +351,9 @@ export class Connection implements Transport, SenderConnection {
 
   private establish(): void {
     this.phase = 'open';
-    if (this.synSentAt !== null) this.sending.measure(this.now - this.synSentAt);
-    cancel(this.handshakeTimer);
+    const { rtt } = this.handshake;
+    if (rtt !== null) this.sending.measure(rtt);
+    this.handshake.stop();
     if (this.keepAliveSettings !== null) this.keepAlive(this.keepAliveSettings);
     this.user?.connected();
     this.sending.transmit();
@@ -490,10 +426,6 @@ export class Connection implements Transport, SenderConnection {
     this.prober?.stop();
     this.delayedAck?.clear();
     this.sending.stop();
-    cancel(this.handshakeTimer);
+    this.handshake.stop();
   }
-}
-
-function cancel(timer: Timer | null): void {
-  if (timer !== null) timer.callback = null;
 }

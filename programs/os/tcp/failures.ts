@@ -3,7 +3,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import { nodeOf } from './addresses.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
 import { missingHostHint, missingServerHint } from './missing-server.ts';
-import type { FailureCode } from './connection.ts';
+import type { FailureCode } from './transport.ts';
 
 const ERRNO: Readonly<Record<FailureCode, number>> = {
   ECONNREFUSED: -111,

@@ -4,7 +4,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { dropPacketsOf } from './blackhole.ts';
 import { Connection } from './connection.ts';
-import type { ConnectionUser } from './connection.ts';
+import type { ConnectionUser } from './transport.ts';
 import type { ConnectionHost } from './connection-host.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';

@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../../sim/index.ts';
-import type { Connection, ConnectionUser, FailureCode } from '../../../os/tcp/connection.ts';
+import type { Connection } from '../../../os/tcp/connection.ts';
+import type { ConnectionUser, FailureCode } from '../../../os/tcp/transport.ts';
 import { systemFailure } from '../../../os/tcp/failures.ts';
 import type { Kernel } from '../../../runtime/kernel.ts';
 import { ByteQueue } from '../byte-queue.ts';

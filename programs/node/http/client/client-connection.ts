@@ -1,5 +1,5 @@
 import { HTTPParser } from 'http-parser-js';
-import type { Bytes, FailureCode, Transport, ConnectionUser } from '../../../os/tcp/connection.ts';
+import type { Bytes, FailureCode, Transport, ConnectionUser } from '../../../os/tcp/transport.ts';
 import { headerOf } from './header-of.ts';
 import { ResponseBody } from './response-body.ts';
 import type { BodySource } from './response-body.ts';

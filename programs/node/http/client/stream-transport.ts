@@ -1,5 +1,5 @@
 import type { TLSSocket } from '../../tls/tls-socket.ts';
-import type { Bytes, Transport, ConnectionUser } from '../../../os/tcp/connection.ts';
+import type { Bytes, Transport, ConnectionUser } from '../../../os/tcp/transport.ts';
 
 /** Adapts a TLS socket to `Transport`. Its owner handles its errors. */
 export class StreamTransport implements Transport {

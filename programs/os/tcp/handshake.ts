@@ -1,0 +1,74 @@
+import { SECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import type { ConnectionHost } from './connection-host.ts';
+import type { ConnectionEnd } from './connection.ts';
+import type { FailureCode } from './transport.ts';
+
+/**
+ * The initial SYN timeout, which doubles with each attempt. It and `MAX_SYN_ATTEMPTS` have the values of
+ * Linux.
+ */
+const INITIAL_SYN_TIMEOUT = SECOND;
+const MAX_SYN_ATTEMPTS = 7;
+/** The number of SYN-ACK retransmissions, as in Linux's `tcp_synack_retries`. */
+const SYN_ACK_RETRIES = 5;
+
+/**
+ * One end's part in the three-way handshake: it retransmits the SYN or SYN-ACK until `stop` is called, and
+ * measures the connection's first round-trip time (RTT).
+ */
+export class Handshake {
+  private readonly link: ConnectionHost;
+  private readonly end: ConnectionEnd;
+  private timer: Timer | null = null;
+  /** When the SYN or SYN-ACK was sent; null after `discardRtt`. */
+  private sentAt: Micros | null;
+
+  constructor(link: ConnectionHost, end: ConnectionEnd) {
+    this.link = link;
+    this.end = end;
+    this.sentAt = link.now;
+  }
+
+  /** The time since the SYN or SYN-ACK was sent, or null if it is no valid RTT sample. */
+  get rtt(): Micros | null {
+    return this.sentAt === null ? null : this.link.now - this.sentAt;
+  }
+
+  /** Sends the client's SYN, and again on timeout. `wasOff` is whether ARP failed at the last timeout. */
+  sendSyn(fail: (code: FailureCode) => void, attempt = 1, wasOff = false): void {
+    if (attempt > 1) this.discardRtt();
+    const { id: connection, peer, port, sender } = this.end;
+    this.link.send(peer, { kind: 'syn', connection, port, sender });
+    this.timer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** (attempt - 1), () => {
+      const isOff = this.link.isUnresolved?.(peer) === true;
+      // ARP gives up after 3 s, which is the time of the second retransmission.
+      if (isOff && wasOff) fail('EHOSTUNREACH');
+      else if (attempt === MAX_SYN_ATTEMPTS) fail('ETIMEDOUT');
+      else this.sendSyn(fail, attempt + 1, isOff);
+    });
+  }
+
+  /**
+   * Retransmits the SYN-ACK until the client's acknowledgement arrives. A client that waits for a greeting
+   * sends nothing else, so it would hang if that acknowledgement were lost.
+   */
+  retransmitSynAck(giveUp: () => void, retries = 0): void {
+    this.timer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** retries, () => {
+      if (retries === SYN_ACK_RETRIES) return giveUp();
+      this.discardRtt();
+      this.link.send(this.end.peer, { kind: 'syn-ack', connection: this.end.id, to: 'client' });
+      this.retransmitSynAck(giveUp, retries + 1);
+    });
+  }
+
+  /** Discards the RTT sample, which is ambiguous after a retransmission (Karn's algorithm). */
+  discardRtt(): void {
+    this.sentAt = null;
+  }
+
+  stop(): void {
+    if (this.timer !== null) this.timer.callback = null;
+  }
+}
