@@ -10,7 +10,9 @@ it('explore returns the coverage of a search that found nothing', async () => {
   const system = twoPhaseCommit({ impatient: false });
   const whole = await explore(system, BOUNDS);
   const part = await explore(system, { ...BOUNDS, depth: 4 });
-  expect([whole.isComplete, part.isComplete, part.depth]).toEqual([true, false, 4]);
+  expect(whole.isComplete).toBe(true);
+  expect(part.isComplete).toBe(false);
+  expect(part.depth).toBe(4);
   expect(whole.states).toBeGreaterThan(part.states);
 });
 

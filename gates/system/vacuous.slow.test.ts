@@ -102,7 +102,8 @@ describe('a campaign is vacuous', () => {
     // The selection of properties makes no difference, although omitted ones need not be exercised.
     const { code, document } = await campaignOf(nodes, requests, '--properties', 'it-holds');
     expect(document.vacuous?.join('\n')).toContain(reason);
-    expect([code, document.verdict]).toEqual([4, 'vacuous']);
+    expect(code).toBe(4);
+    expect(document.verdict).toBe('vacuous');
   });
 });
 
@@ -113,7 +114,9 @@ describe('a campaign is not vacuous', () => {
     ['of a program that nobody asks', SERVED, ''],
   ])('for a system (case: %s)', async (_what, nodes, requests) => {
     const { code, document } = await campaignOf(nodes, requests);
-    expect([code, document.verdict, document.vacuous]).toEqual([0, 'passed', undefined]);
+    expect(code).toBe(0);
+    expect(document.verdict).toBe('passed');
+    expect(document.vacuous).toBeUndefined();
   });
 
   it('if only some calls are rejected, which it reports', async () => {
@@ -140,7 +143,8 @@ it('a campaign and a run name the request that never succeeded while others did,
   const seats = `{ url: 'http://server:8080/seats/A1', json: {} }, { url: 'http://server:8080/seats' }`;
   const nodes = `server: program('./picky.ts'), ann: httpClient()`;
   const { code, document } = await campaignOf(nodes, `ann: [${seats}]`);
-  expect([code, document.verdict]).toEqual([0, 'passed']);
+  expect(code).toBe(0);
+  expect(document.verdict).toBe('passed');
   const alike = document.attempts?.[0]?.alike ?? [];
   expect(alike.map(({ what, succeeded }) => [what, succeeded > 0]).sort()).toEqual([
     ['GET http://server:8080/seats', true],

@@ -40,7 +40,8 @@ it('detects items that were appended to a list in place', () => {
   list.push(2);
   history.record(2, { list });
   const read = reread(history, texts, [0, 0, 0]);
-  expect([briefAt(read, 1), briefAt(read, 2)]).toEqual(['{list: [1]}', '{list: [1, 2]}']);
+  expect(briefAt(read, 1)).toBe('{list: [1]}');
+  expect(briefAt(read, 2)).toBe('{list: [1, 2]}');
 });
 
 it('records maps, sets, large numbers and other special values', () => {

@@ -39,7 +39,8 @@ describe('generating a load balancer (S3.3, S3.4)', () => {
   it('does not change the other values that the seed generates', () => {
     const { balancer, ...without } = balanced;
     const { balancer: generated, ...others } = generateRun(balanced, 7);
-    expect([balancer, generated]).not.toContain(undefined);
+    expect(balancer).toBeDefined();
+    expect(generated).toBeDefined();
     expect(others).toEqual(generateRun(without, 7));
   });
 

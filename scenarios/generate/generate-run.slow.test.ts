@@ -78,7 +78,8 @@ describe('generating a run from a scenario', () => {
 
   it('takes the number of nodes and the duration from the command line if it states them', () => {
     const generated = generateRun(chaos, 7, { nodes: 4, duration: MINUTE });
-    expect([generated.voters, generated.span.chaos]).toEqual([4, MINUTE]);
+    expect(generated.voters).toBe(4);
+    expect(generated.span.chaos).toEqual(MINUTE);
     expect(generated.plan.faults.every(({ at }) => at < MINUTE)).toBe(true);
   });
 
@@ -158,8 +159,11 @@ describe('generating a run from a scenario', () => {
     };
     for (let seed = 0; seed < 20; seed++) {
       const generated = generateRun(scenario, seed);
-      expect([generated.voters, generated.spares, generated.clients]).toEqual([4, 1, 2]);
-      expect([generated.options.maxAppendEntries, generated.options.reads]).toEqual([7, 'read-index']);
+      expect(generated.voters).toBe(4);
+      expect(generated.spares).toBe(1);
+      expect(generated.clients).toBe(2);
+      expect(generated.options.maxAppendEntries).toBe(7);
+      expect(generated.options.reads).toBe('read-index');
       expect(generated.profile.network).toMatchObject({ latency: [5, 9], loss: 0, order: 'fifo' });
       expect(new Set(faultsOf(generated).map(({ kind }) => kind))).toEqual(new Set(['pause']));
     }
@@ -185,7 +189,8 @@ describe('the set of nodes that may lose a disk', () => {
       if (sent.length > 0) dismissals += 1;
       expect(lost.length > 0 && sent.length > 0, `seed ${seed}`).toBe(false);
     }
-    expect([losses > 20, dismissals > 20]).toEqual([true, true]);
+    expect(losses).toBeGreaterThan(20);
+    expect(dismissals).toBeGreaterThan(20);
   });
 });
 

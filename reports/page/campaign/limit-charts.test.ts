@@ -11,11 +11,11 @@ function chart(limit: number | undefined, measures: object = { aMs: STATISTICS }
 }
 
 it('needs a limit and the statistics of samples', () => {
-  expect([chart(undefined), chart(1, {}), chart(1, { aMs: { n: 1, right: 1, share: 1 } })]).toEqual([
-    '',
-    '',
-    '',
-  ]);
+  expect({
+    withoutLimit: chart(undefined),
+    withoutStatistics: chart(1, {}),
+    withoutSamples: chart(1, { aMs: { n: 1, right: 1, share: 1 } }),
+  }).toEqual({ withoutLimit: '', withoutStatistics: '', withoutSamples: '' });
 });
 
 it.each([

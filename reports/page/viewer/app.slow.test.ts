@@ -83,7 +83,8 @@ describe('the viewer', () => {
     );
     await expect(page.outline('.headline, .states')).toMatchFileSnapshot('golden/passed.txt');
     expect(page.all('.explanation, .violation, .overview .end')).toEqual([]);
-    expect([await page.press('ArrowUp'), await page.press('ArrowDown')]).toEqual([false, false]);
+    expect(await page.press('ArrowUp')).toBe(false);
+    expect(await page.press('ArrowDown')).toBe(false);
   });
 
   it.each([
@@ -146,16 +147,15 @@ describe('the selection', () => {
       ['ArrowRight', 8],
       ['End', 15],
     ] as const;
-    for (const [key, event] of moves)
-      expect([key, await page.press(key), page.selected, page.location.hash]).toEqual([
-        key,
-        true,
-        event,
-        `#event=${event}`,
-      ]);
+    for (const [key, event] of moves) {
+      expect(await page.press(key), key).toBe(true);
+      expect(page.selected, key).toEqual(event);
+      expect(page.location.hash, key).toBe(`#event=${event}`);
+    }
     for (const modifier of ['ctrlKey', 'metaKey', 'altKey'])
       expect(await page.press('Home', { [modifier]: true })).toBe(false);
-    expect([await page.press('x'), page.selected]).toEqual([false, 15]);
+    expect(await page.press('x')).toBe(false);
+    expect(page.selected).toBe(15);
   });
 
   it('follows buttons and links', async () => {
@@ -185,7 +185,8 @@ describe('the selection', () => {
       [15, '→'],
     ]) {
       await page.navigate(`#event=${event}`);
-      expect([page.selected, ...page.texts('.details [disabled]')]).toEqual([event, disabled]);
+      expect(page.selected).toBe(event);
+      expect(page.texts('.details [disabled]')).toEqual([disabled]);
     }
   });
 
@@ -227,9 +228,11 @@ describe('the selection', () => {
 
   it('does not move in the original run by the event numbers of the shrunk one', async () => {
     const page = await Page.open(BOTH_RUNS, '#run=found&event=15');
-    expect([await page.press('ArrowUp'), page.selected]).toEqual([false, 15]);
+    expect(await page.press('ArrowUp')).toBe(false);
+    expect(page.selected).toBe(15);
     await page.navigate('#event=5');
-    expect([await page.press('ArrowUp'), page.selected]).toEqual([true, 3]);
+    expect(await page.press('ArrowUp')).toBe(true);
+    expect(page.selected).toBe(3);
   });
 
   it('cycles through the matches of a search, which disables the shortcuts until Escape', async () => {
@@ -243,17 +246,21 @@ describe('the selection', () => {
     expect(await search('nothing')).toEqual(['0']);
     await page.fire('form', 'submit');
     expect(await search('BOB  yes')).toEqual(['4']);
-    for (const expected of [
+    for (const [event, position] of [
       [14, '3 of 4'],
       [15, '4 of 4'],
       [6, '1 of 4'],
     ]) {
       await page.fire('form', 'submit');
-      expect([page.selected, ...page.texts('output')]).toEqual(expected);
+      expect(page.selected).toBe(event);
+      expect(page.texts('output')).toEqual([position]);
     }
-    for (const event of [15, 14, 7])
-      expect([await page.press('Enter', { shiftKey: true }), page.selected]).toEqual([true, event]);
-    expect([await page.press('Enter'), await page.press('Home', { shiftKey: true })]).toEqual([false, false]);
+    for (const event of [15, 14, 7]) {
+      expect(await page.press('Enter', { shiftKey: true })).toBe(true);
+      expect(page.selected).toEqual(event);
+    }
+    expect(await page.press('Enter')).toBe(false);
+    expect(await page.press('Home', { shiftKey: true })).toBe(false);
     await page.press('Escape');
     expect(await page.press('Home')).toBe(true);
   });

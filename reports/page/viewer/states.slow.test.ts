@@ -36,9 +36,11 @@ describe('the state tree', () => {
     await page.click('.key', 'name');
     expect(page.texts('.tree .steps span, .key[aria-pressed=true]')).toEqual(['name', 'name']);
     await page.click('[aria-label="Next change"]');
-    expect([page.selected, ...page.texts('.tree [disabled]')]).toEqual([3, '→']);
+    expect(page.selected).toBe(3);
+    expect(page.texts('.tree [disabled]')).toEqual(['→']);
     await page.click('[aria-label="Previous change"]');
-    expect([page.selected, ...page.texts('.tree [disabled]')]).toEqual([1, '←']);
+    expect(page.selected).toBe(1);
+    expect(page.texts('.tree [disabled]')).toEqual(['←']);
     await page.press('n');
     expect(page.selected).toBe(3);
   });
@@ -129,6 +131,7 @@ describe('the table of nodes', () => {
       tick(index, 'ann', { states: { ann: member(`role${index}`, 1) } }),
     );
     const page = await openRun(PASSED, record(events, FORMATTERS));
-    expect([page.outline('.nodes .dot'), page.texts('.legend li')[0]]).toEqual([dot, legend]);
+    expect(page.outline('.nodes .dot')).toEqual(dot);
+    expect(page.texts('.legend li')[0]).toEqual(legend);
   });
 });

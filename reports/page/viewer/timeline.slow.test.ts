@@ -60,10 +60,14 @@ describe('the canvas of the timeline', () => {
       await page.fire('canvas', 'click', { offsetX, offsetY });
       return page.selected;
     };
-    expect([await click(176, 92), await click(176, 48), await click(900, 92), await click(410, 4)]).toEqual([
-      6, 5, 5, 5,
-    ]);
-    expect([await click(1010, 70, -5), await click(1010, 70, 4)]).toEqual([5, 15]);
+    expect(await click(176, 92)).toBe(6);
+    expect(await click(176, 48)).toBe(5);
+    expect(await click(900, 92)).toBe(5);
+    expect(await click(410, 4)).toBe(5);
+    expect({ afterDrag: await click(1010, 70, -5), afterSmallMove: await click(1010, 70, 4) }).toEqual({
+      afterDrag: 5,
+      afterSmallMove: 15,
+    });
     await page.fire('canvas', 'pointermove', { buttons: 0, offsetX: 310, offsetY: 48 });
     expect(page.texts('.hovered')).toEqual(['0:00.300000 ann receives yes from bob']);
     await page.fire('canvas', 'pointerleave');
@@ -111,8 +115,10 @@ describe('the visible window', () => {
       ['canvas', 'wheel', { metaKey: true, offsetX: 200, deltaY: 300 * Math.log(0.4) }, [190, 396], true],
       ['.overview', 'pointerdown', { offsetX: 713 }, [600, 806], false],
       ['body', 'keydown', { key: 'Home' }, [-10, 196], true],
-    ] as const)
-      expect([await page.fire(target, type, fields), visible(page)], type).toEqual([isPrevented, expected]);
+    ] as const) {
+      expect(await page.fire(target, type, fields), type).toEqual(isPrevented);
+      expect(visible(page), type).toEqual(expected);
+    }
     expect(page.all('.lane-marks button, .fault-labels button')).toEqual([]);
   });
 });
@@ -208,6 +214,7 @@ describe('the annotations of the timeline', () => {
       { ...failedAt([2]), curve: [{ after: 1, runs: 4, failed: 4 }] },
       record([tick(1), tick(2)]),
     );
-    expect([page.selected, page.all('.curve')]).toEqual([2, []]);
+    expect(page.selected).toBe(2);
+    expect(page.all('.curve')).toEqual([]);
   });
 });
