@@ -222,6 +222,7 @@ export default defineConfig({
       excludeFiles: [...TESTS, 'examples/**', 'dev/**'],
       rules: { 'import/no-mutable-exports': 'error' },
     },
+    { files: TESTS, rules: { 'lockstep/named-results': 'error' } },
     { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
     ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
       files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],

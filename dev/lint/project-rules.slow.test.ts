@@ -227,6 +227,26 @@ describe.concurrent('in all files', () => {
     expect(await brokenRules('sim/planted.test.ts', code)).toEqual([]);
   });
 
+  test.each([
+    'expect([code, stderr]).toEqual([0, ""]);',
+    'expect([first(), ...others], "seed 1").toMatchObject(expected);',
+    'expect([crashes, pauses]).not.toContain(0);',
+  ])('%s has unnamed results', async (code) => {
+    expect(await brokenRules('sim/planted.test.ts', code)).toEqual(['lockstep/named-results']);
+  });
+
+  test.each([
+    'expect({ code, stderr }).toEqual({ code: 0, stderr: "" });',
+    'expect([parse(text)]).toEqual(parseAll(text));',
+    'expect([...before, ...after]).toEqual(whole);',
+    'expect([1, 2].map(double)).toEqual([2, 4]);',
+    'expect([0, 1]).toContain(code);',
+    'expect(sum([1, 2])).toBe(3);',
+    'sum([1, 2]);',
+  ])('%s has no unnamed results', async (code) => {
+    expect(await brokenRules('sim/planted.test.ts', code)).toEqual([]);
+  });
+
   test('a comment cannot switch a rule off', async () => {
     const code = '/* eslint-disable */\nexport const at = Date.now(); // eslint-disable-line';
     expect(await brokenRules('sim/planted.ts', code)).toContain('no-restricted-globals');
