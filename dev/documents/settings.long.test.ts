@@ -17,6 +17,6 @@ it('shows the table that the first command prints', { timeout: 600_000 }, async 
 });
 
 it.each(OTHERS)('answers its question with %s', { timeout: 600_000 }, async (line) => {
-  expect(await run(`${line} --seeds 1..2`)).toBe(0);
+  expect(await run(`${line.replace(/ --seeds \S+/, '')} --seeds 1..2`)).toBe(0);
   expect(sandbox.stdout).toContain('the objective is met in each of 2 seeds by');
 });
