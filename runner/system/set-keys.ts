@@ -1,8 +1,8 @@
 import { isMap, parseDocument } from 'yaml';
-import type { Document } from 'yaml';
+import type { Document, ParsedNode } from 'yaml';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import type { AnyForm, CommonScenario } from '../../sim/index.ts';
-import { CommandError } from '../host/command-error.ts';
+import { CommandError, messageOf } from '../host/command-error.ts';
 import { formatKeyValue } from '../backend/key-value.ts';
 import type { KeyValue } from '../backend/key-value.ts';
 
@@ -49,16 +49,30 @@ function overlap(a: string, b: string): boolean {
 }
 
 function setIn(document: Document, path: readonly string[], { key, value }: KeyValue): void {
-  const parsed = parseDocument(value, { prettyErrors: false });
-  const [error] = parsed.errors;
-  if (error !== undefined)
-    throw new CommandError('usage', `${key}=${value}: the value is not valid YAML (${error.message})`);
+  const node = nodeOf({ key, value });
   for (let length = 1; length < path.length; length += 1) {
     const parent = path.slice(0, length);
     if (document.hasIn(parent) && !isMap(document.getIn(parent)))
       throw new CommandError('usage', `${key}: ${parent.join('.')} has no keys inside it`);
   }
-  document.setIn(path, parsed.contents);
+  document.setIn(path, node);
+}
+
+/** Parses a value as YAML. */
+function nodeOf(given: KeyValue): ParsedNode {
+  const invalid = (why: string): CommandError =>
+    new CommandError('usage', `${formatKeyValue(given)}: the value is ${why}`);
+  const parsed = parseDocument(given.value, { prettyErrors: false });
+  const [error] = parsed.errors;
+  if (error !== undefined) throw invalid(`not valid YAML (${error.message})`);
+  if (parsed.contents === null) throw invalid('only a YAML comment: put it in quotes');
+  try {
+    // The parser accepts an alias without an anchor, but the printer does not.
+    parsed.toString();
+  } catch (cause) {
+    throw invalid(`not valid YAML (${messageOf(cause)})`);
+  }
+  return parsed.contents;
 }
 
 /** Returns the paths of all keys that a JSON schema names, apart from those inside lists. */

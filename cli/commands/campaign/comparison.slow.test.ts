@@ -127,6 +127,8 @@ describe('--vary', () => {
     ['--system ./queue.ts --vary system=a,b', 'system cannot be changed'],
     ['--system ./queue.ts --vary duration.a=1,2', 'duration has no keys inside it'],
     ['--system ./queue.ts --vary label=a,[b', 'not valid YAML'],
+    ['--system ./queue.ts --vary label=a,*b', 'label=*b: the value is not valid YAML'],
+    ['--system ./queue.ts --vary label=a,#b', 'label=#b: the value is only a YAML comment'],
     ['--system ./queue.ts --vary delay=1s,2s --objective waitMs.max=3', 'expected a duration'],
     ['--vary latency=1ms,2ms', 'ambiguous: write one of network.latency, disk.latency'],
     [
