@@ -1,7 +1,7 @@
 import { isMap, parseDocument } from 'yaml';
 import type { Document, ParsedNode } from 'yaml';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
-import type { AnyForm, CommonScenario } from '../../sim/index.ts';
+import type { AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { formatKeyValue } from '../backend/key-value.ts';
 import type { KeyValue } from '../backend/key-value.ts';
@@ -16,11 +16,12 @@ const MAX_LISTED = 6;
  * Returns the scenario as it would be read if its file had these values. A key is a path with dots, of which any
  * unambiguous end is enough: `base_timeout` stands for `cluster.config.controller.heartbeat.base_timeout`.
  *
- * @throws {CommandError} of kind `usage` if a key or a value is invalid
+ * @throws {CommandError} of kind `usage` if a key or a value is invalid, or if one of the `choices` would override it
  */
 export function withKeysSet(
   scenario: CommonScenario,
   values: readonly KeyValue[],
+  choices: ScenarioChoices,
   form: AnyForm,
 ): CommonScenario {
   const { editing } = form;
@@ -28,7 +29,12 @@ export function withKeysSet(
     throw new CommandError('usage', 'the scenarios of this system cannot be changed by key');
   const known = pathsIn(editing.schema());
   const document = parseDocument(editing.print(scenario));
+  // By path: the key or the option that has set it.
   const keys = new Map<string, string>();
+  if (choices.durationMicros !== null) keys.set('duration', '--duration');
+  if (choices.properties !== null) keys.set('properties', '--properties');
+  if (choices.nodes !== null && editing.optionKeys !== undefined)
+    keys.set(editing.optionKeys.nodes, '--nodes');
   for (const { key, value } of values) {
     const path = pathOf(key, known, editing.synonyms ?? {});
     const [, earlier] = [...keys].find(([other]) => overlap(path, other)) ?? [];

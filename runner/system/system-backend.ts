@@ -114,7 +114,7 @@ export function openSystem(
 ): OpenScenario {
   const form = formOf(loaded, host);
   const { keys } = changes;
-  const stated = keys === undefined ? original : withKeysSet(original ?? form.plainest, keys, form);
+  const stated = keys === undefined ? original : withKeysSet(original ?? form.plainest, keys, changes, form);
   const scenario = stated ?? form.plainest;
   const problem = form.complaintAbout(scenario, changes);
   if (problem !== null) throw new CommandError('usage', problem);

@@ -56,7 +56,12 @@ export function clusterForm(
   return {
     configuration: configurationFiles,
     plainest,
-    editing: { print: printScenario, schema: () => scenarioSchema.jsonSchema(), synonyms: SYNONYMS },
+    editing: {
+      print: printScenario,
+      schema: () => scenarioSchema.jsonSchema(),
+      synonyms: SYNONYMS,
+      optionKeys: { nodes: 'cluster.nodes', config: 'cluster.config' },
+    },
     read(file, text) {
       const parsed = parseScenario(file, text, vocabulary);
       return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };

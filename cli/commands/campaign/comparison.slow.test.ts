@@ -129,6 +129,9 @@ describe('--vary', () => {
     ['--system ./queue.ts --vary label=a,[b', 'not valid YAML'],
     ['--system ./queue.ts --vary label=a,*b', 'label=*b: the value is not valid YAML'],
     ['--system ./queue.ts --vary label=a,#b', 'label=#b: the value is only a YAML comment'],
+    ['--system ./queue.ts --vary duration=1s,2s --duration 3s', 'duration is set twice, also as --duration'],
+    ['--system ./queue.ts --set properties=all --properties timed', 'also as --properties'],
+    ['--scenario calm --vary nodes=3,5 --nodes 3', 'nodes is set twice, also as --nodes'],
     ['--system ./queue.ts --vary delay=1s,2s --objective waitMs.max=3', 'expected a duration'],
     ['--vary latency=1ms,2ms', 'ambiguous: write one of network.latency, disk.latency'],
     [

@@ -92,6 +92,8 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     schema(): object;
     /** The keys that a file can spell in two ways: by the path of the other spelling, the path that is printed. */
     readonly synonyms?: Readonly<Record<string, string>>;
+    /** The paths of the keys that `--nodes` and `--config` stand for, if the system accepts these options. */
+    readonly optionKeys?: { readonly nodes: string; readonly config: string };
   };
   /** The handling of the nodes' configuration files, if the system has any. */
   readonly configuration?: NodeConfiguration<S>;
