@@ -12,6 +12,7 @@ import { expectUneditedHeader } from './run/replayed-run.ts';
 import { traceInSlices } from './replay/trace-file.ts';
 import { isTestConfiguration, testOnlyError } from './replay/trace-of-test.ts';
 import { defaultScenario } from './system/default-scenario.ts';
+import { changesKey } from './system/set-keys.ts';
 import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
@@ -39,7 +40,7 @@ export function createBackend(host: Host): SimulationBackend {
       const { scenario, notes, ...named } = isDefault
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
-      const { config, keys } = changes;
+      const { config, keys = [] } = changes;
       const { value, ignored = [] } =
         config === null
           ? { value: scenario }
@@ -47,11 +48,13 @@ export function createBackend(host: Host): SimulationBackend {
               configuration.applied(scenario, ...file),
             );
       const opened = openSystem({ loaded, scenario: value, ...named }, changes, host);
-      // A scenario's required properties apply only to its own settings. Others may, for example, promise no bound.
-      const hasOtherSettings = keys !== undefined || (isDefault && config !== null);
-      const required = hasOtherSettings
-        ? [...new Set([...(changes.properties ?? []), ...opened.required.filter(isObjectiveId)])]
-        : opened.required;
+      // A scenario's required properties apply only to its own configuration. Another may, for example, promise no bound.
+      const isReconfigured =
+        changesKey(keys, form.editing?.optionKeys?.config, form) || (isDefault && config !== null);
+      const required =
+        isReconfigured && !changesKey(keys, 'exercise', form)
+          ? [...new Set([...(changes.properties ?? []), ...opened.required.filter(isObjectiveId)])]
+          : opened.required;
       return { ...opened, required, notes: [...notes, ...notesOf(config ?? '', ignored)] };
     },
     checkConfiguration(path) {

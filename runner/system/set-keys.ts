@@ -49,6 +49,17 @@ export function withKeysSet(
   throw new CommandError('usage', `${values.map(formatKeyValue).join(', ')}: ${first}`, { notes: others });
 }
 
+/** Whether one of the values changes the key with this path. The values must be valid for {@link withKeysSet}. */
+export function changesKey(
+  values: readonly KeyValue[],
+  path: string | undefined,
+  { editing }: AnyForm,
+): boolean {
+  if (values.length === 0 || path === undefined || editing === undefined) return false;
+  const known = pathsIn(editing.schema());
+  return values.some(({ key }) => overlap(pathOf(key, known, editing.synonyms ?? {}), path));
+}
+
 /** Whether two paths are the same, or one is inside the other. */
 function overlap(a: string, b: string): boolean {
   return `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);

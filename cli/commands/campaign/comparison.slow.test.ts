@@ -5,6 +5,7 @@ import type { CampaignDocument } from '../../../reports/json/campaign-document.t
 import type { ComparisonDocument } from '../../../reports/json/comparison-document.ts';
 import type { RunDocument } from '../../../reports/json/run-document.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
+import { keysOf } from '../../options/key-values.ts';
 import { QUEUE_SYSTEM } from '../../testing/queue-system.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 
@@ -161,6 +162,28 @@ describe('a key that an option sets in the cluster', () => {
     ['inter', '3s', { balancer: { inter: 3_000_000 } }],
   ])('has its value in every seed of the default scenario: %s', (key, value, settings) => {
     for (const input of generated('chaos', key, value)) expect(input).toMatchObject(settings);
+  });
+
+  describe("the scenario's required properties", () => {
+    const requiredWith = (...texts: string[]) => {
+      const changes = { nodes: null, durationMicros: null, config: null, properties: null };
+      return createBackend(sandbox.host()).open('status-convergence', {
+        ...changes,
+        ...keysOf({ set: texts }),
+      }).required;
+    };
+
+    it.each(['duration=1ms', 'objectives.outage=1m'])('stay required with %s', (text) => {
+      expect(requiredWith(text)).toEqual(expect.arrayContaining([...requiredWith()]));
+    });
+
+    it('are waived for another configuration, but not its objectives', () => {
+      expect(requiredWith('base_timeout=9s', 'objectives.outage=1m')).toEqual(['objective-outage']);
+    });
+
+    it('are those that an option lists, with any configuration', () => {
+      expect(requiredWith('base_timeout=9s', 'exercise=[active-sync]')).toEqual(['active-sync']);
+    });
   });
 
   it('overrides a configuration file, and keeps its other keys', () => {
