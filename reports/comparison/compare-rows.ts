@@ -17,7 +17,19 @@ export function compareRows(
   const objectives = [...new Set(ids.filter(isObjectiveId))];
   const columns = columnsOf(tallies, objectives);
   const rows = tallies.map((tally) => tally.row(columns));
-  return { ...known, verdict: verdictOf(rows, isCutShort), objectives, columns, rows };
+  const keysWithoutEffect = isCutShort ? [] : known.keys.filter((_, at) => hasNoEffect(rows, at));
+  return { ...known, keysWithoutEffect, verdict: verdictOf(rows, isCutShort), objectives, columns, rows };
+}
+
+/** Whether a key has several values, and the rows that differ only in that key all have the same results. */
+function hasNoEffect(rows: readonly ComparisonRow[], key: number): boolean {
+  const distinct = (part: (row: ComparisonRow) => unknown): number =>
+    new Set(rows.map((row) => JSON.stringify([row.values.toSpliced(key, 1), part(row)]))).size;
+  const groups = distinct(() => null);
+  return (
+    groups < rows.length &&
+    distinct(({ hash, measures, verdict, missed }) => [hash, measures, verdict, missed]) === groups
+  );
 }
 
 function verdictOf(rows: readonly ComparisonRow[], isCutShort: boolean): Comparison['verdict'] {

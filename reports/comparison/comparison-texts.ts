@@ -69,6 +69,11 @@ export function formatObjective(column: ComparedMeasure, limit: number | undefin
   return `${column.statistic} ${isLowerLimit(column.statistic) ? '≥' : '≤'} ${formatStatistic(column, limit)}`;
 }
 
+/** Returns a warning for each key that has made no difference. */
+export function formatKeysWithoutEffect({ keysWithoutEffect }: Comparison): readonly string[] {
+  return keysWithoutEffect.map((key) => `all values of ${key} gave the same runs`);
+}
+
 /** Names the values that meet all objectives, and the number of seeds that show it. Returns its parts, or none without objectives. */
 export function formatAnswer(comparison: Comparison): readonly string[] {
   const { objectives, keys, rows } = comparison;

@@ -7,6 +7,8 @@ export interface Comparison {
   readonly scenario: string;
   /** The varied keys, as the user wrote them. */
   readonly keys: readonly string[];
+  /** Those of the keys whose values all gave the same runs, measures and verdicts. */
+  readonly keysWithoutEffect: readonly string[];
   readonly seeds: { readonly from: number; readonly to: number };
   /**
    * `violated`: a property other than an objective was violated. `missed`: no row meets the objectives, and some row

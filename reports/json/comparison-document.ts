@@ -12,7 +12,7 @@ type Values = Readonly<Record<string, string>>;
 /** The `--json` output of `--vary`. */
 export interface ComparisonDocument extends Pick<
   Comparison,
-  'scenario' | 'keys' | 'seeds' | 'verdict' | 'objectives' | 'page'
+  'scenario' | 'keys' | 'keysWithoutEffect' | 'seeds' | 'verdict' | 'objectives' | 'page'
 > {
   readonly schema: 1;
   /** The values that have met all objectives in all their runs. Absent if there are no objectives. */
@@ -41,13 +41,14 @@ interface RowDocument extends Pick<ComparisonRow, 'verdict' | 'runs' | 'missed' 
 
 /** Converts a comparison to its `--json` output. */
 export function comparisonDocument(comparison: Comparison): ComparisonDocument {
-  const { scenario, keys, seeds, verdict, objectives, page } = comparison;
+  const { scenario, keys, keysWithoutEffect, seeds, verdict, objectives, page } = comparison;
   const rows = comparison.rows.map((row) => rowDocument(row, comparison));
   const meeting = rows.filter((row) => row.verdict === 'passed').map(({ values }) => values);
   return {
     schema: 1,
     scenario,
     keys,
+    keysWithoutEffect,
     seeds,
     verdict,
     objectives,

@@ -7,6 +7,7 @@ import {
   commonLimit,
   formatAnswer,
   formatCell,
+  formatKeysWithoutEffect,
   formatObjective,
   formatRowVerdict,
   formatSubject,
@@ -54,6 +55,10 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
     ...summaryFacts(
       [
         ['answer', formatAnswer(comparison).flatMap(listLines)],
+        [
+          'no effect',
+          formatKeysWithoutEffect(comparison).flatMap((text) => wrapHanging(text, SUMMARY_WIDTH)),
+        ],
         ['violated', withVerdict('violated').flatMap((row) => failureLines(comparison, row))],
         [
           'missed',

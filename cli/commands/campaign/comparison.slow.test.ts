@@ -89,6 +89,13 @@ describe('--vary', () => {
     expect(printed<CampaignDocument>()).toMatchObject({ hash, measures });
   });
 
+  it('names a key whose values all give the same runs', async () => {
+    await vary('--vary delay=1s,2s --vary label=a,b --vary workers=1 --json');
+    expect(printed().keysWithoutEffect).toEqual(['label']);
+    await vary('--vary label=a,b');
+    expect(sandbox.stdout).toMatch(/no effect +all values of label gave the same runs/);
+  });
+
   it('prints a command that repeats a failed run', async () => {
     await vary('--vary delay=1s,2s --objective waitMs.max=1.5s --json');
     const command = printed().rows[1]?.failure?.command ?? '';

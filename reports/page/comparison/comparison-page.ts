@@ -6,6 +6,7 @@ import {
   commonLimit,
   formatAnswer,
   formatCell,
+  formatKeysWithoutEffect,
   formatObjective,
   formatRowVerdict,
   formatSubject,
@@ -51,6 +52,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     `<p class="about"><strong class="${STATUS_OF[verdict]}">${STATUS_MARKS[STATUS_OF[verdict]]} ${capitalize(verdict)}</strong></p>`,
     `<h1>${escapeHtml(formatSubject(comparison))}</h1>`,
     ...(answer === '' ? [] : [`<p class="answer">${escapeHtml(answer)}</p>`]),
+    ...formatKeysWithoutEffect(comparison).map((text) => `<p>${escapeHtml(capitalize(text))}.</p>`),
     '<section class="charts">',
     ...columns.flatMap((_, at) =>
       isWorthCharting(comparison, at) ? measureChart(comparison, at, linkOf) : [],
