@@ -6,7 +6,10 @@ import type { ControllerTypes } from '../controller/controller-types.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import { EffectRecorder } from './effect-recorder.ts';
 import type { NumberedStep } from './read-recording.ts';
-import type { RecordedStart, RecordedStep } from './recorded-step.ts';
+import type { RecordedEffect, RecordedStart, RecordedStep } from './recorded-step.ts';
+
+/** The kinds of messages and responses that name no cluster in the recordings of earlier releases. */
+const WITH_OPTIONAL_CLUSTER: readonly unknown[] = ['join-ask', 'operate-ask', 'session'];
 
 /** The first effect in which a replayed step differs from its recording. */
 export interface StepDifference {
@@ -43,7 +46,8 @@ export class RecordingReplay {
       threw = String(error);
     }
     const recorded = outcomeOf(step.did, step.threw);
-    const replayed = outcomeOf(this.effects.take(), threw);
+    const effects = this.effects.take().map((effect, at) => inRecordedForm(effect, step.did[at]));
+    const replayed = outcomeOf(effects, threw);
     const at = recorded.findIndex((each, position) => each !== replayed[position]);
     if (at < 0 && recorded.length === replayed.length) return null;
     const first = at < 0 ? recorded.length : at;
@@ -75,6 +79,17 @@ function inputOf({ receive, timer, request }: RecordedStep): Input<ControllerTyp
   if (request !== undefined)
     return { kind: 'request', id: request.id, body: request.body as ControllerTypes['Request'] };
   return { kind: 'timer', timer: timer ?? 0 };
+}
+
+/** Removes an optional cluster from a replayed effect, if the recorded effect has none. */
+function inRecordedForm(effect: RecordedEffect, recorded: RecordedEffect | undefined): unknown {
+  const key = 'send' in effect ? 'message' : 'body';
+  const payloadOf = (each: unknown): { readonly kind?: unknown; readonly cluster?: unknown } | undefined =>
+    (each as Readonly<Record<string, object | undefined>> | undefined)?.[key];
+  const payload = payloadOf(effect);
+  if (!WITH_OPTIONAL_CLUSTER.includes(payload?.kind) || payloadOf(recorded)?.cluster !== undefined)
+    return effect;
+  return { ...effect, [key]: { ...payload, cluster: undefined } };
 }
 
 /** Returns a step's effects, and the error that it threw if any, each as JSON. */
