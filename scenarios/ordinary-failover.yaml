@@ -8,9 +8,10 @@ network: { latency: 50ms..200ms }
 balancer: { profile: standard, check: http }
 workload: { clients: 0 }
 duration: 3m
-recovery: 0s
+# leader-returns is decided only after a long time without a change.
+recovery: 2m
 faults:
   - { at: 30s, crash: '@leader', for: 35s }
   - { at: 80s, crash: '@leader', for: 35s }
   - { at: 130s, crash: '@leader', for: 35s }
-exercise: [one-leader-per-term, leader-returns, balancer-follows, balancer-counts]
+exercise: [one-leader-per-term, leader-returns, endpoint-exact, balancer-counts]
