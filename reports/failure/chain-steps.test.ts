@@ -172,26 +172,22 @@ it.each([
   expect(steps.map(({ words }) => words)).toEqual([...first, 'writes for b (ping); wins']);
 });
 
-it.each([false, true])(
-  'weighs evidence above needed steps, and those above actions (shrunk: %s)',
-  (isShrunk) => {
-    const weighted: [Draft, number][] = [
-      [ack(), 2],
-      [timer('a', { of: 'other' }), 0],
-      [timer('a', { of: 'other' }, { of: 'last' }), 2],
-      [{ e: 'request', node: 'a', from: null }, isShrunk ? 2 : 0],
-      [{ e: 'recovery' }, 2],
-      [timer('a', { note: 'wins' }), 1],
-      [timer('a', { reads: ['f', 'h'] }), 1],
-      [timer('a', WRITES), 3],
-      [timer('b', WRITES), 1],
-      [timer('a', { reads: ['f'] }), 0],
-      [timer('a', WAITED, { did: 'fails', reads: ['f', 'h'] }), 3],
-    ];
-    const steps = stepsBeforeTimer(
-      weighted.map(([draft]) => draft),
-      { isShrunk, witnesses: [{ event: 0, change: null }] },
-    );
-    expect(steps.map(weightOf)).toEqual(weighted.map(([, weight]) => weight));
-  },
-);
+it('weighs evidence above needed steps, and those above actions', () => {
+  const weighted: [Draft, number][] = [
+    [ack(), 2],
+    [timer('a', { of: 'other' }), 0],
+    [timer('a', { of: 'other' }, { of: 'last' }), 2],
+    [{ e: 'recovery' }, 2],
+    [timer('a', { note: 'wins' }), 1],
+    [timer('a', { reads: ['f', 'h'] }), 1],
+    [timer('a', WRITES), 3],
+    [timer('b', WRITES), 1],
+    [timer('a', { reads: ['f'] }), 0],
+    [timer('a', WAITED, { did: 'fails', reads: ['f', 'h'] }), 3],
+  ];
+  const steps = stepsBeforeTimer(
+    weighted.map(([draft]) => draft),
+    { witnesses: [{ event: 0, change: null }] },
+  );
+  expect(steps.map(weightOf)).toEqual(weighted.map(([, weight]) => weight));
+});

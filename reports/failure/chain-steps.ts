@@ -11,7 +11,6 @@ import {
   effectsOf,
   isNote,
   hasNote,
-  isFromPlan,
   lostBy,
   nodeOf,
   senderOf,
@@ -28,6 +27,8 @@ export interface ChainStep {
   /** The node that took the step, or null for a fault. */
   readonly node: string | null;
   readonly words: string;
+  /** Set if the step stands for items of the plan: what they are, without their outcome. No report omits it. */
+  readonly planned?: string;
   /** Set if the violation is known to depend on this step. A shortened chain omits other steps first. */
   readonly isNeeded?: true;
   /**
@@ -57,6 +58,8 @@ export interface CodeLine {
   /** A path from the current directory. */
   readonly file: string;
   readonly line: number;
+  /** The function that contains the line. Absent if it is anonymous. */
+  readonly inFunction?: string;
   /** What the line did, such as `sends vote`. */
   readonly action: string;
 }
@@ -65,13 +68,16 @@ export interface CodeLine {
 export interface NodeFieldList {
   readonly node: string;
   readonly fields: StateFields;
+  /** Settings and routine fields, which a summary omits if it is short of room. */
+  readonly details: StateFields;
 }
 
-/**
- * Returns a step's priority from 0 to 3. A shortened chain omits the steps with the lowest priority first.
- */
+/** The highest priority of a step. */
+export const EVIDENCE = 3;
+
+/** Returns a step's priority, from 0. A shortened chain omits the steps with the lowest priority first. */
 export function weightOf({ node, isNeeded, isEvidence, isAction }: ChainStep): number {
-  if (isEvidence === true) return 3;
+  if (isEvidence === true) return EVIDENCE;
   if (node === null || isNeeded === true) return 2;
   return isAction === true ? 1 : 0;
 }
@@ -85,8 +91,6 @@ interface ChainContext {
    * the events in `witnesses`.
    */
   readonly changeOf?: ((event: number) => string | null) | undefined;
-  /** Whether the plan was shrunk, so that the violation needs all its faults and requests. */
-  readonly isShrunk?: boolean;
   /**
    * Returns the message or request that a node is handling when its code resumes after a wait, or null if
    * there is none.
@@ -106,7 +110,7 @@ const LATE_MICROS = 1_000_000;
 export function chainSteps(
   events: readonly TraceEvent[],
   vocabulary: Vocabulary,
-  { witnesses = [], changeOf, isShrunk = changeOf !== undefined, servedBy = () => null }: ChainContext = {},
+  { witnesses = [], changeOf, servedBy = () => null }: ChainContext = {},
 ): readonly ChainStep[] {
   const whole = withoutIdleReads(events);
   const changes = new Map(witnesses.map(({ event, change }) => [event, change]));
@@ -150,9 +154,7 @@ export function chainSteps(
           at: ended.t,
           node: nodeOf(ended),
           words: description.join('; '),
-          ...(changes.has(ended.n) || isOfEnd(ended) || (isShrunk && isFromPlan(ended))
-            ? { isNeeded: true }
-            : {}),
+          ...(changes.has(ended.n) || isOfEnd(ended) ? { isNeeded: true } : {}),
           ...(failure.includes(ended) ? { isEvidence: true } : {}),
           ...(isSignificant(ended, change, after, changeOf !== undefined) ? { isAction: true } : {}),
         });
@@ -181,8 +183,8 @@ function lastFailure(chain: readonly TraceEvent[], vocabulary: Vocabulary): read
 }
 
 /**
- * Whether a step adds information that other steps do not. If the chain has all needed steps (`isWhole`), a
- * step is significant if it changed state and no later step shows the receipt of its message.
+ * Whether a step adds information that other steps do not, as a note does. If the chain has all needed steps
+ * (`isWhole`), a step is significant if it changed state and no later step shows the receipt of its message.
  */
 function isSignificant(
   event: TraceEvent,
@@ -190,8 +192,9 @@ function isSignificant(
   after: readonly TraceEvent[],
   isWhole: boolean,
 ): boolean {
-  if (!isWhole) return hasNote(event) || isContested(event, after);
-  return (hasNote(event) || change !== null) && !after.some((later) => sentTo([later], event).length > 0);
+  if (hasNote(event)) return true;
+  if (!isWhole) return isContested(event, after);
+  return change !== null && !after.some((later) => sentTo([later], event).length > 0);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { nodesOfFault } from '../../sim/index.ts';
 import type { TraceEvent, Violation } from '../../sim/index.ts';
 import type { FinalNodeState } from '../run/final-node-state.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
@@ -11,17 +12,17 @@ import { duplicateOf, withFirstCopies } from './duplicates.ts';
 import { withinSubsystem } from './node-steps.ts';
 import { subsystemChain } from './subsystem-chain.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
-import { remainingPlanEvents, remainingPlanSteps } from './remaining-plan.ts';
+import { MAX_PLAN_STEPS, withPlan } from './plan-steps.ts';
 import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
-import { withFiredFaults } from './fired-faults.ts';
+import { injectedFaults } from './injected-faults.ts';
 
 /** The events, faults and states that explain a violation. */
 export interface FailureContext {
   /** The nodes that the violation names. Empty if it concerns all nodes. */
   readonly nodes: readonly string[];
   /**
-   * The shortest causal chain from a fault to the violation, oldest first. For a shrunk run, it also has the
-   * plan's remaining faults and requests.
+   * The shortest causal chain from a fault to the violation, oldest first. For a shrunk or short plan, it also
+   * has every fault and request.
    */
   readonly chain: readonly ChainStep[];
   /** The last events that matter, oldest first. */
@@ -77,6 +78,7 @@ export interface ViolationAnalysis {
 /** The maximum number of last events that a failure report lists. `FAULTS_SHOWN` is that of faults. */
 const EVENTS_SHOWN = 16;
 const FAULTS_SHOWN = 6;
+const FAULTS_NEAR = 3;
 /**
  * The number of events just before a violation that a report shows even if they are routine, because one of
  * them is the cause.
@@ -86,10 +88,11 @@ const LAST_SHOWN = 5;
 /** The number of latest events that are kept in memory. Earlier ones rarely explain anything. */
 const EVENTS_KEPT = 20_000;
 
-/** Collects the latest events and all faults of a run, in order to explain its violation. */
+/** Collects the latest events and all faults and requests of a run, in order to explain its violation. */
 export class FailureTimeline {
   private readonly vocabulary: Vocabulary;
   private readonly faults: TraceEvent[] = [];
+  private readonly planned: TraceEvent[] = [];
   private events: TraceEvent[] = [];
 
   constructor(vocabulary: Vocabulary) {
@@ -99,6 +102,7 @@ export class FailureTimeline {
   /** Records the next event of the run. */
   add(event: TraceEvent): void {
     if (event.e === 'fault' || event.e === 'recovery') this.faults.push(event);
+    if (isFromPlan(event)) this.planned.push(event);
     this.events.push(event);
     if (this.events.length >= 2 * EVENTS_KEPT) this.events = this.events.slice(-EVENTS_KEPT);
   }
@@ -109,7 +113,7 @@ export class FailureTimeline {
     nodeStates: readonly FinalNodeState[],
     known: ViolationAnalysis = {},
   ): FailureContext {
-    const { next = null, states = null } = known;
+    const { isShrunk = false, next = null, states = null } = known;
     const nodes = nodesOf(violation);
     const all = this.keptEvents();
     const deadline = all.findLast(({ e }) => e === 'deadline');
@@ -125,9 +129,17 @@ export class FailureTimeline {
             ending,
             witnesses: known.witnesses?.map(({ event }) => event) ?? [],
           });
+    const isWhole = isShrunk || this.planned.length <= MAX_PLAN_STEPS;
+    const steps = withPlan(
+      chain,
+      isWhole ? this.planned : faultsNear(chain, events),
+      events,
+      this.vocabulary,
+    );
     return {
       nodes,
-      chain,
+      // The violation may not need the faults of a long plan, so a summary can omit them.
+      chain: inOrder(isWhole ? steps : steps.map(({ planned: _, ...step }) => step)),
       events: this.lastEvents(nodes),
       faults: this.faults.slice(-FAULTS_SHOWN).map((event) => describeEvent(event, this.vocabulary)),
       faultCount: this.faults.length,
@@ -149,26 +161,22 @@ export class FailureTimeline {
       states === null ? whole : withinSubsystem(whole, states.subsystem, decisive),
       events,
     );
-    const left = isShrunk || states?.subsystem.state !== undefined ? remainingPlanEvents(events, chain) : [];
     const causes = new Causes(events, events.length - 1);
     const { isAnswer, isRoutine } = this.vocabulary;
     const isNotRequest = (message: unknown): boolean =>
       isAnswer?.(message) === true || isRoutine?.(message) === true;
     const servedBy = ({ n }: TraceEvent): TraceEvent | null => causes.servedBy(n, isNotRequest);
-    const allSteps = [
+    return [
       ...chainSteps(chain, this.vocabulary, {
         witnesses,
         changeOf: steps?.changeOf,
-        isShrunk: isShrunk || steps !== null,
         servedBy,
       }).map((step): ChainStep =>
         violation.evidence?.includes(step.n) === true ? { ...step, isEvidence: true } : step,
       ),
-      ...remainingPlanSteps(left, { events, chain, nodes: nodesOf(violation) }, this.vocabulary),
       ...lostSteps(losses, events, this.vocabulary),
       ...notedFaults(chain, isShrunk ? events : [], this.vocabulary),
-    ];
-    return withFiredFaults(allSteps, events).toSorted((a, b) => a.n - b.n);
+    ].sort((a, b) => a.n - b.n);
   }
 
   private deadlineStep(event: TraceEvent): ChainStep {
@@ -197,6 +205,26 @@ export class FailureTimeline {
     }
     return chosen.reverse();
   }
+}
+
+/**
+ * Selects the faults of a long plan that was not shrunk: those of the chain, and, if the chain follows a state and not
+ * the messages, the latest ones at its nodes.
+ */
+function faultsNear(chain: readonly ChainStep[], events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const nodes = chain.at(-1)?.states === undefined ? [] : chain.map(({ node }) => node);
+  const faults = injectedFaults(events);
+  const near = faults.filter(({ fault }) => nodesOfFault(fault).some((node) => nodes.includes(node)));
+  const own = faults.filter(({ at }) => chain.some(({ n }) => n === events[at]?.n));
+  return [...new Set([...own, ...near.slice(-FAULTS_NEAR)])].flatMap(({ at }) => events[at] ?? []);
+}
+
+/** Sorts a chain by event, and leaves the states of the nodes on its last step. */
+function inOrder(chain: readonly ChainStep[]): readonly ChainStep[] {
+  const states = chain.find((step) => step.states !== undefined)?.states;
+  return chain
+    .toSorted((a, b) => a.n - b.n)
+    .map(({ states: _, ...step }, at) => (states && at === chain.length - 1 ? { ...step, states } : step));
 }
 
 function nodesOf({ node, others }: Violation): readonly string[] {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { formatFired } from '../../sim/format/text/fault.ts';
-import type { ArmableFault } from '../../sim/index.ts';
+import type { ArmableFault, TraceEvent } from '../../sim/index.ts';
 import { inject, timer, traceOf } from '../testing/trace-events.ts';
-import { withFiredFaults } from './fired-faults.ts';
+import { firingOf } from './fired-faults.ts';
 
 const when = { on: 'send', n: 1, message: 'data' } as const;
 const CRASH = { kind: 'crash', node: 'a' } as const;
@@ -17,7 +17,7 @@ it.each<[ArmableFault, number | null]>([
   [{ ...CRASH, when: { ...when, message: 'vote' } }, null],
   [{ kind: 'isolate', node: 'a', when }, null],
   [CRASH, null],
-])('moves the step of %j to event %s', (fault, n) => {
+])('finds that %j fires in event %s', (fault, n) => {
   const events = traceOf([
     inject({ kind: 'heal', target: 'all' }),
     timer('a', { down: 'a' }),
@@ -27,10 +27,7 @@ it.each<[ArmableFault, number | null]>([
     { ...timer('a'), timer: 'SIGTERM' },
     timer('a', { note: 'x' }, { fired: AT_COMMIT }),
   ]);
-  const armed = { n: 2, at: 2, node: null, words: 'armed' };
-  const ofNode = { ...armed, node: 'a' };
-  expect(withFiredFaults([armed, ofNode], events)).toEqual([
-    n === null ? armed : { n, at: n, node: null, words: formatFired(fault) },
-    ofNode,
-  ]);
+  expect(firingOf(events[2] as TraceEvent, events)).toEqual(
+    n === null ? undefined : { n, at: n, words: formatFired(fault) },
+  );
 });

@@ -5,22 +5,15 @@ import type { ArmableFault, Fault, TraceEvent } from '../../sim/index.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { effectsOf } from './trace-fields.ts';
 
-/**
- * Moves the step of each armed fault to the time at which the fault fired, which can be long after it was
- * armed.
- */
-export function withFiredFaults(
-  steps: readonly ChainStep[],
+/** Returns when and how the fault of an event fired, if it was armed. That can be long after the event. */
+export function firingOf(
+  armed: TraceEvent,
   events: readonly TraceEvent[],
-): readonly ChainStep[] {
-  return steps.map((step) => {
-    const armed = step.node === null ? events.find(({ n, e }) => n === step.n && e === 'fault') : undefined;
-    const fault = armed?.['fault'] as Fault | undefined;
-    if (fault === undefined || !('when' in fault) || fault.when === undefined) return step;
-    const fired = events.find((event) => event.n > step.n && fires(fault, event));
-
-    return fired === undefined ? step : { ...step, n: fired.n, at: fired.t, words: formatFired(fault) };
-  });
+): Pick<ChainStep, 'n' | 'at' | 'words'> | undefined {
+  const fault = armed['fault'] as Fault;
+  if (!('when' in fault) || fault.when === undefined) return undefined;
+  const fired = events.find((event) => event.n > armed.n && fires(fault, event));
+  return fired && { n: fired.n, at: fired.t, words: formatFired(fault) };
 }
 
 /**

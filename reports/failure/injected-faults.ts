@@ -1,6 +1,6 @@
 import { effectOf, endsConnection, stoppedNode } from '../../sim/index.ts';
 import type { Fault, LinkCondition, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
-import { effectsOf } from './trace-fields.ts';
+import { effectsOf, lostBy, nodeOf, senderOf } from './trace-fields.ts';
 
 /** A fault of the plan that took effect, with the period in which it was active. */
 export interface InjectedFault {
@@ -19,6 +19,46 @@ export function injectedFaults(events: readonly TraceEvent[]): readonly Injected
     const lasting = endsConnection(fault) ? 0 : 'for' in fault ? (fault.for ?? Infinity) : Infinity;
     return [{ at, fault, from: event.t, until: event.t + lasting }];
   });
+}
+
+/** A message that never arrived. A trace has its content only if it was lost when it was sent. */
+interface LostMessage {
+  readonly from: string;
+  readonly message?: unknown;
+}
+
+/**
+ * Returns the messages that each fault's event has made disappear. Of overlapping faults, the latest counts. It omits
+ * armed faults, whose period is not known, and those after which the list has a gap.
+ */
+export function messagesLostTo(
+  events: readonly TraceEvent[],
+): ReadonlyMap<TraceEvent, readonly LostMessage[]> {
+  const offset = (events.at(-1)?.n ?? 0) - events.length + 1;
+  const faults = injectedFaults(events).map((each) => ({ ...each, lost: [] as LostMessage[] }));
+  for (const [at, event] of events.entries()) {
+    const [node, from] = [nodeOf(event) ?? '', event.e === 'drop' ? senderOf(event) : null];
+    const sent = lostBy(event).map(({ send, message, fate }) => ({
+      from: node,
+      to: String(send),
+      message,
+      fate,
+    }));
+    for (const each of from === null ? sent : [{ from, to: node, fate: event['why'] }]) {
+      const isCause = ({ at: position, fault, until }: InjectedFault): boolean => {
+        if (position > at || until < event.t) return false;
+        const { cut, loss } = conditionOf(fault, each.from, each.to);
+        return each.fate === 'down'
+          ? stops(fault, node)
+          : each.fate === 'cut'
+            ? cut === true
+            : loss !== undefined;
+      };
+      faults.findLast(isCause)?.lost.push(each);
+    }
+  }
+  const known = faults.filter(({ at, fault }) => events[at]?.n === at + offset && !('when' in fault));
+  return new Map(known.map(({ at, lost }) => [events[at] as TraceEvent, lost]));
 }
 
 /** Whether the fault stops a node. */

@@ -127,8 +127,8 @@ describe('the chain within a subsystem', () => {
       undefined,
       undefined,
       [
-        { node: 'a', fields: { term: '2', heard: 'never' } },
-        { node: 'b', fields: { term: '2', heard: '0:02.000' } },
+        { node: 'a', fields: { term: '2' }, details: { heard: 'never' } },
+        { node: 'b', fields: { term: '2' }, details: { heard: '0:02.000' } },
       ],
     ]);
   });

@@ -114,7 +114,7 @@ function statesAtViolation(
 ): readonly NodeFieldList[] {
   const listed = nodes.flatMap((node) => {
     const latest = states.latest(node);
-    return latest === undefined ? [] : [{ node, fields: { ...latest.state, ...latest.details } }];
+    return latest === undefined ? [] : [{ node, fields: latest.state, details: latest.details }];
   });
   return listed.slice(0, others.length > 1 ? MAX_NODES : MAX_NODES - 1);
 }

@@ -75,9 +75,9 @@ export function senderOf(event: TraceEvent): string | null {
   return textOf(event, 'from');
 }
 
-/** Whether an event is a fault or a request that comes from the plan. */
+/** Whether an event is a fault or a request that comes from the plan, even one that was dropped or skipped. */
 export function isFromPlan(event: TraceEvent): boolean {
-  return event.e === 'fault' || (event.e === 'request' && event['from'] === null);
+  return event.e === 'fault' || event.e === 'skipped' || event['from'] === null;
 }
 
 /** Whether an effect is a note that a process logged, or a change of its state's label. */

@@ -2,7 +2,8 @@ import { count, formatCount, duration, formatApproximate } from '../../sim/forma
 import type { Bound, BoundName, SearchBounds } from '../../sim/index.ts';
 import { chainLines } from '../terminal/chain-lines.ts';
 import { formatHeading, wrapped } from '../terminal/columns.ts';
-import { replayOf, optionalLine, violationLines } from '../terminal/failure-summary.ts';
+import { replayOf, optionalLine } from '../terminal/failure-summary.ts';
+import { violationLines } from '../terminal/first-screen.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from '../terminal/summary-facts.ts';
 import { readsClocks } from './search-report.ts';
@@ -31,7 +32,7 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenario}, in ${steps}`,
     ),
-    ...violationLines({ violation, sentence, waitingFor: null, chain: [] }, paint),
+    ...violationLines({ violation, sentence }, paint),
     ...chainLines(chain, paint, Infinity, chain.length === length),
     '',
     ...searched,

@@ -56,7 +56,7 @@ describe('the summary of a campaign', () => {
     expect(linesOf(summaryOf(() => true, ['leader-returns'])).join('\n')).not.toContain('required, but');
   });
 
-  it('ends with the first failure, its causal chain and its replay command', async () => {
+  it('shows the first failure, its causal chain and its replay command before the statistics', async () => {
     const lines = linesOf(summaryOf((seed) => seed % 3 === 0));
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('../golden/campaign-summary-violated.txt');
   });
@@ -71,10 +71,10 @@ describe('the summary of a campaign', () => {
     const lines = linesOf({ ...summary, failures }).map((line) => line.trim());
     const left = `time limit reached at ${sampleShrunk.after.requests} requests: --shrink-for 5m may find a smaller run`;
     expect(lines.filter((line) => line === left)).toHaveLength(2);
-    expect(lines.filter((line) => line.endsWith('.txt'))).toEqual(['6.txt', 'report     3.txt']);
+    expect(lines.filter((line) => line.endsWith('.txt'))).toEqual(['report     3.txt', '6.txt']);
   });
 
-  it('ends with the failure whose shrunk run is the smallest', () => {
+  it('begins with the failure whose shrunk run is the smallest', () => {
     const summary = summaryOf((seed) => [3, 6, 9].includes(seed));
     const shrunkTo = [undefined, 2, 1];
     const failures = summary.failures.map((failure, at) => {
@@ -88,13 +88,13 @@ describe('the summary of a campaign', () => {
     ]);
   });
 
-  it('ends with the shrunk run if there is one', () => {
+  it('shows the shrunk run, if there is one, before the statistics', () => {
     const summary = summaryOf((seed) => seed === 3);
     const failures = summary.failures.map((failure) => ({ ...failure, shrunk: sampleShrunk }));
     const lines = linesOf({ ...summary, failures });
     expect(lines).toContain('one-leader-per-term  seed 3, shrunk to 1 fault of 27 and 3 nodes of 6');
     expect(lines).toContain('  0:08.000000  fault  pause ctrl1 for 6 s');
-    expect(lines.slice(-3)).toEqual([
+    expect(lines.slice(0, lines.lastIndexOf('')).slice(-3)).toEqual([
       '  replay     npm run sim -- replay out/chaos-3/shrunk/trace.jsonl',
       '  why        npm run sim -- why out/chaos-3/shrunk/trace.jsonl',
       '  keep       npm run sim -- --seed 7 --scenario out/chaos-3/scenario.yaml --keep',

@@ -17,8 +17,9 @@ import { responseLines } from './response-lines.ts';
 import { campaignAttentionLines, campaignClientLines } from './attention-summary.ts';
 import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
-import { truncate, wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
-import { optionalLine, violationLines } from './failure-summary.ts';
+import { wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
+import { optionalLine } from './failure-summary.ts';
+import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
 import { keepLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
@@ -43,7 +44,7 @@ const MAX_SEEDS = 5;
 /** The maximum number of required properties that are listed with their descriptions. */
 const REQUIRED_NAMED = 3;
 
-/** Formats the summary of a campaign: its verdict, checklist, failures and warnings, and the suggested next command. */
+/** Formats the summary of a campaign: its verdict, its clearest failure, its statistics, and the suggested next command. */
 export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
   const { events, realMs, hash, injected, checklist, totals, isRoutine } = summary;
   const general = campaignClientLines(summary.attention);
@@ -51,8 +52,9 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
+  const verdict = wrapAtCommas(campaignVerdictLine(summary, paint));
   return [
-    ...wrapAtCommas(campaignVerdictLine(summary, paint)),
+    ...(clearest === undefined ? verdict : [...failureLines(verdict, clearest, summary, rerun, paint), '']),
     ...summaryFacts(
       [
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
@@ -79,7 +81,6 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
       ],
       paint.dim,
     ),
-    ...(clearest === undefined ? [] : failureLines(clearest, summary, rerun, paint)),
   ];
 }
 
@@ -128,7 +129,7 @@ function hardlyExercised({ properties, seeds: { done } }: CampaignSummary): stri
 
 /**
  * Formats each kind of failure with its count, its seeds, its clearest message and its shrunk run. `detailed`
- * is the failure whose steps and files are shown afterwards.
+ * is the failure whose steps and files are shown first.
  */
 function failedLines({ kinds, failures }: CampaignSummary, detailed?: CampaignFailure): string[] {
   const shown = kinds.slice(0, MAX_KINDS).flatMap(({ signature, property, failures: times }) => {
@@ -141,7 +142,7 @@ function failedLines({ kinds, failures }: CampaignSummary, detailed?: CampaignFa
         `${property} in ${formatCount(times, 'run')}: ${times === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}`,
         SUMMARY_WIDTH,
       ),
-      ...(clearest === undefined ? [] : [truncate(`  ${messageOf(clearest)}`, SUMMARY_WIDTH)]),
+      ...(clearest === undefined ? [] : messageLines(clearest)),
       ...alike.flatMap((failure) => shrunkLines(failure, failure !== detailed)),
     ];
   });
@@ -149,8 +150,9 @@ function failedLines({ kinds, failures }: CampaignSummary, detailed?: CampaignFa
   return more > 0 ? [...shown, `and ${formatCount(more, 'more kind')} of failures`] : shown;
 }
 
-function messageOf({ violation, shrunk }: CampaignFailure): string {
-  return violationTexts(shrunk?.violation ?? violation).message;
+function messageLines({ violation, shrunk }: CampaignFailure): string[] {
+  const { message } = violationTexts(shrunk?.violation ?? violation);
+  return wrapped(message, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
 }
 
 function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[] {
@@ -168,8 +170,9 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
   ];
 }
 
-/** Formats a failure as the summary of a single run does, using its shrunk run if there is one. */
+/** Formats a failure below the verdict, as the summary of a single run does, using its shrunk run if there is one. */
 function failureLines(
+  verdict: readonly string[],
   { seed, violation, files, chain = [], shrunk }: CampaignFailure,
   { sentences }: CampaignSummary,
   rerun: Rerun,
@@ -180,28 +183,22 @@ function failureLines(
   const sentence = sentences.get(violation.property);
   const { trace } = smallest;
   const replay = shrunk?.replay ?? (trace === undefined ? undefined : replayRunCommand(trace, rerun));
-  return [
-    '',
-    ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`),
-    ...violationLines(
-      { violation: smallest.violation, sentence, waitingFor: null, chain: smallest.chain },
-      paint,
-    ),
-    ...summaryFacts(
-      [
-        ['fails', shrunk === undefined ? [] : robustnessLines(shrunk)],
-        ['report', optionalLine(smallest.report)],
-        // A test can only replay a shrunk run's trace, not run its scenario.
-        ['run', shrunk?.replay === undefined ? [smallest.rerun] : []],
-        ['html', optionalLine(smallest.page)],
-        ['replay', optionalLine(replay)],
-        // The smallest run gives the clearest answer.
-        ['why', shrunk === undefined ? [] : optionalLine(decisionRunCommand(shrunk.trace, rerun))],
-        ['keep', shrunk === undefined ? [] : keepLines(shrunk)],
-      ],
-      paint.dim,
-    ),
-  ];
+  const head = [...verdict, '', ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`)];
+  const foot = summaryFacts(
+    [
+      ['fails', shrunk === undefined ? [] : robustnessLines(shrunk)],
+      ['report', optionalLine(smallest.report)],
+      // A test can only replay a shrunk run's trace, not run its scenario.
+      ['run', shrunk?.replay === undefined ? [smallest.rerun] : []],
+      ['html', optionalLine(smallest.page)],
+      ['replay', optionalLine(replay)],
+      // The smallest run gives the clearest answer.
+      ['why', shrunk === undefined ? [] : optionalLine(decisionRunCommand(shrunk.trace, rerun))],
+      ['keep', shrunk === undefined ? [] : keepLines(shrunk)],
+    ],
+    paint.dim,
+  );
+  return firstScreen({ head, violation: smallest.violation, sentence, chain: smallest.chain, foot }, paint);
 }
 
 /**

@@ -3,30 +3,55 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import { chainLines } from './chain-lines.ts';
 import { plainPaint } from './paint.ts';
 
-it('keeps a part of every phrase of a step when it is shortened to two lines', () => {
-  const asked = `receives select count(*) from loans where ${'member = 1 and '.repeat(9)}true from library`;
-  const told = 'transaction 8 reads loans: 1 row: 1';
-  const chain = Array.from({ length: 9 }, (_, n): ChainStep => {
-    return { n, at: n * 1000, node: 'db', words: `${asked}; ${told}` };
-  });
-  const lines = chainLines(chain, plainPaint, 16).join('\n');
-  expect(lines.replace(/\s+/g, ' ').split(told)).toHaveLength(8);
-  expect(lines).not.toContain('true from library');
+/** A chain of nine steps, of which some are changed. */
+function chainWith(changes: Readonly<Record<number, Partial<ChainStep>>>): ChainStep[] {
+  return Array.from({ length: 9 }, (_, n) => ({ n, at: n, node: 'db', words: `event ${n}`, ...changes[n] }));
+}
+
+const shown = (chain: readonly ChainStep[], maxLines: number): string[] | null =>
+  chainLines(chain, { ...plainPaint, yellow: (name) => `<${name}>` }, maxLines)
+    .join('\n')
+    .match(/<.*>|event \d|\d more/g);
+
+it('shortens a long phrase after a whole word, and keeps the phrase that follows it', () => {
+  const words = `receives select count(*) from loans where ${'member = 1 and '.repeat(30)}true; reads 1 row`;
+  const lines = chainLines([{ n: 0, at: 0, node: 'db', words }], plainPaint, 3);
+  expect(lines.join('').replace(/\s+/g, ' ')).toMatch(/where member = 1 and member = 1 and …; reads 1 row$/);
 });
 
-it('highlights the fault that begins a chain, and keeps its first effect when it omits steps', () => {
-  const chain = Array.from({ length: 9 }, (_, n): ChainStep => ({
-    n,
-    at: n * 1000,
-    node: n === 0 ? null : 'db',
-    words: `event ${n}`,
-  }));
-  const text = chainLines(chain, { ...plainPaint, yellow: (name) => `<${name}>` }, 4).join('\n');
-  expect(text.match(/<.*>|event \d|\d more/g)).toEqual([
+it('omits whole phrases from the middle of a step that has too many', () => {
+  const words = Array.from({ length: 40 }, (_, file) => `writes file${file}`).join('; ');
+  const lines = chainLines([{ n: 0, at: 0, node: 'db', words }], plainPaint, 5);
+  expect(lines.join('').replace(/\s+/g, ' ')).toMatch(
+    /db writes file0; …(?:; writes file\d+)+; writes file39$/,
+  );
+});
+
+it('highlights a fault, and omits the earliest other steps before it', () => {
+  expect(shown(chainWith({ 0: { node: null } }), 4)).toEqual([
     '<fault>',
     'event 0',
-    'event 1',
     '6 more',
+    'event 7',
     'event 8',
   ]);
+});
+
+it('omits evidence last, and before it the needed steps', () => {
+  const chain = chainWith({ 1: { isEvidence: true }, 3: { isNeeded: true } });
+  expect(shown(chain, 4)).toEqual(['6 more', 'event 1', 'event 3', 'event 8']);
+  expect(shown(chain, 3)).toEqual(['7 more', 'event 1', 'event 8']);
+});
+
+it('keeps the step that ran the most relevant source line', () => {
+  const code = [{ at: 2, node: 'db', file: 'a.ts', line: 1, action: 'saves' }];
+  expect(shown(chainWith({ 5: { isNeeded: true }, 8: { code } }), 6)).toEqual([
+    '7 more',
+    'event 2',
+    'event 8',
+  ]);
+});
+
+it('never omits an item of the plan', () => {
+  expect(shown(chainWith({ 4: { planned: 'event 4' } }), 1)).toEqual(['7 more', 'event 4', 'event 8']);
 });

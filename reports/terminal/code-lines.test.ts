@@ -14,3 +14,8 @@ it('aligns the locations, and moves an action beyond 80 columns to its own line'
     ' '.repeat(22) + action,
   ]);
 });
+
+it('names the function of a line', () => {
+  const code = [{ at: 0, node: 'a', file: 'a.ts', line: 1, inFunction: 'vote', action: 'saves' }];
+  expect(codeLines(code, plainPaint).at(-1)).toBe('  0:00.000000  a  a.ts:1  vote() saves');
+});

@@ -7,13 +7,14 @@ import type { Paint } from './paint.ts';
 export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
   if (code.length === 0) return [];
   const nameWidth = Math.max(...code.map(({ node }) => node.length));
-  const rows = code.flatMap(({ at, node, file, line, action }) => {
+  const rows = code.flatMap(({ at, node, file, line, inFunction, action }) => {
     const [time, location] = [moment(at), `${file}:${line}`];
+    const text = inFunction === undefined ? action : `${inFunction}() ${action}`;
     const indent = ' '.repeat(`  ${time}  `.length + nameWidth + 2);
     const start = `  ${paint.dim(time)}  ${node.padEnd(nameWidth)}  ${location}`;
-    return `${indent}${location}  ${action}`.length <= TERMINAL_WIDTH
-      ? [`${start}  ${action}`]
-      : [start, truncate(`${indent}  ${action}`, TERMINAL_WIDTH)];
+    return `${indent}${location}  ${text}`.length <= TERMINAL_WIDTH
+      ? [`${start}  ${text}`]
+      : [start, truncate(`${indent}  ${text}`, TERMINAL_WIDTH)];
   });
   return ['', `  ${paint.bold('Code that ran in these steps, most relevant first')}`, ...rows];
 }

@@ -3,10 +3,10 @@ import { differenceOf } from '../failure/nearest-pass.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { RunSize, ShrunkReport } from '../run/shrunk-report.ts';
 import { decisionCommand, replayCommand } from '../seed.ts';
-import { CHAIN_LINES, chainLines } from './chain-lines.ts';
-import { columns, facts, wrapAtCommas, wrapToLines } from './columns.ts';
+import { columns, wrapAtCommas, wrapToLines } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { optionalLine } from './failure-summary.ts';
+import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
 import { capitalize, count, formatCount, duration, moment } from '../../sim/format/text/number-format.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
@@ -14,28 +14,27 @@ import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 /** A shrunk scenario with more lines than this is not printed. */
 const LINES_SHOWN = 60;
 
-/** The result of shrinking: how much smaller the run is, its causal chain, its file, and the command that runs it. */
+/** The result of shrinking: how much smaller the run is, its violation and steps, its file, and the command that runs it. */
 export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, paint: Paint): string[] {
-  const { chain, scenario, trace, page, rerun, replay, nearestPass } = shrunk;
-  return [
-    ...wrapAtCommas(`${paint.bold(capitalize(shrunkLine(shrunk)))} ${formatShrinkEffort(shrunk)}`),
-    ...chainLines(chain, paint, CHAIN_LINES),
-    '',
-    ...summaryFacts(
-      [
-        ['diverges', nearestPassLines(nearestPass)],
-        ['fails', robustnessLines(shrunk)],
-        ['scenario', [scenario]],
-        // If the command cannot load the system, it cannot run the shrunk scenario either.
-        ['run', replay === undefined ? [rerun] : []],
-        ['html', optionalLine(page)],
-        ['replay', [replay ?? replayCommand(trace, mutant)]],
-        ['why', replay === undefined ? [decisionCommand(trace, mutant)] : []],
-        ['keep', keepLines(shrunk)],
-      ],
-      paint.dim,
-    ),
-  ];
+  const { violation, chain, scenario, report, trace, page, rerun, replay, nearestPass } = shrunk;
+  const head = wrapAtCommas(`${paint.bold(capitalize(shrunkLine(shrunk)))} ${formatShrinkEffort(shrunk)}`);
+  const foot = summaryFacts(
+    [
+      ['diverges', nearestPassLines(nearestPass)],
+      ['fails', robustnessLines(shrunk)],
+      ['scenario', [scenario]],
+      ['report', [report]],
+      // If the command cannot load the system, it cannot run the shrunk scenario either.
+      ['run', replay === undefined ? [rerun] : []],
+      ['html', optionalLine(page)],
+      ['replay', [replay ?? replayCommand(trace, mutant)]],
+      ['why', replay === undefined ? [decisionCommand(trace, mutant)] : []],
+      ['keep', keepLines(shrunk)],
+    ],
+    paint.dim,
+  );
+  // The summary of the original run has already shown the rest of the violation.
+  return firstScreen({ head, violation, isRepeated: true, chain, foot }, paint);
 }
 
 /**
@@ -43,13 +42,7 @@ export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, 
  * empty line.
  */
 export function shrunkTables(shrunk: ShrunkReport, paint: Paint): string[] {
-  return [
-    '',
-    ...sizeTable(shrunk, paint),
-    '',
-    ...fileShown(shrunk.text, paint),
-    ...facts([['report', shrunk.report]], paint.dim, 'copied'),
-  ];
+  return ['', ...sizeTable(shrunk, paint), '', ...fileShown(shrunk.text, paint)];
 }
 
 /** Formats the first event at which the failing run and the most similar passing run differ, with one line for each. */

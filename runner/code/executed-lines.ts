@@ -1,9 +1,9 @@
 import type { ProcessTypes, Subsystem } from '../../sim/index.ts';
 import type { NamedOutbox } from '../../sim/process/process.ts';
 import { kindOfPayload } from '../../sim/values/payloads.ts';
+import { valueAt, withWatchedReads } from '../../sim/values/watched-reads.ts';
 import type { SourceLine, SourceOf } from './source-lines.ts';
 import type { TakenStep } from './taken-steps.ts';
-import { withWatchedReads } from './watched-reads.ts';
 
 /** A line that a step has executed. */
 export interface ExecutedLine extends SourceLine {
@@ -117,10 +117,6 @@ function framesOf({ stack = '' }: { readonly stack?: string | undefined }): read
 
 function actionsOf(effects: readonly Effect[]): string {
   return effects.map(({ action }) => action).join();
-}
-
-function valueAt(root: unknown, path: readonly string[]): unknown {
-  return path.reduce((value, key) => (Object(value) as Record<string, unknown>)[key], root);
 }
 
 /** The last two names of a path, such as `progress[2].match`. */

@@ -47,14 +47,16 @@ it.each([
   ['if (state.limit > 1) out.save(1)', 'reads state.limit'],
   ['out.save(structuredClone(state))', 'saves'],
   ["throw new Error('no')", 'throws'],
-])("a report names the line of a user's state machine: %s", async (statement, action) => {
-  expect(await projectWith(statement)(...RUN)).toContain(`  a  handler.ts:2  ${action}\n`);
+])("a report names the line and the function of a user's state machine: %s", async (statement, action) => {
+  expect(await projectWith(statement)(...RUN)).toContain(`  a  handler.ts:2  handle() ${action}\n`);
 });
 
 it('the shrunk run of a campaign and its replay name the line too', async () => {
   const run = projectWith('out.save(1)');
   expect(await run('--system', './counter.ts', '--seeds', '1..1', '--jobs', '1')).toContain(
-    'handler.ts:2  saves',
+    'handler.ts:2  handle() saves',
   );
-  expect(await run('replay', 'reports/out/counter-1/shrunk/trace.jsonl')).toContain('handler.ts:2  saves');
+  expect(await run('replay', 'reports/out/counter-1/shrunk/trace.jsonl')).toContain(
+    'handler.ts:2  handle() saves',
+  );
 });

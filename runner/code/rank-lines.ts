@@ -46,7 +46,7 @@ export function rankLines(
   return firstOfEach(candidates, ({ step, file, action }) => `${steps.indexOf(step)} ${file} ${action}`)
     .slice(0, MAX_LINES)
     .sort((a, b) => files.indexOf(a.file) - files.indexOf(b.file))
-    .map(({ step, file, line, action }) => ({ at: step.at, node: step.node, file, line, action }));
+    .map(({ step, role: _role, score: _score, ...line }) => ({ at: step.at, node: step.node, ...line }));
 }
 
 /** Divides the weight of each step among its distinct lines. */

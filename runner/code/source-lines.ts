@@ -8,6 +8,8 @@ import type { StackOf } from '../host/stack-locations.ts';
 export interface SourceLine {
   readonly file: string;
   readonly line: number;
+  /** The function that contains the line. Absent if it is anonymous. */
+  readonly inFunction?: string;
 }
 
 /** Maps one line of a stack trace to its source. Returns null unless that is code under test. */
@@ -24,7 +26,12 @@ export function sourceMapper(stackOf: StackOf, directory: string): SourceOf {
     const error = Object.assign(new Error(), { stack: frame });
     const location = stackOf(error)[0] ?? stackInFiles(error)[0];
     if (location?.position.line === undefined || HARNESS.test(relative(root, location.path))) return null;
-    return { file: relative(directory, location.path), line: location.position.line };
+    const { name, path } = location;
+    return {
+      file: relative(directory, path),
+      line: location.position.line,
+      ...(name !== null && { inFunction: name }),
+    };
   };
   return (frame) => {
     if (!known.has(frame)) known.set(frame, map(frame));

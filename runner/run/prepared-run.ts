@@ -14,6 +14,7 @@ import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { withTimeLimit } from '../host/time-limit.ts';
 import { analyzeViolation } from './analyze-violation.ts';
+import { readsOfInvariant } from './property-reads.ts';
 import { runWithTrace } from './recorded-run.ts';
 import { inSlices, runWorld, unguarded, untracedRun } from './run-world.ts';
 import type { Guard } from './run-world.ts';
@@ -107,10 +108,13 @@ async function subsystemHistory<T extends ProcessTypes>(
       lastStep.after = after;
     },
   });
-  const world = createWorld({ ...run.spec(), watch });
+  const spec = run.spec();
+  const world = createWorld({ ...spec, watch });
   await inSlices(world, yieldNow);
   const { violation } = world.result();
-  const subsystem = violation === null ? undefined : run.words.subsystem(violation, lastStep);
+  if (violation === null) return null;
+  const read = readsOfInvariant(spec.families, violation, world.view);
+  const subsystem = run.words.subsystem(violation, lastStep, read);
   return subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
 }
 

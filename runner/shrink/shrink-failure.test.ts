@@ -26,7 +26,7 @@ describe('a run that fails', () => {
   it("is shrunk, and the shrunk run's files are written beside its trace", async () => {
     expect(await run('--seed', '7')).toBe(1);
     expect(sandbox.stdout).toMatch(
-      /\nShrunk to .* in 20 runs, .*\n(?: .*\n)* .* ctrl3 .*receives vote-response/,
+      /\nShrunk to .* in 20 runs, .*\n +found .*\n\n(?: .*\n)* .* ctrl3 .*receives vote-response/,
     );
     const directory = join(sandbox.directory, 'reports/out/chaos-7');
     expect(readFileSync(join(directory, 'scenario.yaml'), 'utf8')).toBe('name: shrunk\n');

@@ -15,6 +15,7 @@ faults: [{ at: 12s, isolate: '@follower' }]`;
 it.each([
   ["state.raft.role.kind !== 'leader'", '· role: candidate → leader'],
   ['world.now < 12e6 || listControllers(state).every(({ local }) => local)', '· seen offline: none → ctrl'],
+  ['listControllers(state).every(({ isLeader }) => !isLeader)', 'status list: '],
   ['state.raft.commit < 2', '· commit: 1 → 2'],
 ])(
   "the chain of a user's property of the cluster shows the state that it reads: %s",

@@ -2,6 +2,7 @@ import { count, formatCount, durationOfMicros, moment } from '../../sim/format/t
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Absence, Finding, FindingSection, RunAccount, RunCounts, RunFacts } from '../../sim/index.ts';
 import { formatList } from '../../sim/format/text/enumeration.ts';
+import { groupBy } from '../../sim/values/group-by.ts';
 import { differenceLines, isDifference } from './differences.ts';
 import { formatNames } from './node-names.ts';
 import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
@@ -134,17 +135,6 @@ function refusalKey({ verb, code }: RefusedRequest): string {
 
 function timesOf(refused: readonly RefusedRequest[]): number {
   return refused.reduce((sum, { times }) => sum + times, 0);
-}
-
-/** Groups items by key, in the order of each group's first item. */
-function groupBy<T>(all: readonly T[], keyOf: (each: T) => string): (readonly [T, ...T[]])[] {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const each of all) {
-    const group = groups.get(keyOf(each));
-    if (group === undefined) groups.set(keyOf(each), [each]);
-    else group.push(each);
-  }
-  return [...groups.values()];
 }
 
 /**

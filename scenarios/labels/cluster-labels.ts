@@ -19,14 +19,22 @@ export function clusterFormatters(names: readonly string[]): ReportFormatters {
   return {
     message: (message: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>
       isOperatorAction(message) ? formatAction(message) : formatter.message(message),
+    request: (body: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>
+      isOperatorAction(body) ? undefined : formatRequest(body.kind, formatter.message(body)),
     note: (note: ControllerNote) => formatter.note(note),
     action: ({ node, isUp }: ServerMarked) => `marks ${nodes.of(node)} ${isUp ? 'up' : 'down'}`,
     story: (logged: ControllerNote | ServerMarked) => storyEntryOf(logged, nodes),
     mark: markOf,
     state: (state: ClusterTypes['State']) => formatState(state, names),
-    subsystem: (violation, lastStep) => subsystemOf(violation, nodes, lastStep),
+    subsystem: (violation, lastStep, read) => subsystemOf(violation, nodes, lastStep, read),
     operator: (state: ClusterTypes['State'], now) => operatorResponses(state, now, names),
   };
+}
+
+/** Describes a request of the plan: an operation that a client starts, or a request that a controller receives. */
+function formatRequest(kind: string, label: string | undefined): string | undefined {
+  if (label?.startsWith('request ') === true) return `receives a ${label}`;
+  return kind === 'operation' && label !== undefined ? `requests ${label}` : undefined;
 }
 
 /** The timeline marks the notes that the main properties are about. Leadership already shows in a lane's colour. */

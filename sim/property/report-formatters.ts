@@ -58,11 +58,13 @@ export interface ReportFormatters {
   operator?(state: unknown, now: number): OperatorAnswers | undefined;
   /**
    * The part of the system that a violated property reads. Reports concentrate on it. `lastStep` has the states of the
-   * node that took the run's last step. Default: the whole system.
+   * node that took the run's last step. For an invariant, `read` has the violating node's state, and the paths that the
+   * invariant reads in it. Default: the whole system.
    */
   subsystem?(
     violation: Violation,
     lastStep?: { readonly before: unknown; readonly after: unknown },
+    read?: { readonly state: unknown; readonly paths: readonly (readonly string[])[] },
   ): Subsystem | undefined;
 }
 

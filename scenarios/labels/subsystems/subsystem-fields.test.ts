@@ -137,3 +137,17 @@ it.each<[string[], Patch]>([
     ),
   ).toEqual(kinds);
 });
+
+it("shows the part that a user's property reads, whatever the last step changed", () => {
+  const after = patched(STARTED, LEADS);
+  const read = { state: after, paths: [['leaderless', 'level']] };
+  const subsystem = subsystemOf(violationOf('mine'), NAMES, { before: STARTED, after }, read);
+  expect(subsystem?.timers).toEqual(['leaderless']);
+});
+
+it('shows a value that no part has a label for by its path', () => {
+  const read = { state: STARTED, paths: [['raft', 'fixed', 'options', 'heartbeatTimeout']] };
+  const subsystem = subsystemOf(violationOf('mine'), NAMES, undefined, read);
+  const fields = subsystem?.state?.(patched(STARTED, { 'raft.fixed.options.heartbeatTimeout': 7 }), String);
+  expect(fields).toHaveProperty(['raft.fixed.options.heartbeatTimeout'], '7');
+});

@@ -76,6 +76,6 @@ it("shows the current step of a join in a violation report, and describes the jo
   expect(report).toMatch(/sends state check .* join stage: none → state of ctrl2/);
   // Only the list of code calls messages by their names in the source.
   const [chain, code] = report.split('Code that ran');
-  expect(chain).not.toMatch(/join-ask| -1\b/);
-  expect(code).toMatch(/core\/controller\/joining\/\S+:\d+ sends join-ask/);
+  expect(chain).not.toMatch(/join-(?:ask|check)| -1\b/);
+  expect(code).toMatch(/core\/controller\/joining\/\S+:\d+ \w+\(\) sends join-check/);
 });

@@ -3,6 +3,7 @@ import { lastIndex } from '../../../core/raft/index.ts';
 import type { ClockFormat, StateFields, Subsystem, Violation } from '../../../sim/index.ts';
 import { isObjectiveId } from '../../../sim/index.ts';
 import { propertiesUnder } from '../../../sim/property/headline.ts';
+import type { ReadState } from '../../../sim/values/watched-reads.ts';
 import type { MemberState } from '../../properties/cluster.ts';
 import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
 import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-kinds.ts';
@@ -13,6 +14,7 @@ import type { NodeNames } from '../field-format.ts';
 import { electionDetails, electionState } from './election-fields.ts';
 import { joinDetails, joinState } from './join-fields.ts';
 import { leaderlessDetails, leaderlessState } from './leaderless-fields.ts';
+import { partThatCovers } from './read-part.ts';
 import { statusDetails, statusState } from './status-fields.ts';
 
 type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
@@ -76,6 +78,7 @@ export function subsystemOf(
   violation: Violation,
   names: NodeNames,
   lastStep?: StateChange,
+  read?: ReadState,
 ): Subsystem | undefined {
   const id = violation.protects ?? violation.property;
   const subject =
@@ -85,7 +88,7 @@ export function subsystemOf(
       .find(([, ids]) => ids.includes(id))?.[0];
   const parts = definitions(violation, names);
   const isBuiltIn = isObjectiveId(id) || ALL_PROPERTIES.some((property) => property.id === id);
-  const definition = isBuiltIn ? parts[subject ?? ''] : changedPart(parts, lastStep);
+  const definition = isBuiltIn ? parts[subject ?? ''] : partOfOwnProperty(parts, lastStep, read);
   if (definition === undefined) return undefined;
   const { kinds, ...rest } = definition;
   const included = new Set<string>([...kinds, ...(ALSO_READS[violation.property] ?? [])]);
@@ -99,17 +102,22 @@ interface StateChange {
 }
 
 /**
- * Returns the part of the cluster that a user's property concerns. The property held before the run's last step, so
- * this is the first part whose state that step changed: elections come first, because the other parts react to them.
- * If the step changed none, the part is the Raft log.
+ * Returns the part of the cluster that a user's property concerns: the one that has the fields which it has `read`. The
+ * property held before the run's last step, so among equals it is the first part whose state that step changed.
+ * Elections come first, because the other parts react to them. If the step changed none, the Raft log comes first.
  */
-function changedPart(parts: Readonly<Record<string, Definition>>, step: StateChange | undefined): Definition {
+function partOfOwnProperty(
+  parts: Readonly<Record<string, Definition>>,
+  step: StateChange | undefined,
+  read: ReadState | undefined,
+): Definition {
   const fields = (part: Definition, state: unknown): string =>
     state === undefined ? '' : JSON.stringify(part.state?.(state, String));
-  const changed = HEADLINES.flatMap(({ title }) => parts[title] ?? []).find(
-    (part) => part.state !== undefined && fields(part, step?.before) !== fields(part, step?.after),
-  );
-  return changed ?? { kinds: RAFT_KINDS, timers: RAFT_TIMERS, state: ofMember(logState) };
+  const withState = HEADLINES.flatMap(({ title }) => parts[title] ?? []).filter((part) => 'state' in part);
+  const changed = withState.filter((part) => fields(part, step?.before) !== fields(part, step?.after));
+  const log = { kinds: RAFT_KINDS, timers: RAFT_TIMERS, state: ofMember(logState) };
+  const first = changed[0] ?? log;
+  return read?.state === undefined ? first : partThatCovers([first, ...changed, log, ...withState], read);
 }
 
 function logState(member: MemberState): StateFields {

@@ -28,6 +28,28 @@ export function withWatchedReads<V>(root: V, onRead: ReadListener): V {
   return viewOf(root, []) as V;
 }
 
+/** A node's state, and the paths of the scalar fields that some code has read of it. */
+export interface ReadState {
+  readonly state: unknown;
+  readonly paths: readonly (readonly string[])[];
+}
+
+/** Returns the distinct paths of the scalar fields that `use` reads of a value, in the order of their first reads. */
+export function scalarReads<V>(root: V, use: (watched: V) => unknown): ReadState['paths'] {
+  const paths = new Map<string, readonly string[]>();
+  use(
+    withWatchedReads(root, (path, value) => {
+      if (typeof value !== 'object' || value === null) paths.set(JSON.stringify(path), path);
+    }),
+  );
+  return [...paths.values()];
+}
+
+/** Returns the field at a path, or undefined if the value has none. */
+export function valueAt(root: unknown, path: readonly string[]): unknown {
+  return path.reduce((value, key) => (Object(value) as Record<string, unknown>)[key], root);
+}
+
 function isPlain(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { DeepFreeze } from '../../sim/values/deep-freeze.ts';
+import { DeepFreeze } from './deep-freeze.ts';
 import { withWatchedReads } from './watched-reads.ts';
 
 it('the view of a frozen value has the same content, and reports each read with its path', () => {

@@ -1,0 +1,74 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { ChainStep } from '../failure/chain-steps.ts';
+import { MAX_PLAN_STEPS } from '../failure/plan-steps.ts';
+import { sampleViolation } from '../testing/sample.ts';
+import { SCREEN_LINES, firstScreen } from './first-screen.ts';
+import { plainPaint } from './paint.ts';
+
+const HEAD = ['heading'];
+const FOOT = Array.from({ length: 10 }, () => '  command');
+const textOf = (lines: readonly string[]): string => lines.join(' ').replace(/\s+/g, ' ');
+
+const phrase = fc.array(fc.constantFrom('receives', 'vote', '(term 5)', 'leadership'), {
+  minLength: 1,
+  maxLength: 20,
+});
+const step = fc.record({
+  phrases: fc.array(phrase, { minLength: 1, maxLength: 5 }),
+  isEvidence: fc.boolean(),
+  changes: fc.nat(4),
+  isPlanned: fc.boolean(),
+});
+
+/** Chains of any length, with states and source lines. At most `MAX_PLAN_STEPS` of their steps are items of the plan. */
+const chains = fc.array(step, { minLength: 1, maxLength: 40, size: 'max' }).map((drawn) => {
+  let items = 0;
+  const steps = drawn.map(({ phrases, isEvidence, changes, isPlanned }, n): ChainStep => {
+    const planned = isPlanned && items++ < MAX_PLAN_STEPS ? [`item ${n}.`] : [];
+    return {
+      n,
+      at: n,
+      node: 'ctrl1',
+      ...(isEvidence && { isEvidence }),
+      ...(planned[0] && { planned: planned[0] }),
+      words: [...planned, ...phrases.map((words) => words.join(' '))].join('; '),
+      changes: Array.from({ length: changes }, () => ({ name: 'term', before: '1', after: '2' })),
+    };
+  });
+  const state = { node: 'ctrl1', fields: { term: '2' }, details: { quorum: '3' } };
+  const line = { at: 0, node: 'ctrl1', file: 'vote.ts', line: 1, action: 'saves' };
+  const last = { states: [state, state], code: Array.from({ length: 8 }, () => line) };
+  return steps.map((each, at) => (at === steps.length - 1 ? { ...each, ...last } : each));
+});
+
+it('fits any chain into the screen, with each item of the plan and no word cut', () => {
+  const fits = fc.property(chains, (chain) => {
+    const lines = firstScreen({ head: HEAD, violation: sampleViolation, chain, foot: FOOT }, plainPaint);
+    expect(lines.length).toBeLessThanOrEqual(SCREEN_LINES);
+    expect(textOf(lines).match(/item \d+\./g) ?? []).toEqual(chain.flatMap(({ planned }) => planned ?? []));
+    expect(textOf(lines)).not.toMatch(/\w…/);
+  });
+  fc.assert(fits, { seed: 1, numRuns: 100 });
+});
+
+it.each(['something else', undefined])('never cuts the message, if the actual value is %s', (other) => {
+  const message = `${'The message goes on. '.repeat(40)}It ends.`;
+  const violation = { ...sampleViolation, message, seen: other ?? message };
+  expect(textOf(firstScreen({ head: HEAD, violation, chain: [], foot: FOOT }, plainPaint))).toContain(
+    message,
+  );
+});
+
+it('gives up the description of the property and most clues for a chain that needs the room', () => {
+  const clue = { label: 'logged', lines: ['first', 'second', 'third', 'fourth'] };
+  const violation = { ...sampleViolation, clues: [clue, clue, clue, clue, clue] };
+  const textWith = (length: number): string => {
+    const chain = Array.from({ length }, (_, n) => ({ n, at: n, node: 'a', words: 'steps' }));
+    return textOf(
+      firstScreen({ head: HEAD, violation, sentence: 'It holds.', chain, foot: FOOT }, plainPaint),
+    );
+  };
+  expect(textWith(1)).toMatch(/It holds\..*fourth/);
+  expect(textWith(20)).not.toMatch(/It holds|second/);
+});

@@ -1,0 +1,80 @@
+import type { Violation } from '../../sim/index.ts';
+import type { ChainStep } from '../failure/chain-steps.ts';
+import { formatVersions } from '../text/versions.ts';
+import { violationTexts } from '../text/violation-texts.ts';
+import { chainLines } from './chain-lines.ts';
+import { wrapToLines, wrapped } from './columns.ts';
+import type { Paint } from './paint.ts';
+import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
+
+/** The maximum number of lines of a failure's summary, unless its message and its plan alone need more. */
+export const SCREEN_LINES = 40;
+
+/** The maximum number of lines for one text beside the message, such as the expected value. The full report has all. */
+const TEXT_LINES = 3;
+const HINT_LINES = 5;
+
+/** The maximum number of entries under each label of clues, such as a program's last log lines. */
+const CLUE_ENTRIES = 4;
+
+/** Clues are shortened if they leave fewer lines than this for the chain. */
+const MIN_CHAIN_LINES = 10;
+
+/** A violation, with the details that a summary shows about it. */
+interface ReportedViolation {
+  readonly violation: Violation;
+  /** The description of the violated property. */
+  readonly sentence?: string | undefined;
+  readonly waitingFor?: string | null;
+  /** Whether the same violation of another run was shown just before, so that only the message is new. */
+  readonly isRepeated?: boolean;
+}
+
+/** The parts of a failure's summary. `head` and `foot` are formatted lines, which are never shortened. */
+interface Screen extends ReportedViolation {
+  readonly head: readonly string[];
+  readonly chain: readonly ChainStep[];
+  readonly foot: readonly string[];
+}
+
+/** Formats the summary of a failure. The chain gets the lines of the screen that the other parts leave. */
+export function firstScreen({ head, chain, foot, ...reported }: Screen, paint: Paint): string[] {
+  const roomAfter = (facts: readonly string[]): number =>
+    SCREEN_LINES - head.length - facts.length - foot.length - 1;
+  const brief = { ...reported, sentence: undefined };
+  let facts = violationLines(reported, paint);
+  const needed = chainLines(chain, paint).length;
+  if (roomAfter(facts) < needed) facts = violationLines(brief, paint);
+  if (roomAfter(facts) < Math.min(needed, MIN_CHAIN_LINES)) facts = violationLines(brief, paint, 1);
+  const steps = chain.length === 0 ? [] : [...chainLines(chain, paint, roomAfter(facts)), ''];
+  return [...head, ...facts, ...steps, ...foot];
+}
+
+/** Formats a violation's whole message, its expected and actual values and its clues, ending with an empty line. */
+export function violationLines(
+  { violation, sentence, waitingFor, isRepeated = false }: ReportedViolation,
+  paint: Paint,
+  clueEntries = CLUE_ENTRIES,
+): string[] {
+  const { message, expected, seen } = violationTexts(violation);
+  const whole = wrapped(message, SUMMARY_WIDTH);
+  if (isRepeated) return [...summaryFacts([['found', whole]], paint.dim), ''];
+  const text = (value: string | null | undefined, lines = TEXT_LINES): string[] =>
+    value === null || value === undefined ? [] : wrapToLines(lines, value, SUMMARY_WIDTH);
+  const rows = summaryFacts(
+    [
+      ['found', message === seen ? [] : whole],
+      ['expected', text(expected)],
+      ['actual', message === seen ? whole : text(seen)],
+      ['property', text(sentence === expected ? null : sentence)],
+      ['versions', text(formatVersions(violation))],
+      ['waits for', text(waitingFor)],
+      ...(violation.clues ?? []).map(
+        ({ label, lines }) => [label, lines.slice(0, clueEntries).flatMap((line) => text(line))] as const,
+      ),
+      ['hint', text(violation.remedy, HINT_LINES)],
+    ],
+    paint.dim,
+  );
+  return [...rows, ''];
+}
