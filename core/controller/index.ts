@@ -37,7 +37,7 @@ export { compareBallots, NO_BALLOT } from './bootstrap/index.ts';
 export { blankJoinDurable } from './joining/join-context.ts';
 export { GOSSIP_DEFAULTS } from './gossip/index.ts';
 export type { GossipSettings } from './gossip/index.ts';
-export { DEFAULT_JOIN_TIMES, isInitialIncarnation } from './joining/index.ts';
+export { DEFAULT_JOIN_TIMES, diskOf, isInitialIncarnation } from './joining/index.ts';
 export type { JoinRefusalCode, JoinRequest, JoinDurable } from './joining/index.ts';
 export { DEFAULT_OPERATE_TIMES } from './operating/index.ts';
 export type {

@@ -26,4 +26,4 @@ export {
   isReserved,
 } from './joining.ts';
 export type { JoiningState } from './joining.ts';
-export { isInitialIncarnation } from './incarnation.ts';
+export { diskOf, isInitialIncarnation } from './incarnation.ts';

@@ -1,4 +1,5 @@
 import type { PropertyInfo } from '../../../sim/index.ts';
+import { diskOf } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { isMember } from '../../../core/raft/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
@@ -14,6 +15,7 @@ import {
   clusterOnDisk,
 } from '../bootstrap-history.ts';
 import { Connectivity } from '../connectivity.ts';
+import { memberOf } from '../log-reading.ts';
 import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
 
 /** The properties that {@link oneCluster} checks. */
@@ -28,7 +30,7 @@ const ONE_CLUSTER: readonly PropertyInfo[] = [
   {
     id: 'forms',
     sentence:
-      'A cluster is bootstrapped within the bound once `bootstrapExpect` controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that has accepted a proposed initial configuration, or that such a proposal names. Once all controllers do so, each that was not removed belongs to the cluster, if the timeouts leave time for elections.',
+      'A cluster is bootstrapped within the bound once `bootstrapExpect` controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that has accepted a proposed initial configuration, or that such a proposal names. Once all controllers do so, each that was not removed, and has not lost the disk of a member, belongs to the cluster, if the timeouts leave time for elections.',
     requirements: ['S0.2', 'S0.4', 'S0.5'],
     kind: 'eventually',
   },
@@ -206,7 +208,7 @@ class OneClusterMonitor implements ClusterMonitor {
     for (let node = 0; node < view.nodeCount; node += 1) {
       const state = asController(view.state(node));
       if (state === undefined || state.raft.durable.removed || this.left.has(node)) continue;
-      if (state.cluster !== 0 && isMember(state.raft)) continue;
+      if (state.cluster === 0 ? this.awaitsRemoval(node) : isMember(state.raft)) continue;
       this.report.violate('forms', {
         node,
         message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFewHint()}`,
@@ -215,6 +217,18 @@ class OneClusterMonitor implements ClusterMonitor {
       });
       return;
     }
+  }
+
+  /** Whether a leader still has a blank node's lost disk as a member, which only an operator may remove. */
+  private awaitsRemoval(node: number): boolean {
+    const { view } = this;
+    const disk = (): number | undefined =>
+      asController(view.state(node))?.membership.joining.target.durable.incarnation;
+    return memberNodes(view).some((other) => {
+      const raft = asController(view.state(other))?.raft;
+      const member = raft?.role.kind === 'leader' ? memberOf(raft.configuration, node) : undefined;
+      return member !== undefined && diskOf(member.incarnation) !== disk();
+    });
   }
 
   /** Checks that a cluster exists if enough nodes have been able to find and reach each other. */
