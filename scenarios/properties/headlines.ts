@@ -61,7 +61,7 @@ export const HEADLINES: readonly Headline[] = [
       ...['lists-are-right', 'record-converges', 'dynamic-threshold', 'nobody-offline-when-slow'],
       ...['nobody-offline-when-calm', 'newest-word', 'heard-leader-counts', 'active-sync', 'status-audit'],
       ...['audit-reasons', 'beats-reach-every-peer', 'echoes-prove-life', 'peers-are-the-members'],
-      ...['word-goes-with-its-leader', 'differences-are-proposed', 'peer-events'],
+      ...['word-goes-with-its-leader', 'differences-are-proposed', 'peer-events', 'views-leave-at-once'],
     ],
   },
   {
@@ -122,7 +122,15 @@ export const HEADLINES: readonly Headline[] = [
     related: [
       ...['departed-are-left', 'changes-leave-a-quorum', 'removal-is-final', 'changes-are-not-forgotten'],
       ...['eviction-keeps-quorum', 'evicts', 'evictions-count-voters', 'replacement-without-downtime'],
-      ...['wish-is-committed', 'wish-is-visible', 'wish-answered', 'refused-wish-changes-nothing'],
+      ...[
+        'wish-is-committed',
+        'wish-is-visible',
+        'wish-answered',
+        'lone-request-succeeds',
+        'finished-requests-end',
+        'successes-are-kept',
+        'refused-wish-changes-nothing',
+      ],
       ...['suffrage-is-asked-for', 'membership-remembered', 'listed-members'],
     ],
   },
@@ -148,13 +156,14 @@ export const WITHOUT_HEADLINE = {
     ...['appends-are-answered', 'appends-take-effect', 'appends-tell-the-truth', 'entries-leave-at-once'],
     ...['lost-messages-are-sent-again', 'refusals-move-back', 'compacts-as-configured'],
     ...['exactly-once', 'acknowledged-is-durable', 'refused-has-no-effect', 'refuses-for-a-reason'],
-    ...['read-index-sound', 'reads-return-the-state', 'reads-wait-for-a-new-round'],
+    ...['read-index-sound', 'reads-return-the-state', 'reads-wait-for-a-new-round', 'ready-reads-are-served'],
     ...['answered', 'read-your-writes', 'linearizable'],
   ],
   /** The properties about how controllers find each other and bootstrap a cluster. */
   discovery: [
     ...['forms', 'founding-agrees', 'founders-are-blank', 'proposer-reports-to-itself'],
     ...['searches-in-order', 'seeds-are-remembered', 'gossip-spreads', 'gossip-buries', 'newer-rumours-win'],
+    'searching-stops',
     ...['suspects-get-time', 'suspects-only-the-silent', 'the-dead-are-probed', 'probes-are-passed-on'],
   ],
   /** The properties about the handover to a preferred leader. */

@@ -16,6 +16,7 @@ import { joinValidation } from './join-validation/join-validation.ts';
 import { eviction } from './eviction/eviction.ts';
 import { leaderEndpoint } from './leader-endpoint/leader-endpoint.ts';
 import { leaderlessWarning } from './leaderless-warning/leaderless-warning.ts';
+import { loneRequests } from './lone-requests/lone-requests.ts';
 import { membership } from './membership/membership.ts';
 import { oneCluster } from './one-cluster/one-cluster.ts';
 import { operating } from './operating/operating.ts';
@@ -63,6 +64,7 @@ function controllerFamilies(
     operatorsView(),
     joinValidation(context, controller),
     perCluster(context, (own) => operating(own, controller)),
+    loneRequests(context, controller),
     perCluster(context, (own) => preferredLeader(own, controller)),
     ...controllerCoverage(),
   ];

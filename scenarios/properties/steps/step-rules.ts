@@ -2,6 +2,7 @@ import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { CONTROLLER_RULES } from './controller-rules.ts';
 import { ELECTION_RULES } from './election-rules.ts';
 import { GOSSIP_RULES } from './gossip-rules.ts';
+import { CONTROLLER_PROGRESS_RULES, RAFT_PROGRESS_RULES } from './progress-rules.ts';
 import { REPLICATION_RULES } from './replication-rules.ts';
 import { StepMonitor } from './step-monitor.ts';
 import { TERM_RULES } from './term-rules.ts';
@@ -9,8 +10,8 @@ import { CONTROLLER_TIMER_RULES, RAFT_TIMER_RULES } from './timer-rules.ts';
 
 /** All rules about single steps. If a step violates two rules, the earlier one is reported. */
 export const STEP_RULES = {
-  raft: [...TERM_RULES, ...ELECTION_RULES, ...REPLICATION_RULES, ...RAFT_TIMER_RULES],
-  controller: [...GOSSIP_RULES, ...CONTROLLER_RULES, ...CONTROLLER_TIMER_RULES],
+  raft: [...TERM_RULES, ...ELECTION_RULES, ...REPLICATION_RULES, ...RAFT_TIMER_RULES, ...RAFT_PROGRESS_RULES],
+  controller: [...GOSSIP_RULES, ...CONTROLLER_RULES, ...CONTROLLER_TIMER_RULES, ...CONTROLLER_PROGRESS_RULES],
 } as const;
 
 /**
