@@ -132,6 +132,17 @@ export const LONG = [
     tasks: () => [task('mutations', `npx tsx dev/mutations/main.ts --seed ${firstFreshSeed()}`, 1500)],
   },
   {
+    name: 'mutations-by-seeds',
+    covers: 'a fresh sample of one-line mutations of core, against 50 default seeds alone',
+    tasks: () => [
+      task(
+        'mutations by seeds',
+        `npx tsx dev/mutations/seeds/main.ts --seed ${firstFreshSeed()} --count 100`,
+        1200,
+      ),
+    ],
+  },
+  {
     name: 'versions',
     covers: `each example finds its bug, with the same hash with Node ${NODE_VERSIONS.join(', ')}`,
     debian: DATABASES,

@@ -1,21 +1,21 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command } from 'commander';
 import { measureCoverage } from './coverage.ts';
 import { drawSample } from './draw-sample.ts';
 import { formatResult, formatSummary } from './format-results.ts';
 import type { Result } from './format-results.ts';
 import type { Mutation } from './mutation.ts';
+import { positive } from './positive.ts';
 import { selectTests } from './select-tests.ts';
+import { sourcesOf, trackedFiles } from './sources.ts';
 import { tryMutation } from './try-mutation.ts';
 import { Workspace } from './workspace.ts';
 
 /* Mutation testing of Lockstep's own code. CONTRIBUTING.md describes it. */
 
 const FOLDERS = 'core sim scenarios programs reports live experiments runner check cli gates'.split(' ');
-const NOT_SOURCE = /\.(?:test|generated|d)\.ts$|\/(?:testing|compatibility)\//;
 
 const options = new Command('mutations')
   .requiredOption('--seed <text>', 'decides the sample; the same seed continues an earlier run')
@@ -52,7 +52,7 @@ async function resultOf(workspace: Workspace, number: number, mutation: Mutation
   if (reaching === undefined) throw new Error(`${saved} has no coverage for mutation ${number}`);
   const attempt = async (): Promise<Result> => {
     // A test that is newer than the coverage has no duration yet.
-    const added = git('ls-files', '*.test.ts', ':!*.long.test.ts', ':!dev/')
+    const added = trackedFiles('*.test.ts', ':!*.long.test.ts', ':!dev/')
       .filter((file) => !tests.some((test) => test.file === file))
       .map((file) => ({ file, hasFailed: false, seconds: 0 }));
     const selection = selectTests(mutation.file, reaching, [...tests, ...added], options.budget);
@@ -68,12 +68,8 @@ async function drawFromFolders(): Promise<Mutation[]> {
   const { folders, count, seed } = options;
   const drawn: Mutation[] = [];
   for (const [index, folder] of folders.entries()) {
-    const sources = git('ls-files', `${folder}/*.ts`, `${folder}/*.tsx`)
-      .filter((file) => !NOT_SOURCE.test(file))
-      .map((file) => ({ file, content: readFileSync(file, 'utf8') }));
-    if (sources.length === 0) throw new Error(`${folder} has no source files`);
     const share = Math.ceil((count - drawn.length) / (folders.length - index));
-    drawn.push(...(await drawSample(sources, share, `${seed} ${folder}`)));
+    drawn.push(...(await drawSample(sourcesOf(folder), share, `${seed} ${folder}`)));
   }
   return drawn;
 }
@@ -90,17 +86,6 @@ async function savedOr<Value>(
   const value = await compute();
   writeFileSync(file, JSON.stringify(value));
   return value;
-}
-
-function positive(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a positive integer.');
-  return Number(text);
-}
-
-function git(...args: string[]): string[] {
-  return execFileSync('git', args, { encoding: 'utf8' })
-    .split('\n')
-    .filter((line) => line !== '');
 }
 
 function print(text: string): void {
