@@ -1,4 +1,4 @@
-import { DEFAULT_SCENARIO } from '../scenarios/system/default-scenario.ts';
+import { DEFAULT_SCENARIO, ONE_CLUSTER_SCENARIO } from '../scenarios/system/default-scenario.ts';
 import { withOwnProperties } from '../scenarios/system/own-properties.ts';
 import type { ClusterProperty, ControllerCluster } from '../scenarios/system/own-properties.ts';
 import { builtInScenario } from './built-in-scenario.ts';
@@ -9,6 +9,12 @@ export interface ControllerClusterOptions {
   readonly properties: readonly ClusterProperty[];
   /** The name of the built-in scenario that generates the runs. Default: `chaos`. */
   readonly scenario?: string;
+  /**
+   * Whether the seeds of `chaos` draw their features, as they do without your properties. Nodes may then start
+   * blank, be evicted, or form several clusters. Default: false, and the runs are those of the scenario `episodes`,
+   * which has one cluster from the start.
+   */
+  readonly features?: boolean;
 }
 
 /**
@@ -17,14 +23,18 @@ export interface ControllerClusterOptions {
  * @throws {TypeError} if the scenario is not one of controllers, or a property has the id of another
  */
 export function controllerCluster(options: ControllerClusterOptions): ControllerCluster {
-  const { properties, scenario = DEFAULT_SCENARIO, ...others } = { ...options };
+  const { properties, scenario = DEFAULT_SCENARIO, features = false, ...others } = { ...options };
   const [unknown] = Object.keys(others).sort();
   if (unknown !== undefined)
     throw new TypeError(
-      `controllerCluster: there is no option '${unknown}'; available: properties, scenario`,
+      `controllerCluster: there is no option '${unknown}'; available: properties, scenario, features`,
     );
   if (!Array.isArray(properties)) throw new TypeError('controllerCluster: properties must be an array');
-  const cluster = withOwnProperties(builtInScenario(scenario), properties);
+  if (typeof features !== 'boolean') throw new TypeError('controllerCluster: features must be true or false');
+  if (features && scenario !== DEFAULT_SCENARIO)
+    throw new TypeError(`controllerCluster: only the scenario ${DEFAULT_SCENARIO} has features`);
+  const source = scenario === DEFAULT_SCENARIO && !features ? ONE_CLUSTER_SCENARIO : scenario;
+  const cluster = withOwnProperties({ ...builtInScenario(source), name: scenario }, properties);
   // A gate finds the user's module by this stack.
   return Object.assign(cluster, { definedAt: new Error('defined here').stack ?? '' });
 }

@@ -64,7 +64,15 @@ describe('controllerCluster', () => {
     ]);
   });
 
+  it('draws features only on request', () => {
+    const featured = controllerCluster({ properties: [], features: true });
+    expect(cluster.generate(1)).not.toHaveProperty('features');
+    expect(featured.generate(1)).toHaveProperty('features.all', expect.arrayContaining(['eviction']));
+  });
+
   it.each<[unknown, RegExp]>([
+    [{ properties: [], features: 'yes' }, /features must be true or false/],
+    [{ properties: [], features: true, scenario: 'eviction' }, /only the scenario chaos has features/],
     [undefined, /properties must be an array/],
     [{ properties: [], scenaro: 'chaos' }, /no option 'scenaro'/],
     [

@@ -258,6 +258,7 @@ function checkBalancer({ system, balancer, discovery, workload }: Scenario, repo
     const expected = 'system: controllers, because plain Raft members serve no HTTP';
     if (balancer !== undefined) report(['balancer'], 'a load balancer', expected);
     if (workload?.visits !== undefined) report(['workload', 'visits'], 'HTTP requests', expected);
+    if (workload?.lists !== undefined) report(['workload', 'lists'], 'list requests', expected);
   }
   if (discovery !== undefined && system !== 'controllers') {
     const expected = 'system: controllers, because plain Raft members do not search for others';
@@ -283,6 +284,12 @@ function checkOperator({ system, faults, chaos }: Scenario, report: ReportProble
       ['chaos', 'episodes'],
       'episodes',
       'system: controllers, because plain Raft members neither validate joins nor warn',
+    );
+  if (chaos?.features !== undefined)
+    report(
+      ['chaos', 'features'],
+      'features',
+      'system: controllers, because most features are those of controllers',
     );
   const expected = 'system: controllers, because plain Raft members accept only membership changes';
   faults?.forEach((action, index) => {

@@ -70,6 +70,53 @@ export const EPISODES = [
 /** One of {@link EPISODES}. */
 export type Episode = (typeof EPISODES)[number];
 
+/** The names of the features that change the configuration of the controllers. `--config` rules them out. */
+export const SETTING_FEATURE_NAMES = [
+  'bootstrap',
+  'init',
+  'eviction',
+  'preferredLeaders',
+  'joinTimeouts',
+  'heartbeats',
+  'leases',
+  'voteGuard',
+  'readIndex',
+  'compaction',
+  'smallBatches',
+  'slowApply',
+  'backPressure',
+  'fewSessions',
+  'perNode',
+] as const;
+
+/** One of {@link SETTING_FEATURE_NAMES}. */
+export type SettingFeatureName = (typeof SETTING_FEATURE_NAMES)[number];
+
+/** The names of the features that a seed can draw, in the order in which it draws them. */
+export const FEATURE_NAMES = [
+  ...SETTING_FEATURE_NAMES,
+  'discovery',
+  'balancer',
+  'drift',
+  'busyClients',
+  'idleClients',
+  'frequentFaults',
+  'lostDisks',
+  'fallingLeaders',
+  'interruptedJoins',
+  'quorumLoss',
+  'longOutages',
+  'secondCluster',
+  'hastyOperators',
+  'lateMessages',
+] as const;
+
+/** One of {@link FEATURE_NAMES}. */
+export type FeatureName = (typeof FEATURE_NAMES)[number];
+
+/** The name of a feature that changes what surrounds the controllers. */
+export type EnvironmentFeatureName = Exclude<FeatureName, SettingFeatureName>;
+
 /** The topologies of a generated partition. */
 export const PARTITION_SHAPES = ['halves', 'minority', 'bridge', 'ring', 'oneWay'] as const;
 

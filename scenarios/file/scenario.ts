@@ -11,6 +11,7 @@ import type {
   DiscoveryKeys,
 } from './section-schemas.ts';
 import type { BalancerKeys } from './balancer-schema.ts';
+import { isQuery } from '../raft-cluster/query.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 
 /**
@@ -107,7 +108,5 @@ export function nodesOfAction(action: OperatorAction): readonly NodeRef[] {
 
 /** Returns a plan's request as an operator's action, or undefined if it is not one. */
 export function actionOf(request: ClusterRequest): OperatorAction | undefined {
-  return request.kind === 'operation' || request.kind === 'http' || request.kind === 'lie'
-    ? undefined
-    : request;
+  return request.kind === 'operation' || request.kind === 'lie' || isQuery(request) ? undefined : request;
 }

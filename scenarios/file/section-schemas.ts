@@ -15,7 +15,15 @@ import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/s
 import type { ValueOf, Schema } from '../../sim/format/yaml/schema.ts';
 import { drawnConfiguration } from '../configuration/configuration-schema.ts';
 import { perNodeSchema } from '../configuration/node-configuration-schema.ts';
-import { CHAOS_KINDS, EPISODES, PARTITION_SHAPES, THROUGH, SEED_MODES } from './scenario-keywords.ts';
+import {
+  CHAOS_KINDS,
+  EPISODES,
+  FEATURE_NAMES,
+  PARTITION_SHAPES,
+  THROUGH,
+  SEED_MODES,
+} from './scenario-keywords.ts';
+import { FEATURE_DOCS } from './feature-docs.ts';
 import type { Field } from '../../sim/format/yaml/record.ts';
 
 /** The schema of a scenario's `discovery` section. */
@@ -159,6 +167,11 @@ export const workloadSchema = record('the workload: { clients, rate, keys, mix, 
     'Various HTTP requests to the web listeners of the members, with `system: controllers`. Default: none.',
   ),
   optional(
+    'lists',
+    range(rates),
+    "Operators' requests to list the controllers or the members, with `system: controllers`. Default: none.",
+  ),
+  optional(
     'attemptTimeout',
     pause,
     'Timeout of one attempt, after which a client tries another node. Default: as `electionTimeout`, but at least five one-way delays and a tenth of a second.',
@@ -194,6 +207,14 @@ export const chaosSchema = record('chaos: { every, kinds, … }', [
     'episodes',
     listOf(oneOf(EPISODES), 'episodes', { distinct: true }),
     'Sequences of faults and requests that the runs have, with `system: controllers`; the seed decides their times and targets. A run is extended to fit them, to at most 15 minutes, unless `--duration` is given. Default: none.',
+  ),
+  optional(
+    'features',
+    record(
+      'the features with their shares of the seeds, as in { eviction: 30%, balancer: 20% }',
+      FEATURE_NAMES.map((name) => optional(name, share, FEATURE_DOCS[name])),
+    ),
+    'The share of the seeds that have each feature, with `system: controllers`. A feature fills in only keys that the file omits. Default: none.',
   ),
   optional(
     'fullRecovery',

@@ -21,7 +21,7 @@ const VOTER: unknown = expect.stringMatching(/^ctrl[123]$/);
 
 /** Generates one episode for three voters with each seed, and returns those that have any action. */
 function occurrencesOf(name: Episode, spares = 2) {
-  const context = { size: { voters: 3, spares, clients: 2 }, timing, warnAfter: 10 * SECOND };
+  const context = { size: { voters: 3, spares, clients: 2 }, timing, warnAfter: 10 * SECOND, start: 0 };
   return Array.from({ length: SEEDS }, (_, seed) => {
     const episodes = generateEpisodes([name], context, streams(seed));
     return {

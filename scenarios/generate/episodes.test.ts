@@ -1,36 +1,22 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
-import { hasDocumentedSettings } from '../properties/status-convergence/status-convergence.ts';
+import { MINUTE, SECOND } from '../../sim/index.ts';
 import { generateRun } from './generate-run.ts';
 import { openScenario } from './testing/open-scenario.ts';
 
-const chaos = openScenario('chaos');
+const episodes = openScenario('episodes');
 
 const withThreshold = (warnAfter: number) => ({
-  ...chaos,
-  cluster: { ...chaos.cluster, config: { raft: { warnWhenLeaderlessFor: [warnAfter, warnAfter] as const } } },
+  ...episodes,
+  cluster: {
+    ...episodes.cluster,
+    config: { raft: { warnWhenLeaderlessFor: [warnAfter, warnAfter] as const } },
+  },
 });
 
-describe('the default scenario', () => {
-  it('has the default controller settings, a partition and an isolation with every seed, even in a one-minute run', () => {
-    fc.assert(
-      fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
-        const { controller, profile, plan } = generateRun(chaos, seed, overrides);
-        expect(controller !== undefined && hasDocumentedSettings(controller)).toBe(true);
-        expect(profile.network).toMatchObject({ latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0 });
-        expect(plan.faults.map(({ fault }) => fault.kind)).toEqual(
-          expect.arrayContaining(['partition', 'isolate']),
-        );
-        expect(plan.skipped).toBeUndefined();
-      }),
-      { seed: 1, numRuns: 200 },
-    );
-  });
-
+describe('the scenario with all episodes', () => {
   it('injects no other fault until the isolated leader has had time to log its leaderless warning', () => {
     for (let seed = 1; seed <= 50; seed += 1) {
-      const { options, plan, voters } = generateRun(chaos, seed);
+      const { options, plan, voters } = generateRun(episodes, seed);
       const [isolation, next] = plan.faults.slice(3);
       expect(plan.faults.slice(0, 4).map(({ fault }) => fault)).toMatchObject([
         // The spare starts without its API, is stopped, and starts again.
@@ -46,7 +32,7 @@ describe('the default scenario', () => {
   it('starts its joins after one election round, but would wait for a second one before isolating the leader', () => {
     const firstFault = (episode: 'joinBlank' | 'isolateLeader', seed: number) => {
       const { options, plan } = generateRun(
-        { ...chaos, chaos: { ...chaos.chaos, episodes: [episode] } },
+        { ...episodes, chaos: { ...episodes.chaos, episodes: [episode] } },
         seed,
       );
       return { at: plan.faults[0]?.at, twoRounds: 2 * (options.heartbeatTimeout + options.electionTimeout) };
@@ -59,7 +45,7 @@ describe('the default scenario', () => {
   });
 
   it('varies its sizes, times and targets with the seed', () => {
-    const runs = Array.from({ length: 30 }, (_, seed) => generateRun(chaos, seed));
+    const runs = Array.from({ length: 30 }, (_, seed) => generateRun(episodes, seed));
     expect(new Set(runs.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));
     expect(new Set(runs.map(({ plan }) => plan.faults[3]?.at)).size).toBe(runs.length);
   });

@@ -14,6 +14,8 @@ interface EpisodeContext {
   readonly timing: Timing;
   /** The threshold of the leaderless warning. */
   readonly warnAfter: Micros;
+  /** The time from which the cluster exists, and elects its first leader. */
+  readonly start: Micros;
 }
 
 /** The scripted sequences of faults and requests (episodes) of a run, before the run's duration is known. */
@@ -83,10 +85,10 @@ export function generateEpisodes(
   // The first election normally ends within two heartbeat timeouts. After a split vote, it needs a second round.
   const firstRoundEnd = 2 * heartbeatTimeout + ELECTION_MESSAGES * latency[1];
   const secondRoundEnd = 2 * (heartbeatTimeout + electionTimeout);
-  let quietUntil = names.length === 0 ? 0 : Math.min(firstRoundEnd, secondRoundEnd);
+  let quietUntil = context.start + (names.length === 0 ? 0 : Math.min(firstRoundEnd, secondRoundEnd));
   for (const { quiet: sequence, needsLeader, writesAt } of parts) {
     if (sequence === undefined) continue;
-    if (needsLeader === true) quietUntil = Math.max(quietUntil, secondRoundEnd);
+    if (needsLeader === true) quietUntil = Math.max(quietUntil, context.start + secondRoundEnd);
     quiet.push(...delayActions(sequence.actions, quietUntil));
     if (writesAt !== undefined) writes.push(quietUntil + writesAt);
     quietUntil += sequence.length;

@@ -12,31 +12,27 @@ import type {
   TimedRequest,
 } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import { PARTITION_SHAPES } from '../file/scenario-keywords.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
-import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
-import { generateBalancer, generateVisits } from './balancer-visits.ts';
-import { generateChaos, swarmEvery } from './chaos-faults.ts';
+import { generateBalancer } from './balancer-settings.ts';
+import { generateChaosActions } from './chaos-actions.ts';
 import { generateWorkload, simultaneousWrites } from './client-workload.ts';
 import { generateSize } from './cluster-size.ts';
 import type { ClusterSize } from './cluster-size.ts';
 import { generateController, generateSystem } from './controller-settings.ts';
 import { generateDiscovery } from './discovery-services.ts';
-import { delayActions, generateEpisodes } from './episodes.ts';
-import { chooseFaultBudget, swarmChaos } from './fault-context.ts';
-import type { FaultContext } from './fault-context.ts';
-import { generateKinds, occurs } from './fault-kinds.ts';
+import { generateEpisodes } from './episodes.ts';
+import { drawFeatures, featureLabels } from './features/draw-features.ts';
 import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
+import { generateQueries } from './queries.ts';
 import { generateRaftOptions } from './raft-options.ts';
-import { electionScale, generateTiming, generatesTimeouts, leaderReturnsWithin } from './raft-timing.ts';
+import { generateTiming, generatesTimeouts, leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
-import { drawMultiple, intIn, weightsOf } from './random-values.ts';
+import { drawMultiple, intIn } from './random-values.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
 import { generateSituation, inSituation } from './situations.ts';
-import type { Situation } from './situations.ts';
 import { generateProfile, generateShare } from './world-profile.ts';
 
 /** The minimum timeout of a client's attempt, even on a network without delay. */
@@ -52,8 +48,10 @@ const MIN_ATTEMPT: Micros = SECOND / 10;
 export function generateRun(file: Scenario, seed: number | string, overrides: Overrides = {}): GeneratedRun {
   const streams = streamsOf(seed);
   const situation = generateSituation(file, streams, overrides);
-  const scenario = inSituation(file, situation);
-  const size = generateSize(scenario, streams, overrides);
+  const situated = inSituation(file, situation);
+  const size = generateSize(situated, streams, overrides);
+  const features = drawFeatures(situated, streams, size);
+  const { scenario } = features;
   const system = generateSystem(scenario, streams);
   const timing = generateTiming(scenario, streams, size.voters + size.spares, system);
   const loss = generateShare(scenario, 'loss', streams.stream('draw/loss'));
@@ -63,7 +61,11 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const controller = system === 'raft' ? undefined : generateController(scenario, streams, timing, size);
   const balancer = generateBalancer(scenario, streams);
   const { warnAfter } = (controller ?? DEFAULTS.controller).leaderless;
-  const episodes = generateEpisodes(scenario.chaos?.episodes ?? [], { size, timing, warnAfter }, streams);
+  const episodes = generateEpisodes(
+    scenario.chaos?.episodes ?? [],
+    { size, timing, warnAfter, start: features.openingLength },
+    streams,
+  );
   const chaos = overrides.duration ?? Math.max(generateDuration(scenario, streams), episodes.minDuration);
   const discovery = generateDiscovery(scenario, streams, size, chaos);
   const recovery = generateRecovery(scenario, streams, timing);
@@ -71,10 +73,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const drawn = [
     ...generateStarts(scenario, streams, size),
     ...episodes.actions(chaos),
-    ...delayActions(
-      generateActions(scenario, situation, streams, settings, chaos - episodes.quietUntil),
-      episodes.quietUntil,
-    ),
+    ...generateChaosActions(features, situation, streams, settings, [episodes.quietUntil, chaos]),
   ];
   const fixed = scenario.faults ?? [];
   const requests = (scenario.requests ?? []).map(({ at, client, operation }) => {
@@ -86,7 +85,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
       size.clients,
       episodes.writes.filter((at) => at < chaos),
     ),
-    ...generateVisits(scenario, streams, size.voters + size.spares, { chaos, recovery }),
+    ...generateQueries(scenario, streams, size.voters + size.spares, chaos),
     ...(discovery?.lies ?? []),
   ];
   const plan = planOf({ fixed, drawn, requests, workload }, size, streams, { chaos, recovery });
@@ -111,6 +110,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     plan,
     ...(stated.length === 0 && drawn.length > 0 ? {} : { stated }),
     clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares),
+    ...(scenario.chaos?.features === undefined ? {} : { features: featureLabels(features) }),
     ...ifDefined('objectives', scenario.objectives),
     ...ifDefined('properties', scenario.properties === 'all' ? undefined : scenario.properties),
   };
@@ -145,85 +145,6 @@ function generateRecovery({ recovery, chaos }: Scenario, streams: Streams, timin
  */
 function recoveryFor(timing: Timing): Micros {
   return Math.max(DEFAULTS.recovery, Math.ceil((leaderReturnsWithin(timing) * 2) / SECOND) * SECOND);
-}
-
-/** The values that are drawn before the faults, which depend on them. */
-interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
-  readonly size: ClusterSize;
-  readonly timing: Timing;
-  readonly controller: ControllerLayerSettings | undefined;
-}
-
-/**
- * Draws the actions of the `chaos` section for a period from 0 to `end`. The caller shifts that period behind
- * the initial episodes.
- */
-function generateActions(
-  scenario: Scenario,
-  situation: Situation,
-  streams: Streams,
-  { size, timing, options, controller, profile }: DrawnSettings,
-  end: Micros,
-): readonly ScenarioAction[] {
-  const { chaos } = scenario;
-  if (chaos === undefined || end <= 0) return [];
-  const scale = electionScale(timing);
-  const chaosDefaults =
-    chaos.swarm === true
-      ? swarmChaos(streams, scale)
-      : { lasts: DEFAULTS.lasts, atLeader: DEFAULTS.atLeader, armed: 0, absent: 0 };
-  const kinds = generateKinds(chaos, chaos.absent ?? chaosDefaults.absent, controller !== undefined, streams);
-  const voters = Array.from({ length: size.voters }, (_, index) => memberName(index));
-  const spares = Array.from({ length: size.spares }, (_, index) => memberName(size.voters + index));
-  const context: FaultContext = {
-    streams,
-    timing,
-    scale,
-    end,
-    voters,
-    spares,
-    ...chooseFaultBudget(
-      streams,
-      { voters, spares },
-      occurs(kinds, 'diskWipe', 'diskCorrupt'),
-      occurs(kinds, 'remove', 'demote') || situation.removes === true,
-      {
-        fewest: fewestVoters(size, controller),
-        withSpares: (controller?.eviction.after ?? null) !== null || (controller?.bootstrapExpect ?? 0) > 0,
-        maxBlank: maxBlankNodes(controller),
-      },
-    ),
-    lasts: chaos.lasts ?? chaosDefaults.lasts,
-    atLeader: chaos.atLeader ?? chaosDefaults.atLeader,
-    armed: chaos.armed ?? chaosDefaults.armed,
-    partitions: weightsOf(PARTITION_SHAPES, chaos.partitions ?? DEFAULTS.partitions),
-    driftBound: options.clockDriftPpm,
-    diskLatency: profile.disk.latency[1],
-  };
-  const every = chaos.every ?? (chaos.swarm === true ? swarmEvery(streams, scale, end) : DEFAULTS.every);
-  return generateChaos(context, kinds, every, situation);
-}
-
-/**
- * Returns the fewest voters that can exist without an operator's action: those that bootstrap the cluster, or
- * that evictions leave.
- */
-function fewestVoters({ voters }: ClusterSize, controller: ControllerLayerSettings | undefined): number {
-  if (controller === undefined) return voters;
-  const { bootstrapExpect, eviction } = controller;
-  return Math.min(
-    bootstrapExpect > 0 ? bootstrapExpect : voters,
-    eviction.after === null ? voters : eviction.minimumVoters,
-  );
-}
-
-/**
- * Returns how many nodes may be blank at once. `bootstrapExpect` blank nodes would bootstrap a new cluster if
- * they could not reach the others.
- */
-function maxBlankNodes(controller: ControllerLayerSettings | undefined): number {
-  const expected = controller?.bootstrapExpect ?? 0;
-  return expected > 0 ? expected - 1 : Infinity;
 }
 
 function generateClientSettings(

@@ -5,7 +5,12 @@ import { generateRun } from './generate-run.ts';
 import { openScenario } from './testing/open-scenario.ts';
 
 /** The scenarios whose seeds differ most need more seeds to reach their rare faults. */
-const SEEDS: Readonly<Record<string, number>> = { swarm: 100, chaos: 30, 'controller-chaos': 30 };
+const SEEDS: Readonly<Record<string, number>> = {
+  swarm: 100,
+  chaos: 30,
+  episodes: 30,
+  'controller-chaos': 30,
+};
 
 // A stored scenario file keeps its plan. This test detects a change; the other tests of this folder judge the plans.
 // After adding or editing a built-in scenario, update its line with `vitest -u`.

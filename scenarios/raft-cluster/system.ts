@@ -1,5 +1,5 @@
 import { blankJoinDurable, controller, NO_BALLOT, replicatedMachine } from '../../core/controller/index.ts';
-import type { ControllerSettings, DiscoverySettings, HttpRequest } from '../../core/controller/index.ts';
+import type { ControllerSettings, DiscoverySettings } from '../../core/controller/index.ts';
 import { initialDurable, raft } from '../../core/raft/index.ts';
 import type { Member, RaftOptions } from '../../core/raft/index.ts';
 import type { NodeIndex, NodeRef, NodeSpec, System } from '../../sim/index.ts';
@@ -14,6 +14,8 @@ import { FOREIGN, foreignController } from './foreign-controller.ts';
 import { isDirectRequest, directRequest, operationOf, commandOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
 import { propertyServedBy } from './property-served-by.ts';
+import { isQuery } from './query.ts';
+import type { Query } from './query.ts';
 import { resolveSymbol } from './resolve-symbol.ts';
 import { stateParts } from './state-parts.ts';
 import type { ClusterTypes } from './types.ts';
@@ -89,10 +91,10 @@ export type ControllerLayerSettings = Omit<
 };
 
 /**
- * The body of a plan's request: a client's operation, an operator's action, an HTTP request to a member, or
+ * The body of a plan's request: a client's operation, an operator's action, a query to a member, or
  * an order to a discovery service to respond wrongly.
  */
-export type ClusterRequest = ClientOperation | OperatorAction | HttpRequest | LieRequest;
+export type ClusterRequest = ClientOperation | OperatorAction | Query | LieRequest;
 
 /** Name of the node that carries out operators' actions. */
 export const OPERATOR = 'operator';
@@ -199,7 +201,7 @@ export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
     roles: ['@leader'],
     translate(node, body, view) {
       const request = body as ClusterRequest;
-      if (request.kind === 'http') {
+      if (isQuery(request)) {
         const index = byName.get(node);
         if (layout.controller === undefined || index === undefined || index >= memberCount) return null;
         return { node: index, body: request };

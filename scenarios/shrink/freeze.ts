@@ -1,4 +1,5 @@
-import { objectivesOf } from '../../sim/index.ts';
+import { objectivesOf, streams } from '../../sim/index.ts';
+import { drawFeatures } from '../generate/features/draw-features.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import type { ScenarioAction, Scenario, ScenarioRequest } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
@@ -17,9 +18,10 @@ import { actionOf } from '../file/scenario.ts';
  * satisfy the others, and must not end at one of them first.
  *
  * What cannot be listed item by item is still drawn from its own streams: the nodes' start times, the wrong
- * responses of discovery services, and HTTP visits.
+ * responses of discovery services, HTTP visits, and list requests.
  */
-export function freezeScenario(scenario: Scenario, generated: GeneratedRun, property: string): Scenario {
+export function freezeScenario(file: Scenario, generated: GeneratedRun, property: string): Scenario {
+  const { scenario } = drawFeatures(file, streams(generated.seed), generated);
   const { network, disk, clocks } = generated.profile;
   const { balancer } = generated;
   return omitUndefined<Scenario>({
@@ -101,6 +103,7 @@ function frozenWorkload(
     keys: rangeUnlessDefault(highest + 1, DEFAULTS.keys),
     through,
     visits: scenario.workload?.visits,
+    lists: scenario.workload?.lists,
     attemptTimeout: exactRange(attemptTimeout),
     backoff,
     // A stated timeout stays even if it is the default, because most seeds raise an omitted one.

@@ -36,12 +36,16 @@ export const lessWork: RunPass = inTurn(fewerClients, fewerRequests, fewerClient
 
 /** A pass that removes the whole workload. */
 export const noWork: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
-  if (clientsOf(scenario) > 0 || scenario.workload?.visits !== undefined) yield withoutWorkload(scenario);
+  const { visits, lists } = scenario.workload ?? {};
+  if (clientsOf(scenario) > 0 || (visits ?? lists) !== undefined) yield withoutWorkload(scenario);
 });
 
-/** Returns the scenario without clients and without HTTP visits. */
+/** Returns the scenario without clients, HTTP visits and list requests. */
 export function withoutWorkload(scenario: Scenario): Scenario {
-  return withSetting(withClients(scenario, []), ['workload', 'visits'], undefined);
+  return ['visits', 'lists'].reduce(
+    (each, key) => withSetting(each, ['workload', key], undefined),
+    withClients(scenario, []),
+  );
 }
 
 function clientsOf({ workload }: Scenario): number {

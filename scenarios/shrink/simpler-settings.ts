@@ -35,7 +35,7 @@ const RECORDS: readonly SettingPath[] = [
 ];
 
 /** The workload keys that have a default. */
-const CLIENT_KEYS = ['keys', 'visits', 'queue', 'patience', 'backoff', 'attemptTimeout'];
+const CLIENT_KEYS = ['keys', 'visits', 'lists', 'queue', 'patience', 'backoff', 'attemptTimeout'];
 
 /** The latency ranges that the shrinker tries to replace with constants. */
 const DELAYS: readonly SettingPath[] = [

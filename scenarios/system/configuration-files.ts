@@ -4,7 +4,9 @@ import type { ControllerConfiguration } from '../configuration/configuration-sch
 import { DEFAULT_VOTE_GUARD, withDefaults } from '../configuration/defaults.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
+import { SETTING_FEATURE_NAMES } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { withSetting } from '../shrink/settings.ts';
 
 /**
  * Reads a controller's configuration file: `settingsOf` for `check-config`, and `applied` for `--config`. The
@@ -27,8 +29,8 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
 };
 
 /**
- * Returns the scenario with every controller configured by a file. The defaults are filled in, so that a
- * swarm draws none of these settings. The scenario keeps its own discovery and per-node settings. The
+ * Returns the scenario with every controller configured by a file. The defaults are filled in and the
+ * features of settings are removed, so that no seed draws a setting. The scenario keeps its own discovery and per-node settings. The
  * controller's address is omitted: it has no effect, and may contain the value of an environment variable,
  * which must not leak into traces or scenario files.
  */
@@ -37,5 +39,12 @@ function withConfiguration(scenario: Scenario, configuration: ControllerConfigur
   const { raft, controller, eviction } = withDefaults(configuration);
   const voteGuard = raft.voteGuard ?? DEFAULT_VOTE_GUARD.controllers;
   const config = { raft: { ...raft, voteGuard }, controller, eviction, discovery };
-  return { ...scenario, cluster: { ...scenario.cluster, config } };
+  const fixed = SETTING_FEATURE_NAMES.reduce(
+    (each, name) =>
+      each.chaos?.features?.[name] === undefined
+        ? each
+        : withSetting(each, ['chaos', 'features', name], undefined),
+    scenario,
+  );
+  return { ...fixed, cluster: { ...scenario.cluster, config } };
 }

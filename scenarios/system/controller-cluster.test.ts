@@ -13,6 +13,7 @@ describe('the built-in scenarios of the controller cluster', () => {
       'crash-restart',
       'deposed-leaders',
       'dynamic-membership',
+      'episodes',
       'eviction',
       'flapping-leader',
       'held-back-handovers',

@@ -4,6 +4,9 @@ import type { Micros, ScenarioChoices } from '../../sim/index.ts';
 /** The scenario that runs when none is named. */
 export const DEFAULT_SCENARIO = 'chaos';
 
+/** The scenario that stands for the default under a user's own properties, which may assume a single cluster. */
+export const ONE_CLUSTER_SCENARIO = 'episodes';
+
 /**
  * The name of the scenario that runs instead of the default one if the command's options rule that out, for
  * example with too many nodes. It supports any options.

@@ -29,6 +29,8 @@ const ACTIONS: Readonly<Record<Exclude<ClusterRequest['kind'], 'operation'>, Fie
   demote: { node: 'text' },
   transfer: { to: 'text?' },
   http: { tag: 'number', method: 'text', target: 'text' },
+  'list-controllers': { tag: 'number' },
+  'list-members': { tag: 'number' },
   lie: { lie: 'lie', nodes: 'numbers', for: 'number' },
 };
 

@@ -1,5 +1,4 @@
-import { SECOND } from '../../sim/index.ts';
-import type { RunSpan, Streams, TimedRequest } from '../../sim/index.ts';
+import type { Streams } from '../../sim/index.ts';
 import {
   BALANCE_ALGORITHMS,
   BALANCER_MODES,
@@ -10,8 +9,7 @@ import {
 import type { BalanceAlgorithm, BalancerSettings } from '../balancer/balancer-settings.ts';
 import { BALANCER_PROFILE_NAMES } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { memberName } from '../raft-cluster/system.ts';
-import { statedOr, intIn, shareIn, drawMultiple } from './random-values.ts';
+import { statedOr, intIn } from './random-values.ts';
 
 /** Draws the settings of the load balancer, or returns undefined if the scenario has none. */
 export function generateBalancer({ balancer }: Scenario, streams: Streams): BalancerSettings | undefined {
@@ -44,53 +42,4 @@ function balanceSettingsOf(
   if (draws !== null) return { balance: 'random', ...(draws === RANDOM_DRAWS ? {} : { draws }) };
   const balance = BALANCE_ALGORITHMS.find((each) => each === algorithm);
   return balance === undefined || balance === 'roundrobin' || balance === 'static-rr' ? {} : { balance };
-}
-
-/** The targets of requests to a web listener. Most are valid. */
-const TARGETS = [
-  '/health-checks/controller/raft',
-  '/health-checks/controller/raft',
-  '/health-checks',
-  '/health-checks?type=short',
-  '/health-checks/controller/raft?type=short&x=1',
-  '/health-checks?x=type=short',
-  '/health-checks/',
-  '/health-checks/v1/controller/raft',
-  '/raft-checks',
-  '/raft-checks?type=long&type=short',
-  '/',
-];
-const METHODS = ['GET', 'GET', 'GET', 'GET', 'HEAD', 'HEAD', 'POST', 'PUT', 'get', 'OPTIONS'];
-
-/**
- * Generates random HTTP requests to the members' web listeners, in addition to a load balancer's health
- * checks.
- */
-export function generateVisits(
-  scenario: Scenario,
-  streams: Streams,
-  members: number,
-  span: RunSpan,
-): TimedRequest[] {
-  const stated = scenario.workload?.visits;
-  if (stated === undefined) return [];
-  const stream = streams.stream('draw/visits');
-  const rate = shareIn(stream, stated);
-  const visits: TimedRequest[] = [];
-  if (rate <= 0) return visits;
-  const pause = SECOND / rate;
-  for (
-    let at = drawMultiple(stream, pause, 0, 2);
-    at < span.chaos;
-    at += drawMultiple(stream, pause, 0.1, 1.9)
-  ) {
-    const body = {
-      kind: 'http',
-      tag: visits.length + 1,
-      method: stream.pick(METHODS),
-      target: stream.pick(TARGETS),
-    };
-    visits.push({ at, node: memberName(stream.int(0, members - 1)), body });
-  }
-  return visits;
 }

@@ -1,0 +1,38 @@
+import type { FeatureName } from './scenario-keywords.ts';
+
+/** What each feature of `chaos.features` does, for the reference and for editors. */
+export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
+  bootstrap: 'All nodes start blank, and bootstrap the cluster together under faults.',
+  init: 'All nodes start blank, and the operator bootstraps one of them. Not with `bootstrap`.',
+  eviction:
+    'Some members fall silent, and the leader removes them after a few seconds. Not with `bootstrap`.',
+  preferredLeaders: 'One or two voters are preferred as leaders.',
+  joinTimeouts: 'The timeouts of joins and the backoff of discovery are short.',
+  heartbeats: 'The intervals of heartbeats and `leaderlessEndsAfter` differ from their defaults.',
+  leases: 'The lease is short, and clocks drift by up to a large `clockDriftBound`.',
+  voteGuard: '`voteGuard` is `timeout`.',
+  readIndex: '`reads` is `read-index`.',
+  compaction: 'Snapshots are frequent, and few entries stay behind them.',
+  smallBatches: 'An append has few entries, and few appends are in flight.',
+  slowApply: 'Entries are applied in small batches, with a delay.',
+  backPressure: '`maxPending` is low.',
+  fewSessions: '`maxSessions` is low, and clients send few requests.',
+  perNode: 'One node has settings of its own.',
+  discovery: 'Nodes find each other through a registry or DNS, which sometimes respond wrongly.',
+  balancer: 'A load balancer checks the leader endpoint. In half of these seeds, clients go through it.',
+  drift: 'Clocks drift within the default `clockDriftBound`.',
+  busyClients: 'Clients send bursts of requests for few keys. Not with `fewSessions`.',
+  idleClients: 'Clients send few requests, and sometimes none for a while. Not with `busyClients`.',
+  frequentFaults: 'A fault begins every few seconds. Not with `eviction`.',
+  lostDisks: 'A minority of the voters can lose their disks, and the operator replaces them.',
+  fallingLeaders:
+    'Successive leaders fail with entries that few others have, as in figure 8 of the Raft paper.',
+  interruptedJoins:
+    'Spares are removed and join again, and a fault interrupts each join at one of its steps.',
+  quorumLoss: 'A majority is unreachable until the other controllers warn.',
+  longOutages: "A minority is unreachable for longer than one of the controllers' timeouts.",
+  secondCluster: 'An operator sends `init` to a blank node, and then joins nodes through either cluster.',
+  hastyOperators:
+    'Operators send concurrent, repeated and contradictory requests of every kind, some of them during elections.',
+  lateMessages: 'Some messages arrive many seconds late, or twice.',
+};

@@ -1,0 +1,92 @@
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import type { Micros, Stream } from '../../../sim/index.ts';
+import { DEFAULTS } from '../../file/defaults.ts';
+import type { ScenarioAction } from '../../file/scenario.ts';
+import type { EnvironmentFeatureName } from '../../file/scenario-keywords.ts';
+import { faultDuration } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
+import { generateAmbush, generateFigureEight } from '../fault-sequences.ts';
+import { generateJoinTrial } from '../join-trial.ts';
+import { drawMultiple } from '../random-values.ts';
+import type { ActionGenerator, Feature } from './feature.ts';
+import { generateLateMessages } from './late-messages.ts';
+import { generateOperatorSessions } from './operator-sessions.ts';
+import { generateLongOutage, generateQuorumLoss } from './outages.ts';
+import { generateSecondCluster } from './second-cluster.ts';
+
+/** The features that change what surrounds the controllers: services, clients, operators and faults. */
+export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Feature>> = {
+  discovery: {
+    label: 'discovery services',
+    keys: () => ({ discovery: { seeds: 'any', dns: [0, 1], registries: [1, 1], lies: [0, 0.7] } }),
+  },
+  balancer: {
+    label: 'balancer',
+    keys: (_nodes, stream) => ({
+      balancer: { shutdownSessions: stream.chance(0.5) },
+      ...(stream.chance(0.5) && { workload: { through: 'balancer' } }),
+    }),
+  },
+  drift: { label: 'clock drift', keys: () => ({ clocks: { drift: [0, DEFAULTS.raft.clockDriftPpm] } }) },
+  busyClients: {
+    label: 'busy clients',
+    fits: (_nodes, earlier) => !earlier.includes('fewSessions'),
+    keys: () => ({
+      workload: { rate: [2, 4], bursts: 0.3, keys: [1, 3], attemptTimeout: [SECOND, 3 * SECOND] },
+    }),
+  },
+  idleClients: {
+    label: 'idle clients',
+    fits: (_nodes, earlier) => !earlier.includes('busyClients'),
+    keys: () => ({ workload: { rate: [0.1, 1], idle: [5 * SECOND, 20 * SECOND] } }),
+  },
+  frequentFaults: {
+    label: 'frequent faults',
+    // Only a leader that keeps its lease for a while evicts.
+    fits: (_nodes, earlier) => !earlier.includes('eviction'),
+    keys: () => ({ chaos: { every: [300 * MILLISECOND, 3 * SECOND] } }),
+  },
+  lostDisks: {
+    label: 'lost disks',
+    fits: ({ voters }) => voters >= 3,
+    keys: () => ({ chaos: { kinds: { diskWipe: 2, diskCorrupt: 2 } } }),
+  },
+  fallingLeaders: {
+    label: 'falling leaders',
+    actions: repeatedly(3, (context, at, stream) =>
+      stream.chance(0.5)
+        ? generateFigureEight(context, at, stream)
+        : generateAmbush(context, [], at, stream, { leaders: 0 }),
+    ),
+  },
+  interruptedJoins: { label: 'interrupted joins', actions: repeatedly(0.6, generateInterruptedJoin) },
+  quorumLoss: { label: 'quorum loss', actions: generateQuorumLoss },
+  longOutages: { label: 'long outages', actions: generateLongOutage },
+  secondCluster: { label: 'second cluster', actions: generateSecondCluster },
+  hastyOperators: { label: 'hasty operators', actions: generateOperatorSessions },
+  lateMessages: { label: 'late messages', actions: generateLateMessages },
+};
+
+/** Generates a join with a fault at one of its steps. Sometimes the node's API comes up later than its Raft port. */
+function generateInterruptedJoin(
+  context: FaultContext,
+  at: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  return generateJoinTrial(context, at, stream).flatMap((action) => {
+    if (!('fault' in action) || action.fault.kind !== 'start' || !stream.chance(0.3)) return [action];
+    const outage = { kind: 'apiDown', node: action.fault.node, for: faultDuration(context, stream) } as const;
+    return [action, { at: action.at + MILLISECOND, operator: outage }];
+  });
+}
+
+/** Returns a generator that repeats a sequence throughout the period, on average every `elections` times the duration of an election. */
+function repeatedly(elections: number, generate: typeof generateJoinTrial): ActionGenerator {
+  return (context, stream) => {
+    const pause = (): Micros => drawMultiple(stream, context.scale, 0, 2 * elections);
+    const actions: ScenarioAction[] = [];
+    for (let at = Math.floor(pause() / 2); at < context.end; at += pause())
+      actions.push(...generate(context, at, stream));
+    return actions;
+  };
+}
