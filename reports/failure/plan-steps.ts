@@ -49,7 +49,8 @@ export function withPlan(
     // A step that saves has the number of the event in which its save ends.
     const end = event.t + Number(effectsOf(event).find(({ save }) => save)?.['save'] ?? 0);
     const own = chain.find(
-      ({ n, at, node: where, words }) => where === node && n >= event.n && at <= end && words.includes(input),
+      ({ n, at, node: where, words }) =>
+        where === node && (n === event.n || (end > event.t && at === end)) && words.includes(input),
     );
     const fired = fault === undefined ? undefined : firingOf(event, events);
     const label = fired?.words ?? input;

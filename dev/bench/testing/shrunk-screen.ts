@@ -83,7 +83,5 @@ function isRowOf({ e, t, node, from, fault, effects = [] }: TraceEvent, { time, 
   }
   // A step that saves has the time at which its save ends.
   const ends = (effects as readonly { save?: number }[]).map(({ save = 0 }) => moment(t + save));
-  return (
-    from === null && name === node && [moment(t), ...ends].includes(time) && /request|receives/.test(text)
-  );
+  return from === null && name === node && [moment(t), ...ends].includes(time);
 }
