@@ -21,6 +21,13 @@ it('drops unused keys, and prints no absent ones', () => {
   expect(section.jsonSchema()).not.toHaveProperty('required');
 });
 
+it.each(['__proto__', 'constructor'])('reads and prints the key %s like any other', (key) => {
+  const own = record('a mapping', [optional(key, digit, '')]);
+  expect(Object.entries(readWith(own, `${key}: 1`) as object)).toEqual([[key, 1]]);
+  expect(JSON.stringify(own.print({ [key]: 1 }))).toBe(`{"${key}":1}`);
+  expect(own.print({})).toEqual({});
+});
+
 it.each([
   ['{}', { found: 'no size' }],
   ['[]', { found: 'an empty list' }],

@@ -53,7 +53,8 @@ export function record<const F extends readonly AnyField[]>(
       const keys = readKeys(node, what, all, location);
       if (keys === null) return UNREADABLE;
       const { items } = keys;
-      const value: Record<string, unknown> = {};
+      // A key can be the user's own, and an assignment would lose `__proto__`.
+      const entries: [string, unknown][] = [];
       let { isValid } = keys;
       for (const field of all) {
         const item = items.get(field.key);
@@ -68,19 +69,15 @@ export function record<const F extends readonly AnyField[]>(
         }
         const read = field.schema.read(item.value, location.key(field.key));
         if (read === UNREADABLE) isValid = false;
-        else if (!unused.includes(field)) value[field.key] = read;
+        else if (!unused.includes(field)) entries.push([field.key, read]);
       }
       // The cast is safe: all required keys are present, and every value has passed its schema.
-      return isValid ? (value as RecordOf<F>) : UNREADABLE;
+      return isValid ? (Object.fromEntries(entries) as RecordOf<F>) : UNREADABLE;
     },
     print(value) {
       const from: { readonly [key: string]: unknown } = value;
-      const plain: Record<string, Plain> = {};
-      for (const field of fields) {
-        const part = from[field.key];
-        if (part !== undefined) plain[field.key] = field.schema.print(part);
-      }
-      return plain;
+      const stated = fields.filter(({ key }) => Object.hasOwn(from, key) && from[key] !== undefined);
+      return Object.fromEntries(stated.map(({ key, schema }) => [key, schema.print(from[key])]));
     },
     jsonSchema: () => recordSchema(all),
   };
