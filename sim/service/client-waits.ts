@@ -14,6 +14,11 @@ export interface ClientTerms {
   /** Whether a response counts as success. Null means that the request was never sent, and is not counted. */
   isServed(response: unknown): boolean | null;
   /**
+   * Whether clients send only the requests of the plan. Otherwise, in a run whose plan has none, each message of a node
+   * that is not a member counts as a request. Default: false.
+   */
+  readonly areAllPlanned?: boolean;
+  /**
    * Whether a note shows that a client's process has started (true) or exited (false) while its machine stays
    * up. Returns undefined for other notes.
    */
@@ -88,7 +93,7 @@ export class ClientWaits implements Monitor<ProcessTypes> {
         this.onStop(node);
         if (!runs) this.ended.add(node);
       };
-    if (hasPlannedRequests) return;
+    if (hasPlannedRequests || terms.areAllPlanned === true) return;
     this.onSend = (from) => {
       if (!view.isMember(from) && !this.waiting.has(from))
         this.waiting.set(from, this.begin(from, '', view.now));
