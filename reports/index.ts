@@ -24,6 +24,7 @@ export type { CampaignFailure } from './campaign/failure-list.ts';
 export type { CampaignProperty } from './campaign/campaign-coverage.ts';
 export type { CampaignSettings, CampaignState, TalliedRun } from './campaign/campaign-tally.ts';
 export { CampaignTally } from './campaign/campaign-tally.ts';
+export { adjustedNotes } from './text/adjusted-settings.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
 export type { Coverage } from './campaign/campaign-coverage.ts';
 export { formatStates } from './campaign/campaign-coverage.ts';

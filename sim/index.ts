@@ -174,6 +174,7 @@ export type {
   SystemParts,
 } from './system/definition/system-definition.ts';
 export type {
+  AdjustedSetting,
   AnyForm,
   ChosenInput,
   CommonScenario,
@@ -232,6 +233,7 @@ export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './resul
 export type {
   OperatorAnswers,
   ReportFormatters,
+  Narrator,
   StoryEntry,
   SystemWords,
 } from './property/report-formatters.ts';

@@ -6,3 +6,11 @@
 export function seedsToConfirm(failures: number, runs: number): number {
   return Math.ceil((3 * runs) / failures);
 }
+
+/**
+ * Returns the largest share of failing runs that this many passing seeds do not rule out with 95 % confidence. It is
+ * the inverse of {@link seedsToConfirm}.
+ */
+export function maxFailingShare(passes: number): number {
+  return Math.min(1, 3 / passes);
+}

@@ -1,6 +1,9 @@
 import { formatStatistic } from '../../sim/format/text/measure-name.ts';
-import { count, formatCount } from '../../sim/format/text/number-format.ts';
+import { count, formatCount, percentage } from '../../sim/format/text/number-format.ts';
 import { isLowerLimit } from '../../sim/index.ts';
+import { maxFailingShare, seedsToConfirm } from '../campaign/confirming-seeds.ts';
+import { ADJUSTED_ADVICE, formatAdjusted } from '../text/adjusted-settings.ts';
+import { passesBetweenMisses } from './between-misses.ts';
 import type { ComparedMeasure, Comparison, ComparisonCell, ComparisonRow } from './comparison.ts';
 
 /** The word for each verdict of a comparison. */
@@ -82,10 +85,51 @@ export function formatAnswer(comparison: Comparison): readonly string[] {
   const meeting = rows.filter(({ verdict }) => verdict === 'passed');
   if (meeting.length === 0) return [`no ${keys.length === 1 ? 'value' : 'combination'} meets ${what}`];
   const seeds = Math.min(...meeting.map(({ runs }) => runs));
-  const names =
-    keys.length === 1
-      ? `${keys[0]} ${meeting.map(({ values }) => values[0]).join(', ')}`
-      : meeting.map((row) => formatValues(comparison, row)).join(', ');
   const evidence = seeds === 1 ? '1 seed' : `each of ${count(seeds)} seeds`;
-  return [`${what} ${objectives.length === 1 ? 'is' : 'are'} met in ${evidence} by`, names];
+  return [
+    `${what} ${objectives.length === 1 ? 'is' : 'are'} met in ${evidence} by`,
+    formatRows(comparison, meeting),
+  ];
+}
+
+/** Returns sentences on what the answer does not prove: how often its values may still miss, and which may be luck. */
+export function formatCaveats(comparison: Comparison): readonly string[] {
+  const { objectives, rows } = comparison;
+  const meeting = rows.filter(({ verdict }) => verdict === 'passed');
+  if (objectives.length === 0 || meeting.length === 0) return [];
+  const seeds = Math.min(...meeting.map(({ runs }) => runs));
+  const share = maxFailingShare(seeds);
+  const bound = share === 1 ? 'most runs' : `up to ${percentage(share)} of all runs (95 % confidence)`;
+  const enough = seedsToConfirm(1, 100);
+  const advice = seeds < enough ? `; ${count(enough)} seeds would lower that to 1 %` : '';
+  const lucky = passesBetweenMisses(rows);
+  return [
+    `a value that passes ${formatCount(seeds, 'seed')} may still miss in ${bound}${advice}`,
+    ...(lucky.length === 0
+      ? []
+      : [
+          `${formatRows(comparison, lucky)} passed between smaller and larger values that missed, which may be luck`,
+        ]),
+  ];
+}
+
+/** Names each setting that the runs have adjusted, with the varied values for which they did, unless for all. */
+export function formatAdjustments({ keys, rows }: Comparison): readonly string[] {
+  const texts = new Set(rows.flatMap(({ adjusted }) => adjusted.map(formatAdjusted)));
+  const lines = [...texts].map((text) => {
+    const having = rows.filter(({ adjusted }) => adjusted.map(formatAdjusted).includes(text));
+    const causes = keys.flatMap((key, at) => {
+      const distinct = (some: readonly ComparisonRow[]) => [...new Set(some.map(({ values }) => values[at]))];
+      return distinct(having).length < distinct(rows).length ? [`${key}=${distinct(having).join(',')}`] : [];
+    });
+    return causes.length === 0 ? text : `${text} with ${causes.join(' ')}`;
+  });
+  return lines.length === 0 ? [] : [...lines, ADJUSTED_ADVICE];
+}
+
+function formatRows(comparison: Comparison, rows: readonly ComparisonRow[]): string {
+  const { keys } = comparison;
+  return keys.length === 1
+    ? `${keys[0]} ${rows.map(({ values }) => values[0]).join(', ')}`
+    : rows.map((row) => formatValues(comparison, row)).join(', ');
 }

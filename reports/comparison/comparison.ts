@@ -1,4 +1,4 @@
-import type { LimitedStatistic, Measure } from '../../sim/index.ts';
+import type { AdjustedSetting, LimitedStatistic, Measure } from '../../sim/index.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import type { Rerun } from '../rerun.ts';
 
@@ -34,6 +34,8 @@ export interface ComparedMeasure {
 export interface ComparisonRow {
   /** One value for each of the varied keys. */
   readonly values: readonly string[];
+  /** The other settings that the runs have adjusted to these values. */
+  readonly adjusted: readonly AdjustedSetting[];
   /**
    * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but an
    * objective or another required property was never exercised, or nothing was tested.

@@ -3,7 +3,6 @@ import type { MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
 import { LIMITED_STATISTICS } from '../../sim/service/measure-objectives.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
 import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts';
-import type { Rerun } from '../rerun.ts';
 import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
 
 /** The name under which a run's longest outage is compared, as if it were a measure. */
@@ -14,7 +13,7 @@ export class RowTally {
   readonly properties: readonly PropertyInfo[];
   /** The limits of the objectives on measures. */
   readonly limits: readonly MeasureLimit[];
-  private readonly known: Pick<ComparisonRow, 'values' | 'rerun'>;
+  private readonly known: Pick<ComparisonRow, 'values' | 'adjusted' | 'rerun'>;
   private readonly campaign: CampaignTally;
   /** By measure: the worst value of each statistic in any run. */
   private readonly worst = new Map<string, Map<ComparedMeasure['statistic'], number>>();
@@ -22,8 +21,8 @@ export class RowTally {
   private missed = 0;
   private violated = 0;
 
-  constructor(values: readonly string[], frame: CampaignSettings, rerun: Rerun) {
-    this.known = { values, rerun };
+  constructor(known: RowTally['known'], frame: CampaignSettings) {
+    this.known = known;
     this.properties = frame.properties;
     this.limits = frame.properties.flatMap(limitsOf);
     this.campaign = new CampaignTally(frame);

@@ -1,4 +1,6 @@
 import type { Measure } from '../../sim/index.ts';
+import { maxFailingShare } from '../campaign/confirming-seeds.ts';
+import { passesBetweenMisses } from '../comparison/between-misses.ts';
 import type { ComparedMeasure, Comparison, ComparisonRow } from '../comparison/comparison.ts';
 import { campaignCommand, runCommand } from '../rerun.ts';
 import type { RunFiles } from '../run/run-report.ts';
@@ -21,12 +23,19 @@ export interface ComparisonDocument extends Pick<
 }
 
 /** The results of one combination of values. */
-interface RowDocument extends Pick<ComparisonRow, 'verdict' | 'runs' | 'missed' | 'violated' | 'hash'> {
+interface RowDocument extends Pick<
+  ComparisonRow,
+  'verdict' | 'runs' | 'missed' | 'violated' | 'hash' | 'adjusted'
+> {
   readonly values: Values;
   /** The figures of the table: each statistic in the worst run, in the unit of its measure. */
   readonly worst: readonly (ComparedMeasure & { readonly value: number | null; readonly limit?: number })[];
   /** All measures, pooled over the runs. */
   readonly measures: Readonly<Record<string, Measure>>;
+  /** If the row has passed: the largest share of failing runs that its seeds do not rule out with 95 % confidence. */
+  readonly maxFailingShare?: number;
+  /** If the row has passed: whether a smaller and a larger value have missed an objective, so that it may be luck. */
+  readonly isBetweenMisses?: boolean;
   /** Why the verdict is `vacuous`. */
   readonly untested?: readonly string[];
   /** The command of the campaign with these values. */
@@ -42,7 +51,8 @@ interface RowDocument extends Pick<ComparisonRow, 'verdict' | 'runs' | 'missed' 
 /** Converts a comparison to its `--json` output. */
 export function comparisonDocument(comparison: Comparison): ComparisonDocument {
   const { scenario, keys, keysWithoutEffect, seeds, verdict, objectives, page } = comparison;
-  const rows = comparison.rows.map((row) => rowDocument(row, comparison));
+  const lucky = passesBetweenMisses(comparison.rows);
+  const rows = comparison.rows.map((row) => rowDocument(row, comparison, lucky.includes(row)));
   const meeting = rows.filter((row) => row.verdict === 'passed').map(({ values }) => values);
   return {
     schema: 1,
@@ -58,7 +68,11 @@ export function comparisonDocument(comparison: Comparison): ComparisonDocument {
   };
 }
 
-function rowDocument(row: ComparisonRow, { keys, seeds, columns }: Comparison): RowDocument {
+function rowDocument(
+  row: ComparisonRow,
+  { keys, seeds, columns }: Comparison,
+  isBetweenMisses: boolean,
+): RowDocument {
   const { values, verdict, runs, missed, violated, hash, cells, measures, untested, failure, rerun } = row;
   return {
     values: Object.fromEntries(keys.map((key, at) => [key, values[at] ?? ''])),
@@ -67,6 +81,8 @@ function rowDocument(row: ComparisonRow, { keys, seeds, columns }: Comparison): 
     missed,
     violated,
     hash,
+    adjusted: row.adjusted,
+    ...(verdict === 'passed' && { maxFailingShare: maxFailingShare(runs), isBetweenMisses }),
     worst: columns.map((column, at) => {
       const { value = null, limit } = cells[at] ?? {};
       return { ...column, value, ...(limit !== undefined && { limit }) };

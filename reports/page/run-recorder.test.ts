@@ -14,6 +14,16 @@ it('marks the notes that the system selects, in the lane of the node that logged
   ]);
 });
 
+it('marks an entry of the story that asks for it', () => {
+  const recorder = new RunRecorder({
+    story: () => ({ entries: (text: string) => [{ text, mark: 'offline' }] }),
+  });
+  recorder.event({ n: 1, t: 0, e: 'start', node: 'a', effects: [{ did: 'gave up' }] });
+  expect(recorder.finish().head.marks).toEqual([
+    { kind: 'offline', event: 1, at: 0, node: 0, description: 'gave up' },
+  ]);
+});
+
 it('records the faults of a trace with their durations, and no states without a world', () => {
   const recorder = new RunRecorder();
   const crash = { kind: 'crash', node: 'b' } as const;

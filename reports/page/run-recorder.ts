@@ -4,6 +4,7 @@ import type {
   ProcessTypes,
   StateFields,
   ReportFormatters,
+  StoryEntry,
   TraceEvent,
   Watch,
   WorldView,
@@ -128,8 +129,7 @@ export class RunRecorder<T extends ProcessTypes> {
     for (const effect of lost) columns.lost.number(this.positionOf(effect['send']) + 1);
     this.addFault(event, effects);
     this.faultSpans.add(event);
-    this.addMarks(event, effects);
-    this.storyteller.add(event);
+    this.addMarks(event, effects, this.storyteller.add(event));
     this.recordStates(event.n);
   }
 
@@ -202,15 +202,22 @@ export class RunRecorder<T extends ProcessTypes> {
     });
   }
 
-  private addMarks(event: TraceEvent, effects: readonly Effect[]): void {
-    for (const { note, did } of effects) {
-      const action = did === undefined ? undefined : this.vocabulary.story?.(did);
-      const kind = note === undefined ? action?.mark : this.formatters.mark?.(note);
-      if (kind === undefined) continue;
-      const node = this.positionOf(event['node']);
-      const description = action?.text ?? this.vocabulary.note(note);
-      this.marks.push({ kind, event: event.n, at: event.t, node, description });
-    }
+  /** Adds the marks of an event's notes, and of its entries in the story. */
+  private addMarks(event: TraceEvent, effects: readonly Effect[], entries: readonly StoryEntry[]): void {
+    const add = (kind: StoryEntry['mark'], node: unknown, describe: () => string): void => {
+      if (kind !== undefined)
+        this.marks.push({
+          kind,
+          event: event.n,
+          at: event.t,
+          node: this.positionOf(node),
+          description: describe(),
+        });
+    };
+    for (const { note } of effects)
+      if (note !== undefined)
+        add(this.formatters.mark?.(note), event['node'], () => this.vocabulary.note(note));
+    for (const { mark, node, text } of entries) add(mark, node ?? event['node'], () => text);
   }
 
   private recordStates(event: number): void {

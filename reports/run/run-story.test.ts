@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
-import type { StoryEntry, TraceEvent } from '../../sim/index.ts';
+import type { Narrator, StoryEntry, TraceEvent } from '../../sim/index.ts';
 import { vocabularyOf } from '../text/vocabulary.ts';
 import { Storyteller } from './run-story.ts';
 
@@ -8,11 +8,26 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const noted = (node: string, note: StoryEntry | null): Fields => ({ e: 'timer', node, effects: [{ note }] });
 
-/** Tells events, each given with its time in seconds. A note is its own entry. */
+/** A note is its own entry. A node that has noted `won` is the boss, and one that has noted `waits` still does. */
+function narrator(): Narrator {
+  const latest = new Map<string, string>();
+  return {
+    entries(note: StoryEntry | null, node) {
+      if (note !== null) latest.set(node, note.text);
+      return note === null ? [] : [note];
+    },
+    onReset: (node) => void latest.delete(node),
+    roleOf: (node) => (latest.get(node) === 'won' ? 'the boss' : undefined),
+    unfinished: (at) =>
+      [...latest].flatMap(([node, text]) =>
+        text === 'waits' ? [{ node, text: `still waits at ${at / SECOND}` }] : [],
+      ),
+  };
+}
+
+/** Tells events, each given with its time in seconds. */
 function storyOf(...events: (readonly [seconds: number, fields: Fields])[]) {
-  const storyteller = new Storyteller(
-    vocabularyOf({ story: (note: StoryEntry | null) => note ?? undefined }),
-  );
+  const storyteller = new Storyteller(vocabularyOf({ story: narrator }));
   for (const [at, [seconds, fields]] of events.entries())
     storyteller.add({ n: at + 1, t: seconds * SECOND, ...fields } as TraceEvent);
   const { lines, omitted } = storyteller.story();
@@ -31,6 +46,28 @@ describe('the story of a run', () => {
       [5, { e: 'start', node: 'ann', disk: 'durable' }],
     );
     expect(lines).toEqual(['ann: crash ann', 'bob: took over', 'ann: restarted']);
+  });
+
+  it('names the role that a node had when a fault hit it', () => {
+    const crash = { e: 'fault', fault: { kind: 'crash', node: 'ann' }, effects: [{ down: 'ann' }] };
+    const { lines } = storyOf([1, noted('ann', { text: 'won' })], [2, crash], [3, crash]);
+    expect(lines).toEqual(['ann: won', 'ann: crash ann (ann was the boss)', 'ann: crash ann']);
+  });
+
+  it('names the role of a node that a trigger has taken down', () => {
+    const { lines } = storyOf([
+      1,
+      { e: 'timer', node: 'ann', effects: [{ note: { text: 'won' } }, { down: 'ann' }] },
+    ]);
+    expect(lines).toEqual(['ann: won', 'ann: went down (ann was the boss)']);
+  });
+
+  it('ends with what is unfinished at the last event', () => {
+    const { lines } = storyOf(
+      [1, noted('ann', { text: 'waits' })],
+      [7, noted('bob', { node: 'eve', text: 'left' })],
+    );
+    expect(lines).toEqual(['ann: waits', 'eve: left', 'ann: still waits at 7']);
   });
 
   it('gives one line to nodes that do the same within 3 s', () => {

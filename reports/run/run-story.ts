@@ -1,5 +1,5 @@
 import { SECOND, nodesOfFault } from '../../sim/index.ts';
-import type { Fault, Micros, StoryEntry, TraceEvent } from '../../sim/index.ts';
+import type { Fault, Micros, Narrator, StoryEntry, TraceEvent } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
@@ -35,35 +35,43 @@ interface OpenLine extends StoryLine {
 /** Tells a run in a few dozen lines: its faults, its restarts, and the notes that the system has words for. */
 export class Storyteller {
   private readonly vocabulary: Vocabulary;
+  private readonly narrator: Narrator | undefined;
   private readonly lines: OpenLine[] = [];
   /** The latest line with each text. */
   private readonly latest = new Map<string, OpenLine>();
   private readonly told = new Set<string>();
+  private last: TraceEvent | undefined;
 
   constructor(vocabulary: Vocabulary) {
     this.vocabulary = vocabulary;
+    this.narrator = vocabulary.story?.();
   }
 
-  /** Takes the next event of the run. */
-  add(event: TraceEvent): void {
+  /** Takes the next event of the run, and returns the narrator's entries about it. */
+  add(event: TraceEvent): readonly StoryEntry[] {
+    this.last = event;
     const effects = effectsOf(event);
+    const node = String(event['node']);
+    const narrated: StoryEntry[] = [];
     if (!effects.some((effect) => 'skipped' in effect)) this.addInput(event);
     for (const { note, did, down, reason, isolated } of effects) {
-      // The line of a fault says what it does, unless it has waited for a trigger.
-      if (event.e !== 'fault') {
-        this.tell(event, down, { text: typeof reason === 'string' ? `went down: ${reason}` : 'went down' });
-        this.tell(event, isolated, { text: 'got isolated' });
-      }
-      const node = String(event['node']);
+      this.tellHit(event, down, typeof reason === 'string' ? `went down: ${reason}` : 'went down');
+      this.tellHit(event, isolated, 'got isolated');
+      if (typeof down === 'string') this.narrator?.onReset?.(down, event.t);
       if (note !== undefined && this.vocabulary.isFault?.(note) === true)
         this.tellFault(event, [node], { text: `${node} ${this.vocabulary.note(note)}` });
-      else if ((note ?? did) !== undefined) this.tell(event, node, this.vocabulary.story?.(note ?? did));
+      else if ((note ?? did) !== undefined)
+        for (const entry of this.narrator?.entries(note ?? did, node, event.t) ?? []) {
+          this.tell(event, entry.node ?? node, entry);
+          narrated.push(entry);
+        }
     }
+    return narrated;
   }
 
   /** Returns the story of the events so far, or of those lines that `isWanted` selects. */
   story(isWanted: (line: StoryLine) => boolean = () => true): RunStory {
-    const all = this.lines.filter(isWanted);
+    const all = [...this.lines, ...this.unfinishedLines()].filter(isWanted);
     const kept = all.length > MAX_DETAILED_LINES ? all.filter(({ isDetail }) => !isDetail) : all;
     const lines = kept.map(({ event, at, isFault, nodes, text }) => ({ event, at, isFault, nodes, text }));
     return { lines, omitted: all.length - kept.length };
@@ -73,9 +81,10 @@ export class Storyteller {
   private addInput(event: TraceEvent): void {
     const { e: kind, t } = event;
     if (kind === 'recovery') this.tellFault(event, [], { text: 'all faults end' });
+    if (kind === 'start') this.narrator?.onReset?.(String(event['node']), t);
     if (kind === 'start' && t > 0) {
       const disk = String(event['disk']);
-      this.tell(event, event['node'], {
+      this.tell(event, String(event['node']), {
         text: disk === 'durable' ? 'restarted' : `started, disk ${disk}`,
       });
     }
@@ -84,8 +93,33 @@ export class Storyteller {
     // The node's own start follows.
     if (fault.kind === 'start') return;
     const isArmed = 'when' in fault && fault.when !== undefined;
+    const nodes = nodesOfFault(fault);
     const text = `${kind === 'fault' ? '' : 'end of: '}${formatFault(fault)}`;
-    this.tellFault(event, nodesOfFault(fault), { text, isDetail: isArmed || kind === 'fault-end' });
+    const isDetail = isArmed || kind === 'fault-end';
+    this.tellFault(event, nodes, { text: isDetail ? text : this.withRoles(text, nodes), isDetail });
+  }
+
+  /** Tells what has hit a node, if any. The line of a fault already says so, unless it has waited for a trigger. */
+  private tellHit(event: TraceEvent, node: unknown, text: string): void {
+    if (typeof node === 'string' && event.e !== 'fault')
+      this.tell(event, node, { text: this.withRoles(text, [node]) });
+  }
+
+  /** Adds the roles of the nodes that something has hit to its text. */
+  private withRoles(text: string, nodes: readonly string[]): string {
+    const roles = [...new Set(nodes)].flatMap((node) => {
+      const role = this.narrator?.roleOf?.(node);
+      return role === undefined ? [] : [`${node} was ${role}`];
+    });
+    return roles.length === 0 ? text : `${text} (${roles.join(', ')})`;
+  }
+
+  private unfinishedLines(): OpenLine[] {
+    if (this.last === undefined) return [];
+    const { n: event, t: at } = this.last;
+    return (this.narrator?.unfinished?.(at) ?? []).map(({ node, text, isDetail = false }) => {
+      return { event, at, isFault: false, nodes: node === undefined ? [] : [node], text, isDetail };
+    });
   }
 
   private tellFault(
@@ -96,8 +130,7 @@ export class Storyteller {
     this.lines.push({ event: n, at: t, isFault: true, nodes: [...nodes], text, isDetail });
   }
 
-  private tell({ n, t }: TraceEvent, node: unknown, entry: StoryEntry | undefined): void {
-    if (entry === undefined || typeof node !== 'string') return;
+  private tell({ n, t }: TraceEvent, node: string, entry: StoryEntry): void {
     const { text, once, isDetail = false } = entry;
     if (once !== undefined) {
       const fact = JSON.stringify([once, text]);

@@ -5,7 +5,9 @@ import {
   STATUS_OF,
   VERDICT_LABELS,
   commonLimit,
+  formatAdjustments,
   formatAnswer,
+  formatCaveats,
   formatCell,
   formatKeysWithoutEffect,
   formatObjective,
@@ -55,10 +57,9 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
     ...summaryFacts(
       [
         ['answer', formatAnswer(comparison).flatMap(listLines)],
-        [
-          'no effect',
-          formatKeysWithoutEffect(comparison).flatMap((text) => wrapHanging(text, SUMMARY_WIDTH)),
-        ],
+        ['caution', textLines(formatCaveats(comparison))],
+        ['adjusted', textLines(formatAdjustments(comparison))],
+        ['no effect', textLines(formatKeysWithoutEffect(comparison))],
         ['violated', withVerdict('violated').flatMap((row) => failureLines(comparison, row))],
         [
           'missed',
@@ -66,7 +67,7 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
             .slice(0, 1)
             .flatMap((row) => failureLines(comparison, row)),
         ],
-        ['untested', untested.flatMap((text) => wrapHanging(text, SUMMARY_WIDTH))],
+        ['untested', textLines(untested)],
         [
           'runs',
           [`${formatCount(runs, 'run')} in ${duration(realMs)}; each figure is that of the worst run`],
@@ -76,6 +77,10 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
       paint.dim,
     ),
   ];
+}
+
+function textLines(texts: readonly string[]): string[] {
+  return texts.flatMap((text) => wrapHanging(text, SUMMARY_WIDTH));
 }
 
 function table(comparison: Comparison, paint: Paint): string[] {

@@ -1,4 +1,4 @@
-import type { ReportFormatters, StoryEntry } from '../../sim/index.ts';
+import type { Narrator, ReportFormatters } from '../../sim/index.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
 /** Formatters for a protocol's data in the reports of a {@link Gate}. Arguments are JSON, as in traces. */
@@ -16,7 +16,7 @@ export interface Vocabulary {
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note(note: unknown): string;
   /** See {@link ReportFormatters.story}. */
-  readonly story?: (note: unknown) => StoryEntry | undefined;
+  readonly story?: () => Narrator | undefined;
   /** Formats a local action. The text follows the node's name. Default: actions are not shown. */
   readonly action?: (action: unknown) => string | undefined;
   /** Whether a local action failed. Default: false. */
@@ -43,7 +43,7 @@ export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
     isRoutine: (payload) => formatters.isRoutine?.(payload) === true,
     isAnswer: (payload) => formatters.isAnswer?.(payload) === true,
     note: (note) => withRunTimes(formatters.note?.(note) ?? plainVocabulary.note(note)),
-    story: (note) => formatters.story?.(note),
+    story: () => formatters.story?.(),
     action(action) {
       const did = formatters.action?.(action);
       return did === undefined ? undefined : withRunTimes(did);

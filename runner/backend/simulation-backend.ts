@@ -11,6 +11,7 @@ import type {
 import type {
   Branch,
   CatalogueEntry,
+  AdjustedSetting,
   ClientTerms,
   ClientWait,
   EventOrder,
@@ -116,6 +117,8 @@ export interface OpenScenario {
   readonly inputs: () => ExternalInputs;
   /** Notes for the user about the files that the scenario was read from, as lines. */
   readonly notes?: readonly string[];
+  /** The settings that the runs adjust to the keys that options have set. */
+  readonly adjusted?: readonly AdjustedSetting[];
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
   /** The points of the system's code. Absent unless it has probes. */

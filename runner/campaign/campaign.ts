@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import {
+  adjustedNotes,
   CampaignTally,
   MAX_SEED,
   PointTally,
@@ -92,7 +93,7 @@ async function executeCampaign(
   interrupt: Interrupt,
 ): Promise<CampaignResult> {
   const scenario = backend.open(request.scenario, request);
-  host.progress.notes(scenario.notes);
+  host.progress.notes([...(scenario.notes ?? []), ...adjustedNotes(scenario.adjusted)]);
   if (scenario.stale !== undefined && request.gate === undefined) host.progress.notes(STALE_CAMPAIGN_NOTE);
   expectWritable(resolve(host.directory, request.out));
   const { from, to, shard } = request;

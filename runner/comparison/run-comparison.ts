@@ -111,7 +111,7 @@ function rowOf(
   host: Host,
 ): Row {
   const { from, to, mutant, upgradeFrom, out } = options;
-  const { name, digest, properties, required } = scenario;
+  const { name, digest, properties, required, adjusted = [] } = scenario;
   const rerun = rerunOptions(options);
   return {
     scenario,
@@ -125,9 +125,8 @@ function rowOf(
       rerun,
     },
     tally: new RowTally(
-      values.map(({ value }) => value),
+      { values: values.map(({ value }) => value), adjusted, rerun },
       { scenario: name, from, to, properties, required },
-      rerun,
     ),
     repeatCheck: new RepeatCheck(scenario, rerun, host),
   };

@@ -1,3 +1,4 @@
+import { adjustedNotes } from '../../reports/index.ts';
 import type { Explanation } from '../../reports/index.ts';
 import { openTrace } from '../backend/expect-mutants.ts';
 import type { RunOptions, RunRequest, TraceAnalysis } from '../backend/run-request.ts';
@@ -19,7 +20,7 @@ export function explainSeed(
   backend: Pick<SimulationBackend, 'open'>,
 ): Promise<Explanation> {
   const scenario = backend.open(request.scenario, request);
-  host.progress.notes(scenario.notes);
+  host.progress.notes([...(scenario.notes ?? []), ...adjustedNotes(scenario.adjusted)]);
   const seed = chooseSeed(request, scenario, host);
   return interruptible(host, (interrupt) =>
     explainWithProgress(scenario.prepare(seed, true), forMs, host, interrupt),

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import {
+  adjustedNotes,
   PointTally,
   campaignCommand,
   failureSummary,
@@ -72,7 +73,7 @@ export async function runSeed(
   listener: SeedListener = {},
 ): Promise<SeedResult> {
   const scenario = backend.open(request.scenario, request);
-  host.progress.notes(scenario.notes);
+  host.progress.notes([...(scenario.notes ?? []), ...adjustedNotes(scenario.adjusted)]);
   const points = pointsToMeasure(request, scenario);
   // Most runs pass and write nothing, so a read-only folder is fine unless files are requested.
   if (request.trace || request.page === true || points !== undefined || request.out !== DEFAULT_OUT) {

@@ -1,7 +1,7 @@
 import { isMap, parseDocument } from 'yaml';
 import type { Document, ParsedNode } from 'yaml';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
-import type { AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
+import type { AdjustedSetting, AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { formatKeyValue } from '../backend/key-value.ts';
 import type { KeyValue } from '../backend/key-value.ts';
@@ -47,6 +47,16 @@ export function withKeysSet(
   if ('value' in reading) return reading.value;
   const [first, ...others] = reading.mistakes.map(({ message }) => message);
   throw new CommandError('usage', `${values.map(formatKeyValue).join(', ')}: ${first}`, { notes: others });
+}
+
+/** Returns the settings that the runs of a scenario adjust only because its keys were changed. */
+export function adjustedByKeys(
+  original: CommonScenario,
+  changed: CommonScenario,
+  { editing }: AnyForm,
+): readonly AdjustedSetting[] {
+  const [before = [], after = []] = [original, changed].map((scenario) => editing?.adjusted?.(scenario));
+  return after.filter(({ key, value }) => !before.some((each) => each.key === key && each.value === value));
 }
 
 /** Whether one of the values changes the key with this path. The values must be valid for {@link withKeysSet}. */

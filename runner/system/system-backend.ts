@@ -27,7 +27,7 @@ import { withUserErrors } from './user-errors.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
-import { withKeysSet } from './set-keys.ts';
+import { adjustedByKeys, withKeysSet } from './set-keys.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
@@ -118,6 +118,7 @@ export function openSystem(
   const scenario = stated ?? form.plainest;
   const problem = form.complaintAbout(scenario, changes);
   if (problem !== null) throw new CommandError('usage', problem);
+  const adjusted = keys === undefined ? [] : adjustedByKeys(original ?? form.plainest, scenario, form);
   const { name } = scenario;
   const all = form.propertiesOf(scenario);
   // An objective that an option states is checked even if `--properties` omits it.
@@ -141,6 +142,7 @@ export function openSystem(
     digest: createHash('sha256').update(content).digest('hex').slice(0, 16),
     inputs: () => loaded.inputs?.() ?? {},
     ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
+    ...(adjusted.length > 0 && { adjusted }),
     properties,
     ...(loaded.probes && { codePoints: loaded.probes.points }),
     required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),

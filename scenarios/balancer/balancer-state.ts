@@ -62,9 +62,19 @@ export interface BalancerRefusal {
   readonly reason: 'NO_SERVER' | 'CLOSED';
 }
 
-/** The balancer has taken a server out of rotation, or put it back. Only the trace has this action. */
-export interface ServerMarked {
-  readonly kind: 'server-marked';
-  readonly node: NodeIndex;
-  readonly isUp: boolean;
-}
+/** How a health check has ended: with an HTTP status, with the connection of a plain check, or with a timeout. */
+export type CheckResult = number | 'connected' | 'connect-timeout' | 'response-timeout';
+
+/** A local action of the balancer. Only the trace has these. */
+export type BalancerAction =
+  /** It has started, with all its servers marked up. */
+  | { readonly kind: 'balancer-started'; readonly servers: readonly NodeIndex[] }
+  /** A check has changed a server's health counter. */
+  | {
+      readonly kind: 'check-counted';
+      readonly node: NodeIndex;
+      readonly passed: boolean;
+      readonly result: CheckResult;
+    }
+  /** It has taken a server out of rotation, or put it back. */
+  | { readonly kind: 'server-marked'; readonly node: NodeIndex; readonly isUp: boolean };

@@ -5,7 +5,14 @@ import { asBalancer, asRaftResponse } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { serverFor } from './balance.ts';
 import { CHECK_TARGET } from './balancer-settings.ts';
-import type { Backend, BalancerFixed, BalancerState, Connection, ServerMarked } from './balancer-state.ts';
+import type {
+  Backend,
+  BalancerAction,
+  BalancerFixed,
+  BalancerState,
+  CheckResult,
+  Connection,
+} from './balancer-state.ts';
 import { isReused, FORWARDED_KINDS } from './connections.ts';
 import type { ForwardedRequest } from './connections.ts';
 import { connectLimit, intervalAfter } from './check-times.ts';
@@ -32,6 +39,7 @@ export function balancerProcess(fixed: BalancerFixed, names: readonly string[]):
         const delay = Math.floor((spread * i) / servers.length);
         out.setTimer(i, delay, delay);
       }
+      trace(out, { kind: 'balancer-started', servers });
       const backends = servers.map((): Backend => ({ health, check: 0, connected: false }));
       const own = settings.balance === 'random' ? { ...fixed, incarnation } : fixed;
       return { fixed: own, backends, connections: [], turn: 0, tag: 0 };
@@ -47,10 +55,14 @@ export function balancerProcess(fixed: BalancerFixed, names: readonly string[]):
         case 'timer':
           return input.timer < servers.length
             ? beginCheck(balancer, input.timer, out)
-            : endCheck(balancer, input.timer - servers.length, false, out);
+            : timeOutCheck(balancer, input.timer - servers.length, out);
       }
     },
   };
+}
+
+function trace(out: Out, did: BalancerAction): void {
+  out.tell?.(() => ({ did }));
 }
 
 function beginCheck(state: BalancerState, server: number, out: Out): BalancerState {
@@ -84,22 +96,29 @@ function sendCheck(state: BalancerState, server: number, out: Out): BalancerStat
   return { fixed, backends: updated, connections, turn, tag };
 }
 
+function timeOutCheck(state: BalancerState, server: number, out: Out): BalancerState {
+  const isConnected = state.backends[server]?.connected === true;
+  return endCheck(state, server, isConnected ? 'response-timeout' : 'connect-timeout', out);
+}
+
 /** Completes the check in progress, if there is one, and updates the server's health. */
-function endCheck(state: BalancerState, server: number, passed: boolean, out: Out): BalancerState {
+function endCheck(state: BalancerState, server: number, result: CheckResult, out: Out): BalancerState {
   const { fixed, backends, connections, turn, tag } = state;
   const backend = backends[server];
   if (backend === undefined || backend.check === 0) return state;
   const { settings, servers } = fixed;
   out.clearTimer(servers.length + server);
+  const passed = result === 200 || result === 'connected';
   const health = healthAfterCheck(backend.health, passed, settings);
   const pause = intervalAfter(health, settings);
   out.setTimer(server, pause, pause);
   const after = backends.map((each, i) => (i === server ? { health, check: 0, connected: false } : each));
   const node = servers[server];
-  if (node !== undefined && isUp(health, settings) !== isUp(backend.health, settings))
-    out.tell?.(() => ({
-      did: { kind: 'server-marked', node, isUp: isUp(health, settings) } satisfies ServerMarked,
-    }));
+  if (node !== undefined && health !== backend.health) {
+    trace(out, { kind: 'check-counted', node, passed, result });
+    if (isUp(health, settings) !== isUp(backend.health, settings))
+      trace(out, { kind: 'server-marked', node, isUp: passed });
+  }
   const fell = isUp(backend.health, settings) && !isUp(health, settings);
   const open =
     fell && settings.shutdownSessions === true ? closeConnections(connections, server, out) : connections;
@@ -127,9 +146,9 @@ function onMessage(state: BalancerState, from: NodeIndex, message: Message, out:
   if (message.kind === 'connected' || message.kind === 'http-response') {
     const server = state.backends.findIndex(({ check }) => check !== 0 && check === message.tag);
     if (server < 0) return state;
-    if (message.kind === 'http-response') return endCheck(state, server, message.status === 200, out);
+    if (message.kind === 'http-response') return endCheck(state, server, message.status, out);
     return state.fixed.settings.check === 'tcp'
-      ? endCheck(state, server, true, out)
+      ? endCheck(state, server, 'connected', out)
       : sendCheck(state, server, out);
   }
   const response = asResponse(message);

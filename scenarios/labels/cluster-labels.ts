@@ -2,14 +2,14 @@ import type { ControllerNote } from '../../core/controller/index.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type { ReportFormatters } from '../../sim/index.ts';
 import { isVoter, lastIndex } from '../../core/raft/index.ts';
-import type { ServerMarked } from '../balancer/balancer-state.ts';
+import type { BalancerAction } from '../balancer/balancer-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { NodeNames } from './field-format.ts';
 import { MessageFormatter } from './message-labels.ts';
 import { operatorResponses } from './operator-responses.ts';
-import { storyEntryOf } from './story-entries.ts';
+import { ClusterNarrator } from './story/cluster-narrator.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** Returns the report formatters of the controller cluster. `names` lists the node names by index. */
@@ -22,8 +22,9 @@ export function clusterFormatters(names: readonly string[]): ReportFormatters {
     request: (body: Parameters<MessageFormatter['message']>[0] | OperatorAction) =>
       isOperatorAction(body) ? undefined : formatRequest(body.kind, formatter.message(body)),
     note: (note: ControllerNote) => formatter.note(note),
-    action: ({ node, isUp }: ServerMarked) => `marks ${nodes.of(node)} ${isUp ? 'up' : 'down'}`,
-    story: (logged: ControllerNote | ServerMarked) => storyEntryOf(logged, nodes),
+    action: (did: BalancerAction) =>
+      did.kind === 'server-marked' ? `marks ${nodes.of(did.node)} ${did.isUp ? 'up' : 'down'}` : undefined,
+    story: () => new ClusterNarrator(nodes),
     mark: markOf,
     state: (state: ClusterTypes['State']) => formatState(state, names),
     subsystem: (violation, lastStep, read) => subsystemOf(violation, nodes, lastStep, read),

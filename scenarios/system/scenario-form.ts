@@ -13,6 +13,7 @@ import { parseScenario } from '../file/parse-scenario.ts';
 import { checkPlanSize } from '../file/plan-size.ts';
 import { printScenario, scenarioSchema } from '../file/scenario-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { adjustedSettings } from '../generate/adjusted-settings.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import type { Candidate } from '../shrink/candidate.ts';
@@ -61,6 +62,7 @@ export function clusterForm(
       schema: () => scenarioSchema.jsonSchema(),
       synonyms: SYNONYMS,
       optionKeys: { nodes: 'cluster.nodes', config: 'cluster.config' },
+      adjusted: adjustedSettings,
     },
     read(file, text) {
       const parsed = parseScenario(file, text, vocabulary);

@@ -1,3 +1,4 @@
+import type { Micros } from '../clock/micros.ts';
 import type { Subsystem } from './subsystem.ts';
 import type { Violation } from './violation.ts';
 
@@ -32,8 +33,8 @@ export interface ReportFormatters {
   joined?(messages: readonly unknown[]): readonly unknown[];
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note?(note: unknown): string | undefined;
-  /** What the story of a run says about a note or a local action. Default: nothing, so that the story has only faults and restarts. */
-  story?(note: unknown): StoryEntry | undefined;
+  /** Creates the narrator of one run's story. Default: none, so that the story has only faults and restarts. */
+  story?(): Narrator;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
   /** The mark that a note gets on the HTML timeline. `offline` and `online` are about a peer. Default: none. */
@@ -68,13 +69,27 @@ export interface ReportFormatters {
   ): Subsystem | undefined;
 }
 
+/** Writes a system's part of the story of one run. It gets the run's events in order, so it can refer to earlier ones. */
+export interface Narrator {
+  /** What the story says about a note or a local action of a node. */
+  entries(logged: unknown, node: string, at: Micros): readonly StoryEntry[];
+  /** Records that a node has lost its memory, because it has gone down or starts again. */
+  onReset?(node: string, at: Micros): void;
+  /** A node's present role, such as `the leader`. The line of a fault that hits the node names it. */
+  roleOf?(node: string): string | undefined;
+  /** What the story says if the run ends now, for example about an outage that has not ended. */
+  unfinished?(at: Micros): readonly StoryEntry[];
+}
+
 /** An entry in the story of a run, which `show --story` and the HTML report give. */
 export interface StoryEntry {
   /** What the node did, in the past tense: `became the leader`. Nodes that do the same within 3 s share a line. */
   readonly text: string;
+  /** The node that the entry is about. Default: the one that has logged it. Required in {@link Narrator.unfinished}. */
+  readonly node?: string;
   /** If several nodes log the same fact, a name for it. Only the first entry with this name and text is told. */
   readonly once?: string;
-  /** For a local action: its mark on the HTML timeline, as {@link ReportFormatters.mark} gives it for a note. */
+  /** The entry's mark on the HTML timeline. Omit it for a note that has one from {@link ReportFormatters.mark}. */
   readonly mark?: 'warning' | 'offline' | 'online' | 'join' | 'failed-join';
   /** Whether a long story omits the entry. Default: false. */
   readonly isDetail?: boolean;

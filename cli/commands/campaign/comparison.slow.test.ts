@@ -73,6 +73,19 @@ describe('--vary', () => {
     expect(sandbox.stdout).toMatch(/the objective is met in each of 3 seeds by\s+delay 1s, 2s\n/);
   });
 
+  it('says how little its seeds prove', async () => {
+    await run('--system ./queue.ts --seeds 1..4 --vary delay=1s,3s --objective waitMs.max=2.5s');
+    expect(sandbox.stdout).toMatch(/caution +a value that passes 4 seeds may still miss in up to 75 %/);
+  });
+
+  it('names a setting that it has adjusted, as --set does', async () => {
+    const short = '--scenario calm --duration 1s --set recovery=1s --jobs 1 --seeds 1..1';
+    await run(`${short} --vary heartbeatTimeout=1s,3s`);
+    expect(sandbox.stdout).toMatch(/adjusted +leaderLeaseTimeout=1s with heartbeatTimeout=1s\n +a real/);
+    await run(`${short} --set heartbeatTimeout=1s`);
+    expect(sandbox.stdout).toContain('adjusted leaderLeaseTimeout=1s');
+  });
+
   it('runs all combinations of several keys', async () => {
     await vary('--vary delay=2s,4s --vary workers=1,2 --objective waitMs.max=2.5s --json');
     expect(printed().meeting).toEqual([
@@ -141,6 +154,7 @@ describe('--vary', () => {
     ['--system ./queue.ts --set properties=all --properties timed', 'also as --properties'],
     ['--scenario calm --vary nodes=3,5 --nodes 3', 'nodes is set twice, also as --nodes'],
     ['--system ./queue.ts --vary delay=1s,2s --objective waitMs.max=3', 'expected a duration'],
+    ['--vary base_timeout=2s,3s --objective __proto__.max=1', "no measure '__proto__'"],
     ['--vary latency=1ms,2ms', 'ambiguous: write one of network.latency, disk.latency'],
     [
       '--vary base_timeout=2s,3s --objective failover.max=3',

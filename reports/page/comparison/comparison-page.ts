@@ -4,7 +4,9 @@ import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import {
   STATUS_OF,
   commonLimit,
+  formatAdjustments,
   formatAnswer,
+  formatCaveats,
   formatCell,
   formatKeysWithoutEffect,
   formatObjective,
@@ -44,6 +46,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
   const linkOf = ({ failure }: ComparisonRow): string | undefined =>
     failure?.files.page === undefined ? undefined : linkTo(failure.files.page);
   const answer = capitalize(formatAnswer(comparison).join(' '));
+  const adjustments = formatAdjustments(comparison).join('; ');
   const failures = rows.flatMap((row) => failureCard(comparison, row, linkOf(row)));
   return [
     ...pageOpening(`${verdict} · ${scenario}, ${keys.join(', ')}`),
@@ -52,6 +55,8 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     `<p class="about"><strong class="${STATUS_OF[verdict]}">${STATUS_MARKS[STATUS_OF[verdict]]} ${capitalize(verdict)}</strong></p>`,
     `<h1>${escapeHtml(formatSubject(comparison))}</h1>`,
     ...(answer === '' ? [] : [`<p class="answer">${escapeHtml(answer)}</p>`]),
+    ...formatCaveats(comparison).map((text) => `<p>Caution: ${escapeHtml(text)}.</p>`),
+    ...(adjustments === '' ? [] : [`<p>Adjusted: ${escapeHtml(adjustments)}.</p>`]),
     ...formatKeysWithoutEffect(comparison).map((text) => `<p>${escapeHtml(capitalize(text))}.</p>`),
     '<section class="charts">',
     ...columns.flatMap((_, at) =>

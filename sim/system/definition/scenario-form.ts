@@ -94,9 +94,18 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     readonly synonyms?: Readonly<Record<string, string>>;
     /** The paths of the keys that `--nodes` and `--config` stand for, if the system accepts these options. */
     readonly optionKeys?: { readonly nodes: string; readonly config: string };
+    /** Returns the settings to which a scenario's runs give another value than a node's configuration file would. */
+    adjusted?(scenario: S): readonly AdjustedSetting[];
   };
   /** The handling of the nodes' configuration files, if the system has any. */
   readonly configuration?: NodeConfiguration<S>;
+}
+
+/** A setting that runs change so that it fits the others. */
+export interface AdjustedSetting {
+  readonly key: string;
+  /** Its value in the runs, as a file would state it, or null if it depends on the seed. */
+  readonly value: string | null;
 }
 
 /** The scenario format of an arbitrary system. */

@@ -1,9 +1,8 @@
-import { durationOfMicros } from '../../sim/format/text/number-format.ts';
-import type { StoryEntry } from '../../sim/index.ts';
-import type { ControllerNote } from '../../core/controller/index.ts';
-import type { ServerMarked } from '../balancer/balancer-state.ts';
-import type { NodeNames } from './field-format.ts';
-import { formatVerb } from './membership-labels.ts';
+import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import type { StoryEntry } from '../../../sim/index.ts';
+import type { ControllerNote } from '../../../core/controller/index.ts';
+import type { NodeNames } from '../field-format.ts';
+import { formatVerb } from '../membership-labels.ts';
 
 const STEP_DOWN_REASONS: Readonly<Partial<Record<string, string>>> = {
   'check-quorum': 'no contact with a majority',
@@ -11,12 +10,7 @@ const STEP_DOWN_REASONS: Readonly<Partial<Record<string, string>>> = {
 };
 
 /** Returns what the story of a run says about a note, in an operator's words, or undefined for any other note. */
-export function storyEntryOf(note: ControllerNote | ServerMarked, names: NodeNames): StoryEntry | undefined {
-  if (note.kind === 'server-marked')
-    return {
-      text: `marked ${names.of(note.node)} ${note.isUp ? 'up' : 'down'}`,
-      mark: note.isUp ? 'online' : 'offline',
-    };
+export function noteEntryOf(note: ControllerNote, names: NodeNames): StoryEntry | undefined {
   return leadershipEntry(note, names) ?? statusEntry(note, names) ?? membershipEntry(note, names);
 }
 
@@ -37,11 +31,14 @@ function leadershipEntry(note: ControllerNote, names: NodeNames): StoryEntry | u
 
 function statusEntry(note: ControllerNote, names: NodeNames): StoryEntry | undefined {
   if (note.kind === 'local-status')
-    return { text: `saw ${names.of(note.node)} go ${note.online ? 'online' : 'offline'}`, isDetail: true };
+    return {
+      text: `saw ${names.of(note.node)} go ${note.online ? 'online' : 'offline'} (local view)`,
+      isDetail: true,
+    };
   if (note.kind !== 'audit' || note.audit.before === 'unknown') return undefined;
   // Every member logs the record when it applies it, and again after a restart.
   const { number, node, after } = note.audit;
-  return { text: `recorded ${names.of(node)} as ${after}`, once: `audit ${number}` };
+  return { text: `committed ${names.of(node)} as ${after} (replicated state)`, once: `audit ${number}` };
 }
 
 function membershipEntry(note: ControllerNote, names: NodeNames): StoryEntry | undefined {
