@@ -145,6 +145,8 @@ describe('the README and the manual', () => {
     const argv = command.replace(/\S+ (?:FILE|NAME)\b/, (words) => PLACEHOLDERS[words] ?? words).split(/\s+/);
     expect(() => readArguments(argv, { version: '0', colours: false })).not.toThrow();
     if (argv.some((word) => PARSED_ONLY.has(word)) || argv.includes('--queue')) return;
+    // Only the launcher loads the bundle in which the cluster has probes. runner/coverage tests that.
+    if (argv.includes('--coverage') && !argv.includes('--system')) return;
     const sandbox = new Sandbox();
     // The launcher applies the bug. This test only checks that a bug of that name exists.
     const mutant = argv[argv.indexOf('--mutant') + 1] ?? '';

@@ -156,7 +156,7 @@ describe('a trace of the Raft cluster', () => {
   it.each([
     [
       '{"x":1}',
-      'found {"x":1}, expected kind: one of init, join, apiDown, remove, promote, demote, transfer, http, lie',
+      'found {"x":1}, expected kind: one of init, join, apiDown, remove, promote, demote, transfer, http, list-controllers, list-members, lie',
     ],
     ['{"kind":"operation","op":"put","key":1}', 'expected value: number'],
     ['{"kind":"join","node":7}', 'expected node: text'],

@@ -89,6 +89,8 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...(discovery?.lies ?? []),
   ];
   const plan = planOf({ fixed, drawn, requests, workload }, size, streams, { chaos, recovery });
+  const hasDrawnSessionLimit =
+    scenario.cluster?.config?.raft?.maxSessions !== file.cluster?.config?.raft?.maxSessions;
   const inFile = new Set(fixed.map((action) => ('fault' in action ? action.fault : null)));
   const stated = plan.faults.flatMap(({ fault }, position) => (inFile.has(fault) ? [position] : []));
   return {
@@ -100,6 +102,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     clients: size.clients,
     options,
     ...(generatesTimeouts(scenario) ? { drawnTimeouts: true as const } : {}),
+    ...(hasDrawnSessionLimit ? { drawnSessionLimit: true as const } : {}),
     ...(perNode.length === 0 ? {} : { perNode }),
     ...ifDefined('controller', controller),
     ...ifDefined('balancer', balancer),

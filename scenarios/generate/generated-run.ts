@@ -21,6 +21,8 @@ export interface GeneratedRun {
   readonly options: RaftOptions;
   /** The seed has drawn timeouts of its own, some on purpose such that no cluster can work with them. */
   readonly drawnTimeouts?: true;
+  /** A feature has drawn `maxSessions`, on purpose below the number of clients. */
+  readonly drawnSessionLimit?: true;
   /** Nodes that have something for themselves; absent: all are alike. */
   readonly perNode?: readonly NodeSettings[];
   /** What controllers do above Raft; absent where the members are plain Raft members. */

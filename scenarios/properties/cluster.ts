@@ -73,6 +73,8 @@ export interface ClusterContext {
    * the scenario or the defaults.
    */
   readonly drawnTimeouts?: true;
+  /** Set if a feature has drawn a session limit with which clients evict each other's sessions. */
+  readonly drawnSessionLimit?: true;
   /** The network, disk and clock conditions in the absence of faults. */
   readonly profile: WorldProfile;
   /** The settings of the controller layer above Raft. Unset if the members are plain Raft members. */

@@ -40,6 +40,7 @@ describe('a frozen scenario, which lists everything that a seed has generated,',
       expect({ ...again, stated: undefined }).toEqual({
         ...generated,
         drawnTimeouts: undefined,
+        drawnSessionLimit: undefined,
         features: undefined,
         stated: undefined,
         plan,

@@ -1,3 +1,4 @@
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { BUILT_IN, objectiveFamily, worldFidelity } from '../../sim/index.ts';
 import type { PropertyFamily, RunSpec, System } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
@@ -31,7 +32,10 @@ export function contextOf(generated: GeneratedRun): ClusterContext {
     controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) };
   const clientTimeouts = clients === 0 ? {} : { clientTimeout, clientAttemptTimeout };
   const before = balancer === undefined ? {} : { balancer };
-  const chance = generated.drawnTimeouts === undefined ? {} : { drawnTimeouts: generated.drawnTimeouts };
+  const chance = {
+    ...ifDefined('drawnTimeouts', generated.drawnTimeouts),
+    ...ifDefined('drawnSessionLimit', generated.drawnSessionLimit),
+  };
   const hasInit = generated.plan.requests.some(({ body }) => (body as ClusterRequest).kind === 'init');
   return { options, profile, ...(hasInit && { hasInit }), ...chance, ...above, ...before, ...clientTimeouts };
 }

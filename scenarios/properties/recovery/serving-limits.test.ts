@@ -72,6 +72,7 @@ testCases(
       { ...poor, 'outcomes.length': 39 },
       { ...poor, wait: 4_139_999 },
       { ...poor, 'context.drawnTimeouts': true },
+      { ...poor, 'context.drawnSessionLimit': true },
       { ...poor, 'context.balancer.check': 'tcp' },
     ],
     ['2 failed operations since everything was repaired', lost],

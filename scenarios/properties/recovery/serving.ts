@@ -89,8 +89,8 @@ class ServingMonitor implements ClusterMonitor {
   /** Whether any client has ever been served. */
   private everServed = false;
   /**
-   * The shares of served operations. Null with generated timeouts or TCP health checks, under which a low
-   * share is expected.
+   * The shares of served operations. Null with drawn timeouts, a drawn session limit or TCP health checks,
+   * under which a low share is expected.
    */
   private readonly share: ServedShare | null;
   /** The true time since which there has been neither a fault nor a missing majority, or Infinity. */
@@ -123,7 +123,11 @@ class ServingMonitor implements ClusterMonitor {
     this.isChecked = context.clientAttemptTimeout !== undefined && !hopeless;
     // TCP checks can send all clients to followers, which the run's report points out.
     this.share =
-      context.drawnTimeouts === true || context.balancer?.check === 'tcp' ? null : new ServedShare();
+      context.drawnTimeouts === true ||
+      context.drawnSessionLimit === true ||
+      context.balancer?.check === 'tcp'
+        ? null
+        : new ServedShare();
     if (this.isChecked) report.wakeAt(0);
   }
 

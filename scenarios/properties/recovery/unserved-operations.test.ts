@@ -225,6 +225,7 @@ testCases(
       keptAway,
       { ...unanswered, ...keptAway },
       { 'outcome.reason': 'STALE_SEQUENCE', 'context.drawnTimeouts': true },
+      { 'outcome.reason': 'SESSION_EXPIRED', 'context.drawnSessionLimit': true },
     ],
   ],
 );

@@ -56,8 +56,8 @@ export class UnservedOperations {
   due: number;
   /** The time, in microseconds, after which an operation without an outcome counts as never ending. */
   private readonly maxDuration: number;
-  /** Whether the settings, including the session limit, were generated from the seed. */
-  private readonly isSwarm: boolean;
+  /** Whether the seed has drawn the session limit, as a swarm or as a feature. */
+  private readonly isLimitDrawn: boolean;
   /** Whether the clients' timeout is long enough to try every member plus one. */
   private readonly triesAllMembers: boolean;
   /** The time within which a working cluster serves a client that has pending operations. */
@@ -86,7 +86,7 @@ export class UnservedOperations {
   constructor(context: ClusterContext, view: View, due: number) {
     this.view = view;
     this.due = due;
-    this.isSwarm = context.drawnTimeouts === true;
+    this.isLimitDrawn = context.drawnTimeouts === true || context.drawnSessionLimit === true;
     // A client gives up after the first attempt that ends past its timeout, by a clock that may run slow.
     this.maxDuration = SLOW_CLOCK * (context.clientTimeout ?? 0) + 4 * (context.clientAttemptTimeout ?? 0);
     const round = (memberNodes(view).length + 1) * (context.clientAttemptTimeout ?? 0);
@@ -122,10 +122,10 @@ export class UnservedOperations {
     this.losses.delete(id);
     this.endedAt.set(node, this.view.now);
     const reason = 'reason' in outcome ? outcome.reason : 'no value';
-    // If clients outnumber the session limit, they evict each other's sessions. A swarm generates such
-    // settings on purpose.
+    // If clients outnumber the session limit, they evict each other's sessions. Seeds draw such
+    // limits on purpose.
     const isSessionError = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
-    const served = !('reason' in outcome) || (isSessionError && this.isSwarm);
+    const served = !('reason' in outcome) || (isSessionError && this.isLimitDrawn);
     const waiting = this.waiting.get(node) ?? this.view.now;
     if (!this.hasOpen(node)) this.waiting.delete(node);
     else if (served) this.waiting.set(node, this.view.now);
