@@ -34,7 +34,7 @@ chaos:
     voteGuard: 25%
     readIndex: 30%
     compaction: 65%
-    smallBatches: 35%
+    smallBatches: 55%
     slowApply: 25%
     backPressure: 20%
     fewSessions: 10%
@@ -42,11 +42,11 @@ chaos:
     discovery: 35%
     balancer: 20%
     drift: 50%
-    busyClients: 30%
-    idleClients: 70%
+    busyClients: 25%
+    fallingLeaders: 30%
+    idleClients: 85%
     frequentFaults: 65%
     lostDisks: 20%
-    fallingLeaders: 30%
     interruptedJoins: 35%
     quorumLoss: 15%
     longOutages: 30%

@@ -6,7 +6,7 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   init: 'All nodes start blank, and the operator bootstraps one of them. Not with `bootstrap`.',
   eviction:
     'Some members fall silent, and the leader removes them after a few seconds. Not with `bootstrap`.',
-  preferredLeaders: 'One or two voters are preferred as leaders.',
+  preferredLeaders: 'One or two voters are preferred as leaders, and one of them is isolated for a while.',
   joinTimeouts: 'The timeouts of joins and the backoff of discovery are short.',
   heartbeats: 'The intervals of heartbeats and `leaderlessEndsAfter` differ from their defaults.',
   leases: 'The lease is short, and clocks drift by up to a large `clockDriftBound`.',
@@ -22,7 +22,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   balancer: 'A load balancer checks the leader endpoint. In half of these seeds, clients go through it.',
   drift: 'Clocks drift within the default `clockDriftBound`.',
   busyClients: 'Clients send bursts of requests for few keys. Not with `fewSessions`.',
-  idleClients: 'Clients send few requests, and sometimes none for a while. Not with `busyClients`.',
+  idleClients:
+    'Clients send few requests, and sometimes none for a while. Not with `busyClients` or `fallingLeaders`.',
   frequentFaults: 'A fault begins every few seconds. Not with `eviction`.',
   lostDisks: 'A minority of the voters can lose their disks, and the operator replaces them.',
   fallingLeaders:

@@ -37,7 +37,7 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   },
   idleClients: {
     label: 'idle clients',
-    fits: (_nodes, earlier) => !earlier.includes('busyClients'),
+    fits: (_nodes, earlier) => !earlier.includes('busyClients') && !earlier.includes('fallingLeaders'),
     keys: () => ({ workload: { rate: [0.1, 1], idle: [5 * SECOND, 20 * SECOND] } }),
   },
   frequentFaults: {
@@ -53,8 +53,10 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   },
   fallingLeaders: {
     label: 'falling leaders',
-    actions: repeatedly(3, (context, at, stream) =>
-      stream.chance(0.5)
+    // A lost leader's log diverges only if clients keep writing to it.
+    keys: () => ({ workload: { rate: [3, 5], mix: { put: 4, cas: 2, get: 1 } } }),
+    actions: repeatedly(2, (context, at, stream) =>
+      stream.chance(0.3)
         ? generateFigureEight(context, at, stream)
         : generateAmbush(context, [], at, stream, { leaders: 0 }),
     ),

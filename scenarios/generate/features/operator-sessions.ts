@@ -42,7 +42,7 @@ export function generateOperatorSessions(context: FeatureContext, stream: Stream
   const actions: ScenarioAction[] = [];
   for (let at = stream.int(0, pace); at < context.end; at += stream.int(1, 2 * pace)) {
     actions.push(...generateSession(context, at, stream));
-    if (stream.chance(0.35)) actions.push(generateLeaderLoss(context, at, stream));
+    if (stream.chance(0.5)) actions.push(generateLeaderLoss(context, at, stream));
   }
   return actions;
 }
@@ -67,24 +67,22 @@ function generateSession(context: FeatureContext, start: Micros, stream: Stream)
 }
 
 /**
- * Draws a fault of the leader that outlasts an election. It comes just before a session, so that only the lost
- * leader has the change, or while the change is replicated, or so early that the session meets the election.
+ * Draws a fault of the leader that outlasts an election. It comes as the leader saves its next entry, so that no other
+ * node has the change, or while the change is replicated, or so early that the session meets the election.
  */
 function generateLeaderLoss(
   { timing, scale }: FeatureContext,
   session: Micros,
   stream: Stream,
 ): ScenarioAction {
-  const delay = timing.latency[1];
-  const [earliest, latest] = stream.pick([
-    [-2 * delay, 0],
-    [-2 * delay, 0],
-    [0, 4 * delay],
-    [-3 * timing.heartbeatTimeout, -timing.heartbeatTimeout],
-  ] as const);
-  const kind = stream.pick(['isolate', 'isolate', 'isolate', 'crash', 'pause'] as const);
-  const at = Math.max(0, session + stream.int(earliest, latest));
-  return { at, fault: { kind, node: '@leader', for: drawMultiple(stream, scale, 0.6, 1.5) } };
+  const fault = { node: '@leader', for: drawMultiple(stream, scale, 0.6, 1.5) };
+  if (stream.chance(0.6))
+    return { at: session, fault: { kind: 'isolate', ...fault, when: { on: 'save', n: 1 } } };
+  const offset = stream.chance(0.5)
+    ? stream.int(0, 4 * timing.latency[1])
+    : -drawMultiple(stream, timing.heartbeatTimeout, 1, 3);
+  const kind = stream.pick(['isolate', 'crash', 'pause'] as const);
+  return { at: Math.max(0, session + offset), fault: { kind, ...fault } };
 }
 
 function anyKind(context: FeatureContext, stream: Stream): RequestKind {

@@ -33,6 +33,19 @@ export function generateQuorumLoss(context: FeatureContext, stream: Stream): rea
 }
 
 /**
+ * Generates the isolation of the last voter, which is preferred as the leader, until it has warned. The episode that
+ * isolates the leader finds none if it coincides with a handover, so this is a second chance for the warning.
+ */
+export function generatePreferredOutage(
+  { voters, timing, controller }: FeatureContext,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const length =
+    3 * timing.heartbeatTimeout + controller.leaderless.warnAfter + stream.int(SECOND, 3 * SECOND);
+  return voters.slice(-1).map((node) => ({ at: 0, fault: { kind: 'isolate', node, for: length } }));
+}
+
+/**
  * Generates one outage of a minority after another, each long enough for evictions. Before each, the removed nodes
  * are wiped, as an orchestrator would replace them, and get time to join again.
  */

@@ -4,7 +4,7 @@ import { exactRange } from '../../configuration/defaults.ts';
 import type { SettingFeatureName } from '../../file/scenario-keywords.ts';
 import { memberName } from '../../raft-cluster/system.ts';
 import { CONTESTED_BOOTSTRAP, MANUAL_BOOTSTRAP, FORMATION_FAULTS_END } from './formation.ts';
-import { generateEvictions } from './outages.ts';
+import { generateEvictions, generatePreferredOutage } from './outages.ts';
 import type { Feature, FeatureKeys, NodeCounts } from './feature.ts';
 
 /** A backoff with which blank nodes find each other within the opening of a run. */
@@ -51,6 +51,7 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
   preferredLeaders: {
     label: 'preferred leaders',
     keys: () => ({ cluster: { preferredLeaders: [1, 2] } }),
+    actions: generatePreferredOutage,
   },
   joinTimeouts: {
     label: 'join timeouts',
@@ -101,7 +102,7 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
     label: 'compaction',
     keys: (_nodes, stream) =>
       raft(
-        stream.chance(0.6)
+        stream.chance(0.45)
           ? { snapshotThreshold: [1, 4], trailingLogs: [0, 2] }
           : { snapshotThreshold: [5, 40], trailingLogs: [0, 10] },
       ),
@@ -127,7 +128,7 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
         perNode: {
           [memberName(stream.int(0, voters + spares - 1))]: {
             raft: {
-              preferredLeader: stream.chance(0.5),
+              preferredLeader: false,
               snapshotThreshold: [1, 10],
               trailingLogs: [0, 3],
               maxInflight: [2, 6],
