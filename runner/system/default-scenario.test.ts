@@ -79,7 +79,7 @@ describe('the default scenario', () => {
   });
 
   it("is replaced by a known bug's scenario, or by the fallback if the options do not fit that one", () => {
-    sandbox.mutant = 'join-not-reserved';
+    sandbox.mutant = 'join-reservation-leaks';
     expect(open('chaos').name).toBe('chaos');
     expect(planOf('chaos')).toEqual(planOf('two-clusters-one-node'));
     sandbox.mutant = 'guard-one-microsecond-long';
