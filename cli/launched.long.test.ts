@@ -99,7 +99,7 @@ describe('the launched command', () => {
     expect(ended).toEqual({
       code: 2,
       stdout: '',
-      stderr: "error: unknown option '--sed'; did you mean --seed?\n",
+      stderr: "error: unknown option '--sed'; did you mean one of --seed, --set?\n",
     });
     const { code, stdout } = await launched(['--sed', '--json']);
     expect(code).toBe(2);
