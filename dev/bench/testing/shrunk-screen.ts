@@ -37,7 +37,7 @@ export function shrunkScreen(...options: readonly string[]): ShrunkScreen {
   const { stdout, stderr, status } = spawnSync(process.execPath, argv, { cwd: ROOT, encoding: 'utf8' });
   expect(status, stdout + stderr).toBe(1);
   const [, text = '', folder = ''] =
-    /^([^]*?\n {2}keep .* --scenario (\S+)scenario\.yaml.*)/.exec(stdout) ?? [];
+    /^(VIOLATED[^]*?\n {2}keep .* --scenario (\S+)scenario\.yaml.*)/m.exec(stdout) ?? [];
   expect(text, stdout).not.toBe('');
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const { faults = [], requests = [] } = parse(read('scenario.yaml')) as Record<
