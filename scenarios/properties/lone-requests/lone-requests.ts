@@ -117,10 +117,12 @@ class LoneRequestMonitor implements ClusterMonitor {
   }
 
   /** A blank node requests its own join, and the network may deliver an old request. */
-  onDeliver(from: number, to: number, payload: Payload): void {
-    const body = this.lone?.body;
+  onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
+    const { body, recipient, since = 0 } = this.lone ?? {};
     if (payload.kind === 'operate-ask') {
-      if (body?.kind !== 'operate' || payload.wish !== body.wish) this.lone = null;
+      // A client's earlier attempt has the same content, and may make the change first.
+      const isOwn = from === recipient && sentAt >= since;
+      if (!isOwn || body?.kind !== 'operate' || payload.wish !== body.wish) this.lone = null;
     } else if (payload.kind === 'join-ask' && (body === undefined || !isSameJoin(body, payload.question))) {
       const isOwn = payload.question.node === from && asController(this.view.state(from))?.cluster === 0;
       this.lone = isOwn ? this.follow(to, null, { kind: 'join', tag: 0, ...payload.question }) : null;
