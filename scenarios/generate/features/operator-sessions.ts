@@ -34,7 +34,7 @@ const USUAL_TARGETS: Readonly<Record<RequestKind, NodeRef>> = {
 
 /**
  * Generates the sessions of operators who neither wait for a response nor look at the cluster first. A session has
- * several requests in quick succession, of any kind, mostly about the same node. So they are concurrent, repeated
+ * several requests in quick succession, of any kind but `init`, mostly about the same node. So they are concurrent, repeated
  * and often contradict each other. Some sessions begin as the leader is lost, or in the election after that.
  */
 export function generateOperatorSessions(context: FeatureContext, stream: Stream): readonly ScenarioAction[] {
