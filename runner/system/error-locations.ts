@@ -19,11 +19,13 @@ export function withErrorLocations<T extends ProcessTypes>(spec: RunSpec<T>, sta
 function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: StackOf): Process<T> {
   const withLocation = (error: unknown): unknown => {
     if (!(error instanceof Error) || error instanceof ImpureProcessError) return error;
-    const places = stackOf(error).slice(0, MAX_LOCATIONS);
-    const [innermost] = places;
+    const stack = stackOf(error);
+    const [innermost] = stack;
     if (innermost === undefined) return error;
     const source = readFileSync(innermost.path, 'utf8');
-    return new LocatedError(places.map(formatFrame).join(', called by '), error, undefined, source);
+    const frames = stack.map(formatFrame);
+    const places = frames.slice(0, MAX_LOCATIONS).join(', called by ');
+    return new LocatedError(places, error, undefined, source, frames.length > MAX_LOCATIONS ? frames : []);
   };
   return {
     timers: process.timers,

@@ -1,3 +1,6 @@
+/** The label of the clue that has a crash's whole stack. A summary leaves it to the full report. */
+export const STACK_CLUE = 'stack';
+
 /** An error thrown by a process, with its location in the process's own source files. */
 export class LocatedError extends Error {
   /** The call chain, innermost first: `decide (lock.ts:12:5), called by step (lock.ts:40:9)`. */
@@ -9,11 +12,15 @@ export class LocatedError extends Error {
   /** The source text of the file in which the error was created, if known. */
   readonly source: string | undefined;
 
-  constructor(places: string, thrown: Error, hint?: string, source?: string) {
+  /** The whole stack, innermost first, if `places` names only a part of it. Otherwise it is empty. */
+  readonly frames: readonly string[];
+
+  constructor(places: string, thrown: Error, hint?: string, source?: string, frames: readonly string[] = []) {
     super(thrown.message, { cause: thrown });
     this.name = 'LocatedError';
     this.places = places;
     this.remedy = hint;
     this.source = source;
+    this.frames = frames;
   }
 }

@@ -298,6 +298,19 @@ describe('no-crash', () => {
     });
   });
 
+  it('leaves the notes and messages of the step that throws in the trace', () => {
+    const { events } = runScripted({
+      script: {
+        start(_self, out) {
+          out.note(payloadOf('checksum'));
+          out.send(1, payloadOf('word'));
+          throw new Error('the log has a hole');
+        },
+      },
+    });
+    expect(events).toMatchObject([{ e: 'start', effects: [{ note: { word: 'checksum' } }, { send: 'b' }] }]);
+  });
+
   it('is violated by a process that throws at its start, or that requests an invalid effect', () => {
     const saying = (to: number): ScriptedRun => ({
       script: { start: (_self, out) => void out.send(to, payloadOf('word')) },

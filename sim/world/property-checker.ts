@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import { LocatedError } from '../process/located-error.ts';
+import { LocatedError, STACK_CLUE } from '../process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
 import type { WorldView } from '../property/world-view.ts';
@@ -152,7 +152,7 @@ export class PropertyChecker<T extends ProcessTypes> {
   /** Reports a violation of `no-crash` for an error that a process threw. */
   nodeCrashed(node: NodeIndex, error: unknown): void {
     const message = error instanceof Error ? error.message : thrownText(error);
-    const { places, remedy: hint, source } = error instanceof LocatedError ? error : {};
+    const { places, remedy: hint, source, frames = [] } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
     this.recordViolation(NO_CRASH.id, {
       node,
@@ -161,6 +161,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       seen: places === undefined ? `it threw: ${message}` : `it threw at ${places}`,
       ...(hint !== undefined && { remedy: hint }),
       ...(pattern !== undefined && { pattern }),
+      ...(frames.length > 0 && { clues: [{ label: STACK_CLUE, lines: frames }] }),
       ...(error instanceof RunawayError && error.detail),
     });
   }

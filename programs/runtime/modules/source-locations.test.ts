@@ -56,6 +56,20 @@ it('reports the file of a syntax error in a package', async () => {
   expect(violation?.seen).toBe('it threw at node_modules/widgets/button.scss:2');
 });
 
+it("names a crash's own callers before those of packages, and keeps its whole stack", async () => {
+  const folder = temporaryProject({
+    'main.cjs': `const { log } = require('logger');\nfunction save() { log(); }\nsetTimeout(save, 1);`,
+    'node_modules/logger/index.js': `const write = (depth) => { if (depth === 0) throw new Error('here'); write(depth - 1); };\nexports.log = () => write(4);`,
+  });
+  const system = defineSystem({
+    nodes: { app: program(join(folder, 'main.cjs')) },
+    objectives: { outage: '1s' },
+  });
+  const { violation } = await observedRun(system);
+  expect(violation?.seen).toMatch(/^it threw at write .*, called indirectly by .*save.* \(main.cjs:2:\d+\)$/);
+  expect(violation?.clues?.find(({ label }) => label === 'stack')?.lines).toHaveLength(7);
+});
+
 /** The locations of a project with one file of its own, one of a package, and one that the program has written. */
 function threeModules() {
   const root = temporaryProject({ 'package.json': {}, 'a.js': '// own', 'node_modules/p.js': '' });
@@ -95,7 +109,9 @@ it('locates an error by four frames at most, with the source of the first if tha
     errorAt('/tmp/new.js:1:1'),
   ];
   const chain = 'f (a.js:10:20), called by a.js:2:1, called by a.js:3:1, called by a.js:4:1';
-  expect(locations.withLocation(deep, 'hint')).toEqual(new LocatedError(chain, deep, 'hint', '// own'));
+  expect(locations.withLocation(deep, 'hint')).toEqual(
+    new LocatedError(chain, deep, 'hint', '// own', [...chain.split(', called by '), 'a.js:5:1']),
+  );
   expect(locations.withLocation(generated)).toEqual(
     new LocatedError('tmp/new.js:1:1', generated, undefined, undefined),
   );

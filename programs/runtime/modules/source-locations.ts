@@ -24,6 +24,21 @@ function sourceOf({ stack = '' }: Error): string | undefined {
   return file === undefined || !existsSync(file) ? undefined : readFileSync(file, 'utf8');
 }
 
+/**
+ * Names the innermost frame and a few callers, or returns null if there are no frames. The program's own functions
+ * come before those of packages, such as loggers and frameworks.
+ */
+export function formatCallChain(frames: readonly string[]): string | null {
+  const isPreferred = (at: number): boolean => at === 0 || frames[at]?.includes('node_modules/') !== true;
+  const shown = [...frames.keys()]
+    .sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)))
+    .slice(0, MAX_LOCATIONS)
+    .sort((a, b) => a - b);
+  const linkTo = (at: number): string =>
+    shown.includes(at - 1) ? ', called by ' : ', called indirectly by ';
+  return shown.length === 0 ? null : shown.map((at) => `${at === 0 ? '' : linkTo(at)}${frames[at]}`).join('');
+}
+
 /** Maps the stack frames of a program's modules to their source files. */
 export class SourceLocations {
   private readonly modules: ProjectModules;
@@ -102,9 +117,17 @@ export class SourceLocations {
   withLocation(error: unknown, fallbackHint: string | null = null): unknown {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
     if (error instanceof ImpureProcessError || !(error instanceof Error)) return error;
-    const places = this.syntaxErrorLocation(error) ?? this.formatCallChain(error);
+    const frames = this.framesOf(error);
+    const places = this.syntaxErrorLocation(error) ?? formatCallChain(frames);
     const hint = hintFor(error) ?? fallbackHint ?? undefined;
-    return places === null ? error : new LocatedError(places, error, hint, sourceOf(error));
+    if (places === null) return error;
+    return new LocatedError(
+      places,
+      error,
+      hint,
+      sourceOf(error),
+      frames.length > MAX_LOCATIONS ? frames : [],
+    );
   }
 
   /** Returns the file and line of a module's syntax error, which V8 puts above the message in the stack, or null. */
@@ -114,16 +137,15 @@ export class SourceLocations {
     return `${relative(this.directory, this.modules.realPath(path) ?? join(this.directory, path))}:${line}`;
   }
 
-  /** Formats the program's functions in an error's stack, innermost first. Returns null if there are none. */
-  private formatCallChain(error: Error): string | null {
-    const found = (error.stack ?? '').split('\n').flatMap((frame) => {
+  /** Formats the program's functions in an error's stack, innermost first. */
+  private framesOf(error: Error): readonly string[] {
+    return (error.stack ?? '').split('\n').flatMap((frame) => {
       const [, name, file, line, column] =
         /^\s*at (?:async )?(?:(.*) \()?(\/.*):(\d+):(\d+)\)?$/.exec(frame) ?? [];
       if (file === undefined) return [];
       const place = `${relative(this.directory, file)}:${line}:${column}`;
       return [name === undefined ? place : `${name} (${place})`];
     });
-    return found.length === 0 ? null : found.slice(0, MAX_LOCATIONS).join(', called by ');
   }
 
   /** A frame with its source location; null if it is not the program's. */

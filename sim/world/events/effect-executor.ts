@@ -82,6 +82,22 @@ export class EffectExecutor<T extends ProcessTypes> {
     }
   }
 
+  /**
+   * Discards the effects of a step that has thrown, which ends the run. The trace still gets what the step has logged,
+   * has done on its machine, and has tried to send.
+   */
+  abandonStep(): void {
+    const { list } = this.outbox;
+    const { recorder } = this.world;
+    for (let i = 0; recorder !== null && i < list.length; i += 1) {
+      const [op, target = missing('operand'), body] = [list.op[i], list.target[i], list.body[i]];
+      if (op === NOTE) recorder.effect({ note: body });
+      else if (op === LOCAL_ACTION) recorder.effect(body as TracedAction & Readonly<Record<string, unknown>>);
+      else if (op === SEND) recorder.effect({ send: recorder.name(target), message: body, fate: 'sent' });
+    }
+    list.clear();
+  }
+
   /** Completes the save in progress. Returns false if the event is stale. */
   saveDone(event: WorldEvent<T>): boolean {
     const { world } = this;

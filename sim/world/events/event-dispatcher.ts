@@ -274,7 +274,7 @@ export class EventDispatcher<T extends ProcessTypes> {
    */
   private reportError(machine: SimulatedNode<T>, error: unknown): void {
     if (error instanceof ImpureProcessError) throw error;
-    this.outbox.list.clear();
+    this.executor.abandonStep();
     this.observer.nodeCrashed(machine.index, error);
   }
 
