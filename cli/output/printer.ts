@@ -15,6 +15,8 @@ export class Printer {
   readonly verbose: boolean;
   /** Colours of stdout. */
   readonly paint: Paint;
+  /** The number of lines of notes so far, which share the first screen with the result. */
+  linesAbove = 0;
   private readonly stdout: Output;
   private readonly stderr: Output;
   private readonly errorPaint: Paint;
@@ -78,6 +80,7 @@ export class Printer {
 
   /** Prints a line that is not part of the result. With `--json`, it goes to stderr. */
   aside(line: string): void {
+    this.linesAbove += line.split('\n').length;
     (this.json ? this.stderr : this.stdout).write(`${this.escape(line)}\n`);
   }
 

@@ -44,8 +44,16 @@ const MAX_SEEDS = 5;
 /** The maximum number of required properties that are listed with their descriptions. */
 const REQUIRED_NAMED = 3;
 
-/** Formats the summary of a campaign: its verdict, its clearest failure, its statistics, and the suggested next command. */
-export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
+/**
+ * Formats the summary of a campaign: its verdict, its clearest failure, its statistics, and the suggested next command.
+ * `linesAbove` counts the lines that are already on its screen.
+ */
+export function campaignSummary(
+  summary: CampaignSummary,
+  rerun: Rerun,
+  paint: Paint,
+  linesAbove = 0,
+): string[] {
   const { events, realMs, hash, injected, checklist, totals, isRoutine } = summary;
   const general = campaignClientLines(summary.attention);
   const clients = withExpectedService(general, totals.expectedService, isRoutine, formatExpectedService);
@@ -54,7 +62,9 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
   const verdict = wrapAtCommas(campaignVerdictLine(summary, paint));
   return [
-    ...(clearest === undefined ? verdict : [...failureLines(verdict, clearest, summary, rerun, paint), '']),
+    ...(clearest === undefined
+      ? verdict
+      : [...failureLines({ verdict, linesAbove }, clearest, summary, rerun, paint), '']),
     ...summaryFacts(
       [
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
@@ -172,7 +182,7 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
 
 /** Formats a failure below the verdict, as the summary of a single run does, using its shrunk run if there is one. */
 function failureLines(
-  verdict: readonly string[],
+  { verdict, linesAbove }: { readonly verdict: readonly string[]; readonly linesAbove: number },
   { seed, violation, files, chain = [], shrunk }: CampaignFailure,
   { sentences }: CampaignSummary,
   rerun: Rerun,
@@ -198,7 +208,10 @@ function failureLines(
     ],
     paint.dim,
   );
-  return firstScreen({ head, violation: smallest.violation, sentence, chain: smallest.chain, foot }, paint);
+  return firstScreen(
+    { linesAbove, head, violation: smallest.violation, sentence, chain: smallest.chain, foot },
+    paint,
+  );
 }
 
 /**

@@ -13,9 +13,14 @@ const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';
 
 /**
  * Formats the summary of a failed run: the expected and actual values, the causal chain, and the replay
- * command.
+ * command. `linesAbove` counts the lines that are already on its screen.
  */
-export function failureSummary(report: RunReport, { chain }: FailureContext, paint: Paint): string[] {
+export function failureSummary(
+  report: RunReport,
+  { chain }: FailureContext,
+  paint: Paint,
+  linesAbove = 0,
+): string[] {
   const { result, files, rerun, seed } = report;
   const { violation, waitingFor } = result;
   if (violation === null) throw new Error('a summary of a failure needs a violation');
@@ -38,7 +43,7 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
     ],
     paint.dim,
   );
-  return firstScreen({ head, violation, sentence, waitingFor, chain, foot }, paint);
+  return firstScreen({ linesAbove, head, violation, sentence, waitingFor, chain, foot }, paint);
 }
 
 /** Returns the line that names the checklist headline of a violation, or no line if it has none. */

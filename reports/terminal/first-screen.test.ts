@@ -43,9 +43,12 @@ const chains = fc.array(step, { minLength: 1, maxLength: 40, size: 'max' }).map(
 });
 
 it('fits any chain into the screen, with each item of the plan and no word cut', () => {
-  const fits = fc.property(chains, (chain) => {
-    const lines = firstScreen({ head: HEAD, violation: sampleViolation, chain, foot: FOOT }, plainPaint);
-    expect(lines.length).toBeLessThanOrEqual(SCREEN_LINES);
+  const fits = fc.property(chains, fc.nat(3), (chain, linesAbove) => {
+    const lines = firstScreen(
+      { linesAbove, head: HEAD, violation: sampleViolation, chain, foot: FOOT },
+      plainPaint,
+    );
+    expect(linesAbove + lines.length).toBeLessThanOrEqual(SCREEN_LINES);
     expect(textOf(lines).match(/item \d+\./g) ?? []).toEqual(chain.flatMap(({ planned }) => planned ?? []));
     expect(textOf(lines)).not.toMatch(/\w…/);
   });
@@ -71,4 +74,11 @@ it('gives up the description of the property and most clues for a chain that nee
   };
   expect(textWith(1)).toMatch(/It holds\..*fourth/);
   expect(textWith(20)).not.toMatch(/It holds|second/);
+});
+
+it("leaves a crash's whole stack to the full report", () => {
+  const violation = { ...sampleViolation, clues: [{ label: 'stack', lines: ['write (logger.js:1:1)'] }] };
+  expect(textOf(firstScreen({ head: HEAD, violation, chain: [], foot: FOOT }, plainPaint))).not.toContain(
+    'logger',
+  );
 });

@@ -1,4 +1,5 @@
 import type { Violation } from '../../sim/index.ts';
+import { STACK_CLUE } from '../../sim/process/located-error.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
@@ -9,6 +10,9 @@ import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 
 /** The maximum number of lines of a failure's summary, unless its message and its plan alone need more. */
 export const SCREEN_LINES = 40;
+
+/** The maximum number of lines that a summary gives up for the notes above it. Longer notes scroll away. */
+const MAX_LINES_ABOVE = 6;
 
 /** The maximum number of lines for one text beside the message, such as the expected value. The full report has all. */
 const TEXT_LINES = 3;
@@ -32,15 +36,20 @@ interface ReportedViolation {
 
 /** The parts of a failure's summary. `head` and `foot` are formatted lines, which are never shortened. */
 interface Screen extends ReportedViolation {
+  /** The number of lines that were printed before, such as notes about the scenario. Default: 0. */
+  readonly linesAbove?: number;
   readonly head: readonly string[];
   readonly chain: readonly ChainStep[];
   readonly foot: readonly string[];
 }
 
 /** Formats the summary of a failure. The chain gets the lines of the screen that the other parts leave. */
-export function firstScreen({ head, chain, foot, ...reported }: Screen, paint: Paint): string[] {
+export function firstScreen(
+  { linesAbove = 0, head, chain, foot, ...reported }: Screen,
+  paint: Paint,
+): string[] {
   const roomAfter = (facts: readonly string[]): number =>
-    SCREEN_LINES - head.length - facts.length - foot.length - 1;
+    SCREEN_LINES - Math.min(linesAbove, MAX_LINES_ABOVE) - head.length - facts.length - foot.length - 1;
   const brief = { ...reported, sentence: undefined };
   let facts = violationLines(reported, paint);
   const needed = chainLines(chain, paint).length;
@@ -69,9 +78,11 @@ export function violationLines(
       ['property', text(sentence === expected ? null : sentence)],
       ['versions', text(formatVersions(violation))],
       ['waits for', text(waitingFor)],
-      ...(violation.clues ?? []).map(
-        ({ label, lines }) => [label, lines.slice(0, clueEntries).flatMap((line) => text(line))] as const,
-      ),
+      ...(violation.clues ?? [])
+        .filter(({ label }) => label !== STACK_CLUE)
+        .map(
+          ({ label, lines }) => [label, lines.slice(0, clueEntries).flatMap((line) => text(line))] as const,
+        ),
       ['hint', text(violation.remedy, HINT_LINES)],
     ],
     paint.dim,

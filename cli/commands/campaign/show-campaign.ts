@@ -23,7 +23,9 @@ export function showCampaign(
   else if (show.quiet) show.lines([campaignVerdictLine(summary, show.paint)]);
   else {
     const { paint } = show;
-    show.result(campaignSummary(summary, rerun, paint), () => campaignTables(summary, rerun, paint));
+    show.result(campaignSummary(summary, rerun, paint, show.linesAbove), () =>
+      campaignTables(summary, rerun, paint),
+    );
   }
   showCoverage(coverage, show);
 }

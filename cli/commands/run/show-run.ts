@@ -24,7 +24,9 @@ export function showRun({ report, context, coverage }: SeedResult, show: Printer
   else if (context === null) show.result(runSummary(report, show.paint), () => runTables(report, show.paint));
   else {
     const { paint } = show;
-    show.result(failureSummary(report, context, paint), () => failureTables(report, context, paint));
+    show.result(failureSummary(report, context, paint, show.linesAbove), () =>
+      failureTables(report, context, paint),
+    );
   }
   const { explanation } = report;
   if (explanation !== undefined && !show.json)
