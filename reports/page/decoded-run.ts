@@ -32,6 +32,7 @@ export interface DecodedRun {
   readonly faultSpans: PageHead['faultSpans'];
   readonly marks: NonNullable<PageHead['marks']>;
   readonly story: NonNullable<PageHead['story']>;
+  readonly logs: NonNullable<PageHead['logs']>;
   readonly faults: readonly PageFault[];
   readonly eventCount: number;
   readonly statesUntil: number;
@@ -48,8 +49,6 @@ export interface DecodedRun {
   /** Returns the indexes of the nodes to which an event sent a message that was lost. */
   lostOf(n: number): readonly number[];
   event(n: number): PageEvent;
-  /** Whether an event is routine traffic, such as an acknowledgement. */
-  isRoutine(n: number): boolean;
 }
 
 /** The number of events that the simulator handled. The entry for a missed deadline is not one of them. */
@@ -105,7 +104,6 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     effects.push(Array.from({ length: next('effects') }, () => nextText('effects')));
     lost.push(Array.from({ length: next('lost') }, () => next('lost') - 1));
   }
-  const routine = new Set(head.routine);
   const text = (number: number | undefined): string => texts[number ?? -1] ?? '';
   return {
     run: head.run,
@@ -114,6 +112,7 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     faultSpans: head.faultSpans,
     marks: head.marks ?? [],
     story: head.story ?? { lines: [], omitted: 0 },
+    logs: head.logs ?? { lines: [], omitted: 0 },
     eventCount,
     statesUntil: head.statesUntil ?? eventCount,
     times,
@@ -125,7 +124,6 @@ function decodeColumns(head: PageHead, columns: Columns): DecodedRun {
     texts,
     textsOf: (n) => [textOf[n] ?? 0, ...(effects[n] ?? [])],
     lostOf: (n) => lost[n] ?? [],
-    isRoutine: (n) => routine.has(textOf[n] ?? -1),
     event: (n) => ({
       n,
       at: times[n] ?? 0,

@@ -19,13 +19,8 @@ export interface PageRun {
   readonly faultCount: number;
   readonly requestCount: number;
   readonly violation: PageViolation | null;
-  /** Numbers of the events on the way from a fault to the violation. */
-  readonly chain: readonly number[];
-  /**
-   * The descriptions of the chain's events as the terminal shows them. Present if the state that the property
-   * reads is known.
-   */
-  readonly steps?: readonly PageStep[];
+  /** The steps of the causal chain, as the terminal shows them. Empty if the run has passed. */
+  readonly steps: readonly PageStep[];
   /** The properties, as the terminal summary lists them. Empty if the run could not be repeated. */
   readonly checklist: readonly ChecklistEntry[];
   /** A summary of the network's latency and of the faults by kind, if known. */
@@ -50,11 +45,22 @@ export interface PageRun {
   readonly curve?: readonly FailureShare[];
 }
 
-/** A step of the causal chain, limited to the subsystem that the violated property reads. */
+/** A step of the causal chain. */
 export interface PageStep {
   readonly event: number;
+  readonly at: Micros;
+  /** Null for a fault, and for a wait of the whole system. */
+  readonly node: string | null;
+  readonly isFault: boolean;
   readonly words: string;
   readonly changes: readonly FieldChange[];
+}
+
+/** The latest lines that a run's programs have logged, oldest first. */
+export interface PageLogs {
+  readonly lines: readonly { readonly event: number; readonly text: string }[];
+  /** The number of earlier lines, which only the trace has. */
+  readonly omitted: number;
 }
 
 /** A period in which clients waited longer than they do without faults, with its explanation. */
@@ -143,8 +149,8 @@ export interface PageHead {
   /** The distinct texts that describe events. `values` has the distinct texts that occur in states. */
   readonly texts: readonly string[];
   readonly values: readonly string[];
-  /** The indexes of the texts of routine events, such as acknowledgements. Absent if there are none. */
-  readonly routine?: readonly number[];
+  /** Absent if nothing was logged. */
+  readonly logs?: PageLogs;
   readonly eventCount: number;
   /** The number of the last event whose states were recorded. Absent if all were. */
   readonly statesUntil?: number;

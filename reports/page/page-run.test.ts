@@ -1,15 +1,13 @@
 import { expect, it } from 'vitest';
 import { passedReport, violatedReport } from '../testing/sample.ts';
 import { pageRunOf } from './page-run.ts';
-import { MAX_STEPS } from './story.ts';
 
-it('fills the causal chain of an HTML report up to its limit, even if one event has two steps', () => {
-  const last = violatedReport.result.violation?.event ?? 0;
-  const events = Array.from({ length: MAX_STEPS + 5 }, (_, at) => last - at);
-  const chain = events.map((n) => ({ n, at: n, node: 'a', words: 'sends a message' }));
-  const lost = { n: last, at: last, node: null, words: 'the message is lost' };
-  const page = pageRunOf({ ...violatedReport, rerun: null }, { chain: [...chain, lost] }, 'found');
-  expect(page.chain).toEqual(events.slice(0, MAX_STEPS).reverse());
+it('has every step of the causal chain, even if one event has two', () => {
+  const sends = Array.from({ length: 30 }, (_, n) => ({ n, at: n, node: 'a', words: `sends ${n}` }));
+  const chain = [...sends, { n: 29, at: 29, node: null, words: 'the message is lost' }];
+  const { steps } = pageRunOf(violatedReport, { chain }, 'found');
+  expect(steps.map(({ words }) => words)).toEqual(chain.map(({ words }) => words));
+  expect(steps.filter(({ isFault }) => isFault)).toMatchObject([{ event: 29 }]);
 });
 
 it('names the headline that a violation belongs to', () => {

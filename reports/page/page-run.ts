@@ -1,5 +1,4 @@
 import type { RunResult } from '../../sim/index.ts';
-import { weightOf } from '../failure/chain-steps.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
@@ -12,10 +11,9 @@ import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { runClientLines } from '../terminal/client-lines.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
-import { MAX_STEPS } from './story.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import type { PageRun, PageViolation } from './page-data.ts';
+import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
@@ -74,7 +72,7 @@ export function pageRunOf(
     faultCount: plan.faults.length,
     requestCount: plan.requests.length,
     violation: violationOf(report, last),
-    ...(chain.at(-1)?.states === undefined ? { chain: mostImportantEvents(chain, last) } : wholeChain(chain)),
+    steps: chain.map(pageStepOf),
     checklist: checklistEntries(runChecklist(report)),
     ...(counts !== undefined && {
       injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
@@ -93,31 +91,8 @@ export function pageRunOf(
   };
 }
 
-/**
- * Returns the event numbers of the most important steps up to the violation, as many as the page has room
- * for.
- */
-function mostImportantEvents(chain: readonly ChainStep[], last: number): readonly number[] {
-  const events = chain
-    .filter(({ n }) => n <= last)
-    .sort((a, b) => weightOf(b) - weightOf(a) || b.n - a.n)
-    .map(({ n }) => n);
-  // One event can have two steps: the sending of a message, and its loss.
-  return [...new Set(events)].slice(0, MAX_STEPS).sort((a, b) => a - b);
-}
-
-/**
- * Converts every step of a causal chain for the HTML report, without shortening it. It is used for chains
- * that were already selected by the violated property's state. Entries of the same event become one step.
- */
-function wholeChain(chain: readonly ChainStep[]): Pick<PageRun, 'chain' | 'steps'> {
-  const events = [...new Set(chain.map(({ n }) => n))];
-  const steps = events.map((event) => {
-    const entries = chain.filter(({ n }) => n === event);
-    const description = entries.map((entry) => entry.words).join('; ');
-    return { event, words: description, changes: entries.flatMap(({ changes = [] }) => changes) };
-  });
-  return { chain: events, steps };
+function pageStepOf({ n, at, node, isDeadline, words, changes = [] }: ChainStep): PageStep {
+  return { event: n, at, node, isFault: node === null && isDeadline !== true, words, changes };
 }
 
 function violationOf({ result, properties }: PagedRun, event: number): PageViolation | null {

@@ -12,6 +12,7 @@ import type { PageRun } from './page-data.ts';
 import { pageFile, withRun } from './page-file.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { storyOf } from './story.ts';
+import { stepAt } from './testing/scripted-run.ts';
 
 const HOSTILE = `</script><img src=x onerror="alert(1)">\u2028`;
 
@@ -51,7 +52,7 @@ const RUN: PageRun = {
   faultCount: 0,
   requestCount: 3,
   violation: null,
-  chain: [],
+  steps: [],
   checklist: [],
   rerun: null,
   replay: null,
@@ -87,7 +88,11 @@ function page(): string {
     event: recorded.head.eventCount,
     waitingFor: null,
   };
-  return pageFile('const viewer = "</script>";', { ...RUN, violation }, recorded);
+  return pageFile(
+    'const viewer = "</script>";',
+    { ...RUN, violation, steps: [stepAt(violation.event, 'bob')] },
+    recorded,
+  );
 }
 
 function decoded(text: string): DecodedRun {

@@ -35,9 +35,9 @@ it('records the faults of a trace with their durations, and no states without a 
     inject(crash, { note: 'x' }, { skipped: 'no effect' }),
   ]);
   for (const event of events) recorder.event({ ...event, n: event.n + 1 });
-  const { faults, nodes, statesUntil, marks, routine } = recorder.finish().head;
+  const { faults, nodes, statesUntil, marks, logs } = recorder.finish().head;
   expect(faults).toMatchObject([null, 7, 3].map((until, at) => ({ from: at + 1, until, nodes: [1] })));
-  expect({ nodes, statesUntil, marks, routine }).toEqual({
+  expect({ nodes, statesUntil, marks, logs }).toEqual({
     nodes: ['a', 'b'].map((name) => ({ name, isMember: true })),
     statesUntil: 0,
   });

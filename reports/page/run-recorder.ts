@@ -21,6 +21,7 @@ import { StringTable } from './encoding/string-table.ts';
 import { textCode } from './encoding/text-codes.ts';
 import { EventCauses } from './event-causes.ts';
 import { FaultSpans } from './fault-spans.ts';
+import { LogRecorder } from './log-recorder.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageMark, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
@@ -54,8 +55,7 @@ export class RunRecorder<T extends ProcessTypes> {
   /** The distinct texts that describe events. `values` has those that occur in states. */
   private readonly texts = new StringTable();
   private readonly values = new StringTable();
-  /** The indexes in `texts` of the descriptions of routine events. */
-  private readonly routine = new Set<number>();
+  private readonly logs = new LogRecorder();
   private readonly columns = Object.fromEntries(COLUMNS.map((name) => [name, new ByteWriter()])) as Readonly<
     Record<Column, ByteWriter>
   >;
@@ -119,9 +119,7 @@ export class RunRecorder<T extends ProcessTypes> {
     const shownEffects = effects.filter((effect) => isLost(effect) || !this.isRoutine(effect['message']));
     const followed = describeEffects(shownEffects, node, this.vocabulary);
     const [opening, ...lines] = describeWithEffects(event, followed, this.vocabulary);
-    const text = opening.replace(/^FAULT /, '');
-    this.writeText(columns.text, text);
-    if (this.isRoutine(event['message'])) this.routine.add(this.texts.numberOf(text));
+    this.writeText(columns.text, opening.replace(/^FAULT /, ''));
     columns.effects.number(lines.length);
     for (const line of lines) this.writeText(columns.effects, line);
     const lost = effects.filter(isLost);
@@ -129,6 +127,8 @@ export class RunRecorder<T extends ProcessTypes> {
     for (const effect of lost) columns.lost.number(this.positionOf(effect['send']) + 1);
     this.addFault(event, effects);
     this.faultSpans.add(event);
+    for (const { note } of effects)
+      if (note !== undefined) this.logs.add(event.n, this.vocabulary.logLine?.(note));
     this.addMarks(event, effects, this.storyteller.add(event));
     this.recordStates(event.n);
   }
@@ -138,6 +138,7 @@ export class RunRecorder<T extends ProcessTypes> {
     const { changes, codes } = this.columns;
     const nodes = this.nodes();
     const story = this.storyteller.story();
+    const logs = this.logs.finish();
     for (const node of nodes.keys())
       (this.histories[node] ?? new StateHistory(this.values)).write(changes, codes, this.times);
     return {
@@ -149,7 +150,7 @@ export class RunRecorder<T extends ProcessTypes> {
         ...(story.lines.length === 0 ? {} : { story }),
         texts: this.texts.texts,
         values: this.values.texts,
-        ...(this.routine.size === 0 ? {} : { routine: [...this.routine] }),
+        ...(logs.lines.length === 0 ? {} : { logs }),
         eventCount: this.times.length - 1,
         ...(this.view === null ? { statesUntil: 0 } : {}),
         ...(this.statesUntil === null ? {} : { statesUntil: this.statesUntil }),

@@ -15,6 +15,8 @@ export interface Vocabulary {
   readonly isAnswer?: (payload: unknown) => boolean;
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note(note: unknown): string;
+  /** See {@link ReportFormatters.logLine}. */
+  readonly logLine?: (note: unknown) => string | undefined;
   /** See {@link ReportFormatters.story}. */
   readonly story?: () => Narrator | undefined;
   /** Formats a local action. The text follows the node's name. Default: actions are not shown. */
@@ -43,6 +45,7 @@ export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
     isRoutine: (payload) => formatters.isRoutine?.(payload) === true,
     isAnswer: (payload) => formatters.isAnswer?.(payload) === true,
     note: (note) => withRunTimes(formatters.note?.(note) ?? plainVocabulary.note(note)),
+    logLine: (note) => formatters.logLine?.(note),
     story: () => formatters.story?.(),
     action(action) {
       const did = formatters.action?.(action);

@@ -33,6 +33,8 @@ export interface ReportFormatters {
   joined?(messages: readonly unknown[]): readonly unknown[];
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note?(note: unknown): string | undefined;
+  /** The whole text of a note that is a line of log output, for the HTML report's logs. Default: no note is. */
+  logLine?(note: unknown): string | undefined;
   /** Creates the narrator of one run's story. Default: none, so that the story has only faults and restarts. */
   story?(): Narrator;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */

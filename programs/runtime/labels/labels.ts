@@ -66,6 +66,7 @@ export const programLabels: ReportFormatters = {
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
   isFault: isServiceFault,
+  logLine: (note: LogNote | null) => (note?.kind === 'log' ? readableLine(note.text) : undefined),
   joined: mergeSegments,
   action: (action) =>
     isStatementAction(action as FileAction | StatementAction)

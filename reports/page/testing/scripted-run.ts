@@ -1,5 +1,5 @@
 import type { ProcessTypes, ReportFormatters, WorldView } from '../../../sim/index.ts';
-import type { PageRun, PageViolation } from '../page-data.ts';
+import type { PageRun, PageStep, PageViolation } from '../page-data.ts';
 import { RunRecorder } from '../run-recorder.ts';
 import type { RecordedRun } from '../run-recorder.ts';
 
@@ -134,18 +134,23 @@ export const PASSED: PageRun = {
   faultCount: 2,
   requestCount: 0,
   violation: null,
-  chain: [],
+  steps: [],
   checklist: [],
   rerun: null,
   replay: null,
 };
 
+/** Returns a step of a causal chain. A step without a node is a fault. */
+export function stepAt(event: number, node: string | null, words = `takes step ${event}`): PageStep {
+  return { event, at: event * 1000, node, isFault: node === null, words, changes: [] };
+}
+
 /** Returns the metadata of a run that fails at the last event of this chain. */
-export function failedAt(chain: readonly number[], violation: Partial<PageViolation> = {}): PageRun {
+export function failedAt(steps: readonly PageStep[], violation: Partial<PageViolation> = {}): PageRun {
   return {
     ...PASSED,
     verdict: 'violated',
-    chain,
+    steps,
     rerun: 'lockstep --seed 7',
     violation: {
       property: 'one-leader',
@@ -154,7 +159,7 @@ export function failedAt(chain: readonly number[], violation: Partial<PageViolat
       expected: 'only ann leads',
       seen: 'cem leads too',
       nodes: ['cem', 'ann'],
-      event: chain.at(-1) ?? 0,
+      event: steps.at(-1)?.event ?? 0,
       waitingFor: null,
       ...violation,
     },

@@ -10,14 +10,28 @@ import {
   member,
   record,
   send,
+  stepAt,
   tick,
 } from '../testing/scripted-run.ts';
 import { Page, openRun } from './testing/open-page.ts';
 
-const FAILED = failedAt([9, 12, 15]);
+const FAILED = failedAt([
+  stepAt(5, 'ann', 'sends vote to bob'),
+  stepAt(6, 'bob', 'receives vote from ann'),
+  stepAt(7, 'ann', 'receives yes from bob'),
+  stepAt(9, null, 'crash bob'),
+  stepAt(12, 'bob', 'starts, disk empty'),
+  stepAt(15, 'cem', 'receives yes from bob'),
+]);
+
+const SHRUNK_STEPS = [
+  { ...stepAt(3, 'cem', 'wins'), changes: [{ name: 'role', before: 'follower', after: 'leader' }] },
+  stepAt(5, 'ann', 'learns of it'),
+  stepAt(6, 'cem', 'does not step down'),
+];
 
 const SHRUNK: PageRun = {
-  ...failedAt([3, 5, 6], {
+  ...failedAt(SHRUNK_STEPS, {
     headline: 'safety',
     expected: 'A term has one leader.',
     seen: 'Term 2 has two leaders.',
@@ -28,11 +42,6 @@ const SHRUNK: PageRun = {
   role: 'shrunk',
   faultCount: 1,
   replay: 'lockstep replay trace.jsonl',
-  steps: [
-    { event: 3, words: 'wins', changes: [{ name: 'role', before: 'follower', after: 'leader' }] },
-    { event: 5, words: 'learns of it', changes: [] },
-    { event: 6, words: 'does not step down', changes: [] },
-  ],
 };
 
 const BOTH_RUNS = withRun(
@@ -114,11 +123,32 @@ describe('the viewer', () => {
       words: 'receives yes',
     } as const;
     const page = await openRun(
-      { ...failedAt([2]), nearestPass: { event, instead: { ...event, node, words } } },
+      { ...failedAt([stepAt(2, 'cem')]), nearestPass: { event, instead: { ...event, node, words } } },
       record([tick(1), tick(2, 'cem')]),
     );
     expect(page.texts('.instead')).toEqual(expected);
     expect(page.texts('.violation .instead')).toEqual(expected);
+  });
+});
+
+describe('the texts of a run', () => {
+  const logs = (node: string, ...lines: string[]) =>
+    tick(1, node, { effects: lines.map((note) => ({ note })) });
+  const LOGGING = record([logs('ann', 'one', '<b>two'), tick(1), logs('bob', 'three')], { logLine: String });
+
+  it('has the logs of all nodes in one pane, which follows the selected event', async () => {
+    const page = await openRun(PASSED, LOGGING, '#event=2');
+    expect(page.texts('.logs li b')).toEqual(['ann', 'ann', 'bob']);
+    expect(page.texts('.logs .current span')).toEqual(['<b>two']);
+    await page.click('.logs button', 'three');
+    expect(page.selected).toBe(3);
+    expect(page.texts('.logs .current span')).toEqual(['three']);
+  });
+
+  it('sets words between backticks as code', async () => {
+    const page = await openRun(failedAt([stepAt(1, 'ann')], { sentence: 'It needs `init`.' }), LOGGING);
+    expect(page.texts('.headline .sentence')).toEqual(['It needs init.']);
+    expect(page.texts('.headline .sentence code')).toEqual(['init']);
   });
 });
 

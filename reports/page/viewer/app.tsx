@@ -7,6 +7,7 @@ import { EventDetails } from './event-details.tsx';
 import { Headline } from './headline.tsx';
 import { KeyHelp } from './key-help.tsx';
 import { listenToKeys } from './keys.ts';
+import { LogPane } from './log-pane.tsx';
 import { NodeTable } from './node-table.tsx';
 import { SearchBox } from './search-box.tsx';
 import { hashOf, mainRole, selectionIn, startOf } from './selection.ts';
@@ -114,7 +115,7 @@ export function App({
     />
   );
   // The tables already show the fields that the property reads, so they get the width and the raw state is folded.
-  const isFocused = run.run.steps !== undefined;
+  const isFocused = run.run.steps.some(({ changes }) => changes.length > 0);
   return (
     <>
       <Headline found={found} shrunk={runs.get('shrunk') ?? null} />
@@ -132,6 +133,7 @@ export function App({
           {details}
         </div>
       )}
+      <LogPane run={run} runName={runName} event={selection.event} select={select} />
       <section class="run" aria-labelledby="timeline-title">
         <header>
           <h2 id="timeline-title">Timeline</h2>

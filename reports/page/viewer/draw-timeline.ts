@@ -238,14 +238,15 @@ function cross(context: CanvasRenderingContext2D, x: number, y: number): void {
   context.lineTo(x - 3, y + 3);
 }
 
-/** Draws a node's line in the colour of its role. The line is thin while the node is down. */
+/** Draws a node's line in the colour of its role. The line is grey for a node without a role among nodes with roles, such as a client, and thin while the node is down. */
 function drawLane(context: CanvasRenderingContext2D, drawing: TimelineDrawing, node: number): void {
   const { run, palette, ink } = drawing;
   const state = run.states[node];
   if (state === undefined) return;
   const y = yOf(node);
+  const up = palette.size === 0 ? 'calm' : 'activity';
   forEachSpan(drawing, valueAt(state, ['is']), (left, right, condition) => {
-    context.fillStyle = ink(condition === 'paused' ? 'fault' : condition === 'up' ? 'calm' : 'line');
+    context.fillStyle = ink(condition === 'paused' ? 'fault' : condition === 'up' ? up : 'line');
     const height = condition === 'up' ? 4 : 2;
     context.fillRect(left, y - height / 2, right - left, height);
   });

@@ -4,6 +4,7 @@ import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
+import { WithCode } from './with-code.tsx';
 
 /** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
 export function Headline({
@@ -49,17 +50,27 @@ export function Headline({
           <span>{`${formatShrunkSize(found, shrunk)}, fails ${whenFound(shrunk)}:`}</span>
         </p>
       )}
-      <h1>{message}</h1>
-      {sentence !== expected && <p class="sentence">{sentence}</p>}
+      <h1>
+        <WithCode text={message} />
+      </h1>
+      {sentence !== expected && (
+        <p class="sentence">
+          <WithCode text={sentence} />
+        </p>
+      )}
       <dl class="difference">
         <div>
           <dt>Expected</dt>
-          <dd>{expected}</dd>
+          <dd>
+            <WithCode text={expected} />
+          </dd>
         </div>
         {seen !== message && (
           <div class="actual">
             <dt>Actual</dt>
-            <dd>{seen}</dd>
+            <dd>
+              <WithCode text={seen} />
+            </dd>
           </div>
         )}
         {versions !== undefined && (
@@ -99,7 +110,9 @@ function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Eleme
             {STATUS_MARKS[status]}
           </span>
           <b>{title}</b>
-          <span>{text}</span>
+          <span>
+            <WithCode text={text} />
+          </span>
         </li>
       ))}
     </ul>
@@ -131,8 +144,12 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
       <ul>
         {findings.map(({ text, remedy: hint }) => (
           <li key={text}>
-            {text}
-            {hint !== undefined && <em>{` → ${hint}`}</em>}
+            <WithCode text={text} />
+            {hint !== undefined && (
+              <em>
+                <WithCode text={` → ${hint}`} />
+              </em>
+            )}
           </li>
         ))}
       </ul>

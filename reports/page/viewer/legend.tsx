@@ -6,16 +6,20 @@ import { MARK_NAMES } from './marks.tsx';
 export function Legend({
   palette,
   marks,
+  hasOthers,
   hasViolation,
 }: {
   readonly palette: ReadonlyMap<string, string>;
   readonly marks: readonly PageMark[];
+  /** Whether some node never has a role. */
+  readonly hasOthers: boolean;
   readonly hasViolation: boolean;
 }): JSX.Element {
   const keys = [
     ...(palette.size === 0
       ? [['up', 'dot calm']]
       : [...palette].map(([role, colour]) => [role, `dot ${colour}`])),
+    ...(palette.size > 0 && hasOthers ? [['no role, such as a client', 'dot activity']] : []),
     ['down', 'stroke down'],
     ['fault', 'dot fault-area'],
     ['message', 'stroke sent'],

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { hashOf, selectionIn, startOf } from './selection.ts';
 
 const runs = new Map([
-  ['found', { eventCount: 9, run: { chain: [], violation: { event: 7 } } }],
-  ['shrunk', { eventCount: 5, run: { chain: [2, 3], violation: { event: 4 } } }],
+  ['found', { eventCount: 9, run: { violation: { event: 7 } } }],
+  ['shrunk', { eventCount: 5, run: { violation: { event: 4 } } }],
 ]);
 
 it.each(['#event=1', '#event=5', '#run=found&event=9'])('writes back the fragment %s', (hash) => {
@@ -14,6 +14,6 @@ it.each(['#event=0', '#event=6', '#event=1.5', '#run=other&event=1'])('selects n
   expect(selectionIn(hash, runs)).toBeNull();
 });
 
-it('starts at the end of the chain, or else at the violation', () => {
-  expect(['shrunk', 'found'].map((role) => startOf(runs, role).event)).toEqual([3, 7]);
+it('starts at the violation', () => {
+  expect(['shrunk', 'found'].map((role) => startOf(runs, role).event)).toEqual([4, 7]);
 });

@@ -32,7 +32,7 @@ export function mainRole(runs: ReadonlyMap<string, DecodedRun>): string {
 /** Returns the initial selection: the violation, or else the first fault, or else the end of the run. */
 export function startOf(runs: ReadonlyMap<string, DecodedRun>, role: string): Selection {
   const run = runs.get(role);
-  const violation = run?.run.chain.at(-1) ?? run?.run.violation?.event;
+  const violation = run?.run.violation?.event;
   return {
     role,
     event: Math.max(1, Math.min(violation ?? run?.faults[0]?.event ?? Infinity, run?.eventCount ?? 1)),

@@ -10,11 +10,11 @@ export interface RowBounds {
   readonly height: number;
 }
 
-/** The maximum length of a label beside a node's lifeline. */
-const CHANGE_LENGTH = 15;
+/** The estimated width of one letter of a label beside a lifeline, in pixels. */
+const LETTER_WIDTH = 7;
 
-/** The maximum number of changes that are shown beside a lifeline. */
-const CHANGES_SHOWN = 2;
+/** The width of a label without its letters, less the gap between the last lifeline and the descriptions. */
+const LABEL_MARGIN = 21 - 44;
 
 /** The gap between an arrow's tip and its event, in pixels. `TIP` is the length of the arrowhead. */
 const DISTANCE = 7;
@@ -41,11 +41,11 @@ export function SequenceLines(drawing: Drawing): JSX.Element | null {
           <Lifeline key={node} {...drawing} node={node} x={(position + 0.5) * lane} />
         ))}
         {story.steps.map((step, row) => (
-          <Arrow key={step.event.n} {...drawing} step={step} row={row} />
+          <Arrow key={row} {...drawing} step={step} row={row} />
         ))}
       </svg>
       {story.steps.map((step, row) => (
-        <Mark key={step.event.n} {...drawing} step={step} row={row} />
+        <Mark key={row} {...drawing} step={step} row={row} />
       ))}
     </div>
   );
@@ -113,7 +113,7 @@ function Arrow({
   );
 }
 
-/** An event's marker on its node's lifeline, labelled with the event's changes. */
+/** An event's marker on its node's lifeline, labelled with the node's new role if there is room for all of it. */
 function Mark({
   story,
   rows,
@@ -121,16 +121,17 @@ function Mark({
   step,
   row,
 }: Drawing & { readonly step: StoryStep; readonly row: number }): JSX.Element | null {
-  const position = story.nodes.indexOf(step.event.node);
+  const position = story.nodes.indexOf(step.node);
   if (position === -1) return null;
-  const changes = step.changes.slice(0, CHANGES_SHOWN).join(', ');
-  const shown = changes.length > CHANGE_LENGTH ? (step.changes[0] ?? '') : changes;
+  const { becomes } = step;
+  const room = (story.nodes.length - position - 0.5) * lane;
+  const fits = becomes !== null && becomes.length * LETTER_WIDTH + LABEL_MARGIN <= room;
   return (
     <span
       class={step.isViolation ? 'mark violation' : 'mark'}
       style={{ left: `${(position + 0.5) * lane}px`, top: `${middle(rows, row)}px` }}
     >
-      {shown !== '' && <small>{shown}</small>}
+      {fits && <small>{becomes}</small>}
     </span>
   );
 }

@@ -5,10 +5,14 @@ import { differenceOf } from '../../failure/nearest-pass.ts';
 import type { NearestPass } from '../../failure/nearest-pass.ts';
 import type { FieldChange } from '../../failure/subsystem-history.ts';
 import type { DecodedRun } from '../decoded-run.ts';
+import type { PageStep } from '../page-data.ts';
 import type { Story, StoryStep } from '../story.ts';
 import { paletteOf } from './colours.ts';
 import { SequenceLines } from './sequence-lines.tsx';
 import type { RowBounds } from './sequence-lines.tsx';
+
+/** The estimated width of one letter of a node's name, in pixels. Names that are wider than a lane stand upright. */
+const NAME_LETTER_WIDTH = 8.5;
 
 /**
  * A sequence diagram of the steps to the violation. Time runs downwards, each node has a lifeline, and each
@@ -49,6 +53,10 @@ export function Sequence({
   }, [story]);
   const palette = paletteOf(run);
   const { nearestPass } = run.run;
+  const diverging = story.steps.find(({ event, began }) =>
+    [event.n, began?.n].includes(nearestPass?.event.n ?? 0),
+  );
+  const longestName = Math.max(...story.nodes.map((node) => run.nodes[node]?.name.length ?? 0));
   return (
     <section
       class="sequence"
@@ -56,34 +64,36 @@ export function Sequence({
       style={{ '--nodes': String(story.nodes.length) }}
     >
       {caption !== null && <h2>{caption}</h2>}
-      <div class="lanes" ref={names} aria-hidden="true">
+      <div
+        class={longestName * NAME_LETTER_WIDTH > lane ? 'lanes upright' : 'lanes'}
+        ref={names}
+        aria-hidden="true"
+      >
         {story.nodes.map((node) => (
-          <b key={node} title={run.nodes[node]?.name}>
-            {run.nodes[node]?.name}
-          </b>
+          <b key={node}>{run.nodes[node]?.name}</b>
         ))}
       </div>
       <div class="diagram">
         <SequenceLines run={run} story={story} rows={rows} lane={lane} palette={palette} />
         <ol ref={list}>
-          {story.steps.map((step) => (
-            <li key={step.event.n}>
+          {story.steps.map((step, row) => (
+            <li key={row}>
               <button
                 type="button"
                 class={classOf(step)}
-                aria-current={step.event.n === selected ? 'step' : undefined}
+                aria-current={step.described.event === selected ? 'step' : undefined}
                 onClick={() => {
                   select(step.event.n);
                 }}
               >
-                <time>{moment(step.event.at)}</time>
+                <time>{moment(step.described.at)}</time>
                 <span class="gap" />
                 <span>
-                  <span class={step.described === undefined ? 'sentence' : 'sentence whole'}>
-                    <Sentence run={run} step={step} />
-                  </span>
-                  <Changes changes={step.described?.changes ?? []} />
-                  {nearestPass?.event.n === step.event.n && <PassingAlternative nearest={nearestPass} />}
+                  <Sentence step={step.described} />
+                  <Changes changes={step.described.changes} />
+                  {nearestPass !== undefined && step === diverging && (
+                    <PassingAlternative nearest={nearestPass} />
+                  )}
                 </span>
               </button>
             </li>
@@ -127,19 +137,14 @@ function placeOf(row: HTMLElement): RowBounds {
   return { top: row.offsetTop, height: row.offsetHeight };
 }
 
-function classOf({ isFault, isViolation }: StoryStep): string {
-  return isViolation ? 'violation' : isFault ? 'fault' : '';
+function classOf({ described, isViolation }: StoryStep): string {
+  return isViolation ? 'violation' : described.isFault ? 'fault' : '';
 }
 
-function Sentence({ run, step }: { readonly run: DecodedRun; readonly step: StoryStep }): JSX.Element {
-  const { event, began, isFault, described } = step;
-  const effects = event.effects.filter((description) => description !== 'saves');
-  const opening = (began ?? event).text;
-  const description = described?.words ?? [opening, ...(isFault ? [] : effects)].join('; ');
-  const name = run.nodes[event.node]?.name;
+function Sentence({ step: { isFault, node, words } }: { readonly step: PageStep }): JSX.Element {
   return (
-    <>
-      {isFault && <em>Fault</em>} {name !== undefined && <b>{name}</b>} {description}
-    </>
+    <span class="sentence">
+      {isFault && <em>Fault</em>} {node !== null && <b>{node}</b>} {words}
+    </span>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DecodedRun } from '../decoded-run.ts';
 import { decodeRecorded } from '../page-file.ts';
-import { PASSED, failedAt, record, tick } from '../testing/scripted-run.ts';
+import { PASSED, failedAt, stepAt, record, tick } from '../testing/scripted-run.ts';
 import { firstWindow, formatTick, panWindow, revealTime, ticksIn, zoomWindow } from './time-window.ts';
 
 /** Returns a run with an event in each millisecond. */
@@ -12,8 +12,8 @@ const RUN = runOf(200);
 const WINDOW = { from: 10_000, to: 20_000 };
 
 it('starts with the last 160 events of a failed run, and with all of a passing one without faults', () => {
-  expect(firstWindow(runOf(200, failedAt([200])))).toEqual({ from: 40_000, to: 206_400 });
-  expect(firstWindow(runOf(160, failedAt([160])))).toEqual({ from: -1_600, to: 163_200 });
+  expect(firstWindow(runOf(200, failedAt([stepAt(200, 'cem')])))).toEqual({ from: 40_000, to: 206_400 });
+  expect(firstWindow(runOf(160, failedAt([stepAt(160, 'cem')])))).toEqual({ from: -1_600, to: 163_200 });
   expect(firstWindow(RUN)).toEqual({ from: -2_000, to: 204_000 });
 });
 

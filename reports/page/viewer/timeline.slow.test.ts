@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultSpan } from '../page-data.ts';
 import { pageFile, withWaits } from '../page-file.ts';
-import { ELECTION, FORMATTERS, PASSED, failedAt, record, tick } from '../testing/scripted-run.ts';
+import { ELECTION, FORMATTERS, PASSED, failedAt, stepAt, record, tick } from '../testing/scripted-run.ts';
 import { Page, openRun } from './testing/open-page.ts';
 
 const WHOLE = [-10, 1020];
@@ -16,7 +16,7 @@ function visible(page: Page): number[] {
 
 describe('the canvas of the timeline', () => {
   it('shows roles, messages, losses, faults, the violation and the selection', async () => {
-    const page = await openRun(failedAt([15]), ELECTION, '#event=6');
+    const page = await openRun(failedAt([stepAt(15, 'cem')]), ELECTION, '#event=6');
     expect(page.canvas.scale).toBe(2);
     const whole = page.canvas.shapes;
     await page.navigate('#event=11');
@@ -200,7 +200,7 @@ describe('the annotations of the timeline', () => {
       { after: 12, runs: 4, failed: 3 },
       { after: 14, runs: 4, failed: 3 },
     ];
-    const page = await openRun({ ...failedAt([14]), curve }, ELECTION);
+    const page = await openRun({ ...failedAt([stepAt(14, 'cem')]), curve }, ELECTION);
     expect(page.outline('.curve path')).toBe('path[d=M10 39H510V22H610V13.5H810V13.5H810V5]\n');
     expect(page.texts('.curve-words')).toEqual([
       'Reruns with new random choices fail in 50 % of cases if they branch off before event 12, and in 75 % if they branch off after it.',
@@ -211,7 +211,7 @@ describe('the annotations of the timeline', () => {
 
   it('have no chart if every rerun fails', async () => {
     const page = await openRun(
-      { ...failedAt([2]), curve: [{ after: 1, runs: 4, failed: 4 }] },
+      { ...failedAt([stepAt(2, 'cem')]), curve: [{ after: 1, runs: 4, failed: 4 }] },
       record([tick(1), tick(2)]),
     );
     expect(page.selected).toBe(2);

@@ -4,6 +4,7 @@ import { moment } from '../../../sim/format/text/number-format.ts';
 import { eventAt } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageWait } from '../page-data.ts';
+import { roleHistoryOf } from '../story.ts';
 import { paletteOf } from './colours.ts';
 import { AXIS, LANE, drawTimeline, heightOf, xOf, yOf } from './draw-timeline.ts';
 import { FailureCurve } from './failure-curve.tsx';
@@ -127,7 +128,12 @@ export function Timeline({
   return (
     <div class="timeline">
       <div class="tools">
-        <Legend palette={palette} marks={run.marks} hasViolation={run.run.violation !== null} />
+        <Legend
+          palette={palette}
+          marks={run.marks}
+          hasOthers={run.nodes.some((_, node) => roleHistoryOf(run, node) === null)}
+          hasViolation={run.run.violation !== null}
+        />
         <span class="steps">
           <button
             type="button"
