@@ -56,7 +56,7 @@ chaos:
   lasts: 500ms..12s
   armed: 40%
   absent: 30%
-  fullRecovery: 12%
+  fullRecovery: 25%
   kinds:
     {
       joinTrial: 6,
@@ -113,5 +113,7 @@ exercise: [
   listed-members, peer-events, leader-events, mode-events, listed-fields, join-order,
   join-rejects-unreachable, join-rejects-misfits, join-atomic, join-settles, join-bounded,
   join-enters-as-learner, joins-as-asked, join-refusals-explained, wish-answered, suspicion-refuted,
-  finished-requests-end, successes-are-kept, searching-stops, world-fidelity
+  finished-requests-end, successes-are-kept, searching-stops, contacts-are-shared, hints-are-followed,
+  proposals-are-not-repeated, refused-entries-are-known, voters-are-marked, timers-meet-deadlines,
+  notes-match-the-state, controller-notes-match-the-state, world-fidelity
   ]

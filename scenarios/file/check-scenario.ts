@@ -8,7 +8,7 @@ import type { NameReference } from '../../sim/format/yaml/yaml-location.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
 import type { YamlValue, YamlSource } from '../../sim/format/yaml/yaml-source.ts';
-import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
+import { isOutsider } from '../raft-cluster/outsiders.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
 import { actionKeyOf } from './scenario.ts';
@@ -303,7 +303,7 @@ function checkOperator({ system, faults, chaos }: Scenario, report: ReportProble
         'system: controllers, because plain Raft members have no API',
       );
     if (operator.kind !== 'join') return;
-    if (operator.node === FOREIGN) report(['faults', index, 'join', 'node'], FOREIGN, expected);
+    if (isOutsider(operator.node)) report(['faults', index, 'join', 'node'], operator.node, expected);
     if (operator.via !== undefined) report(['faults', index, 'join', 'via'], operator.via, expected);
     if (operator.address !== undefined) {
       report(['faults', index, 'join', 'address'], operator.address, expected);

@@ -4,7 +4,7 @@ import type { FaultNames } from '../../sim/format/faults/node-name-schemas.ts';
 import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
-import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
+import { OUTSIDERS, isOutsider } from '../raft-cluster/outsiders.ts';
 
 /** The role symbols that a plan can use. The cluster resolves them when a fault is injected. */
 export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '@removed'];
@@ -39,12 +39,15 @@ export const member: Schema<NodeRef> = nodeSchema(
   'a member such as ctrl1, or "@leader"',
 );
 
-const joiningMember = nodeSchema('member', `${MEMBER_PATTERN}|${FOREIGN}`, member.expected);
+const joiningMember = nodeSchema('member', [MEMBER_PATTERN, ...OUTSIDERS].join('|'), member.expected);
 
-/** The schema of a joining node: a member, a spare, or the controller of another cluster. */
+/** The schema of a joining node: a member, a spare, or a controller that must never join. */
 export const joiner: Schema<NodeRef> = {
   ...joiningMember,
-  read: (node, location) => (writtenText(node) === FOREIGN ? FOREIGN : joiningMember.read(node, location)),
+  read(node, location) {
+    const name = writtenText(node);
+    return isOutsider(name) ? name : joiningMember.read(node, location);
+  },
 };
 
 /** The schema of any node's name: a member, a client or the operator. */

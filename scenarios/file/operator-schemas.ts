@@ -24,7 +24,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
           required(
             'node',
             joiner,
-            'The running node to add; or `foreign`, an initialized controller of another cluster, for which only the responses to join checks are simulated.',
+            'The running node to add. Three more names stand for controllers that the join must refuse, and of which little else is simulated: `foreign` is initialized in another cluster, and `other-deployment` and `other-version` are blank.',
           ),
           optional(
             'as',

@@ -2,7 +2,7 @@ import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
 import type { Episode } from '../file/scenario-keywords.ts';
-import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
+import { FOREIGN } from '../raft-cluster/outsiders.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { ClusterSize } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';

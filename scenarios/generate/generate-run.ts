@@ -14,7 +14,7 @@ import type {
 import { DEFAULTS } from '../file/defaults.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
-import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
+import { OUTSIDERS } from '../raft-cluster/outsiders.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import { generateBalancer } from './balancer-settings.ts';
 import { generateChaosActions } from './chaos-actions.ts';
@@ -212,7 +212,7 @@ function planOf(
   streams: Streams,
   { chaos, recovery }: RunSpan,
 ): FaultPlan {
-  const names = new Set<NodeRef>([OPERATOR, FOREIGN]);
+  const names = new Set<NodeRef>([OPERATOR, ...OUTSIDERS]);
   for (let i = 0; i < size.voters + size.spares; i++) names.add(memberName(i));
   for (let i = 0; i < size.clients; i++) names.add(clientName(i));
   const known = (ref: NodeRef): boolean => ref.startsWith('@') || names.has(ref);

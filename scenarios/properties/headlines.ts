@@ -62,6 +62,7 @@ export const HEADLINES: readonly Headline[] = [
       ...['nobody-offline-when-calm', 'newest-word', 'heard-leader-counts', 'active-sync', 'status-audit'],
       ...['audit-reasons', 'beats-reach-every-peer', 'echoes-prove-life', 'peers-are-the-members'],
       ...['word-goes-with-its-leader', 'differences-are-proposed', 'peer-events', 'views-leave-at-once'],
+      'proposals-are-not-repeated',
     ],
   },
   {
@@ -109,6 +110,7 @@ export const HEADLINES: readonly Headline[] = [
         'unfinished-joins-come-first',
         'deadlines-as-configured',
       ],
+      ...['refused-entries-are-known', 'voters-are-marked', 'timers-meet-deadlines'],
       // A join ends with the promotion of the new member, or with its removal.
       ...['promoted-when-caught-up', 'removed-for-a-reason'],
     ],
@@ -163,13 +165,19 @@ export const WITHOUT_HEADLINE = {
   discovery: [
     ...['forms', 'founding-agrees', 'founders-are-blank', 'proposer-reports-to-itself'],
     ...['searches-in-order', 'seeds-are-remembered', 'gossip-spreads', 'gossip-buries', 'newer-rumours-win'],
-    'searching-stops',
+    ...['searching-stops', 'contacts-are-shared', 'hints-are-followed'],
     ...['suspects-get-time', 'suspects-only-the-silent', 'the-dead-are-probed', 'probes-are-passed-on'],
   ],
   /** The properties about the handover to a preferred leader. */
-  preference: ['hands-over-to-preferred', 'preferred-leads'],
+  preference: ['hands-over-to-preferred', 'preferred-leads', 'preferred-voters-are-watched'],
   /** The properties about the other events and lists that operators read. */
-  reporting: ['events-are-changes', 'mode-events', 'listed-fields'],
+  reporting: [
+    'events-are-changes',
+    'mode-events',
+    'listed-fields',
+    'notes-match-the-state',
+    'controller-notes-match-the-state',
+  ],
   /**
    * The rules that apply to several mechanisms. Each violation names, in `protects`, the property that it
    * puts at risk.

@@ -88,7 +88,12 @@ describe('the nodes of a cluster', () => {
   }
 
   it('find their seeds, the services and the balancer at their indices', () => {
-    const { names, settings, servers } = started({ balancer, discovery, through: 'balancer', foreign: true });
+    const { names, settings, servers } = started({
+      balancer,
+      discovery,
+      through: 'balancer',
+      outsiders: ['foreign'],
+    });
     expect(names).toBe('ctrl1 ctrl2 ctrl3 client1 client2 operator balancer dns1 registry1 dns2 foreign');
     expect(settings.map((each) => each.discovery.seeds.join(''))).toEqual(['2', '023', '013', '012']);
     expect(settings[0]?.discovery.services).toEqual([8, 9, 10]);

@@ -2,7 +2,7 @@ import { blankJoinDurable, controller, NO_BALLOT, replicatedMachine } from '../.
 import type { ControllerSettings, DiscoverySettings } from '../../core/controller/index.ts';
 import { initialDurable, raft } from '../../core/raft/index.ts';
 import type { Member, RaftOptions } from '../../core/raft/index.ts';
-import type { NodeIndex, NodeRef, NodeSpec, System } from '../../sim/index.ts';
+import type { Disk, NodeIndex, NodeRef, NodeSpec, System } from '../../sim/index.ts';
 import { balancerProcess } from '../balancer/balancer.ts';
 import type { BalancerSettings } from '../balancer/balancer-settings.ts';
 import { serviceProcess } from '../discovery/service.ts';
@@ -10,9 +10,10 @@ import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { ClientFixed, ClientOperation } from './client-state.ts';
 import { clientProcess } from './client.ts';
 import { digestOf, kindOf, payloadKinds, sizeOf } from './digest.ts';
-import { FOREIGN, foreignController } from './foreign-controller.ts';
 import { isDirectRequest, directRequest, operationOf, commandOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
+import { FOREIGN, outsiderProcess, outsiderSettings } from './outsiders.ts';
+import type { Outsider } from './outsiders.ts';
 import { propertyServedBy } from './property-served-by.ts';
 import { isQuery } from './query.ts';
 import type { Query } from './query.ts';
@@ -31,8 +32,8 @@ export interface ClusterLayout {
   readonly spares: number;
   /** The nodes that are configured to join as learners. Default: none. */
   readonly learners?: readonly NodeIndex[];
-  /** Whether there is also an initialized controller of another cluster, named `foreign`. Default: false. */
-  readonly foreign?: boolean;
+  /** The further controllers, which must never join. Default: none. */
+  readonly outsiders?: readonly Outsider[];
   /** The number of clients, from `client1` on. There is always one `operator` as well. */
   readonly clients: number;
   /** Set if the plan powers on the initial members. By default, they run from the start. */
@@ -138,7 +139,7 @@ export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
     nodes.push({
       name: memberName(id),
       group: 'member',
-      process: memberProcess(layout, id, memberCount),
+      process: memberProcess(layout, id),
       disk: prepared
         ? { kind: 'durable', durable: preparedDisk(layout, members, id + 1) }
         : { kind: 'blank' },
@@ -181,12 +182,7 @@ export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
     });
     nodes.push({ name, group: 'service', process, disk: { kind: 'blank' }, autostart: true });
   });
-  if (layout.foreign === true) {
-    const id = nodes.length;
-    const durable = preparedDisk(layout, [{ id, incarnation: id + 1, suffrage: 'voter' }], id + 1);
-    const process = foreignController(memberProcess(layout, id, memberCount), durable);
-    nodes.push({ name: FOREIGN, group: 'service', process, disk: { kind: 'blank' }, autostart: true });
-  }
+  for (const name of layout.outsiders ?? []) nodes.push(outsiderNode(layout, name, nodes.length));
 
   const byName = new Map(nodes.map((node, index) => [node.name, index]));
   return {
@@ -232,7 +228,7 @@ const REGISTRATION_WAITS = 3;
 /** The name of the only simulated deployment. */
 const DEPLOYMENT = 'lockstep';
 
-/** Returns a controller's address. The only controller after the members and spares is the foreign one. */
+/** Returns a controller's address. The outsiders, which follow the members and spares, share one. */
 export function addressIn(
   { voters, spares }: Pick<ClusterLayout, 'voters' | 'spares'>,
   id: NodeIndex,
@@ -240,29 +236,37 @@ export function addressIn(
   return `tls:${id < voters + spares ? memberName(id) : FOREIGN}.lockstep:1280`;
 }
 
-function memberProcess(
+function memberProcess(layout: ClusterLayout, id: NodeIndex): NodeSpec<ClusterTypes>['process'] {
+  return layout.controller === undefined
+    ? raft(raftOptionsOf(layout, id), replicatedMachine)
+    : controller(settingsOf(layout, layout.controller, id));
+}
+
+function outsiderNode(layout: ClusterLayout, name: Outsider, id: NodeIndex): NodeSpec<ClusterTypes> {
+  if (layout.controller === undefined) throw new Error('only a cluster of controllers has outsiders');
+  const real = controller(outsiderSettings(name, settingsOf(layout, layout.controller, id)));
+  const alone = [{ id, incarnation: id + 1, suffrage: 'voter' as const }];
+  const disk: Disk<ClusterTypes> =
+    name === FOREIGN ? { kind: 'durable', durable: preparedDisk(layout, alone, id + 1) } : { kind: 'blank' };
+  const process = outsiderProcess(name, real, disk);
+  return { name, group: 'service', process, disk: { kind: 'blank' }, autostart: true };
+}
+
+function raftOptionsOf({ options, perNode }: ClusterLayout, id: NodeIndex): RaftOptions {
+  return { ...options, ...perNode?.find(({ node }) => node === id)?.options };
+}
+
+function settingsOf(
   layout: ClusterLayout,
+  above: ControllerLayerSettings,
   id: NodeIndex,
-  memberCount: number,
-): NodeSpec<ClusterTypes>['process'] {
-  const {
-    options: shared,
-    perNode,
-    controller: above,
-    voters,
-    spares,
-    clients,
-    balancer,
-    discovery,
-  } = layout;
-  const own = perNode?.find(({ node }) => node === id);
-  const options = { ...shared, ...own?.options };
-  if (above === undefined) return raft(options, replicatedMachine);
-  const all = Array.from({ length: memberCount }, (_, node) => node).filter((node) => node !== id);
+): ControllerSettings {
+  const { perNode, voters, spares, clients, balancer, discovery } = layout;
+  const all = Array.from({ length: voters + spares }, (_, node) => node).filter((node) => node !== id);
   // The first service follows the members, the clients, the operator and the balancer.
   const first = voters + spares + clients + 1 + (balancer === undefined ? 0 : 1);
-  return controller({
-    raft: options,
+  return {
+    raft: raftOptionsOf(layout, id),
     heartbeat: above.heartbeat,
     stateSyncInterval: above.stateSyncInterval,
     leaderless: above.leaderless,
@@ -279,10 +283,11 @@ function memberProcess(
     join: above.join,
     operate: above.operate,
     eviction: above.eviction,
-    preferredLeader: own?.preferredLeader ?? isPreferred(voters, above, id),
+    preferredLeader:
+      perNode?.find(({ node }) => node === id)?.preferredLeader ?? isPreferred(voters, above, id),
     preference: above.preference,
     version: above.version,
-  });
+  };
 }
 
 /** Whether a node is preferred as leader. */

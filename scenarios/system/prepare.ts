@@ -5,7 +5,7 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
-import { joinsForeign } from '../raft-cluster/foreign-controller.ts';
+import { outsidersIn } from '../raft-cluster/outsiders.ts';
 import { plannedLearners } from '../raft-cluster/planned-learners.ts';
 import { raftCluster } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
@@ -51,7 +51,7 @@ export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
   const above = {
     ...(generated.perNode === undefined ? {} : { perNode: generated.perNode }),
     ...(controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) }),
-    ...(controller !== undefined && joinsForeign(generated.plan) && { foreign: true }),
+    ...(controller !== undefined && { outsiders: outsidersIn(generated.plan) }),
     ...(balancer === undefined ? {} : { balancer }),
     ...(discovery === undefined ? {} : { discovery }),
     ...(through === undefined ? {} : { through }),

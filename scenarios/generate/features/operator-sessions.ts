@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeRef, Stream } from '../../../sim/index.ts';
 import type { OperatorKind, ScenarioAction } from '../../file/scenario.ts';
-import { FOREIGN } from '../../raft-cluster/foreign-controller.ts';
+import { OUTSIDERS } from '../../raft-cluster/outsiders.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
 import { OPERATOR, clientName } from '../../raft-cluster/system.ts';
 import { faultDuration } from '../fault-context.ts';
@@ -113,7 +113,7 @@ function requestOf(
     case 'join':
       return {
         kind,
-        node: stream.chance(0.05) ? FOREIGN : node,
+        node: stream.chance(0.15) ? stream.pick(OUTSIDERS) : node,
         ...(stream.chance(0.25) && { as: 'learner' }),
         ...(stream.chance(0.5) && { via: anyNode(context, stream) }),
         ...(stream.chance(0.2) && { address: mistypedAddress(stream.pick(context.voters), stream) }),

@@ -109,7 +109,9 @@ export const SETTING_FEATURES: Readonly<Record<SettingFeatureName, Feature>> = {
   },
   smallBatches: {
     label: 'small batches',
-    keys: () => raft({ maxAppendEntries: [1, 3], maxInflight: [2, 6] }),
+    // Rejections shrink only a window of more than 16 appends.
+    keys: (_nodes, stream) =>
+      raft({ maxAppendEntries: [1, 3], maxInflight: stream.chance(0.75) ? [2, 6] : [24, 64] }),
   },
   slowApply: {
     label: 'slow apply',

@@ -65,7 +65,7 @@ testCases(
     [
       ['accepts the node', 'seen an initialized node'],
       { 'ctrl4.durable.raft.removed': true },
-      { 'ctrl4.state.foreign': {}, 'ctrl1.state': undefined },
+      { 'ctrl4.state.foreign': { cluster: 9 }, 'ctrl1.state': undefined },
     ],
     [
       ['passes the state step', 'accepts the node', 'none for state', 'seen an initialized node'],

@@ -61,7 +61,7 @@ export class JoinChecks {
     if (message.kind !== 'join-finding' || message.finding.layer !== 'state') return;
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
-    if (asForeign(this.view.state(target)) !== undefined) return;
+    if ((asForeign(this.view.state(target))?.cluster ?? 0) !== 0) return;
     const disk = diskOf(this.view.durable(target));
     if (disk === undefined || !isInitialised(disk)) progress.wasBlank = true;
     else progress.initialisedIncarnation = disk.raft.incarnation;

@@ -39,7 +39,7 @@
 
 import type { MembershipNote } from '../../../core/controller/index.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
-import { asController, diskOf } from '../../raft-cluster/types.ts';
+import { asController, asForeign, diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
 import type {
@@ -231,8 +231,9 @@ class JoinValidationMonitor implements ClusterMonitor {
 
   onStep(node: number, was: State | undefined, after: State): void {
     const now = asController(after);
+    const started = was === undefined ? (now ?? asForeign(after)) : undefined;
+    if (started !== undefined) this.consistency.onStart(node, started);
     if (now === undefined) return;
-    if (was === undefined) this.consistency.onStart(node, now);
     const { raft, cluster } = now;
     const before = asController(was)?.raft;
     const role = raft.role.kind;

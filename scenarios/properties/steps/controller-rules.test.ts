@@ -314,30 +314,43 @@ testRule(
 );
 
 testRule(
-  'seeds-are-remembered',
-  'a round',
+  'proposals-are-not-repeated',
+  'a second proposal after four intervals',
   {
-    'was.fixed.settings.discovery.seeds': [0, 1],
-    'was.membership.discovery.rounds': 1,
-    'is.membership.discovery.rounds': 2,
-    sent: [to(1, 'hello')],
+    'was.fixed.settings.heartbeat.interval': 100,
+    'was.status.proposed': [undefined, { online: false, at: 0 }],
+    'is.status.proposed.1.at': 400,
   },
   [
-    [SKIPPED, { 'is.membership.discovery.rounds': 1 }],
-    ['seed ctrl2', { sent: [] }],
+    [SKIPPED, { 'after.leader': 2 }],
+    ['about ctrl2 too early', { 'is.status.proposed.1.at': 399 }],
+    [HOLDS, { 'is.status.proposed.1': { online: true, at: 1 } }],
   ],
 );
 
 testRule(
-  'repairs-when-warned',
-  'a warning',
+  'refused-entries-are-known',
+  'a join whose entry is in the log',
+  { before: LEADER, 'was.membership.joining.leading.job': { step: 'entry', ticket: 2, proposed: true } },
+  [
+    [SKIPPED, { 'is.membership.joining.leading.job.step': 'binding' }],
+    ['has no entry', { 'is.membership.joining.leading.job.ticket': 77 }],
+    [HOLDS, { 'is.membership.joining.leading.job': { step: 'entry', ticket: 77, proposed: false } }],
+  ],
+);
+
+testRule(
+  'voters-are-marked',
+  'a learner that becomes a voter',
   {
-    'was.leaderless.level': 'warning',
-    'is.leaderless.level': 'critical',
-    sent: [to(1, 'hello'), to(2, 'hello')],
+    'before.durable.vote': -1,
+    'was.membership.joining.target.durable': { cluster: 1, voted: false },
+    'is.membership.joining.target.durable.voted': true,
   },
   [
-    [SKIPPED, { 'is.leaderless.level': 'warning' }, { 'is.leaderless.level': 'none' }],
-    ['does not contact ctrl3', { 'sent.length': 1 }],
+    [SKIPPED, { 'was.membership.joining.target.durable.voted': true }],
+    ['could still reset itself', { 'is.membership.joining.target.durable.voted': false }],
+    ['although it has not', { 'after.configuration.members.0.suffrage': 'learner' }],
+    [HOLDS, { 'after.configuration.members.0.suffrage': 'learner', 'after.durable.vote': 1 }],
   ],
 );

@@ -1,5 +1,6 @@
 import { compareBallots, isInitialIncarnation } from '../../../core/controller/index.ts';
 import { holdsLease } from '../../../core/raft/index.ts';
+import { isVoterIn } from '../log-reading.ts';
 import { controllerRule, RAFT_MESSAGES, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
 
@@ -13,16 +14,17 @@ const RESPONSE_KINDS = {
   'join-bind': ['join-bound', 'join-not-bound'],
 } as const;
 
-/** The name of each kind of request in a violation message. */ const REQUEST_NAMES: Readonly<
-  Record<keyof typeof RESPONSE_KINDS, string>
-> = {
+/** The name of each kind of request in a violation message. */
+const REQUEST_NAMES: Readonly<Record<keyof typeof RESPONSE_KINDS, string>> = {
   hello: 'hello',
   'sync-request': 'sync request',
   'founding-chosen': 'bootstrap result',
   'join-check': 'join check',
   'join-reserve': 'reservation request',
   'join-bind': 'bind request',
-}; /** The step rules about statuses, discovery, bootstrap, joins and operators' requests. */
+};
+
+/** The step rules about statuses, bootstrap, joins and operators' requests. */
 export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'blank-ignores-raft',
@@ -138,6 +140,28 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       return null;
     },
     expected: 'a recent proposal for every record that differs',
+  }),
+  controllerRule({
+    id: 'proposals-are-not-repeated',
+    sentence: 'A leader proposes the same status of a member again only after four heartbeat intervals.',
+    requirements: ['S1.4'],
+    // A new leader or configuration, and an applied proposal, each end what was proposed before.
+    when: ({ was, is, before, after }) =>
+      was.status.proposed !== is.status.proposed &&
+      before.leader === after.leader &&
+      before.configuration === after.configuration &&
+      before.replica === after.replica,
+    check(step) {
+      const { was, is } = step;
+      const repeated = is.status.proposed.findIndex((proposal, id) => {
+        const earlier = was.status.proposed[id];
+        if (proposal === undefined || proposal === earlier || proposal.online !== earlier?.online)
+          return false;
+        return proposal.at - earlier.at < 4 * is.fixed.settings.heartbeat.interval;
+      });
+      return repeated < 0 ? null : `repeats its proposal about ${step.name(repeated)} too early`;
+    },
+    expected: 'one proposal, until it has had time to be committed',
   }),
   controllerRule({
     id: 'questions-are-answered',
@@ -289,6 +313,38 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'a join that counts as proposed',
   }),
   controllerRule({
+    id: 'refused-entries-are-known',
+    sentence:
+      'A leader treats its current join as proposed only if its log has the entry, so that it retries an entry that Raft has refused.',
+    requirements: ['S2.5', 'S2.8'],
+    only: 'leader',
+    when: ({ is }) => is.membership.joining.leading.job?.step === 'entry',
+    check({ after, is }) {
+      const { job } = is.membership.joining.leading;
+      const isInLog = after.configuration.members.some(({ incarnation }) => incarnation === job?.ticket);
+      return !isInLog && job?.proposed === true ? 'treats a join as proposed although it has no entry' : null;
+    },
+    expected: 'a join that is retried',
+  }),
+  controllerRule({
+    id: 'voters-are-marked',
+    sentence:
+      'A node that has joined marks itself as having voted in the step in which it first votes or becomes a voter, and in no earlier one.',
+    requirements: ['S2.8'],
+    when: ({ was, is, before, after }) =>
+      is.membership.joining.target.durable.cluster !== 0 &&
+      !was.membership.joining.target.durable.voted &&
+      (before.durable !== after.durable || was.membership.joining !== is.membership.joining),
+    check({ node, after: { durable, configuration }, is }) {
+      const votes = durable.vote >= 0 || isVoterIn(configuration, node, durable.incarnation);
+      if (votes === is.membership.joining.target.durable.voted) return null;
+      return votes
+        ? 'votes, but could still reset itself'
+        : 'marks itself as having voted, although it has not';
+    },
+    expected: 'a mark from the first vote on',
+  }),
+  controllerRule({
     id: 'unfinished-joins-come-first',
     sentence:
       'A leader starts no join of a node that an earlier join has added, until that node is recorded as bound or is removed again.',
@@ -344,40 +400,6 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       return counted === voters ? null : `counts ${counted} voters for an eviction, but has ${voters}`;
     },
     expected: 'the number of voters',
-  }),
-  controllerRule({
-    id: 'seeds-are-remembered',
-    sentence:
-      'A controller that searches for the others sends a hello to each of its seeds, however long a seed has been silent.',
-    requirements: ['S0.2'],
-    on: ['discovery timer'],
-    when: ({ was, is }) => is.membership.discovery.rounds > was.membership.discovery.rounds,
-    check(step) {
-      const forgotten = step.is.fixed.settings.discovery.seeds.find(
-        (seed) => seed !== step.node && sentTo(step, seed, 'hello') === undefined,
-      );
-      return forgotten === undefined ? null : `sends no hello to its seed ${step.name(forgotten)}`;
-    },
-    expected: 'a hello to every seed',
-  }),
-  controllerRule({
-    id: 'repairs-when-warned',
-    sentence:
-      'A controller that warns of having no leader contacts every other member of its configuration at once.',
-    requirements: ['S4.5'],
-    when: ({ was, is }) =>
-      was.leaderless !== is.leaderless &&
-      is.leaderless.level !== was.leaderless.level &&
-      is.leaderless.level !== 'none',
-    check(step) {
-      const forgotten = step.after.configuration.members.find(
-        ({ id }) => id !== step.node && sentTo(step, id, 'hello') === undefined,
-      );
-      return forgotten === undefined
-        ? null
-        : `raises its leaderless level to ${step.is.leaderless.level}, but does not contact ${step.name(forgotten.id)}`;
-    },
-    expected: 'a hello to every other member at once',
   }),
 ];
 

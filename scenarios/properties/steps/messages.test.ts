@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CONTROLLER_RULES } from './controller-rules.ts';
+import { DISCOVERY_RULES } from './discovery-rules.ts';
 import { ELECTION_RULES } from './election-rules.ts';
 import type { ControllerStep } from './step.ts';
 
@@ -7,7 +7,7 @@ const members = [0, 1, 2, 3].map((id) => ({ id, incarnation: 1, suffrage: 'voter
 
 /** The message of a rule for a step of node 0 that has only the fields which the rule reads. */
 function messageOf(id: string, fields: object): string | null | undefined {
-  const rule = [...ELECTION_RULES, ...CONTROLLER_RULES].find(({ info }) => info.id === id);
+  const rule = [...ELECTION_RULES, ...DISCOVERY_RULES].find(({ info }) => info.id === id);
   const step: object = { node: 0, sent: [], name: (node: number) => `ctrl${node + 1}`, ...fields };
   return rule?.check(step as ControllerStep);
 }

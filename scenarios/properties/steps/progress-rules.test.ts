@@ -1,4 +1,5 @@
-import { FOLLOWER, HOLDS, LEADER, SKIPPED, testRule, to } from './testing/rule-cases.ts';
+import { BIT } from './step.ts';
+import { FOLLOWER, HOLDS, LEADER, NOW, SKIPPED, testRule, to } from './testing/rule-cases.ts';
 
 const OPERATING = 'membership.operating';
 const JOINING = 'membership.joining';
@@ -100,17 +101,23 @@ testRule(
 );
 
 testRule(
-  'searching-stops',
-  'a member with a leader',
+  'preferred-voters-are-watched',
+  'a leader beside a preferred voter',
   {
-    'was.cluster': 1,
-    'was.fixed.settings.discovery.services': [4],
-    'before.leader': 1,
-    sent: [to(4, 'register')],
+    before: LEADER,
+    'before.role.quorumSentAt': NOW,
+    'before.role.firstIndex': 1,
+    'was.fixed.settings.preferredLeader': false,
+    'was.status.peers': [undefined, { isPreferred: true, online: true }],
+    armed: BIT.preference,
   },
   [
-    [SKIPPED, { 'was.cluster': 0 }, { 'before.leader': -1 }],
-    ['searches', { sent: [to(4, 'register'), to(1, 'hello')] }],
-    ['does not renew', { sent: [] }],
+    [
+      SKIPPED,
+      { 'is.fixed.settings.preferredLeader': true },
+      { 'is.status.peers.1.online': false },
+      { now: 100 * NOW },
+    ],
+    ['has no timer', { armed: 0 }],
   ],
 );

@@ -1,7 +1,8 @@
 import type { ControllerState, OperatorVerb } from '../../../core/controller/index.ts';
+import { holdsLease } from '../../../core/raft/index.ts';
 import type { Configuration, MemberState } from '../cluster.ts';
 import { majorityOf, memberOf } from '../log-reading.ts';
-import { controllerRule, raftRule, sentTo } from './step.ts';
+import { BIT, controllerRule, raftRule, sentTo } from './step.ts';
 import type { ControllerStep, RaftStep, Rule } from './step.ts';
 
 /*
@@ -82,19 +83,23 @@ export const CONTROLLER_PROGRESS_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'a heartbeat to every peer',
   }),
   controllerRule({
-    id: 'searching-stops',
-    sentence: 'A member that knows a leader does not search for peers. It only renews its registrations.',
-    requirements: ['S0.2', 'S4.4'],
-    on: ['discovery timer'],
-    when: ({ was, before }) => was.cluster !== 0 && before.leader >= 0,
-    check(step) {
-      if (step.sent.some(({ message }) => message.kind !== 'register'))
-        return 'searches, although it knows a leader';
-      const { services } = step.is.fixed.settings.discovery;
-      const forgotten = services.find((service) => sentTo(step, service, 'register') === undefined);
-      return forgotten === undefined ? null : `does not renew its registration with ${step.name(forgotten)}`;
-    },
-    expected: 'only a registration with each service',
+    id: 'preferred-voters-are-watched',
+    sentence:
+      'A leader with a lease that is not preferred has a timer running for its handover while a preferred voter is online.',
+    requirements: ['S0.3'],
+    on: ['beat timer'],
+    only: 'leader',
+    when: ({ now, after, is }) =>
+      !is.fixed.settings.preferredLeader &&
+      after.role.kind === 'leader' &&
+      after.role.transfer === null &&
+      holdsLease(after, now) &&
+      after.configuration.members.some(({ id, suffrage }) => {
+        const peer = is.status.peers[id];
+        return suffrage === 'voter' && peer?.isPreferred === true && peer.online;
+      }),
+    check: ({ armed }) => ((armed & BIT.preference) === 0 ? 'has no timer for its handover' : null),
+    expected: 'a timer for the handover',
   }),
 ];
 

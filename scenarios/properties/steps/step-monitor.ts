@@ -1,4 +1,4 @@
-import type { ControllerState } from '../../../core/controller/index.ts';
+import type { ControllerNote, ControllerState } from '../../../core/controller/index.ts';
 import { missing } from '../../../sim/errors/missing.ts';
 import { counterOf } from '../../../sim/index.ts';
 import type { Counter, Input, Micros } from '../../../sim/index.ts';
@@ -35,6 +35,7 @@ class CurrentStep implements ControllerStep {
   was!: ControllerState;
   is!: ControllerState;
   sent: SentMessage[] = [];
+  notes: ControllerNote[] = [];
   /** `armed` and `set` are bit masks of timers; see {@link RaftStep}. `armed` also follows skipped steps. */
   armed = 0;
   set = 0;
@@ -120,6 +121,7 @@ class CurrentStep implements ControllerStep {
   /** Clears the effects and the time of a step that has been checked, skipped or interrupted. */
   forget(): void {
     if (this.sent.length > 0) this.sent = [];
+    if (this.notes.length > 0) this.notes = [];
     this.set = 0;
     this.now = -1;
   }
@@ -206,6 +208,10 @@ export class StepMonitor implements ClusterMonitor {
 
   onSend(from: number, to: number, message: Payload): void {
     this.current(from)?.sent.push({ to, message });
+  }
+
+  onNote(node: number, note: ControllerNote): void {
+    this.current(node)?.notes.push(note);
   }
 
   onTimerSet(node: number, timer: number, min: Micros, max: Micros): void {

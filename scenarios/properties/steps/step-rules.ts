@@ -1,7 +1,9 @@
 import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { CONTROLLER_RULES } from './controller-rules.ts';
+import { DISCOVERY_RULES } from './discovery-rules.ts';
 import { ELECTION_RULES } from './election-rules.ts';
 import { GOSSIP_RULES } from './gossip-rules.ts';
+import { CONTROLLER_NOTE_RULES, RAFT_NOTE_RULES } from './note-rules.ts';
 import { CONTROLLER_PROGRESS_RULES, RAFT_PROGRESS_RULES } from './progress-rules.ts';
 import { REPLICATION_RULES } from './replication-rules.ts';
 import { StepMonitor } from './step-monitor.ts';
@@ -10,8 +12,22 @@ import { CONTROLLER_TIMER_RULES, RAFT_TIMER_RULES } from './timer-rules.ts';
 
 /** All rules about single steps. If a step violates two rules, the earlier one is reported. */
 export const STEP_RULES = {
-  raft: [...TERM_RULES, ...ELECTION_RULES, ...REPLICATION_RULES, ...RAFT_TIMER_RULES, ...RAFT_PROGRESS_RULES],
-  controller: [...GOSSIP_RULES, ...CONTROLLER_RULES, ...CONTROLLER_TIMER_RULES, ...CONTROLLER_PROGRESS_RULES],
+  raft: [
+    ...TERM_RULES,
+    ...ELECTION_RULES,
+    ...REPLICATION_RULES,
+    ...RAFT_TIMER_RULES,
+    ...RAFT_PROGRESS_RULES,
+    ...RAFT_NOTE_RULES,
+  ],
+  controller: [
+    ...GOSSIP_RULES,
+    ...CONTROLLER_RULES,
+    ...DISCOVERY_RULES,
+    ...CONTROLLER_TIMER_RULES,
+    ...CONTROLLER_PROGRESS_RULES,
+    ...CONTROLLER_NOTE_RULES,
+  ],
 } as const;
 
 /**

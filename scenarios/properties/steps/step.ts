@@ -1,4 +1,4 @@
-import type { ControllerMessage, ControllerState } from '../../../core/controller/index.ts';
+import type { ControllerMessage, ControllerNote, ControllerState } from '../../../core/controller/index.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { MemberState, Payload } from '../cluster.ts';
@@ -57,6 +57,7 @@ export interface RaftStep<C extends Cause = Cause> {
   readonly before: MemberState;
   readonly after: MemberState;
   readonly sent: readonly SentMessage[];
+  readonly notes: readonly ControllerNote[];
   /** The bit mask of the timers that are running after the step. */
   readonly armed: number;
   /** The bit mask of the timers that the step has set. */

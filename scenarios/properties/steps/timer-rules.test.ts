@@ -124,3 +124,37 @@ testRule(
     ],
   ],
 );
+
+testRule(
+  'timers-meet-deadlines',
+  'a binding that is retried before its deadline',
+  {
+    'was.membership.operating': {
+      forwarding: { pending: [] },
+      serving: { operations: [] },
+      wakeAt: Infinity,
+    },
+    'was.membership.joining': {
+      forwarding: { pending: [] },
+      leading: { job: null, unbound: [] },
+      target: { durable: { reservation: null } },
+      wakeAt: NOW + 5,
+    },
+    'is.membership.joining.leading.unbound': [
+      { retryAt: NOW + 5, deadline: NOW + 9, address: null, failure: null },
+    ],
+    armed: BIT.joining,
+    set: BIT.joining,
+    min: () => 5,
+    max: () => 5,
+  },
+  [
+    ['later than a pending deadline', { 'is.membership.joining.wakeAt': NOW + 9 }],
+    ['has no joining timer', { armed: 0 }],
+    ['instead of 5..5', { min: () => 6 }],
+    [
+      'sets its operating timer for later',
+      { 'is.membership.operating.serving.operations': [{ deadline: NOW + 9, waiting: true }] },
+    ],
+  ],
+);

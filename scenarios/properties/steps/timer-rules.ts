@@ -71,6 +71,22 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'a timer for everything that it waits for, as its settings say',
   }),
   controllerRule({
+    id: 'timers-meet-deadlines',
+    sentence:
+      "The timers for joins and for operators' requests are set for no later than the earliest deadline or retry that is pending.",
+    requirements: ['S0.3', 'S2.5', 'S2.7'],
+    when: ({ was: { membership: was }, is: { membership: is } }) =>
+      was.joining !== is.joining || was.operating !== is.operating,
+    check(step) {
+      const { joining, operating } = step.is.membership;
+      return (
+        findLateTimer(step, BIT.joining, joining.wakeAt, joinDeadlines(joining)) ??
+        findLateTimer(step, BIT.operating, operating.wakeAt, operatorDeadlines(operating))
+      );
+    },
+    expected: 'a timer for the earliest deadline',
+  }),
+  controllerRule({
     id: 'deadlines-as-configured',
     sentence:
       "A reservation, a step of a join, the wait for a binding and an operator's request each end after the time in the settings, counted from when they started.",
@@ -143,6 +159,49 @@ function haveCorrectDeadlines<K extends string>(
   return after.every(
     (each) => each.deadline === (before.find((old) => old[key] === each[key])?.deadline ?? deadline),
   );
+}
+
+type Membership = ControllerState['membership'];
+
+function joinDeadlines({ forwarding, leading: { job, unbound }, target }: Membership['joining']): Micros[] {
+  return [
+    ...forwardingDeadlines(forwarding.pending),
+    ...(job === null ? [] : [job.deadline, job.retryAt]),
+    ...unbound.flatMap(({ deadline, retryAt, address, failure }) =>
+      address === null && failure === null ? [deadline, retryAt] : [retryAt],
+    ),
+    target.durable.reservation?.expiresAt ?? Infinity,
+  ];
+}
+
+function operatorDeadlines({ forwarding, serving }: Membership['operating']): Micros[] {
+  return [
+    ...forwardingDeadlines(forwarding.pending),
+    ...serving.operations.flatMap(({ deadline, retryAt, waiting }) =>
+      waiting ? [deadline] : [deadline, retryAt],
+    ),
+  ];
+}
+
+function forwardingDeadlines(
+  pending: readonly Readonly<Record<'deadline' | 'retryAt' | 'succeededAt', number>>[],
+): Micros[] {
+  return pending.flatMap(({ deadline, retryAt, succeededAt }) =>
+    succeededAt < 0 ? [deadline, retryAt] : [deadline],
+  );
+}
+
+/** `wakeAt` is the local time for which the component believes that it has set the timer. */
+function findLateTimer(
+  step: RaftStep,
+  timer: number,
+  wakeAt: Micros,
+  deadlines: readonly Micros[],
+): string | null {
+  const earliest = Math.min(...deadlines);
+  if (wakeAt > earliest) return `sets its ${nameOf(timer)} timer for later than a pending deadline`;
+  if (earliest === Infinity) return null;
+  return findMissingTimer(step, timer) ?? findWrongDelay(step, timer, Math.max(0, wakeAt - step.now));
 }
 
 function hasTransfer({ role }: MemberState): boolean {

@@ -41,6 +41,7 @@ export function stepOf(...patches: readonly Patch[]): ControllerStep {
     now: NOW,
     before: FOLLOWER,
     sent: [],
+    notes: [],
     set: 0,
     armed: 0,
     name: (node) => `ctrl${node + 1}`,
