@@ -53,7 +53,7 @@ const LONG_TESTS = {
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
-  go: ['programs/go/', 'examples/hashicorp-raft/'],
+  go: ['programs/go/', 'cli/commands/replay/go-', 'examples/hashicorp-raft/'],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
   oracle: ['dev/oracle/'],
   differential: ['postgres', 'mariadb', 'redis'].map(

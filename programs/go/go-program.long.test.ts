@@ -21,7 +21,56 @@ function probe(command: string, options: GoProgramOptions = {}): ReturnType<type
   return goProgram(folder, { args: [command], state: (reported) => reported, ...options });
 }
 
+/** The state of the probe after it has run a command for two seconds. */
+async function stateAfter(args: readonly string[], seed = 1): Promise<unknown> {
+  let state: unknown;
+  await simulate(seed, async (world) => {
+    await world.start('app', probe('', { args }));
+    await world.sleep('2s');
+    state = world.state('app');
+  });
+  return state;
+}
+
+describe('the scheduler', () => {
+  it.each(['atomic', 'pointer', 'lock', 'channel', 'select', 'go'])(
+    'switches goroutines at an operation of the kind %s in some seeds',
+    async (kind) => {
+      const states = [];
+      for (let seed = 1; seed <= 8; seed += 1) states.push(await stateAfter(['interleave', kind], seed));
+
+      expect(states).toContainEqual({ isInterleaved: true });
+    },
+  );
+
+  it.each([1, 2, 3, 4])(
+    'lets timers and the network go on while a goroutine spins, with seed %i',
+    async (seed) => {
+      expect(await stateAfter(['spin'], seed)).toEqual({ waited: '100ms', hasAccepted: true });
+    },
+  );
+});
+
 describe('a Go program', () => {
+  it('finds a file whose name lies above 2 GiB', async () => {
+    expect(await stateAfter(['high-memory'])).toEqual({ isFound: true });
+  });
+
+  it.each(['v0.4.3-default-no-op', 'v0.7.2', 'v0.8.0'])(
+    "violates a false assertion of Antithesis's SDK %s",
+    async (version) => {
+      const sdk = 'github.com/antithesishq/antithesis-sdk-go';
+      const folder = temporaryProject({
+        'go.mod': `module example.com/app\n\ngo 1.26\n\nrequire ${sdk} ${version}\n`,
+        'main.go': `package main\n\nimport "${sdk}/assert"\n\nfunc main() { assert.Always(false, "it holds", nil) }\n`,
+      });
+      execFileSync('go', ['mod', 'tidy'], { cwd: folder, stdio: 'ignore' });
+      const system = defineSystem({ nodes: { app: goProgram(folder) }, faults: [], chaos: SECOND });
+
+      expect((await observedRun(system)).violation?.property).toBe('assertions-hold');
+    },
+  );
+
   it('serves HTTP', async () => {
     let text = '';
     await simulate(1, async (world) => {
@@ -255,7 +304,7 @@ describe('a Go program', () => {
 
     expect((await run()).violation).toBeNull();
     expect(JSON.stringify(await run('forever'))).toMatch(
-      /app: main\.deadlock \(probe\/linux\.go:\d+\) in sync\.Mutex\.Lock for/,
+      /app: main\.deadlock \(probe\/linux\.go:\d+\) in sync\.Mutex\.Lock for.*(?:holds that lock itself|the lock was taken in)/,
     );
   });
 
@@ -302,7 +351,11 @@ describe('the build', () => {
   });
 
   it.each([
-    ['cgo', { ...MODULE, 'main.go': mainThat(''), 'c.go': WITH_CGO }, /example\.com\/app uses cgo in c\.go/],
+    [
+      'cgo',
+      { ...MODULE, 'main.go': mainThat('answer()'), 'c.go': WITH_CGO },
+      /example\.com\/app uses cgo in c\.go/,
+    ],
     ['only cgo', { ...MODULE, 'c.go': WITH_CGO }, /example\.com\/app uses cgo in c\.go/],
     [
       'a compile error',
@@ -378,6 +431,12 @@ describe('the build', () => {
     });
 
     expect((await build(folder)).packages).toContain('example.com/lib');
+  });
+
+  it('accepts cgo that the program does not need', async () => {
+    const tree = { ...MODULE, 'main.go': mainThat(''), 'c.go': WITH_CGO };
+
+    expect((await build(temporaryProject(tree))).digest).toMatch(/^[0-9a-f]{16}$/);
   });
 
   it('accepts cgo that has a fallback', async () => {

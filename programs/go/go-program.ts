@@ -10,7 +10,7 @@ import { folderInStack } from '../runtime/program.ts';
 import { restartDelay } from '../runtime/restart.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { hasAssertions } from './process/assertions.ts';
-import { starterOf } from './process/start.ts';
+import { processesOf } from './process/processes.ts';
 
 /** Options of {@link goProgram}. */
 export interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 'files' | 'restart'> {
@@ -70,11 +70,17 @@ function codeOf(folder: string): Promise<Code> {
 
 async function buildCode(folder: string): Promise<Code> {
   const build = await buildGoPackage(folder);
+  const createProcess = processesOf(build);
+  const start = (): unknown => {
+    const process = createProcess();
+    process.start();
+    return process.output.reported;
+  };
   const code = {
     digest: build.digest,
     file: `/${basename(folder)}`,
     hasAssertions: hasAssertions(build),
-    start: starterOf(build),
+    start,
   };
   built.set(folder, code);
   return code;

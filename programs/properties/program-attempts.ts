@@ -1,5 +1,6 @@
 import { AttemptCounter } from '../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
+import { operationIn } from '../node/assert/assertion-notes.ts';
 import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
 import type { CallRequest, HttpResponse } from '../runtime/requests/request-types.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
@@ -12,11 +13,12 @@ import { TOO_MANY_CALLS } from '../runtime/requests/open-calls.ts';
 const MIN_ERROR_STATUS = 400;
 
 /**
- * Counts the workload requests and the connections between programs that succeed. Many programs continue
+ * Counts the workload requests, reported operations and connections between programs that succeed. Many programs continue
  * after an error, and every property holds vacuously in a system that does nothing.
  */
 export function programAttempts(): RunObserver<ProcessTypes> {
   const requests = new AttemptCounter('requests');
+  const operations = new AttemptCounter('operations');
   const connections = new AttemptCounter('connections');
   /** The bodies of the pending requests, keyed by node and request id. */
   const open = new Map<string, unknown>();
@@ -62,6 +64,9 @@ export function programAttempts(): RunObserver<ProcessTypes> {
           if (isSegment(payload) && payload.kind === 'syn-ack') connections.succeed();
         },
         onNote(_node, observed) {
+          const { status } = operationIn(observed) ?? {};
+          if (status === 'served') operations.succeed();
+          if (status === 'failed') operations.fail('a failed operation');
           const note = observed as UnreachedNote | null;
           // A single node has no peers, so any address that it fails to reach is outside the system.
           if (note?.kind === 'unreached' && nodeCount > 1) connections.fail(note.reason, note.message);
@@ -71,7 +76,9 @@ export function programAttempts(): RunObserver<ProcessTypes> {
     findings() {
       // A workload may send invalid credentials on purpose, in addition to valid ones.
       requests.hasAuthenticated = [...accepted].some((each) => each !== '' && !refused.has(each));
-      const attempts = [requests.attempts, connections.attempts].filter((each) => each !== null);
+      const attempts = [requests.attempts, operations.attempts, connections.attempts].filter(
+        (each) => each !== null,
+      );
       const findings = [...rejected].map(([call, { first, times }]) => {
         const timesText = times === 1 ? '' : ` ${times} times, first`;
         const text = `the call ${call} was rejected${timesText} with: ${first}`;

@@ -38,8 +38,8 @@ export function goroutinesIn(view: View, isStuck: boolean, crashed: NodeIndex | 
     ({ goroutines }) => goroutines !== null,
   );
   const share = Math.max(1, Math.floor(MAX_GOROUTINE_LINES / programs.length));
-  return programs.flatMap(({ name, goroutines }) =>
-    (goroutines?.() ?? []).slice(0, share).map((line) => `${name}: ${line}`),
+  return programs.flatMap(({ name, goroutines, kernel }) =>
+    (goroutines?.(view.localClock(kernel.self)) ?? []).slice(0, share).map((line) => `${name}: ${line}`),
   );
 }
 

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { HiddenState, UnseenState } from '../../sim/index.ts';
 import type { NodeVersion } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import { operationIn } from '../node/assert/assertion-notes.ts';
 import { processOf } from '../node/process/process.ts';
 import type { Disk } from '../os/disk/disk.ts';
 import { Files } from '../os/disk/files.ts';
@@ -67,6 +68,8 @@ export function createProgramProcess(
   stateAfterExit: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
 ): ProgramProcess {
   let code: Code | null = null;
+  /** The program whose start has not returned. It outlasts the start only if the watchdog has discarded that. */
+  let starting: RunningProgram | null = null;
   const { machine, mounts = {}, statedAt } = invocation;
 
   /**
@@ -140,9 +143,11 @@ export function createProgramProcess(
       processOf,
     );
     registerStarted(program);
+    starting = program;
     begin(program, () => {
       program.exports = own.start();
     });
+    starting = null;
     return program;
   };
 
@@ -162,6 +167,7 @@ export function createProgramProcess(
     isServed,
     runsAfter,
     faultIn: serviceFaultIn,
+    operationIn,
     requestProperties: responseProperties,
     defaultProperties,
     serviceFaults: {
@@ -264,7 +270,8 @@ export function createProgramProcess(
     },
     goesOn: (state) => runningOf(state).ranUserCode,
     settled(state) {
-      const program = runningOf(state);
+      const program = starting ?? runningOf(state);
+      starting = null;
       const { exitCode, hasFinished } = program.termination;
       try {
         // `program.settle` comes last: it sets the wake-up timer for the children too, and throws the failure

@@ -106,8 +106,11 @@ export class RunningProgram {
   admin: Admin | null = null;
   /** Lists what is going to expire in a server or a Go program; null for any other program. */
   expiries: (() => readonly ServerExpiry[]) | null = null;
-  /** Describes where the goroutines of a Go program wait, or waited when it crashed; null for any other program. */
-  goroutines: (() => readonly string[]) | null = null;
+  /**
+   * Describes where the goroutines of a Go program wait, or waited when it crashed, in short or with their whole stacks;
+   * null for any other program. `now` is the time on the machine's clock.
+   */
+  goroutines: ((now: Micros, form?: 'stacks') => readonly string[]) | null = null;
   /** Whether even short timers remember their source line. That is slow, so it is off until the system seems stuck. */
   recordsAllOrigins = false;
   /** The cookies and the login of an `httpClient()`. */

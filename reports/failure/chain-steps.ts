@@ -62,6 +62,8 @@ export interface CodeLine {
   readonly inFunction?: string;
   /** What the line did, such as `sends vote`. */
   readonly action: string;
+  /** The frames that led to the line, innermost first, if the program has recorded its stack. */
+  readonly callers?: readonly string[];
 }
 
 /** A node's name, and the state fields that a report shows for it. */

@@ -9,7 +9,7 @@ export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
   const nameWidth = Math.max(...code.map(({ node }) => node.length));
   const rows = code.flatMap(({ at, node, file, line, inFunction, action }) => {
     const [time, location] = [moment(at), `${file}:${line}`];
-    const text = inFunction === undefined ? action : `${inFunction}() ${action}`;
+    const text = inFunction === undefined ? action : `${inFunction}() ${action}`.trimEnd();
     const indent = ' '.repeat(`  ${time}  `.length + nameWidth + 2);
     const start = `  ${paint.dim(time)}  ${node.padEnd(nameWidth)}  ${location}`;
     return `${indent}${location}  ${text}`.length <= TERMINAL_WIDTH
@@ -17,4 +17,16 @@ export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
       : [start, truncate(`${indent}  ${text}`, TERMINAL_WIDTH)];
   });
   return ['', `  ${paint.bold('Code that ran in these steps, most relevant first')}`, ...rows];
+}
+
+/** The whole stacks behind those source lines that have one, in the order of time and after an empty line. */
+export function stackLines(code: readonly CodeLine[], paint: Paint): string[] {
+  const rows = code
+    .toSorted((a, b) => a.at - b.at)
+    .flatMap(({ at, node, file, line, inFunction, callers }) => {
+      if (callers === undefined) return [];
+      const frames = [`${inFunction} (${file}:${line})`, ...callers];
+      return [`  ${paint.dim(moment(at))}  ${node}`, ...frames.map((frame) => `    ${frame}`)];
+    });
+  return rows.length === 0 ? [] : ['', paint.bold('Stacks of the steps'), ...rows];
 }

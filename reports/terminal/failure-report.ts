@@ -7,6 +7,7 @@ import { replayCommand, seedText } from '../seed.ts';
 import { formatSkipped } from '../text/skipped.ts';
 import { attentionReport } from './attention-report.ts';
 import { chainLines } from './chain-lines.ts';
+import { stackLines } from './code-lines.ts';
 import type { Cell } from './columns.ts';
 import { columns, facts } from './columns.ts';
 import { operatorReport } from './operator-section.ts';
@@ -42,6 +43,7 @@ export function failureTables(report: RunReport, context: FailureContext, paint:
 function detailSections(report: RunReport, context: FailureContext, paint: Paint): string[] {
   const { operator } = report;
   return [
+    ...stackLines(context.chain.at(-1)?.code ?? [], paint),
     '',
     paint.bold(eventsTitle(context)),
     ...eventTable(context.events, paint),

@@ -18,4 +18,6 @@ export interface FailureAnalysis {
    * the whole system.
    */
   readonly states?: SubsystemStates | null;
+  /** The stacks that programs have recorded for their steps, by the number of the event. Default: none. */
+  readonly stacks?: ReadonlyMap<number, readonly string[]>;
 }

@@ -13,6 +13,7 @@ import type {
   CatalogueEntry,
   AdjustedSetting,
   ClientTerms,
+  Micros,
   ClientWait,
   EventOrder,
   FaultPlan,
@@ -36,6 +37,7 @@ import type {
 } from '../../sim/index.ts';
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
+import type { GoroutineSnapshot } from './goroutine-snapshot.ts';
 import type { FailureAnalysis } from './failure-analysis.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { SearchOver } from './shrink-search.ts';
@@ -195,6 +197,8 @@ export interface PreparedRun {
    * the same violation.
    */
   runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
+  /** Executes the run up to a time, and lists the goroutines of its Go programs. Absent if it cannot be repeated. */
+  goroutinesAt?(at: Micros, yieldNow: YieldNow): Promise<GoroutineSnapshot>;
   /**
    * Runs variations of this run, to explain why clients waited. Null if the run can only be replayed
    * unchanged.

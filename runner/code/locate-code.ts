@@ -1,21 +1,36 @@
-import type { FailureContext } from '../../reports/index.ts';
+import type { CodeLine, FailureContext } from '../../reports/index.ts';
 import type { Subsystem, Violation } from '../../sim/index.ts';
+import type { FailureAnalysis } from '../backend/failure-analysis.ts';
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { executedLines } from './executed-lines.ts';
 import { rankLines } from './rank-lines.ts';
+import { linesOfStacks } from './stack-lines.ts';
 import { takenSteps } from './taken-steps.ts';
 
-/** Adds to a failure's causal chain the source lines behind its steps. Only runs of pure processes have them. */
+/** What is known of a failure, apart from its chain. */
+interface Failure {
+  readonly violation: Violation;
+  readonly subsystem: Subsystem | undefined;
+  readonly stacks?: FailureAnalysis['stacks'];
+}
+
+/**
+ * Adds to a failure's causal chain the source lines behind its steps. The steps of pure processes are executed again for
+ * that, and Go programs have recorded their stacks.
+ */
 export async function withCode(
   context: FailureContext,
   { code }: Pick<PreparedRun, 'code'>,
-  { violation, subsystem }: { readonly violation: Violation; readonly subsystem: Subsystem | undefined },
+  { violation, subsystem, stacks = new Map() }: Failure,
   yieldNow: YieldNow,
 ): Promise<FailureContext> {
   const { chain } = context;
   const last = chain.at(-1);
-  if (code === undefined || last === undefined) return context;
+  if (last === undefined) return context;
+  const withLines = (lines: readonly CodeLine[]): FailureContext =>
+    lines.length === 0 ? context : { ...context, chain: chain.with(-1, { ...last, code: lines }) };
+  if (code === undefined) return withLines(linesOfStacks(chain, stacks));
   const { ofChain, samples } = await takenSteps(code.spec(), chain, violation.event, yieldNow);
   const sourceOf = code.sources();
   const steps = chain.flatMap((entry) => {
@@ -28,5 +43,5 @@ export async function withCode(
     steps,
     samples.map((step) => executedLines(step, subsystem, sourceOf)),
   );
-  return lines.length === 0 ? context : { ...context, chain: chain.with(-1, { ...last, code: lines }) };
+  return withLines(lines);
 }

@@ -142,7 +142,7 @@ async function contextOf(
 ): Promise<FailureContext | null> {
   if (violation === null) return null;
   const timeline = new FailureTimeline(prepared.vocabulary);
-  const { nodeStates, witnesses, steps, losses, next, states } = await guarded(file, () =>
+  const { nodeStates, witnesses, steps, losses, next, states, stacks } = await guarded(file, () =>
     prepared.trace(
       () => undefined,
       (event) => {
@@ -160,7 +160,7 @@ async function contextOf(
     states,
   });
   return guarded(file, () =>
-    withCode(context, prepared, { violation, subsystem: states?.subsystem }, yieldNow),
+    withCode(context, prepared, { violation, subsystem: states?.subsystem, stacks }, yieldNow),
   );
 }
 

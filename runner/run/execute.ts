@@ -188,7 +188,7 @@ async function writeFailureFiles(
       next: failed.next,
       states: failed.states,
     });
-    const subject = { violation, subsystem: failed.states?.subsystem };
+    const subject = { violation, subsystem: failed.states?.subsystem, stacks: failed.stacks };
     const context = await guarded(execution, () =>
       withCode(explained, prepared, subject, execution.yieldNow),
     );

@@ -8,12 +8,20 @@ import {
   vocabularyOf,
 } from '../../reports/index.ts';
 import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
-import type { ProcessTypes, SystemRun, TraceEvent, TraceHeader, Watch } from '../../sim/index.ts';
+import type {
+  ProcessTypes,
+  SystemRun,
+  TraceEvent,
+  TraceHeader,
+  TracedAction,
+  Watch,
+} from '../../sim/index.ts';
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { withTimeLimit } from '../host/time-limit.ts';
 import { analyzeViolation } from './analyze-violation.ts';
+import { goroutinesAt } from './goroutines-at.ts';
 import { readsOfInvariant } from './property-reads.ts';
 import { runWithTrace } from './recorded-run.ts';
 import { inSlices, runWorld, unguarded, untracedRun } from './run-world.ts';
@@ -59,7 +67,10 @@ export function preparedRun<T extends ProcessTypes>(
         const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let last: TraceEvent | null = null;
+        const stacks = new Map<number, readonly string[]>();
         const emit = (event: TraceEvent): void => {
+          for (const { stack } of (event['effects'] ?? []) as readonly TracedAction[])
+            if (stack !== undefined) stacks.set(event.n, stack);
           const shown = reported.enrich(event);
           recorder?.event(shown);
           onEvent(shown);
@@ -77,6 +88,7 @@ export function preparedRun<T extends ProcessTypes>(
         const yieldWithinLimit = withTimeLimit(() => host.clock(), explainMs, yieldNow);
         return {
           ...outcome,
+          stacks,
           nodeStates: finalNodeStates(world.view, violation, formatters),
           ...(violation === null
             ? { witnesses: [], steps: null, losses: [], next: null }
@@ -84,6 +96,7 @@ export function preparedRun<T extends ProcessTypes>(
           ...(recorder === null ? {} : { recorded: recorder.finish() }),
         };
       }),
+    goroutinesAt: (at, yieldNow) => guarded(() => goroutinesAt(run.spec(), at, yieldNow)),
     runBranch: (branch, violation, yieldNow) =>
       guarded(async () => {
         const spec = run.spec();

@@ -1,3 +1,4 @@
+import { BoundaryError } from '../../programs/runtime/boundary-error.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { ImpureProcessError, SpecError, isFrozenWrite } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
@@ -21,7 +22,8 @@ export async function withUserErrors<R>(loaded: LoadedSystem, action: () => Prom
  * errors are returned unchanged.
  */
 export function attributeError(loaded: LoadedSystem, error: unknown): unknown {
-  if (error instanceof CommandError || error instanceof SpecError) return error;
+  if (error instanceof CommandError || error instanceof SpecError || error instanceof BoundaryError)
+    return error;
   if (error instanceof ImpureProcessError) return faultOf(error, loaded.stackOf);
   // The programs of other settings than the defaults are loaded by their first run.
   if (error instanceof ProgramError)

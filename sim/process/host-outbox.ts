@@ -110,6 +110,8 @@ export interface HostServices<T extends ProcessTypes> {
    * `action` is called only if the run is traced.
    */
   tell(action: () => TracedAction): void;
+  /** Whether the run is traced. A process may then do more work for `tell`, but must behave the same. Default: false. */
+  readonly isTraced?: boolean;
 }
 
 /**
@@ -150,6 +152,8 @@ export interface TracedAction {
   readonly of?: string;
   /** For a timer that fired, the number of the event that set it. */
   readonly since?: number;
+  /** The code behind the step, innermost first. Each frame has the form `name (file:line)`. */
+  readonly stack?: readonly string[];
 }
 
 /** An alias of {@link TracedAction}, kept for compatibility. */

@@ -77,6 +77,23 @@ describe('the recording of waits', () => {
     ]);
   });
 
+  it('counts the operations that programs report by their outcome, and none of their messages', () => {
+    const { view } = manualWorld({ now: 1 });
+    const waits = new ClientWaits(view, { ...ANY_CLIENT, operationIn: (note) => note as never }, false);
+    for (const id of [1, 2, 3]) waits.onNote?.(2, { id, status: 'begun' });
+    waits.onNote?.(3, { id: 1, status: 'begun' });
+    waits.onSend?.(4);
+    view.now = 7;
+    waits.onNote?.(2, { id: 1, status: 'failed' });
+    waits.onNote?.(2, { id: 2, status: 'served' });
+    waits.onStop(3);
+    expect(waits.all).toMatchObject([
+      { client: 2, until: 7, isServed: false },
+      { client: 2, until: 7, isServed: true },
+      { client: 2, until: Infinity },
+    ]);
+  });
+
   it('counts only planned requests that a running client has really sent', () => {
     const { view } = manualWorld({ now: 9 });
     const waits = new ClientWaits(

@@ -1,5 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { ReportedOperation } from '../process/reported-operation.ts';
 import type { Monitor } from '../property/property.ts';
 import type { WorldView } from '../property/world-view.ts';
 import type { ClientWait } from '../results/client-wait.ts';
@@ -25,6 +26,11 @@ export interface ClientTerms {
   runsAfter?(this: void, note: unknown): boolean | undefined;
   /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
   faultIn?(this: void, note: unknown): string | undefined;
+  /**
+   * What a note reports of an operation. Returns undefined for other notes. With this function, a run whose plan has
+   * no requests counts these operations, and no messages: a received TCP segment is not a served request.
+   */
+  operationIn?(this: void, note: unknown): ReportedOperation | undefined;
 }
 
 /**
@@ -61,6 +67,8 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   private readonly open = new Map<number, ClientWait>();
   /** The pending wait of each client, for systems whose clients send requests by themselves. */
   private readonly waiting = new Map<NodeIndex, ClientWait>();
+  /** The pending waits for reported operations, by node and id. */
+  private readonly operations = new Map<string, ClientWait>();
   /** The clients whose process has exited, and which therefore send no requests. */
   private readonly ended = new Set<NodeIndex>();
   private readonly changed: (wait: ClientWait) => void;
@@ -86,14 +94,18 @@ export class ClientWaits implements Monitor<ProcessTypes> {
     this.terms = terms;
     this.changed = changed;
     const { runsAfter } = terms;
-    if (runsAfter !== undefined)
+    const arePlanned = hasPlannedRequests || terms.areAllPlanned === true;
+    const operationIn = arePlanned ? undefined : terms.operationIn;
+    if (runsAfter !== undefined || operationIn !== undefined)
       this.onNote = (node, note) => {
-        const runs = runsAfter(note);
+        const operation = operationIn?.(note);
+        if (operation !== undefined) this.onOperation(node, operation);
+        const runs = runsAfter?.(note);
         if (runs === undefined) return;
         this.onStop(node);
         if (!runs) this.ended.add(node);
       };
-    if (hasPlannedRequests || terms.areAllPlanned === true) return;
+    if (arePlanned || operationIn !== undefined) return;
     this.onSend = (from) => {
       if (!view.isMember(from) && !this.waiting.has(from))
         this.waiting.set(from, this.begin(from, '', view.now));
@@ -127,6 +139,8 @@ export class ClientWaits implements Monitor<ProcessTypes> {
     if (wait !== undefined && this.waiting.delete(node)) this.known.delete(wait);
     for (const [key, open] of this.open)
       if (open.client === node && this.open.delete(key)) this.known.delete(open);
+    for (const [key, open] of this.operations)
+      if (open.client === node && this.operations.delete(key)) this.known.delete(open);
   }
 
   /** Whether a wait is counted. It is not if its client went down, or if the request was never sent. */
@@ -137,6 +151,13 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   /** The counted waits, in the order in which they began. */
   get all(): readonly ClientWait[] {
     return [...this.known];
+  }
+
+  private onOperation(node: NodeIndex, { id, status }: ReportedOperation): void {
+    const key = `${node} ${id}`;
+    const wait = this.operations.get(key);
+    if (status === 'begun') this.operations.set(key, this.begin(node, '', this.view.now));
+    else if (wait !== undefined && this.operations.delete(key)) this.end(wait, status === 'served');
   }
 
   private begin(client: NodeIndex, what: string, from: Micros): ClientWait {

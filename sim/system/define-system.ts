@@ -186,6 +186,7 @@ export function defineSystem(
           isServed,
           ...(program?.runsAfter !== undefined && { runsAfter: program.runsAfter }),
           ...(program?.faultIn !== undefined && { faultIn: program.faultIn }),
+          ...(program?.operationIn !== undefined && { operationIn: program.operationIn }),
         };
   const allProperties = (): readonly PropertyInfo[] => [
     ...familiesOf(standard).flatMap(({ properties }) => properties),

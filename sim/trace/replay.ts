@@ -142,7 +142,7 @@ function comparableFields(event: TraceEvent): object {
       if (!EVENT_FIELDS.has(name)) return [];
       if (name !== 'effects' || !Array.isArray(value)) return [[name, value]];
       const effects = (value as readonly object[]).filter(
-        (effect) => !('did' in effect || 'since' in effect),
+        (effect) => !('did' in effect || 'since' in effect || 'stack' in effect),
       );
       return effects.length === 0 ? [] : [[name, effects]];
     });

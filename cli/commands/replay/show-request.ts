@@ -10,6 +10,8 @@ export interface ShowTraceRequest extends Request {
   readonly text: boolean;
   /** Set if the story of the run is printed instead of all its events. */
   readonly isStory?: true;
+  /** The time at which the goroutines of Go programs are printed instead of events. */
+  readonly goroutinesAt?: Micros;
   /** The export format. If absent, an HTML report is written. */
   readonly format?: ExportFormat;
   /** The start of the printed time range. Both ends are inclusive. */

@@ -53,6 +53,11 @@ describe('a trace as text', () => {
     expect(times()).toEqual(whole.filter((time) => time >= 2 && time <= 4.5));
   });
 
+  it('has no goroutines without a Go program, and says so', async () => {
+    expect(await run('show', TRACE, '--goroutines', '0:02')).toBe(2);
+    expect(sandbox.stderr).toContain('--goroutines needs a Go program, and none runs at 0:02');
+  });
+
   it('has only the events of the named nodes', async () => {
     expect(await run('show', TRACE, '--text', '--node', 'client1', '--to', '0:05')).toBe(0);
     expect(lines().length).toBeGreaterThan(3);

@@ -15,6 +15,7 @@ import {
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
+import { goroutineLines } from './show-goroutines.ts';
 import { windowOf } from './shown-window.ts';
 import { pathValue } from '../../options/values.ts';
 import type { Printer } from '../../output/printer.ts';
@@ -38,6 +39,12 @@ export async function showTrace(
 ): Promise<ExitCode> {
   return interruptible(host, async ({ yieldNow }) => {
     const opened = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
+    if (request.goroutinesAt !== undefined) {
+      const lines = await goroutineLines(request, request.goroutinesAt, opened, yieldNow);
+      if (show.json) show.document({ schema: 1, lines });
+      else show.lines(lines);
+      return EXIT.passed;
+    }
     const trace = readTrace(request.file, host.directory);
     if (request.text && request.format === undefined) {
       const format = request.isStory === true ? storyLines : windowLines;
@@ -79,10 +86,11 @@ export const SHOW: Subcommand<ShowTraceRequest> = {
   options: [
     ['--text', 'print the events instead'],
     ['--story', 'print the run in a few dozen lines instead: its faults, and what followed'],
+    ['--goroutines <TIME>', 'print the stacks of all goroutines at this virtual time instead'],
     ['--export <FORMAT>', `export it for another tool instead: ${EXPORT_FORMATS.join(', ')}`],
     ['--from <TIME>', 'print from this virtual time, such as 0:57 (with --text or --story)'],
     ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text or --story)'],
-    ['--node <NAME,NAME>', 'print only events of these nodes (with --text or --story)'],
+    ['--node <NAME,NAME>', 'print only these nodes (with --text, --story or --goroutines)'],
   ],
   accepts: ['mutant', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },

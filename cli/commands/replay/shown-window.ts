@@ -14,6 +14,7 @@ export interface RawWindow {
   readonly to?: string;
   readonly node?: string;
   readonly export?: string;
+  readonly goroutines?: string;
 }
 
 /**
@@ -23,7 +24,14 @@ export interface RawWindow {
  */
 export function windowOf(
   raw: RawWindow,
-): Pick<ShowTraceRequest, 'text' | 'isStory' | 'from' | 'to' | 'nodes' | 'format'> {
+): Pick<ShowTraceRequest, 'text' | 'isStory' | 'from' | 'to' | 'nodes' | 'format' | 'goroutinesAt'> {
+  if (raw.goroutines !== undefined) {
+    const other = (['story', 'from', 'to', 'export'] as const).find((name) => raw[name] !== undefined);
+    if (other !== undefined)
+      throw new CommandError('usage', `--${other} cannot be used with --goroutines, which shows one moment`);
+    const { goroutines, ...others } = raw;
+    return { ...windowOf({ ...others, text: true }), goroutinesAt: momentValue('--goroutines', goroutines) };
+  }
   const only = (['story', 'from', 'to', 'node'] as const).find((name) => raw[name] !== undefined);
   const format = raw.export === undefined ? undefined : formatOf(raw.export);
   if (format !== undefined && only !== undefined)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PLATFORMS, listPackages, listProgram } from './packages.ts';
-import type { GoPackage } from './packages.ts';
+import { PLATFORMS, listPackages, listTarget } from './packages.ts';
+import type { GoPackage, Target } from './packages.ts';
 import { STANDARD_ON_LINUX } from './standard-library.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -17,23 +17,50 @@ export interface Selection {
 const X_SYS_UNIX = { path: 'golang.org/x/sys/unix', replaced: ['syscall_unix_gc.go', 'syscall_linux_gc.go'] };
 
 /**
- * Chooses the files of the program's package, which is the last, and of its dependencies. A package gets its files for
+ * The file with which Antithesis's SDK writes assertions. In older versions it needs cgo, so the overlay has a
+ * replacement with these imports.
+ */
+export const SDK_OUTPUT = {
+  path: 'github.com/antithesishq/antithesis-sdk-go/internal',
+  file: 'emit.go',
+  imports: ['encoding/json', 'math/rand', 'os'],
+};
+
+/**
+ * Chooses the files of the target's package, which is the last, and of its dependencies. A package gets its files for
  * Linux. WebAssembly cannot run a processor's assembly, so a package that has some gets those for a Linux where it has
  * none, or else its portable ones.
  */
-export function selectFiles(go: Toolchain): readonly Selection[] {
+export function selectFiles(go: Toolchain, target: Target): readonly Selection[] {
   const selections = new Map<string, Selection>();
-  const program = listProgram(go);
+  const program = listTarget(go, target);
   // Portable files can import packages that the others do not.
   for (let added = program; added.length > 0;) {
     for (const each of select(go, added)) selections.set(each.chosen.ImportPath, each);
     const imports = [...selections.values()].flatMap(({ chosen }) => chosen.Imports ?? []);
+    if (selections.has(SDK_OUTPUT.path)) imports.push(...SDK_OUTPUT.imports);
     const missing = [...new Set(imports)].filter((path) => !selections.has(path));
     added = missing.length === 0 ? [] : listPackages(go, PLATFORMS.linux, ['-deps', ...missing]);
     added = added.filter(({ ImportPath }) => !selections.has(ImportPath));
   }
-  const isMain = ({ chosen }: Selection): number => Number(chosen.ImportPath === program.at(-1)?.ImportPath);
-  return [...selections.values()].sort((a, b) => isMain(a) - isMain(b));
+  const last = program.at(-1);
+  const own = selections.get(last?.ImportPath ?? '');
+  if (last === undefined || own === undefined) return [...selections.values()];
+  selections.delete(last.ImportPath);
+  return [...selections.values(), target.kind === 'tests' ? withTests(own, last) : own];
+}
+
+/** Adds a package's tests to its files. A package of the standard library always has those for Linux. */
+function withTests({ chosen, onWasm, isAssemblyOnly }: Selection, linux: GoPackage): Selection {
+  const joined = (code: GoPackage, { TestGoFiles = [], XTestGoFiles = [] }: GoPackage): GoPackage => ({
+    ...code,
+    GoFiles: [...(code.GoFiles ?? []), ...TestGoFiles, ...XTestGoFiles],
+  });
+  return {
+    chosen: joined(chosen, chosen.Standard === true ? linux : chosen),
+    onWasm: joined(onWasm, onWasm),
+    isAssemblyOnly,
+  };
 }
 
 function select(go: Toolchain, packages: readonly GoPackage[]): readonly Selection[] {

@@ -14,7 +14,7 @@ type Packages = Record<string, Listing & { wasm?: Listing; riscv64?: Listing; cg
 const SOURCES: Record<string, string> = {
   'code.s': '#include "x.h"\n  TEXT ·sum(SB)',
   'empty.s': '// No TEXT here.',
-  'mutex.go': 'func (m *Mutex) Lock() {}',
+  'doc.go': '//go:noescape\nfunc LoadInt32(addr *int32) (val int32)',
   'os.go': 'GOOS == goos.GOOS',
 };
 
@@ -61,7 +61,9 @@ async function build(packages: Packages, { workFile = '', errors = null as strin
   const overlay: Record<string, string> = {};
   let flags: readonly string[] = [];
   vi.spyOn(Toolchain.prototype, 'build').mockImplementation((args) => {
-    const { Replace } = JSON.parse(readFileSync(args[1], 'utf8')) as { Replace: Record<string, string> };
+    const { Replace } = JSON.parse(readFileSync(args[args.indexOf('-overlay') + 1], 'utf8')) as {
+      Replace: Record<string, string>;
+    };
     for (const [path, file] of Object.entries(Replace))
       if (!path.includes('runtime/lockstep_'))
         overlay[relative(root, path)] = file.endsWith('.txt')
@@ -82,20 +84,21 @@ it('shows the compiler the files for Linux, and the patched standard library', a
   const { overlay, ...rest } = await build({
     os: { Standard: true, ...PER_PLATFORM, SFiles: ['code.s'] },
     math: { Standard: true, ...PER_PLATFORM },
-    sync: { Standard: true, GoFiles: ['mutex.go', 'os.go'] },
+    'sync/atomic': { Standard: true, GoFiles: ['doc.go', 'os.go'], SFiles: ['asm.s'] },
     runtime: { Standard: true, GoFiles: ['os.go', 'same.go'] },
     'golang.org/x/sys/unix': {
       GoFiles: ['a.go', 'syscall_unix_gc.go'],
       SFiles: ['code.s'],
       wasm: { GoFiles: [] },
     },
-    app: { ...PER_PLATFORM, Imports: ['os', 'math', 'sync', 'runtime', 'golang.org/x/sys/unix'] },
+    app: { ...PER_PLATFORM, Imports: ['os', 'math', 'sync/atomic', 'runtime', 'golang.org/x/sys/unix'] },
   });
   expect(overlay).toEqual({
     'os/a_js.go': HIDDEN,
     'os/a_linux_.go': SHOWN,
-    'sync/lockstep_yield.go': expect.stringContaining('func maybeYield') as unknown,
-    'sync/mutex.go': 'func (m *Mutex) Lock() { maybeYield();}',
+    'sync/atomic/lockstep_point.go': expect.stringContaining('func schedulingPoint') as unknown,
+    'sync/atomic/doc.go': '\nfunc LoadInt32(addr *int32) (val int32) { schedulingPoint(); return *addr }',
+    'sync/atomic/asm.s': '',
     'runtime/os.go': 'hostGOOS == goos.GOOS',
     'golang.org/x/sys/unix/a.go': SHOWN,
     'golang.org/x/sys/unix/lockstep_calls.go': expect.stringContaining('package unix') as unknown,
@@ -157,7 +160,7 @@ it.each([
   expect((await build({ ...packages, app: { Imports: ['lib/b'] } }, { workFile })).overlay).toEqual({});
 });
 
-it('refuses a library, and cgo without a fallback', async () => {
+it('refuses a library, and blames cgo without a fallback only if the build fails', async () => {
   const withCgo = {
     GoFiles: ['a.go'],
     IgnoredGoFiles: ['c.go'],
@@ -168,8 +171,12 @@ it('refuses a library, and cgo without a fallback', async () => {
   await expect(build({ ...others, app: { Name: 'util', Imports: app.Imports } })).rejects.toThrow(
     'this is package util',
   );
-  await expect(build({ ...others, app })).rejects.toThrow('app uses cgo in c.go');
-  await expect(build({ ...others, app: { ...app, GoFiles: ['a.go', 'pure.go'] } })).resolves.toBeDefined();
+  const errors = 'undefined: answer';
+  await expect(build({ ...others, app })).resolves.toBeDefined();
+  await expect(build({ ...others, app }, { errors })).rejects.toThrow('answer\napp uses cgo in c.go');
+  await expect(
+    build({ ...others, app: { ...app, GoFiles: ['a.go', 'pure.go'] } }, { errors }),
+  ).rejects.toThrow(/answer$/);
 });
 
 it('separates the progress of `go` from its errors', async () => {
@@ -182,11 +189,11 @@ it('separates the progress of `go` from its errors', async () => {
   const results = [];
   for (const args of [
     ['0', 'app\\n'],
-    ['1', 'app\\nbad\\n'],
+    ['1', 'app\\nit is bad\\n'],
     ['3', ''],
   ])
-    results.push(await go.build(args, new Set(['app']), onCompile));
-  expect(results).toEqual([null, 'bad', '3']);
+    results.push(await go.build(['build', '-v', ...args], onCompile));
+  expect(results).toEqual([null, 'it is bad', '3']);
   expect(onCompile).toHaveBeenCalledTimes(2);
   expect(() => go.run(['list', '-e', '1', 'bad\\n'])).toThrow(/`go list` fails:\nbad$/);
 });

@@ -22,10 +22,29 @@ export interface GoPackage {
   readonly EmbedFiles?: readonly string[];
   readonly CgoFiles?: readonly string[];
   readonly IgnoredGoFiles?: readonly string[];
+  /** The fields with `X` are about the tests in a package of their own, whose name ends in `_test`. */
+  readonly TestGoFiles?: readonly string[];
+  readonly XTestGoFiles?: readonly string[];
+  readonly TestImports?: readonly string[];
+  readonly XTestImports?: readonly string[];
+  readonly Error?: { readonly Err: string };
 }
 
-const FIELDS =
-  'ImportPath,Name,Dir,Standard,Module,Imports,GoFiles,SFiles,EmbedFiles,CgoFiles,IgnoredGoFiles';
+const FIELDS = [
+  ...[
+    'ImportPath',
+    'Name',
+    'Dir',
+    'Standard',
+    'Module',
+    'Imports',
+    'GoFiles',
+    'SFiles',
+    'EmbedFiles',
+    'CgoFiles',
+  ],
+  ...['IgnoredGoFiles', 'TestGoFiles', 'XTestGoFiles', 'TestImports', 'XTestImports', 'Error'],
+].join(',');
 
 /** The platforms whose files a build uses. */
 export const PLATFORMS = {
@@ -48,33 +67,44 @@ export function listPackages(
   return JSON.parse(`[${output.replace(/^\}\s*^\{/gm, '},{')}]`) as GoPackage[];
 }
 
+/** What a build makes: the program in the toolchain's folder, or the tests of a package. */
+export type Target = { readonly kind: 'program' } | { readonly kind: 'tests'; readonly importPath: string };
+
 /**
- * Lists the program's package, which is the last, and its dependencies on Linux.
- * @throws {ProgramError} if the package is not a command, or any of them needs cgo
+ * Lists the target's package, which is the last, and its dependencies on Linux.
+ * @throws {ProgramError} if a program's package is not a command
  */
-export function listProgram(go: Toolchain): readonly GoPackage[] {
+export function listTarget(go: Toolchain, target: Target): readonly GoPackage[] {
+  if (target.kind === 'tests') {
+    const { importPath } = target;
+    const own = listPackages(go, PLATFORMS.linux, [importPath]);
+    const imports = own.flatMap(({ TestImports = [], XTestImports = [] }) => [
+      ...TestImports,
+      ...XTestImports,
+    ]);
+    const all = listPackages(go, PLATFORMS.linux, [
+      '-deps',
+      importPath,
+      ...imports,
+      'testing/internal/testdeps',
+    ]);
+    return [...all.filter(({ ImportPath }) => ImportPath !== importPath), ...own];
+  }
   const packages = listPackages(go, PLATFORMS.linux, ['-deps', '.']);
   const { Name: name = 'main' } = packages.at(-1) ?? {};
   if (name !== 'main')
     throw go.error(`this is package ${name}, and goProgram() needs the folder of a package main.`);
-
-  const partial = packages.filter((each) => each.Standard !== true && each.IgnoredGoFiles !== undefined);
-  const paths = partial.map(({ ImportPath }) => ImportPath);
-  const withCgo = listPackages(go, { ...PLATFORMS.linux, CGO_ENABLED: '1' }, paths);
-  const refused = withCgo.find((each) => needsCgo(each, partial));
-  if (refused !== undefined)
-    throw go.error(
-      `${refused.ImportPath} uses cgo in ${refused.CgoFiles?.join(', ')}, and C code cannot run in the ` +
-        'simulation. Use a package in pure Go, or add a fallback with `//go:build !cgo`.',
-    );
   return packages;
 }
 
-/** Whether a package has files that import "C", and no other file takes their place when cgo is off. */
-function needsCgo(
-  { ImportPath, CgoFiles, GoFiles = [] }: GoPackage,
-  withoutCgo: readonly GoPackage[],
-): boolean {
-  const files = withoutCgo.find((each) => each.ImportPath === ImportPath)?.GoFiles ?? [];
-  return CgoFiles !== undefined && files.every((file) => GoFiles.includes(file));
+/** The packages that have files which import "C", and no other file that takes their place when cgo is off. */
+export function needingCgo(go: Toolchain, packages: readonly GoPackage[]): readonly GoPackage[] {
+  const partial = packages.filter((each) => each.Standard !== true && each.IgnoredGoFiles !== undefined);
+  const paths = partial.map(({ ImportPath }) => ImportPath);
+  const [without, withCgo] = ['0', '1'].map((CGO_ENABLED) =>
+    listPackages(go, { ...PLATFORMS.linux, CGO_ENABLED }, paths),
+  );
+  return (withCgo ?? []).filter(({ CgoFiles, GoFiles = [] }, at) => {
+    return CgoFiles !== undefined && (without?.[at]?.GoFiles ?? []).every((file) => GoFiles.includes(file));
+  });
 }

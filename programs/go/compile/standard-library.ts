@@ -5,6 +5,7 @@ import { SUPPORTED_RELEASE } from './toolchain.ts';
 export const STANDARD_ON_LINUX: ReadonlySet<string> = new Set([
   ...['syscall', 'internal/poll', 'internal/syscall/unix', 'os', 'os/exec', 'os/user', 'time'],
   ...['net', 'net/http', 'archive/tar', 'crypto/x509', 'log/syslog', 'mime'],
+  ...['net/internal/socktest', 'vendor/golang.org/x/net/nettest'],
 ]);
 
 /** Replaces a text that occurs exactly once in a file. No edit adds a line, so stack traces stay true. */
@@ -15,10 +16,20 @@ function rename(declaration: string, name = '_'): Edit {
   return [`${declaration}(`, `${declaration.replace(/\w+$/, name)}(`];
 }
 
-/** Inserts a statement at the start of a function. */
+/** Inserts a statement at the start of a function or block. */
 function prepend(signature: string, statement: string): Edit {
   return [`${signature} {`, `${signature} { ${statement};`];
 }
+
+/** Inserts a statement or declaration after another. */
+function append(statement: string, added: string): Edit {
+  return [statement, `${statement}; ${added}`];
+}
+
+/** Lets another goroutine run: see `overlay/runtime/schedule.go`. */
+const POINT = 'schedulingPoint()';
+
+const CALLER = 'sys.GetCallerPC()';
 
 /** The edits of the standard library, by path below `GOROOT/src`. */
 const EDITS: Readonly<Record<string, readonly Edit[]>> = {
@@ -26,6 +37,16 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'net/lookup_unix.go': [
     rename('func (r *Resolver) lookupHost'),
     rename('func (r *Resolver) lookupIP', 'lookupIPInDNS'),
+  ],
+  // Package sync/atomic defines these itself.
+  'runtime/atomic_pointer.go': ['Store', 'Swap', 'CompareAndSwap']
+    .flatMap((operation) => [`${operation}Pointer`, `${operation}Uintptr`])
+    .map((name) => [`//go:linkname sync_atomic_${name} sync/atomic.${name}`, '']),
+  'runtime/chan.go': [
+    prepend('func chansend(c *hchan, ep unsafe.Pointer, block bool, callerpc uintptr) bool', POINT),
+    append(`chansend(c, elem, true, ${CALLER})`, POINT),
+    prepend('func chanrecv(c *hchan, ep unsafe.Pointer, block bool) (selected, received bool)', POINT),
+    prepend('func closechan(c *hchan)', POINT),
   ],
   'runtime/extern.go': [
     ['const GOOS string = goos.GOOS', 'const GOOS, hostGOOS string = "linux", goos.GOOS'],
@@ -53,6 +74,19 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     // As under the race detector, a goroutine that has just become runnable is not always the next to run.
     ['const randomizeScheduler = raceenabled', 'const randomizeScheduler = true'],
     prepend('func park_m(gp *g)', 'gp.waitsince = resumedAt'),
+    prepend('func runqput(pp *p, gp *g, next bool)', 'becameRunnable()'),
+    prepend('func Gosched()', 'pointOfGosched()'),
+    append('newg.goid = pp.goidcache', 'newg.priority, steering.lastGoroutine = 0, newg.goid'),
+    // This is the end of `newproc`, which the statement `go` calls.
+    ['})\n}\n\n// Create a new g in state', `}); ${POINT}\n}\n\n// Create a new g in state`],
+    prepend('func os_beforeExit(exitCode int)', 'if exitCode == 0 { listLeaks() }'),
+  ],
+  'runtime/runtime2.go': [append('valgrindStackID uintptr', 'priority int32')],
+  'runtime/select.go': [
+    prepend(
+      'func selectgo(cas0 *scase, order0 *uint16, pc0 *uintptr, nsends, nrecvs int, block bool) (int, bool)',
+      POINT,
+    ),
   ],
   'runtime/time.go': [
     prepend(
@@ -64,17 +98,53 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'runtime/runtime.go': [
     ['Getpagesize() int { return int(physPageSize) }', 'Getpagesize() int { return 4096 }'],
   ],
-  'sync/mutex.go': [prepend('func (m *Mutex) Lock()', 'maybeYield()')],
-  'sync/rwmutex.go': [prepend('func (rw *RWMutex) RLock()', 'maybeYield()')],
+  // A lock has its points in the atomic operations on which it is built.
+  'sync/mutex.go': [
+    append('isync "internal/sync"', '"internal/runtime/sys"'),
+    append('m.mu.Lock()', `noteHeld(m, ${CALLER}, false)`),
+    ['return m.mu.TryLock()', `return noteIfHeld(m.mu.TryLock(), m, ${CALLER})`],
+    ['m.mu.Unlock()', `noteReleased(m, false); m.mu.Unlock(); ${POINT}`],
+  ],
+  'sync/rwmutex.go': [
+    append('"internal/race"', '"internal/runtime/sys"'),
+    append('runtime_SemacquireRWMutexR(&rw.readerSem, false, 0)\n\t}', `noteHeld(&rw.w, ${CALLER}, true)`),
+    prepend('if rw.readerCount.CompareAndSwap(c, c+1)', `noteHeld(&rw.w, ${CALLER}, true)`),
+    prepend('func (rw *RWMutex) RUnlock()', 'noteReleased(&rw.w, true)'),
+    ['rw.w.Lock()', `rw.w.mu.Lock(); noteHeld(&rw.w, ${CALLER}, false)`],
+  ],
   'syscall/syscall_linux.go': ['entersyscall', 'exitsyscall'].map((name) => [
     `runtime_${name} runtime.${name}`,
     `runtime_${name} runtime.noSystemCallTransition`,
   ]),
 };
 
+/** The files that declare the atomic operations, and the one with their assembly. */
+const ATOMICS = /^sync\/atomic\/(?:doc\.go|doc_64\.go|asm\.s)$/;
+
+/** The atomic operations in Go. With one thread, code without a call is atomic. */
+const ATOMIC_BODIES: Readonly<Record<string, string>> = {
+  Add: '*addr += delta; return *addr',
+  And: 'old = *addr; *addr &= mask; return old',
+  CompareAndSwap: 'if *addr != old { return false }; *addr = new; return true',
+  Load: 'return *addr',
+  Or: 'old = *addr; *addr |= mask; return old',
+  Store: '*addr = val',
+  Swap: 'old = *addr; *addr = new; return old',
+};
+
+/** Gives each declared operation a body that begins with a scheduling point. */
+function withAtomicBodies(declarations: string): string {
+  return declarations
+    .replace(/^\/\/go:noescape$/gm, '')
+    .replace(
+      /^func (\w+?)(?:Int|Uint|Pointer).*$/gm,
+      (declaration, operation: string) => `${declaration} { ${POINT}; ${ATOMIC_BODIES[operation]} }`,
+    );
+}
+
 /** Whether {@link patched} may change a file of the standard library. `path` is below `GOROOT/src`. */
 export function mayBePatched(path: string): boolean {
-  return path in EDITS || /^runtime\/[^/]+$/.test(path);
+  return path in EDITS || ATOMICS.test(path) || /^runtime\/[^/]+\.go$/.test(path);
 }
 
 /**
@@ -83,6 +153,7 @@ export function mayBePatched(path: string): boolean {
  * @throws {ProgramError} if an edit does not fit
  */
 export function patched(path: string, original: string): string {
+  if (ATOMICS.test(path)) return path.endsWith('.s') ? '' : withAtomicBodies(original);
   let text = /^runtime\/(?!extern\.go)[^/]+$/.test(path)
     ? original.replace(/(?<![\w.])GOOS\b/g, 'hostGOOS')
     : original;

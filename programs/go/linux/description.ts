@@ -64,6 +64,11 @@ export abstract class Description {
     return (this.flags & O.ACCMODE) !== O.RDONLY;
   }
 
+  /** Adds a listener of Go's poller. */
+  watch(descriptor: number, listener: (readiness: Readiness) => void): void {
+    this.watchers.set(descriptor, listener);
+  }
+
   retain(): void {
     this.references += 1;
   }

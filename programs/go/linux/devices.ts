@@ -10,7 +10,7 @@ export const ASSERTIONS_DEVICE = '/dev/assertions';
 /** A file whose calls never wait: a character device, or a standard stream. */
 export class Device extends Description {
   readonly type: 'device' | 'pipe';
-  private readonly behaviour: Behaviour;
+  readonly behaviour: Behaviour;
 
   constructor(flags: number, behaviour: Behaviour) {
     super(flags);
@@ -35,6 +35,12 @@ export interface Behaviour {
   readonly read?: (into: Buffer) => number;
   readonly write?: (bytes: Buffer) => void;
   readonly isPipe?: true;
+  readonly takesAssertions?: true;
+}
+
+/** Whether the program's assertions go to a file. */
+export function takesAssertions(file: Description): boolean {
+  return file instanceof Device && file.behaviour.takesAssertions === true;
 }
 
 /** The devices of the simulated machine, by path. Standard output and standard error are pipes, as in a container. */
@@ -48,6 +54,6 @@ export function devicesOf(output: (stream: Stream, bytes: Buffer) => void): Read
     ['/dev/zero', { read: (into) => into.fill(0).length }],
     ['/dev/random', random],
     ['/dev/urandom', random],
-    [ASSERTIONS_DEVICE, { write: (bytes) => output('assertions', bytes) }],
+    [ASSERTIONS_DEVICE, { write: (bytes) => output('assertions', bytes), takesAssertions: true }],
   ]);
 }

@@ -1,3 +1,5 @@
+import { boundaryFailure } from './boundary-failure.ts';
+
 /** The negated error numbers of Linux, as a system call returns them. */
 export const ERRNO = {
   EPERM: -1,
@@ -45,9 +47,8 @@ export function fail(errno: number): never {
   throw Object.assign(new Error(`errno ${-errno}`), { errno });
 }
 
-/** The negated errno of a failed call, which {@link fail} or the simulated disk has thrown. Rethrows any other error. */
+/** The negated errno of a failed call, which {@link fail} or the simulated disk has thrown. Any other error ends the run. */
 export function errnoOf(error: unknown): number {
   const { errno } = Object(error) as { readonly errno?: unknown };
-  if (typeof errno !== 'number') throw error;
-  return errno;
+  return typeof errno === 'number' ? errno : boundaryFailure(error);
 }

@@ -1,4 +1,7 @@
+import { boundaryFailure } from './boundary-failure.ts';
+
 const HIGH_WORD = 2 ** 32;
+const MAX_TEXT_BYTES = 65_536;
 
 /** The memory of a Go program, which is little-endian. */
 export class GoMemory {
@@ -18,9 +21,15 @@ export class GoMemory {
     return this.whole;
   }
 
-  /** A view that is valid until Go runs again. */
+  /**
+   * A view that is valid until Go runs again. Use it in place of the offsets of `Buffer`'s methods, some of which end at
+   * 2 GiB.
+   */
   slice(pointer: number, size: number): Buffer {
-    return this.bytes.subarray(pointer, pointer + size);
+    const { bytes } = this;
+    if (size !== 0 && !(pointer >= 0 && size > 0 && pointer + size <= bytes.length))
+      boundaryFailure(`the ${size} bytes at the address ${pointer} are outside its memory`);
+    return bytes.subarray(pointer, pointer + size);
   }
 
   int32(pointer: number): number {
@@ -45,14 +54,16 @@ export class GoMemory {
 
   /** Writes a struct of `size` bytes that starts with these 64-bit fields, and is zero after them. */
   setStruct(pointer: number, fields: readonly number[], size = 8 * fields.length): 0 {
-    this.bytes.fill(0, pointer, pointer + size);
+    this.slice(pointer, size).fill(0);
     for (const [at, value] of fields.entries()) this.setInt64(pointer + 8 * at, value);
     return 0;
   }
 
-  /** Reads a string that ends with a zero byte. */
+  /** Reads a string that ends with a zero byte. One that is far too long for a path is cut. */
   text(pointer: number): string {
-    return this.bytes.toString('utf8', pointer, this.bytes.indexOf(0, pointer));
+    const bytes = this.slice(pointer, Math.max(1, Math.min(MAX_TEXT_BYTES, this.bytes.length - pointer)));
+    const length = bytes.indexOf(0);
+    return bytes.toString('utf8', 0, length < 0 ? bytes.length : length);
   }
 
   /** The buffers of an array of `struct iovec`. */

@@ -1,8 +1,9 @@
+import { boundaryFailure } from './boundary-failure.ts';
 import { nameOfCall } from './call-names.ts';
 import type { Calls, Result } from './call.ts';
 import { descriptorCalls } from './descriptor-calls.ts';
 import type { Readiness } from './description.ts';
-import { Device } from './devices.ts';
+import { ASSERTIONS_DEVICE, Device, takesAssertions } from './devices.ts';
 import { ERRNO, errnoOf } from './errno.ts';
 import { DiskFile } from './files/disk-file.ts';
 import { fileCalls } from './files/file-calls.ts';
@@ -12,8 +13,10 @@ import { processCalls } from './process-calls.ts';
 import { nameImports } from './sockets/names.ts';
 import { socketCalls } from './sockets/socket-calls.ts';
 
-/** The events with which system calls resume a program. Both subjects are addresses in its memory. */
+/** What system calls tell their process. A goroutine and a poll descriptor are addresses in its memory. */
 export interface CallEvents {
+  /** Returns a function to call when the call ends, if that is in a later step; or null. */
+  callBegins(): (() => void) | null;
   callEnded(goroutine: number): void;
   ready(pollDescriptor: number, readiness: Readiness): void;
 }
@@ -34,29 +37,38 @@ export function linuxImports(
   events: CallEvents,
 ): Readonly<Record<string, (...values: number[]) => number | void>> {
   const { memory, descriptors, signals } = process;
+  const onDescriptors: Calls = { ...descriptorCalls(process), ...fileCalls(process) };
   const calls: Calls = {
     ...WITH_FALLBACK,
-    ...descriptorCalls(process),
-    ...fileCalls(process),
+    ...onDescriptors,
     ...pathCalls(process),
     ...socketCalls(process),
     ...processCalls(process),
   };
-  const start = (frame: number): Result => {
-    const name = nameOfCall(memory.int64(frame));
+  const attempt = (name: string, argument: (at: number) => number): Result => {
     const call = calls[name];
     if (call === undefined) return process.unsimulated(`the system call ${name}`, ERRNO.ENOSYS);
-    const argument = (at: number): number => memory.int64(frame + 8 * at);
     try {
       return call(argument(1), argument(2), argument(3), argument(4), argument(5), argument(6));
     } catch (error) {
       return errnoOf(error);
     }
   };
+  const start = (frame: number): Result => {
+    const name = nameOfCall(memory.int64(frame));
+    const argument = (at: number): number => memory.int64(frame + 8 * at);
+    const result = attempt(name, argument);
+    if (typeof result !== 'number' || result >= 0 || !(name in onDescriptors)) return result;
+    // After any error, the SDK discards all assertions.
+    if (descriptors.has(argument(1)) && takesAssertions(descriptors.get(argument(1))))
+      boundaryFailure(`${name} on ${ASSERTIONS_DEVICE} gives the errno ${-result}`);
+    return result;
+  };
   return {
     ...nameImports(process),
     call(signedFrame, goroutine) {
       const frame = signedFrame >>> 0;
+      const atEnd = events.callBegins();
       const result = start(frame);
       if (typeof result === 'number') {
         memory.setInt64(frame, result);
@@ -65,6 +77,7 @@ export function linuxImports(
       result((last) => {
         // The memory of a process that has ended may already belong to another.
         if (process.running.hasTerminated) return;
+        atEnd?.();
         memory.setInt64(frame, last);
         events.callEnded(goroutine >>> 0);
       });
@@ -76,7 +89,7 @@ export function linuxImports(
       // As with epoll, a file that is always ready cannot be watched.
       if (description instanceof DiskFile || description instanceof Device) return -ERRNO.EPERM;
       if (pollDescriptor === 0) description.watchers.delete(descriptor);
-      else description.watchers.set(descriptor, (readiness) => events.ready(pollDescriptor >>> 0, readiness));
+      else description.watch(descriptor, (readiness) => events.ready(pollDescriptor >>> 0, readiness));
       return 0;
     },
     setSignal: (signal, disposition) => signals.setDisposition(signal, disposition),

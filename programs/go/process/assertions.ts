@@ -3,7 +3,7 @@ import { assertions } from '../../node/assert/assert.ts';
 import { unsupported } from '../../node/unsupported/unsupported.ts';
 import type { GoBuild } from '../compile/build.ts';
 import { withOriginalNames } from '../compile/linux-overlay.ts';
-import { shortPlace } from './goroutines.ts';
+import { shortPlace } from './frames.ts';
 import type { Reported } from './output.ts';
 
 /** The variable that names the file to which Antithesis's SDK writes its assertions. */

@@ -61,16 +61,64 @@ it.each([0, 2])('exits with the code %i, after its unfinished line', async (code
   expect(outcome).toMatchObject({ logs: ['last'], state: { exitCode: code } });
 });
 
-it('fails the run with the four innermost functions of a panic', async () => {
-  const stack = [1, 2, 3, 4, 5].map((n) => `main.f${n}()\n\tapp/main.go:${n}\n`).join('');
+it('names four functions of a panic beside those of loggers, and keeps its whole stack', async () => {
+  const names = ['log.Panic', 'main.f1', 'main.f2', 'main.f3', 'main.f4', 'main.f5'];
+  const stack = names.map((name, line) => `${name}()\n\ta.go:${line}\n`).join('');
   const app = mockGoProgram((runtime) => {
     runtime.process.output.write('runtime', Buffer.from(`panic: broken\n\ngoroutine 1 [running]:\n${stack}`));
     runtime.call('gojs.runtime.wasmExit', ...new CallArguments(runtime.memory).parse('[0 2]', []));
     return {};
   });
   const { violation } = await observedRun(defineSystem({ nodes: { app } }), { faults: [] });
-  expect(violation?.property).toBe('no-crash');
-  expect(JSON.stringify(violation)).toMatch(/called by main\.f4 \(app\/main\.go:4\)(?!, called)/);
+  const frames = names.map((name, line) => `${name} (a.go:${line})`);
+  expect(violation).toMatchObject({
+    property: 'no-crash',
+    seen: `it threw at ${frames.slice(1, 5).join(', called by ')}`,
+    clues: [{ label: 'stack', lines: frames }],
+  });
+});
+
+it('records the first stack of a step in the trace, and has Go print each stack once', async () => {
+  const { result } = await inProcess((runtime, call) => {
+    const tell = vi.spyOn(runtime.running.kernel.out, 'tell');
+    const isPrinted = [1, 2].map(() => {
+      const isNew = runtime.call('process.wantsCallers', 64) + call('process.callers', '[7 8] 2') === 2;
+      if (isNew) {
+        runtime.call('process.listing', 2);
+        call('gojs.runtime.wasmWrite', "[0 2 'os.write()\n\tos/a.go:1\nmain.save()\n\tapp/main.go:7\n']");
+        runtime.call('process.listing', 0);
+      }
+      call('linux.call', "[64 1 'x'] 0");
+      return isNew;
+    });
+    return { isPrinted, told: tell.mock.calls.map(([action]) => action()) };
+  });
+  expect(result).toEqual({ isPrinted: [true, false], told: [{ stack: ['main.save (app/main.go:7)'] }] });
+});
+
+it.each([
+  ['an address outside the memory', `[64 1 ${2 ** 31} 5] 0`, /5 bytes at the address 2147483648 are outside/],
+  ['a path outside the memory', `[56 CWD ${2 ** 31} 0] 0`, /at the address 2147483648 are outside/],
+  ['a failed call on the device for assertions', '[82 3] 0', /fsync on \/dev\/assertions gives the errno 22/],
+])('ends the run with an internal error for %s', async (_, args, message) => {
+  const run = inProcess((_runtime, call) => {
+    call('linux.call', '[56 CWD "/dev/assertions" RDWR] 0');
+    call('linux.call', args);
+  });
+  await expect(run).rejects.toMatchObject({
+    name: 'BoundaryError',
+    message: expect.stringMatching(message) as unknown,
+  });
+});
+
+it('lets the SDK empty its device for assertions', async () => {
+  const { result } = await inProcess((runtime, call) => {
+    call('linux.call', '[56 CWD "/dev/assertions" RDWR] 0');
+    const [frame] = new CallArguments(runtime.memory).parse('[46 3 0]', []);
+    runtime.call('linux.call', frame, 0);
+    return runtime.memory.readInt32LE(frame);
+  });
+  expect(result).toBe(0);
 });
 
 it('delivers an event that arises while Go runs only after Go has blocked', async () => {
@@ -97,12 +145,12 @@ it('lists its goroutines without a log line, and without advancing its clock', a
       runtime.call('process.listing', 1);
       call(
         'gojs.runtime.wasmWrite',
-        "[0 2 'waiting 2000000000 chan send\nmain.work()\n\tapp/main.go:7\n\n']",
+        "[0 2 'goroutine 1 alive 2000000000 chan send\nmain.work()\n\tapp/main.go:7\n\n']",
       );
       runtime.call('process.listing', 0);
     };
-    runtime.running.goroutines();
-    const goroutines = runtime.running.goroutines();
+    runtime.running.goroutines(0);
+    const goroutines = runtime.running.goroutines(0);
     call('gojs.runtime.wasmWrite', "[0 2 'later\n']");
     return { goroutines, nanos: [...times, now()].map((time) => time - times[0]) };
   });
@@ -197,9 +245,9 @@ function causeEvent(runtime: MockRuntime, call: (name: string, args: string) => 
 
 it.each([
   [new RangeError('Maximum call stack size exceeded'), 'a recursion of thousands of calls in Go'],
-  [new RangeError('other'), 'no-crash: other'],
-  [new Error('call stack'), 'no-crash: call stack'],
-])('explains only a stack overflow as a deep recursion: %s', async (error, message) => {
+  [new RangeError('other'), 'a call of the Go program app has failed: other'],
+  [Object.assign(new Error('call stack'), { name: 'RuntimeError' }), 'no-crash: call stack'],
+])('tells a deep recursion, an error of the host and a trap apart: %s', async (error, message) => {
   const run = inProcess((runtime, call) => {
     runtime.onEvent = () => {
       throw error;
@@ -218,7 +266,7 @@ it('never resumes Go after its instance has been released', async () => {
     };
     causeEvent(runtime, call);
     call('linux.call', "[64 4 'x'] 0");
-    runtime.running.goroutines();
+    runtime.running.goroutines(0);
     return resumptions;
   });
   expect(result).toBe(1);

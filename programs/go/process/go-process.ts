@@ -1,22 +1,27 @@
 import { LocatedError } from '../../../sim/index.ts';
-import { unsupported } from '../../node/unsupported/unsupported.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { log } from '../../runtime/log.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { GoBuild } from '../compile/build.ts';
+import { boundaryFailure } from '../linux/boundary-failure.ts';
 import { ASSERTIONS_DEVICE } from '../linux/devices.ts';
 import { LinuxProcess } from '../linux/linux-process.ts';
 import { GoMemory } from '../linux/memory.ts';
 import { linuxImports } from '../linux/system-calls.ts';
 import { writeArguments } from './arguments.ts';
 import { ASSERTIONS_VARIABLE, PrintedCalls, hasAssertions, noteOfAssertion } from './assertions.ts';
-import { describeGoroutines } from './goroutines.ts';
-import { pendingTimers } from './inspection.ts';
+import { CallStacks } from './call-stacks.ts';
+import { formatFrame, ownFrames } from './frames.ts';
+import { describeGoroutines, formatGoroutines, parseGoroutines } from './goroutines.ts';
+import type { GoroutineList } from './goroutines.ts';
+import { Listings, pendingTimers } from './inspection.ts';
 import type { Layout } from './inspection.ts';
 import { PAGE_BYTES } from './instances.ts';
 import type { GoInstance, Imports, Range } from './instances.ts';
 import { GoOutput, GoPanic } from './output.ts';
-import type { Reported } from './output.ts';
+import type { OutputStream, Reported } from './output.ts';
 import { runtimeImports } from './runtime-imports.ts';
+import { Steering } from './steering.ts';
 
 /** The reasons for resuming a program, as `overlay/runtime/events.go` numbers them. */
 const EVENTS = { none: 0, timer: 1, call: 2, read: 3, write: 4, signal: 5 } as const;
@@ -30,39 +35,51 @@ const MAX_FRAMES = 4;
 /** The addresses of WebAssembly have 32 bits. */
 const MAX_MEMORY_BYTES = 2 ** 32 - PAGE_BYTES;
 
+/** How a process differs from that of a `goProgram`. */
+export interface ProcessOptions {
+  /** Receives each line of output, in place of the log. */
+  readonly onLine?: (stream: OutputStream, line: string) => void;
+  /** If set, a successful exit waits this long, and then lists the goroutines with their leaks marked. */
+  readonly leakGrace?: Micros;
+}
+
 /**
  * One start of a Go program. It runs within steps of its node, each time until all its goroutines are
  * blocked.
  *
- * `start.ts` calls `start` once, and `release` when the machine starts its next process or the run ends. The
+ * Its creator calls `start` once. `processes.ts` calls `release` when the machine starts its next process or the run ends. The
  * instance may then belong to another process, so its memory must not be used any more.
  */
 export class GoProcess {
   readonly output: GoOutput;
+  readonly steering: Steering;
+  readonly linux: LinuxProcess;
   private readonly running: RunningProgram;
   private readonly build: GoBuild;
   private readonly instance: GoInstance;
   private readonly memory: GoMemory;
-  private readonly linux: LinuxProcess;
+  private readonly options: ProcessOptions;
+  private readonly callStacks: CallStacks;
+  private readonly listings = new Listings((stack) => this.callStacks.learn(stack));
   private readonly printedCalls = new PrintedCalls();
   /** The events that Go has yet to take. A subject is a goroutine, a poll descriptor, a signal or 0. */
   private readonly events: (readonly [kind: number, subject: number])[] = [];
   /** `inspected` is a resumption that only lists the goroutines. `ended` means that Go must never run again. */
   private state: 'blocked' | 'running' | 'inspected' | 'ended' = 'blocked';
+  private inspectedAt: Micros = 0;
   /** Null until Go's runtime has initialized. */
   private layout: Layout | null = null;
-  /** Whether the runtime is printing its goroutines: that text goes to `listing` instead of `output`. */
-  private isListing = false;
-  /** The last list of goroutines that the runtime has printed. */
-  private listing = '';
 
-  constructor(running: RunningProgram, build: GoBuild, instance: GoInstance) {
+  constructor(running: RunningProgram, build: GoBuild, instance: GoInstance, options: ProcessOptions = {}) {
     this.running = running;
+    this.options = options;
     this.build = build;
     this.instance = instance;
     this.memory = new GoMemory(instance.instance.exports.mem);
+    this.steering = new Steering(running.kernel, this.memory);
+    this.callStacks = new CallStacks(running.kernel, build);
     this.output = new GoOutput(
-      (stream, line) => log(stream === 'stdout' ? 'info' : 'error', line),
+      options.onLine ?? ((stream, line) => log(stream === 'stdout' ? 'info' : 'error', line)),
       (object) => this.record(object),
     );
     this.linux = new LinuxProcess(running, {
@@ -77,7 +94,8 @@ export class GoProcess {
     const { running, instance, memory } = this;
     running.expiries = () =>
       this.layout === null || this.state === 'ended' ? [] : pendingTimers(memory, this.layout);
-    running.goroutines = () => this.goroutines();
+    running.goroutines = (now, form) =>
+      (form === 'stacks' ? formatGoroutines : describeGoroutines)(this.goroutines(now).goroutines);
     running.termination.atEnd.add(() => (this.state = 'ended'));
     instance.attach(this.imports());
     const added = hasAssertions(this.build) ? { [ASSERTIONS_VARIABLE]: ASSERTIONS_DEVICE } : {};
@@ -94,19 +112,33 @@ export class GoProcess {
       .sort((a, b) => a.start - b.start);
   }
 
+  /**
+   * Lists the goroutines of a blocked program at a time of its machine's clock. For a program that has ended, it returns
+   * the list of its panic or exit.
+   */
+  goroutines(now: Micros): GoroutineList {
+    if (this.state === 'blocked' && this.layout !== null && !this.running.hasTerminated) {
+      this.inspectedAt = now;
+      this.state = 'inspected';
+      this.instance.instance.exports.resume();
+      this.state = 'blocked';
+    }
+    return parseGoroutines(this.listings.goroutines, this.build.packages);
+  }
+
   private imports(): Imports {
-    const { memory, running } = this;
+    const { memory, running, listings, callStacks, steering } = this;
     return {
       gojs: runtimeImports(running.kernel, memory, {
         exit: (code) => this.exit(code),
         print: (bytes) => {
-          if (this.isListing) this.listing += bytes.toString();
-          else this.output.write('runtime', bytes);
+          if (!listings.take(bytes)) this.output.write('runtime', bytes);
         },
         timerFired: () => this.send(EVENTS.timer, 0),
-        isInspected: () => this.state === 'inspected',
+        inspectedAt: () => (this.state === 'inspected' ? this.inspectedAt : null),
       }),
       linux: linuxImports(this.linux, {
+        callBegins: () => callStacks.begin(),
         callEnded: (goroutine) => this.send(EVENTS.call, goroutine),
         ready: (pollDescriptor, readiness) => this.send(EVENTS[readiness], pollDescriptor),
       }),
@@ -121,10 +153,12 @@ export class GoProcess {
         },
         timerSet: (nanos) => running.timerLists.record(Math.round(nanos / 1e6)),
         isInspecting: () => Number(this.state === 'inspected'),
-        listing: (isBeginning) => {
-          this.isListing = isBeginning !== 0;
-          if (this.isListing) this.listing = '';
-        },
+        listing: (subject) => listings.setSubject(subject),
+        wantsCallers: (number) => Number(callStacks.wants(number)),
+        callers: (counters, count) => Number(callStacks.setCounters(memory.slice(counters >>> 0, 8 * count))),
+        leakGrace: () => (this.options.leakGrace ?? 0) * 1000,
+        decide: (address, goroutine) =>
+          Number(steering.decide(address >>> 0, () => this.send(EVENTS.call, goroutine >>> 0))),
       },
     };
   }
@@ -139,30 +173,15 @@ export class GoProcess {
   /** Runs Go until it has taken all events or has ended. Calls never nest: meanwhile, `send` only queues. */
   private enter(run: () => void): void {
     this.state = 'running';
+    this.steering.beforeResume();
     try {
       run();
       while (this.state === 'running' && this.events.length > 0) this.instance.instance.exports.resume();
     } catch (error) {
       this.state = 'ended';
-      // WebAssembly keeps the frames of a recursion on the thread's own stack, where Go would grow its stack to 1 GB.
-      if (error instanceof RangeError && error.message.includes('call stack'))
-        unsupported(
-          'a recursion of thousands of calls in Go',
-          'Check that it ends, or use less deeply nested data.',
-          run,
-        );
-      throw error;
+      boundaryFailure(error);
     }
     if (this.state === 'running') this.state = 'blocked';
-  }
-
-  private goroutines(): readonly string[] {
-    if (this.state === 'blocked' && this.layout !== null && !this.running.hasTerminated) {
-      this.state = 'inspected';
-      this.instance.instance.exports.resume();
-      this.state = 'blocked';
-    }
-    return describeGoroutines(this.listing, this.build.packages);
   }
 
   /** Takes memory for a mapping by moving the end of Go's heap, so the collector does not count it. */
@@ -198,7 +217,10 @@ export class GoProcess {
     const panic = new GoPanic(output.crash);
     running.fail(panic);
     // A crash that fails the run is reported with its place. An expected one has been logged.
-    if (termination.takeFailure() !== null)
-      termination.failRun(new LocatedError(panic.frames.slice(0, MAX_FRAMES).join(', called by '), panic));
+    if (termination.takeFailure() === null) return;
+    const own = ownFrames(panic.frames, this.build.packages);
+    const places = (own.length > 0 ? own : panic.frames).slice(0, MAX_FRAMES).map(formatFrame);
+    const stack = panic.frames.map(formatFrame);
+    termination.failRun(new LocatedError(places.join(', called by '), panic, undefined, undefined, stack));
   }
 }

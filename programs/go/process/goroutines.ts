@@ -1,65 +1,112 @@
 import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
-import { withOriginalNames } from '../compile/linux-overlay.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { formatFrame, framesIn, ownFrames, shortFrame } from './frames.ts';
+import type { Frame } from './frames.ts';
 
-/** A function on a goroutine's stack. */
-export interface Frame {
-  /** With its package: `net/http.(*conn).serve`. */
-  readonly name: string;
-  /** The file and line. */
-  readonly place: string;
+/** A goroutine that does not run. */
+export interface Goroutine {
+  /** A later goroutine has a higher id. */
+  readonly id: number;
+  /** What it waits for, as Go names it, or `runnable`. */
+  readonly reason: string;
+  readonly waited: Micros;
+  /** Whether Go's collector has proven that nothing can wake it. */
+  readonly isLeaked: boolean;
+  /** Its stack, innermost function first. */
+  readonly frames: readonly Frame[];
+  /** The innermost function outside the standard library, or null if there is none. */
+  readonly own: Frame | null;
+  /** Its `go` statement, or null for the main goroutine. */
+  readonly createdBy: Frame | null;
+  /** The goroutines that hold the lock for which it waits, and where they have taken it. */
+  readonly holders: readonly { readonly id: number; readonly frame: Frame }[];
+}
+
+/** The list that `overlay/runtime/inspect.go` prints. */
+export interface GoroutineList {
+  readonly goroutines: readonly Goroutine[];
+  /** Whether any timer of the program is pending. */
+  readonly hasTimers: boolean;
 }
 
 /** The waits that are short in a healthy program. A goroutine in any other may just be idle. */
 const SUSPICIOUS = /^(?:sync\.(?:RW)?Mutex|chan send)/;
 
-/** Parses a stack as Go prints it, innermost function first. */
-export function framesIn(stack: string): readonly Frame[] {
-  return Array.from(stack.matchAll(/^(\S+)\(.*\)\n\t(.+:\d+)/gm), ([, name = '', place = '']) => ({
-    name,
-    place,
-  }));
-}
-
-/** Shortens a file and line to the file's own folder, without the path and the version of its module. */
-export function shortPlace(place: string): string {
-  return place
-    .split('/')
-    .slice(-2)
-    .join('/')
-    .replace(/^[^/]*@[^/]*\//, '');
+/** Parses a list of goroutines. `packages` are the program's packages outside the standard library. */
+export function parseGoroutines(listing: string, packages: ReadonlySet<string>): GoroutineList {
+  const entries = listing.matchAll(/^goroutine (\d+) (alive|leaked) (\d+) (.*)\n((?:.+\n?)*)/gm);
+  const goroutines = Array.from(entries, ([, id, status, nanos, reason = '', text = '']): Goroutine => {
+    const [stack = '', ...holds] = text.split(/^held by /m);
+    const frames = framesIn(stack);
+    const [, creator, place] = /^created by (\S+).*\n(\t.*)/m.exec(stack) ?? [];
+    return {
+      id: Number(id),
+      reason,
+      waited: Math.round(Number(nanos) / 1000),
+      isLeaked: status === 'leaked',
+      frames,
+      own: ownFrames(frames, packages)[0] ?? null,
+      createdBy: framesIn(`${creator}()\n${place}`)[0] ?? null,
+      holders: holds.flatMap((hold) => framesIn(hold).map((frame) => ({ id: parseInt(hold, 10), frame }))),
+    };
+  });
+  return {
+    goroutines: goroutines.filter(({ frames }) => frames.some(({ name }) => !name.startsWith('runtime.'))),
+    hasTimers: !listing.startsWith('timers 0'),
+  };
 }
 
 /**
- * Describes the list of `overlay/runtime/inspect.go`, with one line for all goroutines that wait at the same place. Those
- * that have waited longest come first, but all that wait for a mutex or to send precede the others. `packages` are the
- * program's packages outside the standard library.
+ * Describes where goroutines wait, with one line for all that wait at the same place, and below it the holders of their
+ * lock. Those that have waited longest come first, but all that wait for a mutex or to send precede the others. The
+ * holders are looked up in `all`.
  */
-export function describeGoroutines(listing: string, packages: ReadonlySet<string>): readonly string[] {
-  const groups = new Map<
-    string,
-    { readonly reason: string; readonly frame: Frame; micros: number; size: number }
-  >();
-  for (const [, nanos, reason = '', stack = ''] of listing.matchAll(/^waiting (\d+) (.*)\n((?:.+\n?)*)/gm)) {
-    const frames = framesIn(withOriginalNames(stack));
-    const frame = frames.find(({ name }) => isIn(packages, name)) ?? frames.at(-1);
-    if (frame === undefined) continue;
-    const group = groups.get(`${reason} ${frame.place}`) ?? { reason, frame, micros: 0, size: 0 };
-    groups.set(`${reason} ${frame.place}`, group);
-    group.micros = Math.max(group.micros, Math.round(Number(nanos) / 1000));
+export function describeGoroutines(shown: readonly Goroutine[], all = shown): readonly string[] {
+  const groups = new Map<string, { readonly first: Goroutine; size: number }>();
+  for (const goroutine of shown.toSorted((a, b) => b.waited - a.waited)) {
+    const key = placeOf(goroutine);
+    const group = groups.get(key) ?? { first: goroutine, size: 0 };
+    groups.set(key, group);
     group.size += 1;
   }
-  const rank = (reason: string): number => Number(SUSPICIOUS.test(reason));
+  const rank = ({ reason }: Goroutine): number => Number(SUSPICIOUS.test(reason));
   return [...groups.values()]
-    .sort((a, b) => rank(b.reason) - rank(a.reason) || b.micros - a.micros)
-    .map(({ reason, frame, micros, size }) => {
+    .sort((a, b) => rank(b.first) - rank(a.first))
+    .flatMap(({ first, size }) => {
       const others = size === 1 ? '' : `, and ${count(size - 1)} more`;
-      const name = frame.name.slice(frame.name.lastIndexOf('/') + 1).replaceAll('%2e', '.');
-      return `${name} (${shortPlace(frame.place)}) in ${reason} for ${durationOfMicros(micros)}${others}`;
+      const holders = new Set(first.holders.map((holder) => `  ${describeHolder(first, holder, all)}`));
+      return [`${placeOf(first)}${formatWait(first)}${others}`, ...holders];
     });
 }
 
-/** A function's name begins with the path of its package, in whose last element a dot is escaped. */
-function isIn(packages: ReadonlySet<string>, name: string): boolean {
-  const path = name.slice(0, name.indexOf('.', name.lastIndexOf('/') + 1)).replaceAll('%2e', '.');
-  return path === 'main' || packages.has(path);
+/** Formats goroutines with their whole stacks, in the order of their creation. */
+export function formatGoroutines(goroutines: readonly Goroutine[]): readonly string[] {
+  return goroutines
+    .toSorted((a, b) => a.id - b.id)
+    .flatMap((goroutine) => [
+      `goroutine ${goroutine.id}: ${goroutine.reason}${formatWait(goroutine)}`,
+      ...goroutine.frames.map((frame) => `  ${formatFrame(frame)}`),
+      ...(goroutine.createdBy === null ? [] : [`  created by ${formatFrame(goroutine.createdBy)}`]),
+      ...goroutine.holders.map(({ id, frame }) => `  goroutine ${id} took the lock in ${formatFrame(frame)}`),
+    ]);
+}
+
+function placeOf({ own, frames, reason }: Goroutine): string {
+  const frame = own ?? frames.at(-1);
+  return `${frame === undefined ? 'a goroutine' : shortFrame(frame)} ${reason === 'runnable' ? 'is' : 'in'} ${reason}`;
+}
+
+function formatWait({ waited }: Goroutine): string {
+  return waited === 0 ? '' : ` for ${durationOfMicros(waited)}`;
+}
+
+function describeHolder(
+  waiter: Goroutine,
+  { id, frame }: Goroutine['holders'][number],
+  all: readonly Goroutine[],
+): string {
+  if (id === waiter.id) return `it holds that lock itself, since ${shortFrame(frame)}`;
+  const holder = all.find((each) => each.id === id);
+  const now = holder === undefined ? 'has ended' : `is now at ${placeOf(holder)}`;
+  return `the lock was taken in ${shortFrame(frame)} by a goroutine that ${now}`;
 }

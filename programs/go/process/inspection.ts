@@ -28,3 +28,33 @@ export function pendingTimers(memory: GoMemory, layout: Layout): readonly Server
     return { kind, label: 'a timer', id: `${timer} ${nanos}`, due: Math.ceil(nanos / 1000) };
   });
 }
+
+/** What the runtime prints, as `overlay/runtime/inspect.go` numbers it. */
+const SUBJECTS = ['output', 'goroutines', 'callers'] as const;
+
+/** Separates the lists that the runtime prints for the host from the program's own output. */
+export class Listings {
+  /** The last complete list of goroutines; empty if there has been none. */
+  goroutines = '';
+  private subject: (typeof SUBJECTS)[number] = 'output';
+  private text = '';
+  private readonly onCallers: (stack: string) => void;
+
+  constructor(onCallers: (stack: string) => void) {
+    this.onCallers = onCallers;
+  }
+
+  /** Ends the current list, and sets what is printed from now on. */
+  setSubject(number: number): void {
+    if (this.subject === 'goroutines') this.goroutines = this.text;
+    if (this.subject === 'callers') this.onCallers(this.text);
+    this.subject = SUBJECTS[number] ?? 'output';
+    this.text = '';
+  }
+
+  /** Takes printed bytes. Returns false if they are the program's output. */
+  take(bytes: Buffer): boolean {
+    if (this.subject !== 'output') this.text += bytes.toString();
+    return this.subject !== 'output';
+  }
+}

@@ -53,7 +53,7 @@ describe('the output of a Go program', () => {
 });
 
 describe('a panic', () => {
-  it('has the message and the frames of its own goroutine, without those of the runtime', () => {
+  it('has the message and the frames of its own goroutine', () => {
     const panic = new GoPanic([
       'fatal error: sync: unlock of unlocked mutex',
       '',
@@ -72,8 +72,9 @@ describe('a panic', () => {
 
     expect(String(panic)).toBe('fatal error: sync: unlock of unlocked mutex');
     expect(panic.frames).toEqual([
-      'main.(*store).Apply (example.com/store/store.go:28)',
-      'main.serve (example.com/store/main.go:12)',
+      { name: 'runtime.throw', place: 'runtime/panic.go:1094' },
+      { name: 'main.(*store).Apply', place: 'example.com/store/store.go:28' },
+      { name: 'main.serve', place: 'example.com/store/main.go:12' },
     ]);
   });
 

@@ -1,7 +1,8 @@
 import { StringDecoder } from 'node:string_decoder';
 import { withOriginalNames } from '../compile/linux-overlay.ts';
 import type { Stream } from '../linux/devices.ts';
-import { framesIn } from './goroutines.ts';
+import { framesIn } from './frames.ts';
+import type { Frame } from './frames.ts';
 
 /** The merged JSON objects that a Go program has printed. */
 export type Reported = Record<string, unknown>;
@@ -72,8 +73,8 @@ function objectIn(line: string): Reported | null {
 
 /** A panic or fatal error of a Go program. Its stack is the one that Go has printed. */
 export class GoPanic extends Error {
-  /** The functions of the goroutine that has panicked, innermost first, each with its file and line. */
-  readonly frames: readonly string[];
+  /** The functions of the goroutine that has panicked, innermost first. */
+  readonly frames: readonly Frame[];
 
   /** `lines` are those of {@link GoOutput.crash}. */
   constructor(lines: readonly string[]) {
@@ -82,8 +83,6 @@ export class GoPanic extends Error {
     super(heading.replace(CRASH, ''));
     this.name = text.startsWith('panic') ? 'panic' : 'fatal error';
     this.stack = text;
-    this.frames = framesIn(goroutine)
-      .filter(({ name }) => !/^(?:runtime\.|panic$)/.test(name))
-      .map(({ name, place }) => `${name} (${place})`);
+    this.frames = framesIn(goroutine);
   }
 }

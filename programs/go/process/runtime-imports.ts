@@ -1,5 +1,6 @@
 import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import { MILLISECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { seededBytes } from '../../node/crypto/seeded-bytes.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
@@ -11,8 +12,8 @@ export interface RuntimeOwner {
   exit(code: number): void;
   print(bytes: Buffer): void;
   timerFired(): void;
-  /** Whether the program runs only to list its goroutines, which must not affect its clock. */
-  isInspected(): boolean;
+  /** The time while the program runs only to list its goroutines, which must not affect its clock; otherwise null. */
+  inspectedAt(): Micros | null;
 }
 
 const NANOS_PER_SECOND = 1e9;
@@ -26,10 +27,11 @@ export function runtimeImports(kernel: Kernel, memory: GoMemory, owner: RuntimeO
   let lastTimer = 0;
   let lastNanos = 0;
   // As on a real machine, no two readings are equal. Programs use them as ids, and divide by their difference.
-  const nanos = (): number =>
-    owner.isInspected()
-      ? Math.max(lastNanos, kernel.now * 1000)
-      : (lastNanos = Math.max(lastNanos + 1, kernel.read() * 1000));
+  const nanos = (): number => {
+    const inspectedAt = owner.inspectedAt();
+    if (inspectedAt !== null) return Math.max(lastNanos, inspectedAt * 1000);
+    return (lastNanos = Math.max(lastNanos + 1, kernel.read() * 1000));
+  };
   const withArguments =
     (call: (first: number) => void) =>
     (stackPointer = 0): void =>
@@ -63,7 +65,8 @@ export function runtimeImports(kernel: Kernel, memory: GoMemory, owner: RuntimeO
       timers.delete(memory.int32(at));
     }),
     'runtime.getRandomData': withArguments((at) => {
-      seededBytes(memory.int64(at + 8)).copy(memory.bytes, memory.int64(at));
+      const into = memory.slice(memory.int64(at), memory.int64(at + 8));
+      seededBytes(into.length).copy(into);
     }),
   };
 }

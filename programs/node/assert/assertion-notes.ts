@@ -1,3 +1,5 @@
+import type { ReportedOperation } from '../../../sim/process/reported-operation.ts';
+
 /** A trace note that a program records by calling a function of `lockstep/assert`. */
 export type AssertionNote =
   | {
@@ -31,3 +33,13 @@ const KINDS: ReadonlySet<unknown> = new Set<AssertionNote['kind']>([
   'owns',
   'owns-no-more',
 ]);
+
+const STATUSES = { operation: 'begun', 'operation-ok': 'served', 'operation-failed': 'failed' } as const;
+
+/** The start or the outcome of an operation that a note records; undefined for any other note. */
+export function operationIn(observed: unknown): ReportedOperation | undefined {
+  const note = assertionNote(observed);
+  const isOperation =
+    note?.kind === 'operation' || note?.kind === 'operation-ok' || note?.kind === 'operation-failed';
+  return isOperation ? { id: note.id, status: STATUSES[note.kind] } : undefined;
+}

@@ -99,17 +99,21 @@ function stopStep(exceeded: Resource): boolean {
   const own = frames.filter((frame) =>
     program.sourceLocations?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
-  const lines = formatFrames(program, own);
+  const isGo = program.goroutines !== null;
+  const lines = isGo ? wasmFunctions(frames) : formatFrames(program, own);
   const clues = lines.length === 0 ? [] : [{ label: 'running', lines }];
-  program.termination.failRun(exceeded === 'memory' ? outOfMemory(clues) : endlessLoop(clues));
+  program.termination.failRun(exceeded === 'memory' ? outOfMemory(clues) : endlessLoop(clues, isGo));
   const isCritical = isLeavingStep() || watching[0] === 0 || CRITICAL.test(frames[0]?.getFileName() ?? '');
   if (isCritical || isScriptTimingOut()) return false;
   discardStack();
   return true;
 }
 
-function endlessLoop(clues: readonly Clue[]): RunawayError {
-  return new RunawayError('A program blocks its event loop for ever.', {
+function endlessLoop(clues: readonly Clue[], isGo: boolean): RunawayError {
+  const message = isGo
+    ? 'A goroutine computes for ever, without any operation at which others could run.'
+    : 'A program blocks its event loop for ever.';
+  return new RunawayError(message, {
     cause: ENDLESS_LOOP,
     clues,
     expected: 'every step returns',
@@ -160,6 +164,16 @@ function formatFrames(
           .trim() ?? '',
     )
     .filter((line) => line !== '');
+}
+
+/** Names the innermost functions of a Go program, outside its runtime. WebAssembly has no lines for them. */
+function wasmFunctions(frames: readonly NodeJS.CallSite[]): readonly string[] {
+  return frames
+    .flatMap((frame) =>
+      frame.getFileName()?.startsWith('wasm:') === true ? (frame.getFunctionName() ?? []) : [],
+    )
+    .filter((name) => !/^(?:runtime\.|wasm_)/.test(name))
+    .slice(0, MAX_REPORTED_FRAMES);
 }
 
 /** Terminates the interrupted code, without running its `catch` or `finally` blocks. */

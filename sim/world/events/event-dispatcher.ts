@@ -170,7 +170,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     this.observer.nodeStarted();
     world.hooks.start(machine.index, machine.disk);
     world.conditionsChanged();
-    const outbox = this.outboxOf(machine);
+    const outbox = this.beginStep(machine, null);
     let state: T['State'];
     try {
       const now = machine.clock.read(world.now);
@@ -180,7 +180,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       return true;
     }
     if (machine.program === null) this.executor.completeStep(machine, state, null);
-    else this.beginSettling(machine, state, null);
+    else this.beginSettling(machine, state);
     return true;
   }
 
@@ -229,7 +229,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       world.hooks.request(node, id, body, from, sentAt);
       input = { kind: 'request', id, body };
     }
-    const outbox = this.outboxOf(machine);
+    const outbox = this.beginStep(machine, input);
     let state: T['State'];
     try {
       state = machine.process.step(machine.state, input, machine.clock.read(world.now), outbox);
@@ -239,14 +239,19 @@ export class EventDispatcher<T extends ProcessTypes> {
     }
     // This is inlined on purpose, because it runs for every event.
     if (machine.program === null) this.executor.completeStep(machine, state, input);
-    else this.beginSettling(machine, state, input);
+    else this.beginSettling(machine, state);
     return true;
   }
 
-  private outboxOf(machine: SimulatedNode<T>): RecordingOutbox<T> {
+  /**
+   * Returns the outbox for a step. A program's step is pending from here on, so that it is settled even if a watchdog
+   * discards the stack of its call.
+   */
+  private beginStep(machine: SimulatedNode<T>, input: Input<T> | null): RecordingOutbox<T> {
     const { outbox } = this;
     outbox.timers = machine.process.timers;
     if (machine.program !== null) {
+      this.unsettled = { machine, input };
       outbox.disk = diskConditionOf(machine, this.world.profile.disk.latency);
       outbox.node = machine.index;
       outbox.powerLosses = machine.host.powerLosses;
@@ -257,13 +262,9 @@ export class EventDispatcher<T extends ProcessTypes> {
     return outbox;
   }
 
-  /**
-   * Marks a program's step as pending until its promises have settled, or completes it immediately if there
-   * are none.
-   */
-  private beginSettling(machine: SimulatedNode<T>, state: T['State'], input: Input<T> | null): void {
+  /** Leaves a program's step pending until its promises have settled, or completes it at once if there are none. */
+  private beginSettling(machine: SimulatedNode<T>, state: T['State']): void {
     machine.state = state;
-    this.unsettled = { machine, input };
     if (machine.program?.goesOn(state) === false) this.settle();
   }
 
@@ -273,6 +274,7 @@ export class EventDispatcher<T extends ProcessTypes> {
    * @throws {ImpureProcessError} again, because it is a programming error and not a failure of the node
    */
   private reportError(machine: SimulatedNode<T>, error: unknown): void {
+    this.unsettled = null;
     if (error instanceof ImpureProcessError) throw error;
     this.executor.abandonStep();
     this.observer.nodeCrashed(machine.index, error);

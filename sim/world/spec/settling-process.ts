@@ -3,6 +3,7 @@ import type { HostOutbox } from '../../process/host-outbox.ts';
 import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { PropertyFamily } from '../../property/property.ts';
+import type { ReportedOperation } from '../../process/reported-operation.ts';
 
 /**
  * A process that runs asynchronous code, so that a step continues after its call has returned. The caller of
@@ -63,6 +64,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   runsAfter?(this: void, note: unknown): boolean | undefined;
   /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
   faultIn?(this: void, note: unknown): string | undefined;
+  /** What a note reports of an operation of a client. Returns undefined for other notes. */
+  operationIn?(this: void, note: unknown): ReportedOperation | undefined;
   /** Returns the additional properties for a plan that has requests such as the given ones. */
   requestProperties?(this: void, requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[];
   start(self: NodeIndex, disk: Disk<T>, incarnation: number, now: Micros, out: HostOutbox<T>): T['State'];

@@ -115,7 +115,7 @@ export class EffectListPool<T extends ProcessTypes> {
 /**
  * The outbox that records a process's effects in a list. An invalid effect throws an error into the process.
  *
- * All nodes of a world share one outbox. `World` connects its callbacks once, and `EventDispatcher.outboxOf`
+ * All nodes of a world share one outbox. `World` connects its callbacks once, and `EventDispatcher.beginStep`
  * sets the fields of the stepping node before each step: `timers` for every process, and those from `disk` to
  * `node` only for programs.
  */
@@ -150,7 +150,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
   isDnsDown = (): boolean => false;
   /** Returns the faults that are waiting for a trigger, such as a save or a send, at the given node. */
   armedAt = (_node: NodeIndex): readonly ArmedFault[] => [];
-  private readonly isTraced: boolean;
+  readonly isTraced: boolean;
 
   constructor(list: EffectList<T>, nodes: readonly string[], isTraced = false) {
     this.list = list;

@@ -1,5 +1,6 @@
 import { onDisk } from '../call.ts';
 import type { Calls, Result } from '../call.ts';
+import { takesAssertions } from '../devices.ts';
 import { ERRNO, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
@@ -62,6 +63,8 @@ export function fileCalls(process: LinuxProcess): Calls {
       return file.position;
     },
     ftruncate(descriptor, size) {
+      // The SDK takes its device for a file, and empties it first.
+      if (takesAssertions(descriptors.get(descriptor))) return 0;
       const file = fileOf(descriptor, ERRNO.EINVAL);
       return onDisk('change', () => file.resize(size));
     },

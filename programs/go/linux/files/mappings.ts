@@ -152,7 +152,7 @@ export class Mappings {
     // The hole at the end of a file is zero in the window already.
     const [first, last] = [Math.max(from, offset), Math.min(to, node.data.length, offset + window.size)];
     if (first >= last) return;
-    bytesAt(node, first, last).copy(this.memory.bytes, window.start + first - offset);
+    bytesAt(node, first, last).copy(this.memory.slice(window.start + first - offset, last - first));
     window.used = Math.max(window.used, last - offset);
   }
 

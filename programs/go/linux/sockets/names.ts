@@ -11,7 +11,7 @@ export function nameImports({
   running: { kernel },
 }: LinuxProcess): Readonly<Record<string, (...values: number[]) => number | void>> {
   const store = (address: string, into: number): void =>
-    memory.bytes.set(address.split('.').map(Number), into >>> 0);
+    memory.slice(into >>> 0, 4).set(address.split('.').map(Number));
   return {
     ownAddress: (into) => store(publicAddressOf(kernel.self), into),
     lookup(pointer, size, into) {

@@ -4,6 +4,7 @@ import type { ConnectionUser, FailureCode } from '../../../os/tcp/transport.ts';
 import { systemFailure } from '../../../os/tcp/failures.ts';
 import type { Kernel } from '../../../runtime/kernel.ts';
 import { ByteQueue } from '../byte-queue.ts';
+import type { Readiness } from '../description.ts';
 import { ERRNO } from '../errno.ts';
 import type { Address, Family } from './address.ts';
 import type { BoundPorts, Ends } from './bound-ports.ts';
@@ -124,6 +125,12 @@ export class TcpSocket extends ConnectionSocket implements ConnectionUser {
     return 0;
   }
 
+  /** Go watches a socket only after `connect`, which may have ended by then. As in epoll, that event is not lost. */
+  override watch(descriptor: number, listener: (readiness: Readiness) => void): void {
+    super.watch(descriptor, listener);
+    if (this.hasEndedConnect) listener('write');
+  }
+
   override applyOptions(): void {
     const { SO_KEEPALIVE, TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT, TCP_USER_TIMEOUT } = this.options;
     const settings = {
@@ -178,6 +185,10 @@ export class TcpSocket extends ConnectionSocket implements ConnectionUser {
     if (this.unread.length > 0 || this.linger === 0) this.connection?.reset();
     else this.connection?.close();
     this.connection = null;
+  }
+
+  private get hasEndedConnect(): boolean {
+    return this.state === 'closed' || (this.state === 'connected' && this.connection?.side === 'client');
   }
 
   private attach(connection: Connection): void {

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"syscall"
 	"time"
+	"unsafe"
 )
 
 func linux() {
@@ -56,4 +57,12 @@ func echoLines() {
 	for _, line := range os.Args[2:] {
 		fmt.Println(line)
 	}
+}
+
+// existsByNameIn passes the name of a file to Linux at the address of a zeroed buffer.
+func existsByNameIn(buffer []byte, name string) bool {
+	copy(buffer, name)
+	here := -100
+	_, _, errno := syscall.Syscall(syscall.SYS_FACCESSAT, uintptr(here), uintptr(unsafe.Pointer(&buffer[0])), 0)
+	return errno == 0
 }

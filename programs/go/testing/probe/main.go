@@ -26,6 +26,8 @@ func main() {
 		"echo": echo, "count": count, "panic": crash, "exit": exit, "fill": fill, "memory": memory,
 		"linux": linux, "unsimulated": unsimulated, "deadlock": deadlock, "print": echoLines,
 		"http2": serveHTTP2, "postgres": askForTLS, "once": startOnce, "recurse": func() { recurse(1_000_000) },
+		"interleave": interleave, "spin": spin, "read-twice": readTwice, "give-up": giveUp, "loop": loop,
+		"high-memory": highMemory,
 	}[os.Args[1]]()
 	time.Sleep(time.Hour)
 }

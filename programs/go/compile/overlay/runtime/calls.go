@@ -4,7 +4,10 @@
 
 package runtime
 
-import "unsafe"
+import (
+	"internal/runtime/sys"
+	"unsafe"
+)
 
 // hostSystemCall starts a call. A frame holds its number and six arguments, and the host replaces the number with
 // the result or a negated errno. If the call has not ended, the host returns true, and later sends callEvent.
@@ -21,6 +24,10 @@ func hostSystemCall(frame, goroutine unsafe.Pointer) bool
 func systemCall(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2, errno uintptr) {
 	frame := [...]uintptr{number, a1, a2, a3, a4, a5, a6}
 	gp := getg()
+	if hostWantsCallers(number) {
+		pc, sp := sys.GetCallerPC(), sys.GetCallerSP()
+		systemstack(func() { reportCallers(pc, sp, gp) })
+	}
 	if hostSystemCall(unsafe.Pointer(&frame), unsafe.Pointer(gp)) {
 		// This flag is what keeps the collector from shrinking the stack of a parked goroutine.
 		gp.parkingOnChan.Store(true)

@@ -9,7 +9,7 @@ import "unsafe"
 const (
 	noEvent = iota
 	timerEvent
-	callEvent     // the subject is the goroutine whose system call has ended
+	callEvent     // the subject is the goroutine whose system call or pause has ended
 	readableEvent // the subject is the pollDesc of a descriptor
 	writableEvent
 	signalEvent // the subject is the number of the signal

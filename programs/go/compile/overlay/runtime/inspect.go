@@ -1,6 +1,6 @@
 //go:build js
 
-// This file lets the host see what a program waits for. Its other half is process/inspection.ts.
+// This file lets the host see what a program does and waits for. Its other half is process/inspection.ts.
 
 package runtime
 
@@ -22,10 +22,32 @@ func hostTimerSet(nanoseconds float64)
 //go:wasmimport process isInspecting
 func hostIsInspecting() bool
 
-// hostListing is called with true before the list of goroutines is printed, and with false after it.
+// hostListing says what the runtime prints from now on: one of the constants below.
 //
 //go:wasmimport process listing
-func hostListing(isBeginning bool)
+func hostListing(subject int32)
+
+const (
+	printsOutput = iota
+	printsGoroutines
+	printsCallers
+)
+
+// hostWantsCallers reports whether the trace needs the stack of a system call.
+//
+//go:wasmimport process wantsCallers
+func hostWantsCallers(number uintptr) bool
+
+// hostCallers takes the program counters of that stack. It returns true if it has yet to learn their names.
+//
+//go:wasmimport process callers
+//go:noescape
+func hostCallers(counters unsafe.Pointer, count int32) bool
+
+// hostLeakGrace returns the nanoseconds that goroutines get to end before leaks are listed, or 0 for no such list.
+//
+//go:wasmimport process leakGrace
+func hostLeakGrace() float64
 
 func init() {
 	var t timer
@@ -34,17 +56,68 @@ func init() {
 	resumedAt = nanotime()
 }
 
-// listGoroutines prints each waiting goroutine, and the nanoseconds for which it has waited. It must run on the
-// system stack. It allocates nothing and draws no random number, so the program can continue as if it had not run.
+// beginInspection and endInspection enclose code on the system stack, after which the program continues as if it had
+// not run. That code must not allocate. The cache of program counters is bypassed, because it draws random numbers.
+func beginInspection() { getg().m.pcvalueCache.inUse++ }
+func endInspection()   { getg().m.pcvalueCache.inUse--; hostListing(printsOutput) }
+
+// listGoroutines prints the number of pending timers, and each goroutine that does not run.
 func listGoroutines() {
-	hostListing(true)
+	beginInspection()
+	hostListing(printsGoroutines)
+	print("timers ", pendingTimers(), "\n")
 	now := nanotime()
 	forEachGRace(func(gp *g) {
-		if readgstatus(gp)&^_Gscan != _Gwaiting || isSystemGoroutine(gp, false) || gp.waitreason == waitReasonZero {
+		status := readgstatus(gp) &^ _Gscan
+		switch {
+		case isSystemGoroutine(gp, false):
+			return
+		case status == _Grunnable:
+			print("\ngoroutine ", gp.goid, " alive 0 runnable\n")
+		case status == _Gwaiting && gp.waitreason != waitReasonZero:
+			print("\ngoroutine ", gp.goid, " alive ", now-gp.waitsince, " ", gp.waitreason.String(), "\n")
+		case status == _Gleaked:
+			print("\ngoroutine ", gp.goid, " leaked ", now-gp.waitsince, " ", gp.waitreason.String(), "\n")
+		default:
 			return
 		}
-		print("\nwaiting ", now-gp.waitsince, " ", gp.waitreason.String(), "\n")
 		traceback(^uintptr(0), ^uintptr(0), 0, gp)
+		if status != _Grunnable {
+			printHolders(gp)
+		}
 	})
-	hostListing(false)
+	endInspection()
+}
+
+func pendingTimers() (count int) {
+	for _, each := range allp[0].timers.heap {
+		if t := each.timer; t.state&timerZombie == 0 && t.when > 0 && t != scavenger.timer {
+			count++
+		}
+	}
+	return count
+}
+
+// listLeaks is called before a successful exit. Go's collector marks the goroutines that nothing can wake.
+func listLeaks() {
+	if grace := hostLeakGrace(); grace > 0 {
+		timeSleep(int64(grace))
+		goroutineLeakGC()
+		systemstack(listGoroutines)
+	}
+}
+
+var callerCounters [48]uintptr
+
+// reportCallers gives the host the stack of the running goroutine.
+func reportCallers(pc, sp uintptr, gp *g) {
+	beginInspection()
+	var u unwinder
+	u.initAt(pc, sp, 0, gp, unwindSilentErrors)
+	count := tracebackPCs(&u, 0, callerCounters[:])
+	if hostCallers(unsafe.Pointer(&callerCounters), int32(count)) {
+		hostListing(printsCallers)
+		traceback(pc, sp, 0, gp)
+	}
+	endInspection()
 }

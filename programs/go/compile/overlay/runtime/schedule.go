@@ -1,13 +1,122 @@
 //go:build js
 
+// This file switches goroutines, in place of the preemption that WebAssembly lacks. The host decides how: its half is
+// process/scheduler.ts. The runtime's random numbers come from the seed.
+
 package runtime
 
-// runqget takes a random runnable goroutine, where Go would take the oldest. The runtime's random numbers
-// come from the seed.
+import "unsafe"
+
+const never = 1 << 62
+
+// steering is shared with the host, which relies on the order of its fields.
+var steering = struct {
+	untilDecision int64 // the points that remain until hostDecide is called
+	switchPeriod  int64 // the mean number of points between two switches, or 0 to switch by priorities
+	demotes       int64 // 1 if the last decision has given its goroutine the lowest priority
+	lastGoroutine uint64
+	untilSwitch   int64
+}{untilDecision: never, switchPeriod: never, untilSwitch: never}
+
+// lowestPriority is below that of every other goroutine. Drawn priorities are positive.
+var lowestPriority int32
+
+// hostDecide fills in steering. If it returns true, the goroutine must pause until the host sends callEvent.
+//
+//go:wasmimport process decide
+//go:noescape
+func hostDecide(steering, goroutine unsafe.Pointer) bool
+
+func init() { steering.untilDecision, steering.untilSwitch = 0, 0 }
+
+// schedulingPoint is called at each operation with which goroutines synchronize.
+//
+//go:linkname schedulingPoint
+func schedulingPoint() {
+	steering.untilDecision--
+	steering.untilSwitch--
+	if steering.untilDecision <= 0 || steering.untilSwitch <= 0 {
+		actAtPoint()
+	}
+}
+
+// pointOfGosched counts as many points, because a switch takes that much longer than an atomic operation.
+func pointOfGosched() {
+	steering.untilDecision -= 31
+	schedulingPoint()
+}
+
+//go:yeswritebarrierrec
+func actAtPoint() {
+	gp := getg()
+	mp := gp.m
+	if gp != mp.curg || !canPreemptM(mp) || panicking.Load() != 0 {
+		return
+	}
+	if steering.untilDecision <= 0 {
+		pauses := hostDecide(unsafe.Pointer(&steering), unsafe.Pointer(gp))
+		if steering.demotes != 0 {
+			lowestPriority--
+			gp.priority, steering.untilSwitch = lowestPriority, 0
+		}
+		if pauses {
+			gopark(nil, nil, waitReasonPreempted, traceBlockPreempted, 1)
+			return
+		}
+	}
+	if steering.untilSwitch > 0 {
+		return
+	}
+	pp := mp.p.ptr()
+	switches := pp.runqhead != pp.runqtail
+	if usesPriorities() {
+		steering.untilSwitch = never
+		switches = switches && priorityOf(pp.runq[mostUrgent(pp)].ptr()) > priorityOf(gp)
+	} else {
+		steering.untilSwitch = 1 + int64(cheaprandn(uint32(2*steering.switchPeriod-1)))
+	}
+	if switches {
+		mcall(goyield_m)
+	}
+}
+
+func usesPriorities() bool { return steering.switchPeriod == 0 }
+
+// becameRunnable makes the next point compare the priorities again.
+func becameRunnable() {
+	if usesPriorities() {
+		steering.untilSwitch = 0
+	}
+}
+
+// priorityOf draws a goroutine's priority at its first use.
+func priorityOf(gp *g) int32 {
+	if gp.priority == 0 {
+		gp.priority = 1 + int32(cheaprandn(1<<30))
+	}
+	return gp.priority
+}
+
+// mostUrgent returns the position of the goroutine with the highest priority in a queue that is not empty.
+func mostUrgent(pp *p) uint32 {
+	size := uint32(len(pp.runq))
+	best := pp.runqhead % size
+	for at := pp.runqhead + 1; at != pp.runqtail; at++ {
+		if priorityOf(pp.runq[at%size].ptr()) > priorityOf(pp.runq[best].ptr()) {
+			best = at % size
+		}
+	}
+	return best
+}
+
+// runqget takes a random runnable goroutine or the most urgent one, where Go would take the oldest.
 func runqget(pp *p) (gp *g, inheritTime bool) {
 	if count := pp.runqtail - pp.runqhead; count > 1 {
 		size := uint32(len(pp.runq))
 		first, chosen := pp.runqhead%size, (pp.runqhead+cheaprandn(count))%size
+		if usesPriorities() {
+			chosen = mostUrgent(pp)
+		}
 		pp.runq[first], pp.runq[chosen] = pp.runq[chosen], pp.runq[first]
 	}
 	return runqgetInOrder(pp)

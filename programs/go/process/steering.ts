@@ -1,0 +1,75 @@
+import { streams } from '../../../sim/index.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { GoMemory } from '../linux/memory.ts';
+import { Scheduler } from './scheduler.ts';
+import type { Strategy } from './scheduler.ts';
+
+/** The offsets of the fields of `steering` in `overlay/runtime/schedule.go`. */
+const FIELDS = {
+  untilDecision: 0,
+  switchPeriod: 8,
+  demotes: 16,
+  lastGoroutine: 24,
+  untilSwitch: 32,
+} as const;
+
+/** Connects Go's runtime to the {@link Scheduler} of its process. */
+export class Steering {
+  private readonly kernel: Kernel;
+  private readonly memory: GoMemory;
+  private readonly scheduler: Scheduler;
+  /** The address of `steering`; null until Go has asked for a decision. */
+  private address: number | null = null;
+  /** The points that the last decision has allowed. */
+  private granted = 0;
+  /** The number of goroutines that pause. */
+  private paused = 0;
+
+  constructor(kernel: Kernel, memory: GoMemory) {
+    this.kernel = kernel;
+    this.memory = memory;
+    this.scheduler = new Scheduler(streams(kernel.incarnation).stream('goroutines'));
+  }
+
+  get strategy(): Strategy {
+    return this.scheduler.strategy;
+  }
+
+  /** The id of the newest goroutine. */
+  get lastGoroutine(): number {
+    return this.address === null ? 0 : this.memory.int64(this.address + FIELDS.lastGoroutine);
+  }
+
+  /** Makes the decision that Go asks for. Returns whether its goroutine pauses, in which case `wake` is called later. */
+  decide(address: number, wake: () => void): boolean {
+    const { memory } = this;
+    this.address = address;
+    const passed = this.granted - memory.int64(address + FIELDS.untilDecision);
+    const { points, switchPeriod, demotes, pause } = this.scheduler.decide(passed);
+    this.granted = points;
+    memory.setInt64(address + FIELDS.untilDecision, points);
+    memory.setInt64(address + FIELDS.switchPeriod, switchPeriod);
+    memory.setInt64(address + FIELDS.demotes, Number(demotes));
+    if (pause === 0) return false;
+    this.paused += 1;
+    this.kernel.after(pause, () => {
+      wake();
+      this.paused -= 1;
+    });
+    return true;
+  }
+
+  /** Called before Go is resumed. */
+  beforeResume(): void {
+    if (this.paused === 0) this.scheduler.wasIdle();
+  }
+
+  /** See {@link Scheduler.restart}. It takes effect at the next point. */
+  restart(): void {
+    this.scheduler.restart();
+    if (this.address === null) return;
+    this.granted = 0;
+    for (const field of [FIELDS.untilDecision, FIELDS.untilSwitch])
+      this.memory.setInt64(this.address + field, 0);
+  }
+}
