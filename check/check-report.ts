@@ -70,6 +70,8 @@ export interface CheckReport {
   readonly requiresComplete: boolean;
   /** For a check in place: what has happened to the user's own data, or may have. */
   readonly warnings?: readonly string[];
+  /** Whether an original database has changed, or could not be compared. Something may then have bypassed the check. */
+  readonly mayHaveChangedOriginal?: boolean;
   /** Sentences about further limits of this check. */
   readonly notes: readonly string[];
   readonly experiments: number;
@@ -85,15 +87,11 @@ export interface CheckReport {
 }
 
 /** Whether every route that changes data was checked, every planned combination has run, and every finding is proven. */
-export function isComplete({
-  unchecked,
-  partlyChecked,
-  unproven,
-  isInterrupted,
-  cutShort,
-}: CheckReport): boolean {
+export function isComplete(report: CheckReport): boolean {
+  const { unchecked, partlyChecked, unproven, isInterrupted, cutShort } = report;
   return (
     !isInterrupted &&
+    report.mayHaveChangedOriginal !== true &&
     cutShort === undefined &&
     unchecked.length + partlyChecked.length + unproven.length === 0
   );

@@ -96,6 +96,7 @@ async function runPasses(
     requests: passes.maxRequests,
     acceptFile,
     cutShort: isStopped() ? undefined : passes.whyCutShort,
+    mayHaveChangedOriginal: passes.mayHaveChangedOriginal,
     ...findingsOf(explorer, request),
     ...explorer.results.report(budget.whyLeft),
     backgroundTables: [...explorer.backgroundTables],

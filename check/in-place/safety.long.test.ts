@@ -91,7 +91,7 @@ it('refuses a program that uses a URL which cannot be redirected', async () => {
   expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`)).toMatch(/the URL in OTHER[^]*--disposable/);
 });
 
-it('begins its report with a warning if a program has changed the original', async () => {
+it('is incomplete, and begins its report with a warning, if a program has changed the original', async () => {
   const line = `${servers.variables} ${UNKNOWN_CLIENT} node test.cjs; ./client $(cat url) -c 'update items set stock = 8'`;
   const { stdout } = await lockstep(
     shopProject(VISIT, { url: servers.url('shop') }),
@@ -101,7 +101,7 @@ it('begins its report with a warning if a program has changed the original', asy
     line,
   );
   expect(stdout).toMatch(
-    /^WARNING {2}the original PostgreSQL database shop has changed during the check \(items\)[^]*^PASSED/m,
+    /^WARNING {2}the original PostgreSQL database shop has changed during the check \(items\)[^]*^INCOMPLETE/m,
   );
 });
 
@@ -211,7 +211,8 @@ it('refuses what it cannot copy or redirect, with the cause', async () => {
 it('leaves the original unchanged when it is killed, and removes only its own leftovers in the next run', async () => {
   const foreign = 'lockstep_copy_00000000_1_00000000_1';
   servers.sql(`create database ${foreign}`, 'postgres');
-  servers.redis('-n', '14', 'SET', 'lockstep:copy', foreign);
+  servers.redis('-n', '14', 'HSET', 'lockstep:copies', '13', JSON.stringify({ name: foreign, seenAt: 0 }));
+  servers.redis('-n', '13', 'SET', 'key', 'of another machine');
   const before = servers.dump();
   const directory = shopProject(`${REDIS} await cache.set('key', 1);
     let visits = 0;

@@ -46,6 +46,8 @@ export class TestPasses {
   readonly logFile: string;
   readonly warnings = new Set<string>();
   readonly notes = new Set<string>();
+  /** Whether an original database has changed during a pass, or could not be compared. */
+  mayHaveChangedOriginal = false;
   /** It is false once a pass has timed out, been refused, or failed much earlier than the first. */
   isRepeatable = true;
   private readonly options: PassOptions;
@@ -128,6 +130,7 @@ export class TestPasses {
     const pass = { ...end, output: stripVTControlCharacters(end.output), requests: listener.requests };
     passes.push(pass);
     if (pass.hasTimedOut) this.isRepeatable = false;
+    this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     for (const warning of run.warnings) this.warnings.add(warning);
     for (const note of end.notes) this.notes.add(note);
     writeFileWhole(resolve(host.directory, logFile), pass.output);

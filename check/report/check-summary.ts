@@ -68,6 +68,9 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
     ...(probes.left === 0
       ? []
       : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
+    ...(report.mayHaveChangedOriginal === true
+      ? ['whatever has reached an original database (see the warning)']
+      : []),
     ...report.notes,
   ];
 }

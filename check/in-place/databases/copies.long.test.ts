@@ -76,7 +76,7 @@ describe('a copy in Redis', () => {
     });
   }
 
-  it('hides its marker', async () => {
+  it('has no key of its own', async () => {
     const end = await withRedis(async (redis) => {
       const replies = await redis
         .multi()

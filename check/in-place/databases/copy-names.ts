@@ -7,9 +7,9 @@ export const COPY_PREFIX = 'lockstep_copy_';
 
 /**
  * Matches the name of a copy, which consists of a machine id, a process id, a run id and a counter. The name is the
- * marker, so no copy ever exists unmarked.
+ * marker, so no copy ever exists unmarked. The name of an account ends after the process id, to fit MySQL's limit.
  */
-const MARKED = /^lockstep_copy_([\da-f]{8})_(\d+)_[\da-f]{8}_\d+$/;
+const MARKED = /lockstep_copy_([\da-f]{8})_(\d+)(?:_[\da-f]{8}_\d+)?/g;
 const PID_NAMESPACE = '/proc/self/ns/pid';
 
 /**
@@ -22,14 +22,16 @@ function machineId(): string {
 
 /** Replaces the name of each copy in a text, such as an error of a server. */
 export function replaceCopyNames(text: string, originalOf: (name: string) => string): string {
-  return text.replace(/lockstep_copy_[\da-f]{8}_\d+_[\da-f]{8}_\d+/g, (name) => originalOf(name));
+  return text.replace(MARKED, (name) => originalOf(name));
 }
 
 /** Names the copies of one run, and recognises those that earlier runs have left behind. */
 export class CopyNames {
   private readonly machine = machineId();
+  /** The name of the account that this run may create on a server. */
+  readonly account = `${COPY_PREFIX}${this.machine}_${process.pid}`;
   /** The prefix of the names of this run's copies. */
-  readonly prefix = `${COPY_PREFIX}${this.machine}_${process.pid}_${randomBytes(4).toString('hex')}_`;
+  readonly prefix = `${this.account}_${randomBytes(4).toString('hex')}_`;
   private count = 0;
 
   next(): string {
@@ -38,13 +40,13 @@ export class CopyNames {
   }
 
   isOwn(name: string): boolean {
-    return name.startsWith(this.prefix);
+    return name === this.account || name.startsWith(this.prefix);
   }
 
   /** Whether a name is that of a copy whose process has ended. It is always false for copies from another machine. */
   isLeftOver(name: string): boolean {
-    const [, machine, pid] = MARKED.exec(name) ?? [];
-    if (machine !== this.machine) return false;
+    const [[whole, machine, pid] = []] = name.matchAll(MARKED);
+    if (whole !== name || machine !== this.machine) return false;
     try {
       process.kill(Number(pid), 0);
       return false;

@@ -24,6 +24,7 @@ it.each([
   await Promise.all([guard.watch('shop', read), guard.watch('shop', read)]);
   expect(read).toHaveBeenCalledOnce();
   expect(await guard.finish()).toEqual(warning === null ? [] : [expect.stringContaining(warning)]);
+  expect(guard.areOriginalsIntact).toBe(warning === null);
 });
 
 it('names each command for the whole server once', async () => {

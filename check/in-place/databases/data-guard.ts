@@ -7,11 +7,16 @@ const MAX_NAMED_PARTS = 4;
 
 /** Keeps account of what a run does to the user's own data, and warns of whatever outlasts the run. */
 export class DataGuard {
+  /** The originals that are watched. One leaves this set only when its checksums have been compared, and are equal. */
+  private readonly unverified = new Set<string>();
   /** The work for the end of the run, with what a warning says if it fails. */
   private readonly finalTasks: { readonly failure: string; run(): Promise<void> }[] = [];
   private readonly warnings = new Set<string>();
   private readonly serverWide = new Set<string>();
-  private readonly watched = new Set<string>();
+  /** After `finish`: whether every original is known to be unchanged. */
+  get areOriginalsIntact(): boolean {
+    return this.unverified.size === 0;
+  }
 
   warn(text: string): void {
     this.warnings.add(text);
@@ -24,8 +29,8 @@ export class DataGuard {
 
   /** Takes the checksums of an original, unless that has been done, and compares them at the end. */
   async watch(database: string, read: () => Promise<Checksums>): Promise<void> {
-    if (this.watched.has(database)) return;
-    this.watched.add(database);
+    if (this.unverified.has(database)) return;
+    this.unverified.add(database);
     await this.atEnd(`it is unknown whether the original ${database} has changed`, async () => {
       const before = await read();
       return async () => {
@@ -36,7 +41,7 @@ export class DataGuard {
         const parts = [...new Set([...before.keys(), ...after.keys()])].filter(
           (part) => before.get(part) !== after.get(part),
         );
-        if (parts.length === 0) return;
+        if (parts.length === 0) return void this.unverified.delete(database);
         const more = parts.length > MAX_NAMED_PARTS ? ` and ${parts.length - MAX_NAMED_PARTS} more` : '';
         this.warn(
           `the original ${database} has changed during the check (${parts.sort().slice(0, MAX_NAMED_PARTS).join(', ')}${more}): see docs/check-data.md`,

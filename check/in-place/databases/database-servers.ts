@@ -61,6 +61,11 @@ export class DatabaseServers {
     return server;
   }
 
+  /** After `finish`: whether every original that has a copy is known to be unchanged. */
+  get areOriginalsIntact(): boolean {
+    return [...this.servers.values()].every(({ guard }) => guard.areOriginalsIntact);
+  }
+
   /** Compares the originals with their checksums or restores them, and removes the copies. Returns the warnings for the report. */
   async finish(): Promise<readonly string[]> {
     const warnings = [...this.servers.values()].map(async ({ server, guard }) => {

@@ -36,6 +36,8 @@ function fuzz(examples: readonly string[], rewrite: (sql: string) => Promise<str
 describe('the statements of PostgreSQL', () => {
   const context = {
     prefix: 'copy_',
+    database: "ann's_test",
+    guardsOnName: () => passedOn('a guard'),
     forChange: copyOf,
     forLookup: async (name: string) => (name === 'shop' ? copyOf(name) : name),
     hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app' || role === null),
@@ -103,6 +105,17 @@ describe('the statements of PostgreSQL', () => {
   );
   it.each(refused)('refuse %s', (sql) => expect(rewrite(sql)).rejects.toThrow(Refusal));
   it('may be malformed', () => fuzz([...rewritten, ...refused], rewrite));
+  it.each(["like '%test'", "not ilike 'shop'", "similar to '%_test'", "!~* 'test$'"])(
+    'match the name of the original with %s',
+    async (test) =>
+      expect(await rewrite(`select current_database() ${test}`)).toBe(`select ('ann''s_test'::name) ${test}`),
+  );
+  it('are noted if they may raise an error because of the name of the copy', async () => {
+    passed.length = 0;
+    await rewrite("do $$ begin assert current_database() ~ 'test'; end $$");
+    await rewrite("do $$ begin assert right(current_database(), 4) = 'test'; end $$");
+    expect(passed).toEqual(['a guard']);
+  });
   it('are named if they affect the whole server', async () => {
     passed.length = 0;
     await rewrite(
@@ -120,6 +133,9 @@ describe('the statements of MariaDB', () => {
     copyOf: async (name: string) => (/^(?:mysql|information_schema)$/.test(name) ? name : copyOf(name)),
     exists: (name: string) => name === 'shop',
     contains: (_: string, object: string) => object === 'items',
+    hasPrivileges: (user: string) => user === 'clerk',
+    restrictedAccount: null,
+    runUnrestricted: () => Promise.resolve(true),
     passedOn,
     refuse(what: string) {
       throw beyondCopy(what);
@@ -149,7 +165,8 @@ describe('the statements of MariaDB', () => {
     "select 1 from mysql.db where db = '§shop' or db = 'other' or dbs = 'shop' or mydb = 'shop'",
     "execute immediate 'delete from §shop.items where id = ?' using 1",
     'prepare s from "select 1"; set @a = \'shop\'',
-    "set @a = (select 1 from mysql.db where db = '§shop'); prepare s from @a",
+    "set @a = (select 1 from mysql.db where db = '§shop')",
+    'drop user guest@clerk; create user if not exists clerk; revoke all on §shop.* from clerk',
     'create table t as select mysql.user.host from mysql.user',
     'use mysql; show create database mysql; select * from user; create table §shop.t (n int)',
     'use §mysql_test; drop table t; use §my_sys; drop table t',
@@ -161,7 +178,6 @@ describe('the statements of MariaDB', () => {
     'grant all on §other.* to app',
     "select 1 from information_schema.tables, tenants t where `TABLE_SCHEMA` = '§shop' and t.schema_name = 'shop'",
     "prepare s from 'truncate §shop.items'",
-    "set @s = concat('truncate ', 'items'); prepare s from @s",
     'use mysql; create database §a; create user app; flush privileges; use §a; create table t (n int)',
   ];
   const refused = [
@@ -177,6 +193,11 @@ describe('the statements of MariaDB', () => {
     "do 1; execute immediate concat('truncate ', 'shop.items')",
     "execute immediate 'truncate ' 'shop.items'",
     "set @s = 'truncate shop.items'; prepare s from @s",
+    "set @s = concat('truncate sh', 'op.items'); prepare s from @s",
+    "drop user if exists guest, 'clerk'@'%'",
+    'rename user clerk to guest',
+    'create or replace user `clerk`@localhost',
+    'revoke select on *.* from clerk',
     'revoke all privileges, grant option from app',
     'grant all on `sho%`.* to app',
     'create table t (n int) engine = federated',
@@ -186,6 +207,35 @@ describe('the statements of MariaDB', () => {
   it.each(rewritten)('%s', async (sql) => expect(marked(await rewrite(unmarked(sql)))).toBe(sql));
   it.each(refused)('refuse %s', (sql) => expect(rewrite(sql)).rejects.toThrow(Refusal));
   it('may be malformed', () => fuzz([...rewritten, ...refused], rewrite));
+
+  it.each([
+    [
+      'create definer = root@localhost procedure p() prepare s from @s',
+      'create definer = restricted procedure p() prepare s from @s',
+    ],
+    [
+      'create definer=`a`@`%` procedure p() begin do 1; execute immediate @s; end',
+      'create definer=restricted procedure p() begin do 1; execute immediate @s; end',
+    ],
+    [
+      'create definer = current_user() procedure p() prepare s from @s',
+      'create definer = restricted procedure p() prepare s from @s',
+    ],
+    [
+      'create definer = root@localhost procedure p() do 1',
+      'create definer = root@localhost procedure p() do 1',
+    ],
+    ['grant all on *.* to guest', 'do 0'],
+  ])('run with a restricted account: %s', async (sql, expected) => {
+    const restricted = new MariadbRewriter({ ...context, restrictedAccount: 'restricted' });
+    expect((await restricted.rewrite(sql, MARIADB)).sql).toBe(expected);
+  });
+
+  it('are refused if computed SQL would run with the privileges of any caller', async () => {
+    const restricted = new MariadbRewriter({ ...context, restrictedAccount: 'restricted' });
+    const sql = 'create procedure p() sql security invoker begin do 1; execute immediate @s; end';
+    await expect(restricted.rewrite(sql, MARIADB)).rejects.toThrow('dynamic SQL');
+  });
 
   it('are named if they affect the whole server', async () => {
     passed.length = 0;
@@ -243,7 +293,7 @@ describe('the commands of Redis', () => {
     parseValue(
       await rewriteCommand(encodeCommand(args), {
         select: (index) => Promise.resolve(15 - index),
-        all: () => [15, 14],
+        flushAll: () => [15, 14],
         passedOn,
       }),
       0,

@@ -1,10 +1,13 @@
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { MARIADB } from '../../../../experiments/sql/tokens.ts';
+import type { Address } from '../../messages/messages.ts';
 import { CopyRefusal, CopyTable, Refusal, beyondCopy } from '../database-server.ts';
 import type { Client, CopyOwner, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';
 import { TaskQueue } from '../peer.ts';
+import { dropAccounts, privilegedUsers, restrictAccount } from './mariadb-accounts.ts';
+import type { RestrictedAccount } from './mariadb-accounts.ts';
 import { MariadbCopy, copyDatabase, createViews } from './mariadb-copy.ts';
 import type { View } from './mariadb-copy.ts';
 import { checksumsOf, expectSmall, listGrants, listObjects, objectsOf } from './mariadb-inventory.ts';
@@ -35,6 +38,10 @@ interface Reserved {
 export class MariadbDatabases {
   readonly copies = new CopyTable<MariadbCopy>();
   readonly queue = new TaskQueue();
+  /** The account that replaces that of Lockstep's session in the tests' logins, if the server has allowed one. */
+  restricted: RestrictedAccount | null = null;
+  /** The users that had privileges before the tests. */
+  private privileged: ReadonlySet<string> = new Set();
   private readonly session: MariadbSession;
   private readonly context: ServerContext;
   /** The tables and routines of each original, in lower case. */
@@ -48,9 +55,13 @@ export class MariadbDatabases {
     this.context = context;
   }
 
-  /** Removes the copies that killed runs have left behind, and learns the names of the originals. */
-  async survey(): Promise<void> {
-    await this.dropCopies((name) => this.context.names.isLeftOver(name));
+  /** Removes what killed runs have left behind, learns the names of the originals, and restricts the tests' account. */
+  async survey(address: Address): Promise<void> {
+    const { names, isDisposable } = this.context;
+    await this.dropCopies((name) => names.isLeftOver(name));
+    this.privileged = await privilegedUsers(this.session);
+    this.restricted = isDisposable ? null : await restrictAccount(this.session, names, address);
+    if (this.restricted !== null) this.originalNames.set(this.restricted.user, this.restricted.originalUser);
     for (const [database = '', object = ''] of await this.session.texts(OBJECTS))
       if (!SYSTEM_DATABASE.test(database))
         this.originals.set(
@@ -65,10 +76,16 @@ export class MariadbDatabases {
   }
 
   /** The context in which a client's statements are rewritten. */
-  contextOf(client: Client): MariadbContext {
+  contextOf(client: Client, restricted: RestrictedAccount | null): MariadbContext {
     const { guard, isDisposable } = this.context;
     return {
       ...this.knownTo(client.owner),
+      restrictedAccount: restricted?.quoted ?? null,
+      runUnrestricted: (sql) =>
+        this.session.query(sql).then(
+          () => true,
+          () => false,
+        ),
       copyOf: (name) => this.use(client, name),
       passedOn: (command) => guard.passedOn(command),
       refuse(what) {
@@ -77,7 +94,7 @@ export class MariadbDatabases {
     };
   }
 
-  /** Drops some copies, and revokes the privileges on them, which the server would keep. */
+  /** Drops some copies and accounts, and revokes the privileges on them, which the server would keep. */
   async dropCopies(matches: (name: string) => boolean): Promise<void> {
     const { session } = this;
     const grants = (await listGrants(session)).filter(({ database }) => matches(database));
@@ -89,6 +106,7 @@ export class MariadbDatabases {
       ...(await session.databases()).filter(matches).map((name) => `drop database ${name}`),
     ])
       await session.query(statement).catch(() => undefined);
+    await dropAccounts(session, matches);
   }
 
   /** Returns the exact name of an original. The lookup falls back to ignoring letter case, as some servers do. */
@@ -104,6 +122,7 @@ export class MariadbDatabases {
     return {
       exists: (name) =>
         this.originals.has(this.exactName(name)) || this.copies.has(owner, this.exactName(name)),
+      hasPrivileges: (user) => this.privileged.has(user),
       contains: (name, object) =>
         this.originals.get(this.exactName(name))?.has(object.toLowerCase()) === true,
     };
@@ -210,6 +229,8 @@ export class MariadbDatabases {
         if (other !== null) copy.dependencies.add(other);
         return other?.name ?? name;
       },
+      restrictedAccount: this.restricted?.quoted ?? null,
+      runUnrestricted: () => Promise.resolve(false),
       passedOn: () => undefined,
       refuse: (what) => {
         if (!this.context.isDisposable)

@@ -12,7 +12,8 @@ const OBJECTS = [
   `select 'trigger', trigger_name from information_schema.triggers where trigger_schema = database() order by action_order`,
 ];
 const SIZE = `select sum(data_length) from information_schema.tables where table_schema = database()`;
-const GRANTS = `select table_schema, grantee, privilege_type, '' as t, '' as c from information_schema.schema_privileges
+/** A query for the privileges on databases and their parts. */
+export const GRANTS = `select table_schema, grantee, privilege_type, '' as t, '' as c from information_schema.schema_privileges
   union all select table_schema, grantee, privilege_type, table_name, '' from information_schema.table_privileges
   union all select table_schema, grantee, privilege_type, table_name, column_name from information_schema.column_privileges`;
 
@@ -31,6 +32,7 @@ export interface Grant {
   /** The name of the database, or a pattern for LIKE. */
   readonly database: string;
   readonly account: string;
+  readonly privilege: string;
   /** Formats the privilege for a database, as in ``SELECT on `shop`.*``. */
   on(database: string): string;
 }
@@ -58,6 +60,7 @@ export async function listGrants(session: MariadbSession, of?: string): Promise<
   const rows = await session.texts(`select * from (${GRANTS}) grants ${condition}`);
   return rows.map(([database = '', grantee = '', privilege = '', table = '', column = '']) => ({
     database,
+    privilege,
     // A role of MariaDB has no host.
     account: grantee.replace(/@''$/, ''),
     on: (name) =>

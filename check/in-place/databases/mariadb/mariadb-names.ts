@@ -18,6 +18,8 @@ export interface KnownDatabases {
   exists(name: string): boolean;
   /** Whether an original has a table or a routine of this name. */
   contains(name: string, object: string): boolean;
+  /** Whether a user or a role had privileges before the tests, which may apply to an original. */
+  hasPrivileges(user: string): boolean;
 }
 
 /** The positions of the databases that a statement selects. The only other meaning of `USE` is an index hint. */

@@ -15,7 +15,7 @@ const AUTHENTICATION_SWITCH = 0xfe;
 async function logIn(url: string, user = 'admin'): Promise<MariadbSession> {
   const peer = await Peer.connect({ host: '127.0.0.1', port: Number(new URL(url).port) });
   await peer.read(parsePacket);
-  peer.write(encodeLogin(user, CAPABILITY.namedMethod));
+  peer.write(encodeLogin(user, CAPABILITY.namedMethod | CAPABILITY.multiResults));
   for (
     let next = await peer.read(parsePacket);
     next.body[0] === AUTHENTICATION_SWITCH;
@@ -132,6 +132,56 @@ it.each(['oracle', 'mssql'])('refuses to copy a trigger in the dialect %s', asyn
   );
   const { refusals } = await throughHub(server.url, (url) => run(url, 'use dialect'));
   expect(refusals).toEqual([expect.stringContaining(`foreign_words has the sql_mode ${mode.toUpperCase()}`)]);
+});
+
+it.each([
+  ["set @s = concat('delete from au', 'th.users'); prepare s from @s; execute s"],
+  ["call jobs.run(concat('drop database ', 'auth'))"],
+])('lets the server keep computed SQL from the original: %s', async (statements) => {
+  await run(
+    server.url,
+    'create or replace database jobs; create procedure jobs.run(sql_text text) execute immediate sql_text',
+  );
+  const before = await dump();
+  const end = await throughHub(server.url, (url) => run(url, statements));
+  expect(end).toEqual({ warnings: [], refusals: [expect.stringMatching(/dynamic SQL .* denied .*auth/)] });
+  expect(await dump()).toBe(before);
+});
+
+it('runs computed SQL in the copy under the name of its own account, and leaves no account behind', async () => {
+  const accounts = (): Promise<string> => run(server.url, 'select user from mysql.user order by 1');
+  const before = await accounts();
+  await run(server.url, `create user ${leftOverName().replace(/_\w{8}_1$/, '')}`);
+  let seen = '';
+  const end = await throughHub(server.url, async (url) => {
+    seen = await run(
+      url,
+      "use auth; execute immediate concat('update ', database(), '.users set orders = 9'); select orders, current_user() from users",
+    );
+  });
+  expect(seen).toBe('9 admin@127.0.0.1');
+  expect(end).toEqual({ warnings: [], refusals: [] });
+  expect(await accounts()).toBe(before);
+});
+
+it('refuses computed SQL for any other account, and in a server whose tables are open to all', async () => {
+  const computed = "execute immediate concat('do ', 1)";
+  const ofClerk = await throughHub(server.url, async (url) => {
+    await run(url, 'use shop');
+    await run(url, computed, 'clerk');
+  });
+  await run(server.url, 'grant delete on auth.* to public');
+  const ofAll = await throughHub(server.url, (url) => run(url, computed));
+  await run(server.url, 'revoke delete on auth.* from public');
+  expect(ofClerk.refusals).toEqual([expect.stringContaining('cannot restrict')]);
+  expect(ofAll.refusals).toEqual([expect.stringContaining('cannot restrict')]);
+});
+
+it('lets the tests create, authorise and drop their own accounts, but not drop one that has privileges', async () => {
+  const own = 'create user temp; grant all on shop.* to temp; grant select on *.* to temp; drop user temp';
+  expect((await throughHub(server.url, (url) => run(url, own))).refusals).toEqual([]);
+  const { refusals } = await throughHub(server.url, (url) => run(url, 'drop user clerk'));
+  expect(refusals).toEqual([expect.stringContaining('DROP USER for clerk')]);
 });
 
 it('warns of a changed original, and of commands for the whole server', async () => {

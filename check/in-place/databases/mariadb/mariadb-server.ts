@@ -1,3 +1,4 @@
+import type { Address } from '../../messages/messages.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal } from '../database-server.ts';
 import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
@@ -17,10 +18,12 @@ import { MariadbSession } from './mariadb-session.ts';
 import { MariadbRewriter } from './mariadb-statements.ts';
 
 const DATABASE_ACCESS_DENIED = 1044;
+/** The errors for a missing privilege on a database, a table, a column and a routine. */
+const ACCESS_DENIED = [DATABASE_ACCESS_DENIED, 1142, 1143, 1370];
 const ERROR_MESSAGE_AT = 9;
 /**
- * The settings of Lockstep's own session, which must not wait for the tests' locks. The last one keeps MySQL from
- * caching counters, and does not exist in MariaDB.
+ * The settings of Lockstep's own session, which must not wait for the tests' locks. The last two exist only in
+ * MySQL, which would otherwise cache counters, and show the hash of a password as bytes.
  */
 const SETTINGS = [
   'foreign_key_checks = 0',
@@ -28,6 +31,7 @@ const SETTINGS = [
   'innodb_lock_wait_timeout = 1',
   'autocommit = 1',
   'information_schema_stats_expiry = 0',
+  'print_identified_with_as_hex = 1',
 ];
 
 /** Redirects the clients of MariaDB or MySQL by replacing the names of databases in their logins and statements. */
@@ -51,16 +55,18 @@ export class MariadbServer implements DatabaseServer {
       if ((await relay.logIn(first.server, asOwnLogin(login))) === null) return null;
       first.detach();
       return {
-        databases: await this.openSession(first.server),
+        databases: await this.openSession(first.server, client.address),
         ...(await connectFor(client)),
         login: withoutProof(login),
       };
     });
     if (next === null) return null;
     const { server, databases } = next;
-    const rewriter = new MariadbRewriter(databases.contextOf(client));
+    const restricted = databases.restricted?.originalUser === login.user ? databases.restricted : null;
+    const rewriter = new MariadbRewriter(databases.contextOf(client, restricted));
     const ok = await relay.logIn(server, {
       ...next.login,
+      user: restricted?.user ?? login.user,
       database: login.database && (await rewriter.select(login.database)),
     });
     if (ok === null) return null;
@@ -89,24 +95,31 @@ export class MariadbServer implements DatabaseServer {
     }
   }
 
-  private async openSession(server: Peer): Promise<MariadbDatabases> {
+  private async openSession(server: Peer, address: Address): Promise<MariadbDatabases> {
+    const isFirst = this.own === null;
     this.own?.session.resume(server);
     const session = this.own?.session ?? new MariadbSession(server);
     this.own ??= { session, databases: new MariadbDatabases(session, this.context) };
     for (const setting of SETTINGS) await session.query(`set ${setting}`).catch(() => undefined);
-    await this.own.databases.survey();
+    if (isFirst) await this.own.databases.survey(address);
     return this.own.databases;
   }
 
-  /** Stops the run if the server denies a user access to a copy. */
+  /** Stops the run if the server denies a user access to a copy, or the restricted account access to anything else. */
   private refuseIfDenied({ owner }: Client, error: Buffer): void {
-    if (!error.includes(COPY_PREFIX) || error.readUInt16LE(1) !== DATABASE_ACCESS_DENIED) return;
+    const code = error.readUInt16LE(1);
+    const isRestricted = error.includes(`'${this.context.names.account}'@`) && ACCESS_DENIED.includes(code);
+    if (!isRestricted && (!error.includes(COPY_PREFIX) || code !== DATABASE_ACCESS_DENIED)) return;
     const message = replaceCopyNames(
       error.toString('utf8', ERROR_MESSAGE_AT),
       (name) => this.own?.databases.originalOf(name) ?? name,
     );
     owner.failed(
-      new CopyRefusal(`a user of the tests has no privileges on a copy: ${message}`, PRIVILEGES_ADVICE),
+      isRestricted
+        ? new CopyRefusal(
+            `the server has kept a statement from reaching beyond the copy, as dynamic SQL does that computes the name of a database: ${message}`,
+          )
+        : new CopyRefusal(`a user of the tests has no privileges on a copy: ${message}`, PRIVILEGES_ADVICE),
     );
   }
 }

@@ -17,6 +17,10 @@ import type { KnownDatabases } from './mariadb-names.ts';
 
 /** What the rewriting of statements needs from their server. */
 export interface MariadbContext extends KnownDatabases {
+  /** The account that runs these statements, quoted for SQL, if the server lets it reach only copies. */
+  readonly restrictedAccount: string | null;
+  /** Runs a statement with the tests' own account instead. Returns whether it has succeeded. */
+  runUnrestricted(sql: string): Promise<boolean>;
   /** Returns the name of the copy, which is made if the original exists. The server's own databases keep their names. */
   copyOf(name: string): Promise<string>;
   /** Records a statement that affects the whole server. */
@@ -41,6 +45,8 @@ const SERVER_WIDE = [
   'set default role',
   'install|uninstall|kill',
 ];
+/** These statements take privileges away from the accounts that they name. */
+const REMOVES_ACCOUNT = ['drop|rename user|role', 'create or replace user|role'];
 /** The tables of these engines keep their rows in other tables, which may be originals. */
 const REMOTE_ENGINE = /^(?:federated|connect|spider)$/;
 
@@ -49,8 +55,6 @@ export class MariadbRewriter {
   /** Whether the current database may be one of the server's own. */
   isInSystemDatabase = false;
   private readonly context: MariadbContext;
-  /** A database that a string has named which may become a part of dynamic SQL. */
-  private nameInString: string | undefined;
 
   constructor(context: MariadbContext) {
     this.context = context;
@@ -72,7 +76,6 @@ export class MariadbRewriter {
     const replacements = new Map<Token, string>();
     const parameters = statements.flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'parameter'));
     const nameParameters: number[] = [];
-    const isDynamic = statements.some((statement) => dynamicTexts(statement).length > 0);
     let mayChangeSchema = false;
     for (const statement of statements) {
       const tables = tableReferences(statement);
@@ -95,14 +98,26 @@ export class MariadbRewriter {
         if (statement.token(at).kind === 'parameter')
           nameParameters.push(parameters.indexOf(statement.token(at)));
         else await replace(at, (value) => this.lookUp(value));
-      if (isDynamic || statement.has('@')) await this.rewriteDynamic(statement, replacements);
+      for (const at of dynamicTexts(statement))
+        if (isConstant(statement, at)) {
+          const { sql: text } = await this.rewrite(statement.value(at), syntax);
+          if (text !== statement.value(at))
+            replacements.set(statement.token(at), stringLiteral(text, syntax));
+        } else this.confine(statements, replacements);
       this.checkReach(statement, tables);
       if (changesEscapes(statement) && sql.includes('\\', statement.tokens.at(-1)?.end))
         this.context.refuse('a batch that changes the meaning of its own backslashes');
       mayChangeSchema ||= statement.has('create|alter|drop|rename|execute');
     }
+    // The restricted account cannot pass on the privileges that it lacks.
+    const isDone =
+      this.context.restrictedAccount !== null &&
+      parameters.length === 0 &&
+      statements.length === 1 &&
+      statements.every(isServerWideGrant) &&
+      (await this.context.runUnrestricted(sql));
     return {
-      sql: replaceTokens(sql, replacements),
+      sql: isDone ? 'do 0' : replaceTokens(sql, replacements),
       nameParameters,
       parameterCount: parameters.length,
       mayChangeSchema,
@@ -132,40 +147,47 @@ export class MariadbRewriter {
     return this.context.copyOf(pattern.replaceAll('\\_', '_'));
   }
 
-  /** Dynamic SQL is rewritten if it is a constant. Otherwise none of the strings that it may consist of must name a database. */
-  private async rewriteDynamic(statement: Statement, replacements: Map<Token, string>): Promise<void> {
-    const { syntax, tokens } = statement;
-    const texts = dynamicTexts(statement);
-    const constants = texts.filter(
-      (at) => tokens[at]?.kind === 'string' && (at === tokens.length - 1 || statement.is('using', at + 1)),
-    );
-    for (const at of constants) {
-      const { sql } = await this.rewrite(statement.value(at), syntax);
-      if (sql !== statement.value(at)) replacements.set(statement.token(at), stringLiteral(sql, syntax));
-    }
-    this.nameInString ??= statement
-      .positions(
-        (at, token) => token.kind === 'string' && !constants.includes(at) && !replacements.has(token),
-      )
-      .flatMap((at) => statement.value(at).split(/[\s`"'.,;()]+/))
-      .find((word) => this.context.exists(word));
-    if (texts.length > constants.length && (this.nameInString !== undefined || this.isInSystemDatabase))
-      this.context.refuse(`dynamic SQL that may name the database ${this.nameInString ?? 'mysql'}`);
+  /**
+   * The text of a batch's dynamic SQL is computed, so only the server can keep it from an original. A routine runs with
+   * the privileges of its definer, who becomes the restricted account, or else with those of any caller.
+   */
+  private confine(batch: readonly Statement[], replacements: Map<Token, string>): void {
+    const account = this.context.restrictedAccount;
+    if (account === null || batch.some((statement) => statement.has('security invoker')))
+      return this.context.refuse(
+        'dynamic SQL that is computed, under an account that Lockstep cannot restrict',
+      );
+    for (const statement of batch)
+      for (const at of statement.afterEach('definer =')) {
+        const length = statement.is('@|(', at + 1) ? 3 : 1;
+        for (const token of statement.tokens.slice(at, at + length))
+          replacements.set(token, token === statement.token(at) ? account : '');
+      }
   }
 
   /** Refuses or records a statement that reaches beyond the copies even after its names have been replaced. */
   private checkReach(statement: Statement, tables: readonly TableReference[]): void {
     const { context } = this;
+    const removal =
+      REMOVES_ACCOUNT.find((phrase) => statement.hasVerb(phrase)) ??
+      (isServerWideGrant(statement) && statement.hasVerb('revoke') ? 'revoke' : undefined);
+    const [user] =
+      removal === undefined
+        ? []
+        : statement.positions(
+            (at) => !statement.is('@', at - 1) && context.hasPrivileges(statement.value(at)),
+          );
+    if (removal !== undefined && user !== undefined)
+      context.refuse(
+        `${statement.spelling(removal)} for ${statement.value(user)}, an account with privileges`,
+      );
     const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
     if (serverWide !== undefined) return context.passedOn(statement.spelling(serverWide));
     const scope = globalScope(statement);
     if (scope !== undefined) context.passedOn(`SET ${scope.toUpperCase()}`);
     if (statement.has('revoke all privileges? ,')) return context.refuse('REVOKE ALL for all databases');
-    if (statement.hasVerb('grant|revoke')) {
-      if (!statement.has('on') || statement.has('* . *'))
-        context.passedOn(statement.spelling('grant|revoke'));
-      return;
-    }
+    if (isServerWideGrant(statement)) context.passedOn(statement.spelling('grant|revoke'));
+    if (statement.hasVerb('grant|revoke')) return;
     if (statement.is('shutdown')) context.refuse('SHUTDOWN');
     if (
       statement.has('table') &&
@@ -212,6 +234,11 @@ function globalScope(statement: Statement): string | undefined {
     .find((name) => ['global', 'persist', 'persist_only'].includes(name));
 }
 
+/** Whether a statement grants or revokes a role, or a privilege on all databases. */
+function isServerWideGrant(statement: Statement): boolean {
+  return statement.hasVerb('grant|revoke') && (!statement.has('on') || statement.has('* . *'));
+}
+
 /** The position of the database in `GRANT … ON shop.*`. It is a pattern, and need not exist. */
 function grantedDatabases(statement: Statement): readonly number[] {
   return statement.has('grant|revoke')
@@ -225,6 +252,12 @@ function grantedDatabases(statement: Statement): readonly number[] {
 function dynamicTexts(statement: Statement): readonly number[] {
   const prepared = statement.afterEach('prepare').filter((at) => statement.is('from', at + 1));
   return [...prepared.map((at) => at + 2), ...statement.afterEach('execute immediate')];
+}
+
+/** Whether the text of dynamic SQL at a position is a single string. */
+function isConstant(statement: Statement, at: number): boolean {
+  const { tokens } = statement;
+  return tokens[at]?.kind === 'string' && (at === tokens.length - 1 || statement.is('using', at + 1));
 }
 
 /** Whether a statement may switch `NO_BACKSLASH_ESCAPES`, which applies to the rest of its batch at once. */

@@ -133,6 +133,16 @@ describe('a copy', () => {
     expect(await dump()).toEqual(before);
   });
 
+  it('passes a guard with a pattern for its name, and names the cause if another guard fails', async () => {
+    const hub = new OpenHub('postgres', port);
+    const client = await connect(await hub.port());
+    await client.run("do $$ begin assert current_database() like '%op'; end $$");
+    await expect(
+      client.run("do $$ begin assert right(current_database(), 2) = 'op'; end $$"),
+    ).rejects.toThrow('assertion');
+    expect(await hub.finish()).toEqual([expect.stringMatching(/current_database.*--disposable/)]);
+  });
+
   it('protects other sessions and owners, and warns of what outlasts the run', async () => {
     const hub = new OpenHub('postgres', port);
     const client = await connect(await hub.port());

@@ -2,11 +2,12 @@ import {
   MessageReader,
   encodeMessage,
   encodeStartupMessage,
+  errorField,
   parseStartupPacket,
 } from '../../../../programs/api/postgres.ts';
 import type { StartupPacket } from '../../../../programs/api/postgres.ts';
 import { PostgresProtocol } from '../../../../experiments/protocols/postgres.ts';
-import { formatAddress } from '../../messages/messages.ts';
+import { DISPOSABLE_ADVICE, formatAddress } from '../../messages/messages.ts';
 import type { Address } from '../../messages/messages.ts';
 import { CopyRefusal, Refusal } from '../database-server.ts';
 import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
@@ -20,6 +21,9 @@ import type { PostgresContext } from './postgres-statements.ts';
 
 /** The SQLSTATE with which PgBouncer rejects a login. PostgreSQL has a specific one for each cause. */
 const PROTOCOL_VIOLATION = '08P01';
+/** The SQLSTATEs of RAISE and ASSERT. */
+const RAISED = ['P0001', 'P0004'];
+const SEES_COPY = `a block of SQL has raised an error, maybe because current_database() returns the name of a copy there. ${DISPOSABLE_ADVICE}`;
 const POOLER_ADVICE = ['For copies, connect the tests to PostgreSQL itself, and not to a pooler.'];
 
 const parseStartup: Parser<{ readonly packet: StartupPacket; readonly bytes: Buffer }> = (bytes) => {
@@ -86,7 +90,12 @@ export class PostgresServer implements DatabaseServer {
       protocol.split(encodeStartupMessage(settings));
       protocol.replies(welcome);
       peer.write(welcome);
-      const rewriter = new PostgresRewriter(this.contextOf(client, role));
+      let guardsOnName = false;
+      const rewriter = new PostgresRewriter({
+        ...this.contextOf(client, role),
+        database,
+        guardsOnName: () => (guardsOnName = true),
+      });
       const rewrite = (unit: Buffer): Promise<Buffer> => rewriter.rewrite(unit, protocol.syntax);
       // The statements are still read, because they show which databases are created and dropped.
       if (isDisposable)
@@ -100,9 +109,11 @@ export class PostgresServer implements DatabaseServer {
         rewrite,
         regroup: (data) => [
           Buffer.concat(
-            replies
-              .take(data)
-              .map((message) => encodeMessage(withOriginalNames(message, names.prefix, originalOf))),
+            replies.take(data).map((message) => {
+              if (guardsOnName && message.kind === 'E' && RAISED.includes(errorField(message.body, 'C')))
+                this.context.guard.warn(SEES_COPY);
+              return encodeMessage(withOriginalNames(message, names.prefix, originalOf));
+            }),
           ),
         ],
       };
@@ -119,7 +130,7 @@ export class PostgresServer implements DatabaseServer {
     }
   }
 
-  private contextOf(client: Client, role: Role): PostgresContext {
+  private contextOf(client: Client, role: Role): Omit<PostgresContext, 'database' | 'guardsOnName'> {
     const { databases } = this;
     const { names, guard, isDisposable } = this.context;
     return {

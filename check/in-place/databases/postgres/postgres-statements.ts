@@ -12,12 +12,16 @@ import { APPLICATION_NAME } from './postgres-session.ts';
 export interface PostgresContext {
   /** The prefix of the names of this run's copies. */
   readonly prefix: string;
+  /** The name of the connection's database, as the tests know it. */
+  readonly database: string;
   /** Returns the name of the copy for a statement that creates, changes or drops a database. */
   forChange(name: string): Promise<string>;
   /** Returns the name of the copy if there is one already, and otherwise the name itself. */
   forLookup(name: string): Promise<string>;
   /** Whether a role owns an original database or a tablespace, or has privileges on one. Null is the current role. */
   hasSharedObjects(role: string | null, as: 'owner' | 'grantee'): Promise<boolean>;
+  /** Records code that may raise an error because it sees the name of the copy. */
+  guardsOnName(): void;
   /** Records a statement that affects the whole server. */
   passedOn(command: string): void;
 }
@@ -26,6 +30,7 @@ export interface PostgresContext {
 export type NameParameters = ReadonlyMap<number, 'forChange' | 'forLookup'>;
 
 const NAME_SOURCES = { column: /^(?:datname|catalog_name|\w+_catalog)$/, call: 'current_database ( )' };
+const PATTERN_OPERATORS = ['not? like|ilike|similar to?', '!? ~ ~? *?'];
 const LISTS_DATABASES = /^pg_(?:database|stat_\w+)$/;
 /** The catalog tables that all databases of a server share. */
 const SHARED_CATALOG =
@@ -68,8 +73,9 @@ class BatchRewrite {
       await this.rename(statement, at, 'forLookup');
     const catalogs = tables.filter((table) => isCatalog(table) || LISTS_DATABASES.test(table.name));
     const mapping = updatesDatabaseRow(statement, tables) ? 'forChange' : 'forLookup';
+    const patterns = this.matchOriginalName(statement);
     for (const at of comparedWithNames(statement, catalogs, NAME_SOURCES))
-      await this.rename(statement, at, mapping);
+      if (!patterns.includes(at)) await this.rename(statement, at, mapping);
     this.limitSignals(statement);
     await this.rewriteCode(statement);
     const command = serverWideCommand(statement);
@@ -83,6 +89,21 @@ class BatchRewrite {
     const copy = await this.context[mapping](statement.value(at));
     const quote = token.kind === 'string' ? "'" : '"';
     if (copy !== statement.value(at)) this.replacements.set(token, ` ${quote}${copy}${quote}`);
+  }
+
+  /**
+   * Lets a pattern for `current_database()` see the name of the original, as in a guard for a suffix. The result is only
+   * a truth value, so no statement can use that name. Returns the positions of the patterns.
+   */
+  private matchOriginalName(statement: Statement): readonly number[] {
+    return statement.afterEach(NAME_SOURCES.call).flatMap((end) => {
+      const pattern = Math.max(...PATTERN_OPERATORS.map((operator) => statement.after(operator, end)));
+      if (pattern < 0 || statement.is('.', end - 4)) return [];
+      const name = stringLiteral(this.context.database, statement.syntax);
+      for (const [at, text] of [`(${name}`, '', '::name)'].entries())
+        this.replacements.set(statement.token(end - 3 + at), text);
+      return pattern;
+    });
   }
 
   /** These statements also apply to the databases themselves, in whichever of them they run. */
@@ -123,6 +144,8 @@ class BatchRewrite {
       const { sql, parameters } = await rewriteBatch(code, syntax, this.context);
       if ([...parameters.values()].includes('forChange'))
         throw beyondCopy('a routine that updates pg_database');
+      if (/\bcurrent_(?:database|catalog)\b/i.test(sql) && /\b(?:raise|assert)\b/i.test(sql))
+        this.context.guardsOnName();
       if (sql !== code) this.replacements.set(statement.token(at), ` ${stringLiteral(sql, syntax)}`);
     }
   }

@@ -1,6 +1,5 @@
 import { encodeCommand, parseValue } from '../../../../programs/api/redis.ts';
 import { Refusal, beyondCopy } from '../database-server.ts';
-import { MARKER_KEY } from './redis-copy.ts';
 
 /** These commands reach beyond the selected database, evict its keys, or end the connections of other programs. */
 const UNSAFE_COMMAND =
@@ -9,42 +8,25 @@ const SERVER_WIDE =
   /^(?:config (?:set|rewrite)|acl (?:setuser|deluser|load)|script flush|function (?:load|delete|restore)|module (?:un)?load)\b/i;
 const SCRIPT_COMMAND = /^(?:eval|script|function)/i;
 const UNSAFE_SCRIPT =
-  /call\s*[({]\s*(?:['"]|\[\[)(select|flushall|flushdb|swapdb|move|migrate|copy(?=[^)]*['"]db['"]))['"\]]/i;
+  /call\s*[({]\s*(?:['"]|\[\[)(select|flushall|swapdb|move|migrate|copy(?=[^)]*['"]db['"]))['"\]]/i;
 /** A script may take the name of its command from an argument. */
 const UNSAFE_ARGUMENT = /^(?:flushall|swapdb)$/i;
 /** Matches the number of the database in a channel of keyspace notifications. */
 const CHANNEL_INDEX = /(?<=^__key[a-z*]*@)\d+(?=__)/;
 
-/**
- * A Lua script that deletes all keys except the marker, in the databases given as arguments, or in the selected one if
- * there are none.
- */
-const FLUSH = `for at = 1, math.max(1, #ARGV) do
-  if ARGV[at] then redis.call('SELECT', ARGV[at]) end
-  for _, key in ipairs(redis.call('KEYS', '*')) do
-    if key ~= '${MARKER_KEY}' then redis.call('DEL', key) end
-  end
+/** A Lua script that flushes the databases in its arguments. */
+const FLUSH = `for _, index in ipairs(ARGV) do
+  redis.call('SELECT', index)
+  redis.call('FLUSHDB')
 end
 return redis.status_reply('OK')`;
-
-const LISTS_KEYS = ['KEYS', 'SCAN', 'DBSIZE', 'RANDOMKEY'];
-/** A Lua script that runs one of {@link LISTS_KEYS} as if the marker did not exist. */
-const WITHOUT_MARKER = `local reply = redis.pcall(unpack(ARGV))
-if type(reply) == 'number' then return reply - 1 end
-while reply == '${MARKER_KEY}' do reply = redis.call('DBSIZE') > 1 and redis.call('RANDOMKEY') end
-if type(reply) ~= 'table' then return reply end
-local keys = type(reply[2]) == 'table' and reply[2] or reply
-for at = #keys, 1, -1 do
-  if keys[at] == '${MARKER_KEY}' then table.remove(keys, at) end
-end
-return reply`;
 
 /** What the rewriting of a connection's commands needs from its server. */
 export interface RedisContext {
   /** Returns the index of the copy for a database that the client uses. */
   select(index: number): Promise<number>;
-  /** The indexes of all copies that the connection may use. */
-  all(): readonly number[];
+  /** Lets all later copies start empty, and returns the indexes of the existing ones that the connection may use. */
+  flushAll(): readonly number[];
   /** Records a command that affects the whole server. */
   passedOn(command: string): void;
 }
@@ -80,14 +62,7 @@ export async function rewriteCommand(unit: Buffer, context: RedisContext): Promi
   if (serverWide !== undefined) context.passedOn(serverWide.toUpperCase());
   const selected = selectedBy(args);
   if (selected !== null) return encodeCommand([verb, String(await context.select(selected))]);
-  if (verb === 'FLUSHDB') return encodeCommand(['EVAL', FLUSH, '0']);
-  if (verb === 'FLUSHALL') return encodeCommand(['EVAL', FLUSH, '0', ...context.all().map(String)]);
-  if (LISTS_KEYS.includes(verb)) {
-    const items = [encodeCommand(['EVAL', WITHOUT_MARKER, '0']), unit].map((each) =>
-      each.subarray(each.indexOf('$')),
-    );
-    return Buffer.concat([Buffer.from(`*${3 + args.length}\r\n`), ...items]);
-  }
+  if (verb === 'FLUSHALL') return encodeCommand(['EVAL', FLUSH, '0', ...context.flushAll().map(String)]);
   if (/^P?(?:UN)?SUBSCRIBE$/.test(verb) && args.some((arg) => CHANNEL_INDEX.test(arg))) {
     const inCopy = async (channel: string): Promise<string> => {
       const [index] = CHANNEL_INDEX.exec(channel) ?? [];
@@ -97,12 +72,7 @@ export async function rewriteCommand(unit: Buffer, context: RedisContext): Promi
     };
     return encodeCommand(await Promise.all(args.map(inCopy)));
   }
-  // Tests may delete whatever a script has listed. A name of the same length leaves the other bytes in place.
-  if (!args.includes(MARKER_KEY)) return unit;
-  return Buffer.from(
-    unit.toString('latin1').replaceAll(`\n${MARKER_KEY}\r`, `\n${MARKER_KEY.toUpperCase()}\r`),
-    'latin1',
-  );
+  return unit;
 }
 
 function unsafePartOf(verb: string, args: readonly string[]): string | undefined {

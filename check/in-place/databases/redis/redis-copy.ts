@@ -6,9 +6,6 @@ import type { DatabaseCopy } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import type { Parser } from '../peer.ts';
 
-/** The key that marks a database as a copy. Its value is the name of the copy. */
-export const MARKER_KEY = 'lockstep:copy';
-
 /** The name that reports use for the server. */
 export const REDIS_NODE = 'redis';
 

@@ -1,7 +1,7 @@
 import type { Checksums } from '../data-guard.ts';
 import { CopyRefusal } from '../database-server.ts';
-import { MARKER_KEY } from './redis-copy.ts';
 import type { RedisSession } from './redis-copy.ts';
+import { READ_REGISTRY } from './redis-registry.ts';
 
 /** All keys are read before each request. So the copy of a database with more keys than this starts empty. */
 export const MAX_KEYS = 2000;
@@ -12,12 +12,13 @@ const MAX_MEMORY_SHARE = 0.8;
 const MEMORY_PER_BYTE = 8;
 
 /** A Lua script that returns the number of keys outside of copies. */
-const COUNT_ORIGINAL_KEYS = `local count, index = 0, 0
-while not redis.pcall('SELECT', index).err do
-  if redis.call('EXISTS', '${MARKER_KEY}') == 0 then count = count + redis.call('DBSIZE') end
-  index = index + 1
+const COUNT_ORIGINAL_KEYS = `${READ_REGISTRY}
+local keys = 0
+for index = 0, count - 1 do
+  redis.call('SELECT', index)
+  if not isTaken(index) then keys = keys + redis.call('DBSIZE') end
 end
-return count`;
+return keys`;
 /** A Lua script that returns the number of bytes that a copy of database `ARGV[1]` starts with. */
 const MEASURE = `redis.call('SELECT', ARGV[1])
 local bytes = 0
@@ -29,8 +30,9 @@ return bytes`;
  * A Lua script that returns the name, a hash and the TTL of each key in database `ARGV[1]`, unless that has become a copy.
  * For a large database, it returns only the number of keys without a TTL.
  */
-const HASH_KEYS = `redis.call('SELECT', ARGV[1])
-if redis.call('EXISTS', '${MARKER_KEY}') == 1 then return {} end
+const HASH_KEYS = `${READ_REGISTRY}
+if isTaken(ARGV[1]) then return {} end
+redis.call('SELECT', ARGV[1])
 if redis.call('DBSIZE') > ${MAX_KEYS} then
   local keys, expiring = redis.call('INFO', 'keyspace'):match('db' .. ARGV[1] .. ':keys=(%d+),expires=(%d+)')
   return { { 'its number of keys', tostring(keys - expiring), -1 } }

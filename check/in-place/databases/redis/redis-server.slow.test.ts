@@ -4,8 +4,9 @@ import { eventually } from '../../testing/eventually.ts';
 import { leftOverName } from '../../testing/left-over.ts';
 import { OpenHub } from '../../testing/open-hub.ts';
 import { Peer } from '../peer.ts';
-import { MARKER_KEY, RedisSession, exchange, parseReply } from './redis-copy.ts';
+import { RedisSession, exchange, parseReply } from './redis-copy.ts';
 import { MAX_KEYS } from './redis-originals.ts';
+import { REGISTRY_KEY } from './redis-registry.ts';
 
 let server: RedisServer;
 let admin: RedisSession;
@@ -27,6 +28,11 @@ async function connect(port: number, login = AUTH) {
 
 const setIn = (index: number, key: string, value = '1') =>
   admin.evaluate(`redis.call('select', ${index}) redis.call('set', '${key}', '${value}')`);
+const record = (index: number, name: string, ageSeconds = 0) =>
+  admin.evaluate(
+    `redis.call('select', 1) redis.call('hset', '${REGISTRY_KEY}', ${index}, ARGV[1])`,
+    JSON.stringify({ name, seenAt: Math.floor(Date.now() / 1000) - ageSeconds }),
+  );
 const fill = (keys: number, bytes: number) =>
   admin.evaluate(`for i = 1, ${keys} do redis.call('set', i, string.rep('x', ${bytes})) end`);
 const keyspace = async (): Promise<string> =>
@@ -51,16 +57,19 @@ it.each([
 ])(
   'replies as the server does, and leaves its data as they were (disposable: %s, login: %s)',
   async (isDisposable, login) => {
-    const commands =
-      `get b; keys *; scan 0; randomkey; del ${MARKER_KEY}; dbsize; incr b; flushdb; randomkey; set c 1;
-    select 0; persist a; get a; select x; copy a db; flushall; dbsize; select 1; dbsize`.replace(/\s+/g, ' ');
+    const commands = `get b; keys *; scan 0; randomkey; dbsize; incr b; flushdb; randomkey; set c 1;
+    select 0; persist a; get a; select x; copy a db; flushall; dbsize; select 1; dbsize; select 2; dbsize`.replace(
+      /\s+/g,
+      ' ',
+    );
     await admin.command('set', 'a', 'kept', 'ex', '5000');
     await setIn(1, 'b');
+    if (!isDisposable) await setIn(2, 'c');
     const hub = new OpenHub('redis', server.port, { isDisposable });
     const replies = await (await connect(await hub.port(), login)).run(commands);
     expect(await admin.command('exists', 'a')).toBe(isDisposable ? 0 : 1);
     expect(await hub.finish()).toEqual([]);
-    expect(await keyspace()).toBe('db0:keys=1 db1:keys=1');
+    expect(await keyspace()).toBe(`db0:keys=1 db1:keys=1${isDisposable ? '' : ' db2:keys=1'}`);
     expect(replies).toEqual(await (await connect(server.port, login)).run(commands));
   },
 );
@@ -68,8 +77,9 @@ it.each([
 it("claims only unused databases, removes leftovers, and copies a worker's data from the main workspace", async () => {
   await setIn(15, 'taken');
   await connect(server.port, `${AUTH}; select 14`);
-  await setIn(3, MARKER_KEY, leftOverName());
-  await setIn(2, MARKER_KEY, 'of another run');
+  await record(3, leftOverName());
+  await setIn(3, 'left');
+  await record(2, 'of another run');
   await setIn(2, 'foreign');
   const hub = new OpenHub('redis', server.port);
   const main = await connect(await hub.port());
@@ -78,9 +88,31 @@ it("claims only unused databases, removes leftovers, and copies a worker's data 
   main.peer.socket.end();
   await eventually(() => hub.main.activeCopies.length === 0);
   expect(await (await connect(await hub.port('worker'))).run('select 2; incr a')).toEqual(['OK', 2]);
-  expect(await keyspace()).toBe('db2:keys=2 db11:keys=1 db12:keys=2 db13:keys=2 db15:keys=1');
+  expect(await keyspace()).toBe('db1:keys=1 db2:keys=1 db12:keys=1 db13:keys=1 db15:keys=1');
   expect(await hub.finish()).toEqual([]);
-  expect(await keyspace()).toBe('db2:keys=2 db15:keys=1');
+  expect(await keyspace()).toBe('db1:keys=1 db2:keys=1 db15:keys=1');
+});
+
+it('removes a copy whose keys a script has deleted, and shows that script none of its own', async () => {
+  await setIn(0, 'greeting');
+  const hub = new OpenHub('redis', server.port);
+  const { peer, run } = await connect(await hub.port());
+  const script = "local keys = redis.call('keys', '*') redis.call('del', unpack(keys)) return keys";
+  expect(await exchange(peer, ['eval', script, '0'])).toEqual(['greeting']);
+  await run('set later 1');
+  expect(await hub.finish()).toEqual([]);
+  expect(await keyspace()).toBe('db0:keys=1');
+});
+
+it('keeps the keys that somebody has put into the copy of a killed run', async () => {
+  await record(3, leftOverName(), 60);
+  await setIn(3, 'new');
+  const hub = new OpenHub('redis', server.port);
+  await (await connect(await hub.port())).run('get a');
+  expect(await hub.finish()).toEqual([
+    expect.stringContaining('Redis database 3 held the copy of a killed run'),
+  ]);
+  expect(await keyspace()).toBe('db3:keys=1');
 });
 
 it('never claims database 0', async () => {

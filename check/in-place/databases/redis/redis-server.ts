@@ -2,45 +2,26 @@ import { ErrorReply, encodeCommand } from '../../../../programs/api/redis.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { RedisProtocol } from '../../../../experiments/protocols/redis.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
-import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
+import type { Client, CopyOwner, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
 import { argumentsOf, rewriteCommand, selectedBy, withOriginalChannels } from './redis-commands.ts';
-import { MARKER_KEY, REDIS_NODE, RedisCopy, RedisSession, exchange, parseReply } from './redis-copy.ts';
+import { REDIS_NODE, RedisCopy, RedisSession, exchange, parseReply } from './redis-copy.ts';
 import { EvictionGuard, MAX_KEYS, checksumReader } from './redis-originals.ts';
+import { RedisRegistry } from './redis-registry.ts';
 
 /** These commands touch no key, so they may reach the server before a copy is selected. */
 const OPENING_COMMAND = /^(?:auth|hello|info|ping|quit|client (?:setinfo|setname|id|maint_notifications))\b/i;
 
-/** A Lua script that returns the marker of each database, or an empty string for a database without one. */
-const READ_MARKERS = `local markers = {}
-while #markers < 256 and not redis.pcall('SELECT', #markers).err do
-  local marker = redis.pcall('GET', '${MARKER_KEY}')
-  markers[#markers + 1] = type(marker) == 'string' and marker or ''
-end
-return markers`;
-/** A Lua script that atomically flushes database `ARGV[1]` if its marker equals `ARGV[2]`. */
-const FLUSH_IF_MARKED = `redis.call('SELECT', ARGV[1])
-if redis.call('GET', '${MARKER_KEY}') == ARGV[2] then redis.call('FLUSHDB') end`;
-/**
- * A Lua script that claims database `ARGV[1]` with the marker `ARGV[2]`, and copies database `ARGV[3]` into it if that
- * is given. It returns the number of keys in the source, or -1 if the database to claim is not empty.
- */
-const CLAIM = `redis.call('SELECT', ARGV[1])
-if redis.call('DBSIZE') > 0 then return -1 end
-redis.call('SET', '${MARKER_KEY}', ARGV[2])
-if not ARGV[3] then return 0 end
-redis.call('SELECT', ARGV[3])
+/** A Lua script that copies database `ARGV[1]` into `ARGV[2]`, unless it has too many keys. It returns their number. */
+const COPY_KEYS = `redis.call('SELECT', ARGV[1])
 local count = redis.call('DBSIZE')
-if count > ${MAX_KEYS} then return count end
-for _, key in ipairs(redis.call('KEYS', '*')) do
+for _, key in ipairs(count > ${MAX_KEYS} and {} or redis.call('KEYS', '*')) do
   local dump, time = redis.call('DUMP', key), redis.call('PTTL', key)
-  if dump and key ~= '${MARKER_KEY}' then
-    redis.call('SELECT', ARGV[1])
-    redis.call('RESTORE', key, time < 0 and 0 or time + 1, dump)
-    redis.call('SELECT', ARGV[3])
-  end
+  redis.call('SELECT', ARGV[2])
+  if dump then redis.call('RESTORE', key, time < 0 and 0 or time + 1, dump) end
+  redis.call('SELECT', ARGV[1])
 end
 return count`;
 
@@ -51,18 +32,16 @@ const peekCommand: Parser<readonly string[]> = (bytes) => {
   return value === undefined ? null : [Array.isArray(value) ? value.map(String) : [], 0];
 };
 
-/**
- * Redirects the clients of a Redis server by selecting another of its numbered databases for them.
- *
- * A copy is a database that was empty, and now has a *marker*: its name under `MARKER_KEY`. The clean-up
- * finds copies by their markers, not in `copies`, so it also finds those of a run that was killed.
- */
+/** Redirects the clients of a Redis server by selecting another of its numbered databases for them. */
 export class RedisServer implements DatabaseServer {
   private readonly context: ServerContext;
   private readonly copies = new CopyTable<RedisCopy>();
   /** Lockstep's own session, with the credentials of the first client that needs a copy. Null until then. */
   private session: RedisSession | null = null;
   private evictions: EvictionGuard | null = null;
+  private registry: RedisRegistry | null = null;
+  /** The owners that have sent FLUSHALL. */
+  private readonly flushed = new Set<CopyOwner | null>();
 
   constructor(context: ServerContext) {
     this.context = context;
@@ -91,7 +70,10 @@ export class RedisServer implements DatabaseServer {
           return unit;
         },
       };
-    const all = (): readonly number[] => [...this.copies.of(owner).values()].map(({ index }) => index);
+    const flushAll = (): readonly number[] => {
+      this.flushed.add(owner);
+      return [...this.copies.of(owner).values()].map(({ index }) => index);
+    };
     const originalOf = (index: number): string =>
       this.copies.originalOf(owner, (copy) => copy.index === index) ?? String(index);
     let unread: Buffer = Buffer.alloc(0);
@@ -102,7 +84,7 @@ export class RedisServer implements DatabaseServer {
         await this.evictions?.reserve(unit.length);
         return rewriteCommand(unit, {
           select,
-          all,
+          flushAll,
           passedOn: (command) => this.context.guard.passedOn(command),
         });
       },
@@ -126,8 +108,8 @@ export class RedisServer implements DatabaseServer {
 
   async removeCopies(): Promise<void> {
     try {
-      if (this.session !== null)
-        await flushMarked(this.session, (marker) => this.context.names.isOwn(marker));
+      this.registry?.close();
+      await this.registry?.release((name) => this.context.names.isOwn(name), false);
     } finally {
       this.session?.close();
     }
@@ -135,7 +117,7 @@ export class RedisServer implements DatabaseServer {
 
   /**
    * Returns the owner's copy of a database, and makes it on first use: from the parent's copy, or else from
-   * the original. It starts empty if the original's number is itself taken by a copy.
+   * the original. It starts empty after FLUSHALL, and if the original's number is itself taken by a copy.
    */
   private copyOf(
     { owner, address }: Client,
@@ -145,33 +127,30 @@ export class RedisServer implements DatabaseServer {
     return this.copies.get(owner, String(original), async (parent) => {
       const session = (this.session ??= new RedisSession(address, credentials));
       if (this.context.isDisposable) return this.adopt(session, original);
-      const name = this.context.names.next();
+      const { names, guard } = this.context;
+      const registry = (this.registry ??= new RedisRegistry(session, names.prefix));
+      const name = names.next();
       try {
-        await flushMarked(session, (marker) => this.context.names.isLeftOver(marker));
-        const markers = (await session.evaluate(READ_MARKERS)) as readonly string[];
-        const clients = (await session.command('CLIENT', 'LIST')) as string;
-        const source = parent?.index ?? (markers[original] === '' ? original : undefined);
-        this.evictions ??= new EvictionGuard(session);
-        if (source === original)
-          await this.context.guard.watch(`Redis database ${original}`, checksumReader(session, original));
-        if (source !== undefined) await this.evictions.reserveCopy(source);
-        // Database 0 is every client's default, and a database that a client has selected is in use, even if it is empty.
-        for (let index = markers.length - 1; index > 0; index -= 1) {
-          if (index === original || clients.includes(` db=${index} `)) continue;
-          const keys = Number(
-            await session.evaluate(
-              CLAIM,
-              String(index),
-              name,
-              ...(source === undefined ? [] : [String(source)]),
-            ),
+        for (const index of await registry.release((each) => names.isLeftOver(each), true))
+          guard.warn(
+            `Redis database ${index} held the copy of a killed run, and is left as it is, because it has been used since`,
           );
-          if (keys > MAX_KEYS)
-            owner.note(
-              `the ${keys} keys of Redis database ${original}: its copy started empty (--disposable uses the original)`,
-            );
-          if (keys >= 0) return new RedisCopy(session, index, name);
-        }
+        const isUsers = !(await registry.isTaken(original));
+        if (isUsers) await guard.watch(`Redis database ${original}`, checksumReader(session, original));
+        const inherited = parent?.index ?? (isUsers && !this.flushed.has(owner.parent) ? original : null);
+        const source = this.flushed.has(owner) ? null : inherited;
+        this.evictions ??= new EvictionGuard(session);
+        if (source !== null) await this.evictions.reserveCopy(source);
+        const index = await registry.claim(name, original);
+        const keys =
+          index === null || source === null
+            ? 0
+            : Number(await session.evaluate(COPY_KEYS, `${source}`, `${index}`));
+        if (keys > MAX_KEYS)
+          owner.note(
+            `the ${keys} keys of Redis database ${original}: its copy started empty (--disposable uses the original)`,
+          );
+        if (index !== null) return new RedisCopy(session, index, name);
       } catch (error) {
         if (error instanceof Refusal) throw error;
         throw new CopyRefusal(`Redis database ${original} cannot be copied: ${messageOf(error)}`);
@@ -188,11 +167,6 @@ export class RedisServer implements DatabaseServer {
     await this.context.guard.restoreAtEnd(`Redis database ${index}`, () => saveInitialState(database));
     return database;
   }
-}
-
-async function flushMarked(session: RedisSession, matches: (marker: string) => boolean): Promise<void> {
-  for (const [index, marker] of ((await session.evaluate(READ_MARKERS)) as readonly string[]).entries())
-    if (matches(marker)) await session.evaluate(FLUSH_IF_MARKED, String(index), marker);
 }
 
 /**
