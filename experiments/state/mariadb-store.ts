@@ -35,8 +35,7 @@ export function sqlModeOf({ sql_mode: mode }: Row): string {
  * The tables of one MariaDB database. Values are strings, null, or `{ hex }`.
  *
  * Only `read` refreshes the catalog (`tables`, `triggers` and `schema`), so it must precede `write` and
- * `view`. In place, `MariadbCopy` skips or adapts some statements of `write`, which it recognizes by their
- * first words.
+ * `view`.
  */
 export class MariadbStore implements Store {
   readonly kind = 'sql';
@@ -93,22 +92,15 @@ export class MariadbStore implements Store {
     if (tables.length === 0) return;
     // MariaDB cannot disable triggers.
     const names = this.triggers.flatMap(([name, table]) => (tables.includes(table) ? name : []));
-    const triggers = [];
+    const triggers = new Map<string, Row>();
     for (const name of names)
-      triggers.push((await this.query(`show create trigger ${quoteIdentifier(name)}`))[0]);
-    const run = async (statements: readonly string[]): Promise<void> => {
-      for (const statement of statements) await this.query(statement);
-    };
-    await run(['set session transaction read write', `set sql_mode = 'no_auto_value_on_zero'`]);
+      triggers.set(`drop trigger if exists ${quoteIdentifier(name)}`, await this.readTrigger(name));
     try {
-      await run(names.map((name) => `drop trigger ${quoteIdentifier(name)}`));
-      await run(refillStatements({ kind: 'mariadb', tables: target }, tables));
+      const refill = refillStatements({ kind: 'mariadb', tables: target }, tables);
+      await this.change([...triggers.keys(), ...refill], `'no_auto_value_on_zero'`);
     } finally {
-      const create = triggers.flatMap((row = {}) => [
-        `set sql_mode = ${sqlModeOf(row)}`,
-        String(row['SQL Original Statement']).replace(/^create (?:or replace )?/i, 'create or replace '),
-      ]);
-      await run([...create, 'set sql_mode = default', 'set session transaction read only']);
+      for (const [drop, row] of triggers)
+        await this.change([drop, String(row['SQL Original Statement'])], sqlModeOf(row));
     }
   }
 
@@ -124,6 +116,22 @@ export class MariadbStore implements Store {
       ),
       serial: columns.filter(({ isSerial }) => isSerial).map(({ name }) => name),
     };
+  }
+
+  /** Returns the row of `SHOW CREATE` for a trigger that is about to be dropped. */
+  protected async readTrigger(name: string): Promise<Row> {
+    return (await this.query(`show create trigger ${quoteIdentifier(name)}`))[0] ?? {};
+  }
+
+  /** Runs statements in an `sql_mode`. The session is read-only before and after them. */
+  protected async change(statements: readonly string[], sqlMode: string): Promise<void> {
+    try {
+      for (const each of ['set session transaction read write', `set sql_mode = ${sqlMode}`, ...statements])
+        await this.query(each);
+    } finally {
+      for (const each of ['set sql_mode = default', 'set session transaction read only'])
+        await this.query(each);
+    }
   }
 
   private query(statement: string): ReturnType<SqlAdmin['query']> {

@@ -18,6 +18,13 @@ const BATCH_SIZE = 1000;
 /** The write concern of a restore. The default would wait for the journal, which takes virtual time. */
 const writeConcern = { w: 1 };
 
+/** The id of the session in a command, or in an entry of `$currentOp`. */
+export const sessionIdOf = ({ lsid }: Document): string =>
+  bson().EJSON.stringify((lsid as Document | undefined)?.['id'] ?? null);
+
+/** Whether MongoDB has rejected a command for lack of a privilege. */
+export const isUnauthorized = (error: unknown): boolean => /not authorized/.test(String(error));
+
 /** The collections of MongoDB. Each is a table named `DATABASE.COLLECTION`, in canonical Extended JSON. */
 export class MongodbStore implements Store {
   readonly kind = 'sql';
@@ -28,8 +35,14 @@ export class MongodbStore implements Store {
   /** All collections that have existed, so that a dropped one is restored too. */
   private readonly names = new Set<string>();
 
-  /** Without `database`, the store covers all databases apart from the server's own. */
-  constructor(admin: MongodbAdmin, database?: string) {
+  private readonly sessions: ReadonlySet<string> | undefined;
+
+  /**
+   * Without `database`, the store covers all databases apart from the server's own. If other programs may use the server,
+   * `sessions` has the ids of those whose transactions it may abort.
+   */
+  constructor(admin: MongodbAdmin, database?: string, sessions?: ReadonlySet<string>) {
+    this.sessions = sessions;
     this.database = database;
     this.admin = admin;
   }
@@ -66,8 +79,12 @@ export class MongodbStore implements Store {
       if (stale.length > 0)
         await this.admin.run({ delete: name, deletes: [{ q, limit: 0 }], writeConcern, $db });
       for (let at = kept; at < all.length; at += BATCH_SIZE) {
-        const documents = all.slice(at, at + BATCH_SIZE);
-        await this.admin.run({ insert: name, documents, bypassDocumentValidation: true, writeConcern, $db });
+        const insert = { insert: name, documents: all.slice(at, at + BATCH_SIZE), writeConcern, $db };
+        // The role readWrite may not bypass validation.
+        await this.admin.run({ ...insert, bypassDocumentValidation: true }).catch((error: unknown) => {
+          if (!isUnauthorized(error)) throw error;
+          return this.admin.run(insert);
+        });
       }
     }
   }
@@ -77,17 +94,28 @@ export class MongodbStore implements Store {
   }
 
   /**
-   * Aborts all open transactions. A transaction outlives its connection, so that of a killed service would
+   * Aborts open transactions. A transaction outlives its connection, so that of a killed service would
    * keep its documents locked.
    */
   private async abortTransactions(): Promise<void> {
-    const pipeline = [
-      { $currentOp: { allUsers: true, idleSessions: true } },
-      { $match: { type: 'idleSession', transaction: { $exists: true } } },
-      { $project: { lsid: { id: 1, uid: 1 } } },
-    ];
-    const open = await documentsOf(this.admin, { aggregate: 1, pipeline, cursor: {}, $db: 'admin' });
-    if (open.length > 0) await this.admin.run({ killAllSessionsByPattern: open });
+    const { admin, sessions } = this;
+    const list = (allUsers: boolean): Promise<readonly Document[]> => {
+      const pipeline = [
+        { $currentOp: { allUsers, idleSessions: true } },
+        { $match: { type: 'idleSession', transaction: { $exists: true } } },
+        { $project: { lsid: { id: 1, uid: 1 } } },
+      ];
+      return documentsOf(admin, { aggregate: 1, pipeline, cursor: {}, $db: 'admin' });
+    };
+    // A user needs no privilege to list and to end its own sessions.
+    const all = sessions?.size === 0 ? [] : await list(true).catch(() => list(false));
+    const open = all.filter((each) => sessions?.has(sessionIdOf(each)) ?? true);
+    if (open.length > 0)
+      await admin.run(
+        sessions === undefined
+          ? { killAllSessionsByPattern: open }
+          : { killSessions: open.map(({ lsid }) => lsid) },
+      );
   }
 }
 

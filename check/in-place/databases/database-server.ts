@@ -104,7 +104,7 @@ export interface ServerContext {
 }
 
 /** One of the user's database servers, with the copies that this run has made on it. */
-export interface DatabaseServer {
+export interface DatabaseAdapter {
   /**
    * Logs a client in to the copy of its database. Returns null if the connection has been dealt with otherwise.
    *

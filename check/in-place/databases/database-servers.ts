@@ -4,12 +4,12 @@ import type { DatabaseKind, Target } from '../messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
 import { DataGuard } from './data-guard.ts';
 import { Refusal } from './database-server.ts';
-import type { DatabaseServer, ServerContext } from './database-server.ts';
-import { MariadbServer } from './mariadb/mariadb-server.ts';
-import { MongodbServer } from './mongodb/mongodb-server.ts';
+import type { DatabaseAdapter, ServerContext } from './database-server.ts';
+import { MariadbAdapter } from './mariadb/mariadb-adapter.ts';
+import { MongodbAdapter } from './mongodb/mongodb-adapter.ts';
 import { SUPERUSER_VARIABLE } from './postgres/postgres-copy.ts';
-import { PostgresServer } from './postgres/postgres-server.ts';
-import { RedisServer } from './redis/redis-server.ts';
+import { PostgresAdapter } from './postgres/postgres-adapter.ts';
+import { RedisAdapter } from './redis/redis-adapter.ts';
 
 const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.|0\.0\.0\.0$|::$)/;
 
@@ -27,7 +27,7 @@ export class DatabaseServers {
   private readonly names = new CopyNames();
   private readonly servers = new Map<
     string,
-    { readonly server: DatabaseServer; readonly guard: DataGuard }
+    { readonly server: DatabaseAdapter; readonly guard: DataGuard }
   >();
   private readonly allowedHosts: readonly string[];
   private readonly environment: Readonly<Record<string, string | undefined>>;
@@ -43,7 +43,7 @@ export class DatabaseServers {
    *
    * @throws {Refusal} if it is on another machine that the user has not named
    */
-  async at({ kind, address }: Target): Promise<DatabaseServer> {
+  async at({ kind, address }: Target): Promise<DatabaseAdapter> {
     const isLocal =
       'path' in address ||
       (await lookup(address.host, { all: true })).every((each) => LOOPBACK.test(each.address));
@@ -78,16 +78,16 @@ export class DatabaseServers {
     return (await Promise.all(warnings)).flat();
   }
 
-  private create(kind: DatabaseKind, context: ServerContext): DatabaseServer {
+  private create(kind: DatabaseKind, context: ServerContext): DatabaseAdapter {
     switch (kind) {
       case 'postgres':
-        return new PostgresServer(context, this.environment[SUPERUSER_VARIABLE]);
+        return new PostgresAdapter(context, this.environment[SUPERUSER_VARIABLE]);
       case 'redis':
-        return new RedisServer(context);
+        return new RedisAdapter(context);
       case 'mariadb':
-        return new MariadbServer(context);
+        return new MariadbAdapter(context);
       case 'mongodb':
-        return new MongodbServer(context);
+        return new MongodbAdapter(context);
     }
   }
 }

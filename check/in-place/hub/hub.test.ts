@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Refusal } from '../databases/database-server.ts';
-import type { DatabaseServer } from '../databases/database-server.ts';
+import type { DatabaseAdapter } from '../databases/database-server.ts';
 import { Channel } from '../messages/channel.ts';
 import { FrameReader, encodeFrame } from '../messages/frames.ts';
 import { eventually } from '../testing/eventually.ts';
@@ -13,7 +13,7 @@ import type { Workspace } from './workspace.ts';
 const TARGET = { kind: 'postgres', address: { host: 'db.invalid', port: 7 } };
 
 /** The hub's database servers are stubs, so it opens no connection. */
-async function open(accept: DatabaseServer['accept'] = () => Promise.resolve(null), isDisposable = false) {
+async function open(accept: DatabaseAdapter['accept'] = () => Promise.resolve(null), isDisposable = false) {
   const blocked = vi.fn();
   const owner = {
     databases: { isDisposable, at: vi.fn(() => Promise.resolve({ accept })) },
@@ -125,7 +125,7 @@ async function openForShell() {
   const { hub, greet, owner } = await open();
   owner.databases.at.mockImplementation(({ address }: typeof TARGET) =>
     Promise.resolve({
-      accept({ peer }: Parameters<DatabaseServer['accept']>[0]) {
+      accept({ peer }: Parameters<DatabaseAdapter['accept']>[0]) {
         peer.write(`${address.host}:${address.port}`);
         return new Promise(() => undefined);
       },

@@ -25,6 +25,35 @@ const COUNTERS = `select table_name, auto_increment from information_schema.tabl
 const ROW_LOCK_WAITS = `show global status like 'Innodb_row_lock_current_waits'`;
 const OTHER_LOCK_WAITS = `select 1 from information_schema.processlist where db = database() and id <> connection_id() and state like '% lock%'`;
 
+/** A store on the session that all copies of a server share, whose settings it must leave alone. */
+class CopyStore extends MariadbStore {
+  private readonly run: MariadbCopy['query'];
+
+  constructor(run: MariadbCopy['query'], name: string) {
+    super(
+      { kind: 'mariadb', query: run },
+      undefined,
+      (table) => name !== 'mysql' || !SYSTEM_TABLE.test(table),
+    );
+    this.run = run;
+  }
+
+  /** Keeps the store from dropping a trigger that this user cannot create again. The server checks privileges before names. */
+  protected override async readTrigger(name: string): Promise<Row> {
+    const row = await super.readTrigger(name);
+    await this.run(String(row['SQL Original Statement']), sqlModeOf(row)).catch((error: unknown) => {
+      if (!(error instanceof MariadbError)) throw error;
+      if (error.code !== TRIGGER_EXISTS)
+        throw new Error(`the trigger ${name} cannot be suspended: ${error.message}`);
+    });
+    return row;
+  }
+
+  protected override async change(statements: readonly string[], sqlMode: string): Promise<void> {
+    for (const statement of statements) await this.run(statement, sqlMode);
+  }
+}
+
 /** The copy of a database of MariaDB or MySQL. */
 export class MariadbCopy implements DatabaseCopy {
   readonly kind = 'mariadb';
@@ -34,18 +63,12 @@ export class MariadbCopy implements DatabaseCopy {
   /** The copies to which its foreign keys, views, routines and triggers refer. */
   readonly dependencies = new Set<MariadbCopy>();
   private readonly session: MariadbSession;
-  /** The `sql_mode` that the store has set, which applies to its own statements only. */
-  private storeMode = 'default';
 
   constructor(session: MariadbSession, name: string) {
     this.session = session;
     this.name = name;
     this.key = `mariadb ${name}`;
-    this.store = new MariadbStore(
-      { kind: 'mariadb', query: (text) => this.queryForStore(text) },
-      undefined,
-      (table) => name !== 'mysql' || !SYSTEM_TABLE.test(table),
-    );
+    this.store = new CopyStore((text, sqlMode) => this.query(text, sqlMode), name);
   }
 
   async saveCounters(): Promise<() => Promise<void>> {
@@ -72,36 +95,8 @@ export class MariadbCopy implements DatabaseCopy {
     this.store.forgetCatalog();
   }
 
-  /**
-   * Runs a statement of the store. It skips the store's switch to read-only mode, which would affect other
-   * copies. It also omits `or replace`, which MySQL lacks for triggers and which is not needed after the store has
-   * dropped them.
-   */
-  private async queryForStore(text: string): Promise<readonly Row[]> {
-    if (text.startsWith('set session transaction')) return [];
-    const mode = /^set sql_mode = (.*)/.exec(text)?.[1];
-    if (mode !== undefined) {
-      this.storeMode = mode;
-      return [];
-    }
-    const rows = await this.query(text.replace(/^create or replace /, 'create '), this.storeMode);
-    if (text.startsWith('show create trigger')) await this.expectCreatable(rows);
-    return rows;
-  }
-
-  /** Keeps the store from dropping a trigger that this user cannot create again. The server checks privileges before names. */
-  private async expectCreatable([trigger = {}]: readonly Row[]): Promise<void> {
-    await this.query(String(trigger['SQL Original Statement']), sqlModeOf(trigger)).catch(
-      (error: unknown) => {
-        if (!(error instanceof MariadbError)) throw error;
-        if (error.code !== TRIGGER_EXISTS)
-          throw new Error(`the trigger ${String(trigger['Trigger'])} cannot be suspended: ${error.message}`);
-      },
-    );
-  }
-
   /** A database that the tests have dropped, or have not yet created, is empty. */
-  private async query(text: string, sqlMode?: string): Promise<readonly Row[]> {
+  async query(text: string, sqlMode?: string): Promise<readonly Row[]> {
     try {
       return await this.session.query(text, this.name, sqlMode);
     } catch (error) {

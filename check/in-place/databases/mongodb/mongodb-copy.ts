@@ -1,6 +1,6 @@
-import { bson, documentsOf, listCollections, partsOf } from '../../../../programs/api/mongodb.ts';
+import { documentsOf, listCollections, partsOf } from '../../../../programs/api/mongodb.ts';
 import type { Document } from '../../../../programs/api/mongodb.ts';
-import { MongodbStore } from '../../../../experiments/state/mongodb-store.ts';
+import { MongodbStore, isUnauthorized, sessionIdOf } from '../../../../experiments/state/mongodb-store.ts';
 import type { Checksums } from '../data-guard.ts';
 import { MAX_DATABASE_BYTES, Refusal, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';
@@ -9,27 +9,19 @@ import type { MongodbSession } from './mongodb-session.ts';
 
 const BATCH_SIZE = 100;
 
-const isUnauthorized = (error: unknown): boolean => /not authorized/.test(String(error));
-
-/** The id of the session in a command, or in an entry of `$currentOp`. */
-const sessionIdOf = ({ lsid }: Document): string =>
-  bson().EJSON.stringify((lsid as Document | undefined)?.['id'] ?? null);
-
 /** The copy of a MongoDB database. */
 export class MongodbCopy implements DatabaseCopy {
   readonly kind = 'mongodb';
   readonly key: string;
   readonly name: string;
   readonly store: MongodbStore;
-  private readonly session: MongodbSession;
   /** The sessions that have had a transaction in this copy. */
   private readonly sessionIds = new Set<string>();
 
   constructor(session: MongodbSession, name: string) {
-    this.session = session;
     this.name = name;
     this.key = `mongodb ${name}`;
-    this.store = new MongodbStore({ kind: 'mongodb', run: (command) => this.runForStore(command) }, name);
+    this.store = new MongodbStore(session, name, this.sessionIds);
   }
 
   /** Records the session of a client's command if that command starts a transaction in this copy. */
@@ -52,35 +44,6 @@ export class MongodbCopy implements DatabaseCopy {
 
   /** Does nothing, because all copies of a server share one connection. */
   disconnect(): void {}
-
-  /**
-   * Runs a command of the store, and hides all other sessions from it, so that it ends none of another program. A user
-   * needs no privilege to list and to end its own sessions.
-   */
-  private async runForStore(command: Document): Promise<Document> {
-    // The role readWrite may not bypass validation. `expectRestorable` has made sure that it need not.
-    if ('insert' in command)
-      return this.session.run(command).catch((error: unknown) => {
-        if (!isUnauthorized(error)) throw error;
-        return this.session.run({ ...command, bypassDocumentValidation: false });
-      });
-    const killed = command['killAllSessionsByPattern'] as readonly Document[] | undefined;
-    if (killed !== undefined) return this.session.run({ killSessions: killed.map(({ lsid }) => lsid) });
-    const listsSessions = command['$db'] === 'admin' && 'aggregate' in command;
-    if (!listsSessions) return this.session.run(command);
-    const [, ...filters] = command['pipeline'] as readonly Document[];
-    const ofThisUser = { ...command, pipeline: [{ $currentOp: { idleSessions: true } }, ...filters] };
-    const open =
-      this.sessionIds.size === 0
-        ? []
-        : await documentsOf(this.session, command).catch(() => documentsOf(this.session, ofThisUser));
-    return {
-      cursor: {
-        id: bson().Long.ZERO,
-        firstBatch: open.filter((each) => this.sessionIds.has(sessionIdOf(each))),
-      },
-    };
-  }
 }
 
 /**

@@ -9,13 +9,14 @@ import type { StartupPacket } from '../../../../programs/api/postgres.ts';
 import { PostgresProtocol } from '../../../../experiments/protocols/postgres.ts';
 import { DISPOSABLE_ADVICE, formatAddress } from '../../messages/messages.ts';
 import type { Address } from '../../messages/messages.ts';
+import { replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal } from '../database-server.ts';
-import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
+import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
 import { PostgresDatabases } from './postgres-databases.ts';
 import { PostgresRewriter, withOriginalNames } from './postgres-rewriter.ts';
-import { AUTHENTICATION, PostgresError, logIn, parseMessage } from './postgres-session.ts';
+import { AUTHENTICATION, PostgresError, firstValue, logIn, parseMessage } from './postgres-session.ts';
 import type { Role } from './postgres-session.ts';
 import type { PostgresContext } from './postgres-statements.ts';
 
@@ -33,7 +34,7 @@ const parseStartup: Parser<{ readonly packet: StartupPacket; readonly bytes: Buf
 };
 
 /** Redirects the clients of a PostgreSQL server by replacing the database in their startup message. */
-export class PostgresServer implements DatabaseServer {
+export class PostgresAdapter implements DatabaseAdapter {
   private readonly context: ServerContext;
   private readonly databases: PostgresDatabases;
   private hasTls: boolean | undefined;
@@ -124,7 +125,7 @@ export class PostgresServer implements DatabaseServer {
           `a pooler such as PgBouncer rejects a login that a copy needs: ${error.message}`,
           POOLER_ADVICE,
         );
-      const text = error.body.toString().replace(new RegExp(`${names.prefix}\\d+`, 'g'), () => database);
+      const text = replaceCopyNames(error.body.toString(), () => database);
       peer.write(encodeMessage({ kind: 'E', body: Buffer.from(text) }));
       return null;
     }
@@ -181,14 +182,7 @@ async function requestPassword(client: Peer): Promise<string> {
 
 /** Verifies that a login has reached the named database. A connection pooler may route all logins to the same one. */
 async function verifyDatabase(server: Peer, name: string): Promise<void> {
-  server.write(encodeMessage({ kind: 'Q', body: Buffer.from('select current_database()\0') }));
-  let actual = '';
-  for (
-    let message = await server.read(parseMessage);
-    message.kind !== 'Z';
-    message = await server.read(parseMessage)
-  )
-    if (message.kind === 'D') actual = message.body.toString('utf8', 6);
+  const actual = await firstValue(server, 'select current_database()');
   if (actual !== name)
     throw new CopyRefusal(`a login to the copy has reached the database ${actual}`, POOLER_ADVICE);
 }

@@ -3,7 +3,7 @@ import type { Document } from '../../../../programs/api/mongodb.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { MongodbProtocol } from '../../../../experiments/protocols/mongodb.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
-import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
+import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
@@ -35,7 +35,7 @@ const peekCommand: Parser<Document> = (bytes) => {
 };
 
 /** Redirects the clients of MongoDB by replacing the database in each of their commands. */
-export class MongodbServer implements DatabaseServer {
+export class MongodbAdapter implements DatabaseAdapter {
   private readonly context: ServerContext;
   private readonly copies = new CopyTable<MongodbCopy>();
   private session: Promise<MongodbSession> | null = null;

@@ -2,7 +2,7 @@ import { ErrorReply, encodeCommand } from '../../../../programs/api/redis.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { RedisProtocol } from '../../../../experiments/protocols/redis.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
-import type { Client, CopyOwner, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
+import type { Client, CopyOwner, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
@@ -33,7 +33,7 @@ const peekCommand: Parser<readonly string[]> = (bytes) => {
 };
 
 /** Redirects the clients of a Redis server by selecting another of its numbered databases for them. */
-export class RedisServer implements DatabaseServer {
+export class RedisAdapter implements DatabaseAdapter {
   private readonly context: ServerContext;
   private readonly copies = new CopyTable<RedisCopy>();
   /** Lockstep's own session, with the credentials of the first client that needs a copy. Null until then. */

@@ -1,7 +1,7 @@
 import type { Address } from '../../messages/messages.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal } from '../database-server.ts';
-import type { Client, DatabaseServer, Redirection, ServerContext } from '../database-server.ts';
+import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import { MariadbConnection } from './mariadb-connection.ts';
 import { MariadbDatabases, PRIVILEGES_ADVICE } from './mariadb-databases.ts';
@@ -35,7 +35,7 @@ const SETTINGS = [
 ];
 
 /** Redirects the clients of MariaDB or MySQL by replacing the names of databases in their logins and statements. */
-export class MariadbServer implements DatabaseServer {
+export class MariadbAdapter implements DatabaseAdapter {
   private readonly context: ServerContext;
   private readonly logins = new TaskQueue();
   private own: { readonly session: MariadbSession; readonly databases: MariadbDatabases } | null = null;
