@@ -262,7 +262,7 @@ export default defineConfig({
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_CHECK] }] },
     },
     {
-      files: ['check/in-place/{agent,launch,messages}/*.ts'],
+      files: ['check/agent/**/*.ts'],
       excludeFiles: TESTS,
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_AGENT] }] },
     },

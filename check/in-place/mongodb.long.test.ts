@@ -11,24 +11,34 @@ import { realProcess } from '../../programs/databases/shared/testing/real-proces
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { freePort } from '../../runner/campaign/queue/testing/ports.ts';
 import { lockstep } from '../testing/projects.ts';
+import { describeAdapter } from './testing/adapter-conformance.ts';
+import { mongodbItems } from './testing/mongodb-items.ts';
 import { recordingServer } from './testing/recording-server.ts';
 import { checkedInPlace, failedOutput } from './testing/shop-servers.ts';
 import { throughHub } from './testing/through-hub.ts';
 
 beforeAll(() => installClients('mongodb'));
 
+/** Starts a server until the end of the test, and returns its port. */
+async function startServer(mode = '--noauth'): Promise<number> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-in-place-mongodb-'));
+  const port = await freePort();
+  const network = ['--bind_ip', '127.0.0.1', '--port', String(port), '--nounixsocket'];
+  const server = await realProcess(
+    ['mongod', '--dbpath', folder, ...network, mode],
+    folder,
+    /Waiting for connections/,
+  );
+  onTestFinished(() => server.stop());
+  return port;
+}
+
+describeAdapter(mongodbItems(startServer));
+
 it.each(['--noauth', '--auth'])(
   'finds a race in MongoDB with %s, and leaves the original unchanged',
   async (mode) => {
-    const folder = mkdtempSync(join(tmpdir(), 'lockstep-in-place-mongodb-'));
-    const port = String(await freePort());
-    const network = ['--bind_ip', '127.0.0.1', '--port', port, '--nounixsocket'];
-    const server = await realProcess(
-      ['mongod', '--dbpath', folder, ...network, mode],
-      folder,
-      /Waiting for connections/,
-    );
-    onTestFinished(() => server.stop());
+    const port = await startServer(mode);
     const directory = temporaryProject({
       node_modules: `-> ${join(clientFolder('mongodb'), 'node_modules')}`,
       'test.cjs': readFileSync(join(import.meta.dirname, 'testing/mongodb-shop.cjs'), 'utf8'),

@@ -1,10 +1,11 @@
 import { join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { duration, formatCount, shellQuote } from '../../reports/index.ts';
+import { duration, formatCount } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
+import { commandLine, lastLines } from '../record/command-output.ts';
 import { Refusal } from './databases/database-server.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
@@ -13,7 +14,6 @@ import type { RunEnd } from './in-place-run.ts';
 
 /** Matches an exit by a signal. A shell reports SIGABRT, SIGKILL, SIGSEGV and SIGTERM with these codes. */
 const KILLED = /^signal |^exit code (?:134|137|139|143)$/;
-const SHOWN_LINES = 25;
 const SUCCESS = 'exit code 0';
 /** The maximum number of passes that look for routes. */
 const MAX_PASSES = 3;
@@ -60,7 +60,7 @@ export class TestPasses {
     this.options = options;
     this.host = host;
     this.interrupt = interrupt;
-    this.line = tests.length === 1 ? tests.join('') : tests.map(shellQuote).join(' ');
+    this.line = commandLine(tests);
     this.logFile = join(out, 'check', 'tests.log');
   }
 
@@ -152,18 +152,11 @@ function expectRequests(
   logFile: string,
 ): void {
   if (requests > 0 && hasSeenDatabase) return;
-  const lastLines = (output.match(/.*\S.*/g) ?? [])
-    .filter((each) => !/^\s+at /.test(each))
-    .slice(-SHOWN_LINES);
   const missing =
     requests === 0
       ? 'sent no HTTP request to a Node server'
       : 'used no PostgreSQL, MySQL, MariaDB, MongoDB or Redis server';
   throw new CommandError('usage', `'${line}' has ${missing} (${exit ?? 'it was ended'})`, {
-    notes: [
-      ...lastLines.map((each) => `  ${each}`),
-      ...connectionErrors,
-      `The whole output is in ${logFile}.`,
-    ],
+    notes: [...lastLines(output), ...connectionErrors, `The whole output is in ${logFile}.`],
   });
 }

@@ -1,9 +1,15 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { stripVTControlCharacters } from 'node:util';
 import { MIGRATION_OUTPUT } from '../../programs/api/sandbox.ts';
+import { shellQuote } from '../../reports/index.ts';
 import type { Host } from '../../runner/host/host.ts';
 
 const STACK_FRAME = /^\s+at /;
+
+/** Returns a command as a line for the shell. A single argument is such a line already. */
+export function commandLine(command: readonly string[]): string {
+  return command.length === 1 ? command.join('') : command.map(shellQuote).join(' ');
+}
 
 /** The end of a command's output without stack frames, indented as the notes of an error. */
 export function lastLines(output: string): readonly string[] {

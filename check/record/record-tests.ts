@@ -6,13 +6,13 @@ import { ProgramError } from '../../programs/api/project.ts';
 import type { ProgramCall } from '../../programs/api/project.ts';
 import { inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
 import type { Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
-import { formatCount, shellQuote } from '../../reports/index.ts';
+import { formatCount } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { envFilesOf, partsOf, realStartOf, variablesOf } from './real-service.ts';
-import { lastLines, lineByLine } from './command-output.ts';
+import { commandLine, lastLines, lineByLine } from './command-output.ts';
 import { variablesSetByTests } from './test-variables.ts';
 import type { Variables } from '../project/env-file.ts';
 import { hidingPlaceholders } from '../project/placeholders.ts';
@@ -59,8 +59,7 @@ export async function recordTests(
   const forTests = Object.fromEntries(
     Object.entries(variables).filter(([name]) => name !== 'NODE_ENV' && !withheld.includes(name)),
   );
-  // A single argument is taken as a shell command line.
-  const line = command.length === 1 ? command.join('') : command.map(shellQuote).join(' ');
+  const line = commandLine(command);
   const interrupt = new AbortController();
   const stopListening = host.onInterrupt(() => interrupt.abort());
   let log = '';
@@ -75,7 +74,7 @@ export async function recordTests(
     const result = await inTestSandbox<TestRecording | { readonly hiding: readonly string[] }>(
       databases,
       { directory, variables },
-      async ({ sandbox, env, collector, empty }) => {
+      async ({ sandbox, env, collector, envFiles, empty }) => {
         const options = (own: object): RunOptions => ({
           env: { ...inheritedEnv(), ...UNATTENDED, ...own, ...env },
           timeoutMs: TIMEOUT_MS,
@@ -114,7 +113,7 @@ export async function recordTests(
           throw new CommandError('interrupted', 'Interrupted while recording.');
         // The developer's own .env may hold real secrets, so it counts only if the tests fail without it.
         const hasFailed = outcome.failure !== null;
-        const files = collector.envFiles.filter((file) => hasFailed || basename(file) !== '.env');
+        const files = envFiles().filter((file) => hasFailed || basename(file) !== '.env');
         const hiding =
           service === undefined || startedService
             ? []

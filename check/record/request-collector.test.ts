@@ -1,23 +1,22 @@
-import { existsSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { expect, it, onTestFinished } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { expect, it } from 'vitest';
 import { RequestCollector } from './request-collector.ts';
 
 function collecting(servers: object = {}) {
-  const folder = join(temporaryProject({}), 'reports');
-  const collector = new RequestCollector(folder, new Map(Object.entries(servers)));
-  onTestFinished(() => collector.close());
-  const report = async (kind: 'begin' | 'end', id: string, rest: object = {}): Promise<void> => {
-    const file = join(folder, `${id}.json`);
-    const response = { status: 200, headers: {}, body: '' };
-    writeFileSync(
-      file,
-      JSON.stringify({ kind, id, method: 'GET', path: id, headers: {}, body: '', response, ...rest }),
-    );
-    while (existsSync(file)) await sleep(0);
+  const collector = new RequestCollector(new Map(Object.entries(servers)));
+  const begun = new Map<string, { id: number; request: object }>();
+  const report = async (
+    kind: 'begin' | 'end',
+    name: string,
+    { env = {}, headers = {} } = {},
+  ): Promise<void> => {
+    const request = { method: 'GET', path: `/${name}`, headers, body: '' };
+    if (kind === 'begin')
+      begun.set(name, { request, ...(await collector.begin({ ...request, variables: env })) });
+    else {
+      const { id = -1, request: sent } = begun.get(name) ?? {};
+      await collector.end({ id, exchange: { request: sent, status: 200, responseHeaders: {}, body: '' } });
+    }
   };
   return { collector, report };
 }
@@ -33,7 +32,7 @@ it('lists requests in the order of their arrival, and marks those that were ever
         if (open.size > 1) for (const each of open) overlapping.add(each);
       }
       expect(await collector.requests()).toMatchObject(
-        [...new Set(ids)].map((path) => ({ path, overlaps: overlapping.has(path) })),
+        [...new Set(ids)].map((id) => ({ path: `/${id}`, overlaps: overlapping.has(id) })),
       );
     }),
     { seed: 1, numRuns: 12, examples: [[[...'aabbcc']], [[...'abbcca']]] },
@@ -73,5 +72,4 @@ it('reads the databases at both ends of a request, and shares unchanged states',
   expect(a?.headers).toEqual({ 'x-count': '1', via: ['1', '2'] });
   expect(collector.hasRequests).toBe(true);
   expect(collector.variables).toEqual({ KEY: 'first' });
-  expect(collector.envFiles).toEqual([]);
 });

@@ -8,11 +8,15 @@ import { loadChecked } from '../search/check-threads.ts';
 import { recordTests } from './record-tests.ts';
 import { writeTestRecording } from './recording-file.ts';
 
-/** Defines `begin(path)`, which injects a request and returns its response. */
-const INJECT = `globalThis.begin = (url) => {
-  const response = new (require('http').ServerResponse)({ method: 'GET', url });
-  response.assignSocket(new (require('stream').PassThrough)());
-  return response;
+/** Defines `send(...paths)`, which sends requests that are all in progress at once. */
+const INJECT = `globalThis.send = async (...paths) => {
+  const open = [];
+  const server = require('http').createServer((_request, response) => {
+    if (open.push(response) === paths.length) for (const each of open) each.end();
+  });
+  await require('events').once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  const options = { host: '127.0.0.1', port: server.address().port, agent: false };
+  await Promise.all(paths.map((path) => new Promise((done) => require('http').get({ ...options, path }, (response) => done(response.resume())))));
 };`;
 
 /** A service without databases. The user presses Ctrl-C when the tests print `waiting`. */
@@ -47,7 +51,7 @@ it.each([
   const { record } = await project();
   const { requests, cutShort, notes } = await record(`
     process.loadEnvFile('${file}');
-    if (process.env.NODE_ENV !== 'staging') begin('/' + process.env.KEY).end();
+    if (process.env.NODE_ENV !== 'staging') send('/' + process.env.KEY);
     process.exitCode = ${code};`);
   expect({ requests, cutShort, notes }).toMatchObject({
     requests: [{ path }],
@@ -59,16 +63,18 @@ it.each([
 it('keeps the requests of interrupted tests, unless they would replace a recording', async () => {
   const { record, file } = await project();
   const interrupted = (code: string) =>
-    record(`${code}; console.log('waiting'); setInterval(() => {}, 1000)`).catch((error: unknown) => error);
+    record(`Promise.resolve(${code}).then(() => console.log('waiting')); setInterval(() => {}, 1000)`).catch(
+      (error: unknown) => error,
+    );
   expect(await interrupted('')).toMatchObject({ kind: 'interrupted', notes: [] });
   expect(existsSync(file)).toBe(false);
-  expect(await interrupted(`for (const each of [begin('/a'), begin('/b')]) each.end()`)).toMatchObject({
+  expect(await interrupted(`send('/a', '/b')`)).toMatchObject({
     kind: 'interrupted',
     notes: [expect.stringContaining('The 2 requests so far')],
   });
   const saved = readFileSync(file, 'utf8');
   expect(saved).toMatch(/did not run to their end.*2 requests overlapped/);
-  expect(await interrupted(`begin('/c').end()`)).toMatchObject({ kind: 'interrupted', notes: [] });
+  expect(await interrupted(`send('/c')`)).toMatchObject({ kind: 'interrupted', notes: [] });
   expect(readFileSync(file, 'utf8')).toBe(saved);
 });
 

@@ -1,13 +1,12 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { ancestorsOf } from '../../programs/api/project.ts';
 import { Sandbox, createServerFolder, discardMail, openGateway } from '../../programs/api/sandbox.ts';
 import type { Gateway, HasTestServer, TestServer } from '../../programs/api/sandbox.ts';
+import { bundleAgent } from '../agent/bundle-agent.ts';
 import type { Variables } from '../project/env-file.ts';
 import { portsOfServers } from '../project/server-ports.ts';
 import type { ServerRole } from '../project/server-variables.ts';
-import { preloadCode } from './preload.ts';
 import { RequestCollector } from './request-collector.ts';
 
 /** Commands must not wait for input, and tools must not look for updates. */
@@ -19,6 +18,8 @@ export interface TestSandbox {
   /** The variables that load the recorder. */
   readonly env: Variables;
   readonly collector: RequestCollector;
+  /** Returns the paths of the env files that the processes have loaded. */
+  envFiles(this: void): readonly string[];
   /** The SQL servers that began without tables, by node name. */
   readonly empty: readonly string[];
 }
@@ -29,7 +30,11 @@ export interface TestSandbox {
  */
 export async function inTestSandbox<T>(
   databases: ReadonlyMap<string, HasTestServer>,
-  { directory, variables }: { readonly directory: string; readonly variables: Variables },
+  {
+    directory,
+    variables,
+    observesStart = false,
+  }: { readonly directory: string; readonly variables: Variables; readonly observesStart?: boolean },
   work: (sandbox: TestSandbox) => Promise<T>,
 ): Promise<T> {
   const folder = createServerFolder('lockstep-');
@@ -70,16 +75,18 @@ export async function inTestSandbox<T>(
     });
     const sandbox = new Sandbox(folder, sql ?? { port: 0, socket: join(folder, 'none') });
     opened.push(sandbox);
-    sandbox.routeTests(new Map(routes));
-    const [preload, reports] = [join(folder, 'recorder.cjs'), join(folder, 'reports')];
-    const usesHono = ancestorsOf(directory).some((each) => existsSync(join(each, 'node_modules/hono')));
-    writeFileSync(preload, preloadCode(reports, usesHono));
-    const collector = new RequestCollector(reports, servers);
-    opened.push(collector);
+    const collector = new RequestCollector(servers);
+    const { port: hubPort } = await gatewayTo((agent) => collector.accept(agent));
+    opened.push({ close: async () => void (await collector.requests()) });
+    sandbox.routeTests(new Map([...routes, [hubPort, hubPort]]));
+    const [preload, envFileList] = [join(folder, 'agent.cjs'), join(folder, 'env-files.txt')];
+    writeFileSync(preload, await bundleAgent('start-recorder', { hubPort, envFileList, observesStart }));
+    writeFileSync(envFileList, '');
     return await work({
       sandbox,
       env: { LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}` },
       collector,
+      envFiles: () => [...new Set(readFileSync(envFileList, 'utf8').match(/.+/g))],
       empty,
     });
   } finally {

@@ -94,7 +94,7 @@ describe.concurrent('imports between modules', () => {
   test.each([
     ['check/record/planted.ts', '../../programs/api/sandbox.ts', []],
     ['check/planted.ts', '../programs/runtime/program.ts', ['no-restricted-imports']],
-    ['check/in-place/agent/planted.ts', '../../../programs/api/redis.ts', ['no-restricted-imports']],
+    ['check/agent/planted.ts', '../../programs/api/redis.ts', ['no-restricted-imports']],
   ])('an import in %s of %s breaks %j', async (file, source, rules) => {
     expect(await brokenRules(file, `import { x } from '${source}';\nx();`)).toEqual(rules);
   });

@@ -1,13 +1,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { shellQuote } from '../../../reports/index.ts';
-import { PACKAGE_ROOT } from '../../../runner/host/package-root.ts';
-import type { AgentSettings } from '../messages/messages.ts';
-import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../launch/native-programs.ts';
-
-/** The agent's entry in a checkout, and in an installed package. */
-const ENTRIES = ['check/in-place/agent/start-agent.ts', 'dist/check/in-place/agent/start-agent.js'];
+import { bundleAgent } from '../../agent/bundle-agent.ts';
+import type { AgentSettings } from '../../agent/messages/messages.ts';
+import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../../agent/launch/native-programs.ts';
 
 /** Runs its arguments as a child process, so that the agent redirects that program. */
 const RUN_PROGRAM = `const [file, ...args] = process.argv.slice(1);
@@ -27,7 +23,7 @@ export async function writeAgentFiles(
     shimFolder: join(folder, 'bin'),
     refusalFile: join(folder, 'refusal.txt'),
   };
-  writeFileSync(settings.agentFile, await bundleAgent(settings));
+  writeFileSync(settings.agentFile, await bundleAgent('start-agent', settings));
   const preload = `--require ${JSON.stringify(settings.agentFile)}`;
   const path = [join(directory, 'node_modules', '.bin'), ...(environment['PATH']?.split(delimiter) ?? [])];
   writeShims(settings.shimFolder, preload, path);
@@ -40,24 +36,6 @@ export async function writeAgentFiles(
       npm_config_update_notifier: 'false',
     },
   };
-}
-
-async function bundleAgent(settings: AgentSettings): Promise<string> {
-  const { build } = await import('esbuild');
-  const entry = ENTRIES.map((path) => fileURLToPath(new URL(path, PACKAGE_ROOT))).find((path) =>
-    existsSync(path),
-  );
-  const contents = `import { startAgent } from ${JSON.stringify(entry)}; startAgent(${JSON.stringify(settings)});`;
-  const { outputFiles } = await build({
-    stdin: { contents, resolveDir: fileURLToPath(PACKAGE_ROOT) },
-    bundle: true,
-    write: false,
-    platform: 'node',
-    format: 'cjs',
-    target: 'node18',
-    logLevel: 'silent',
-  });
-  return outputFiles.map(({ text }) => text).join('');
 }
 
 /**

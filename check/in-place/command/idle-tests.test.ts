@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ProcessStatus } from '../messages/messages.ts';
+import type { ProcessStatus } from '../../agent/messages/messages.ts';
 import { IdleTests } from './idle-tests.ts';
 import type { CommandSample } from './idle-tests.ts';
 

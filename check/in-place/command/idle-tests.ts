@@ -1,4 +1,4 @@
-import type { ProcessStatus } from '../messages/messages.ts';
+import type { ProcessStatus } from '../../agent/messages/messages.ts';
 import type { ListedProcess } from './process-group.ts';
 
 /** How long the tests must have had no work. A test may be waiting for an interval, so those get more time. */

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../experiments/protocols/protocol.ts';
 import type { Store } from '../../../experiments/state/store.ts';
-import { DISPOSABLE_ADVICE } from '../messages/messages.ts';
-import type { Address, DatabaseKind } from '../messages/messages.ts';
+import { DISPOSABLE_ADVICE } from '../../agent/messages/messages.ts';
+import type { Address, DatabaseKind } from '../../agent/messages/messages.ts';
 import type { CopyNames } from './copy-names.ts';
 import type { DataGuard } from './data-guard.ts';
 import type { Peer } from './peer.ts';

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
-import { formatAddress } from '../messages/messages.ts';
-import type { DatabaseKind, Target } from '../messages/messages.ts';
+import { formatAddress } from '../../agent/messages/messages.ts';
+import type { DatabaseKind, Target } from '../../agent/messages/messages.ts';
 import { CopyNames } from './copy-names.ts';
 import { DataGuard } from './data-guard.ts';
 import { Refusal } from './database-server.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import type { Address, WriteOrigin } from '../messages/messages.ts';
+import type { Address, WriteOrigin } from '../../agent/messages/messages.ts';
 
 /** Parses a value at the start of some bytes. Returns it with its length, or null if it is incomplete. */
 export type Parser<T> = (bytes: Buffer) => readonly [value: T, length: number] | null;

@@ -23,7 +23,7 @@ import { SURVEY_COST, firstRaceCost, probeCost } from '../budget/costs.ts';
 import { RouteCensus } from '../budget/route-census.ts';
 import type { Work } from '../budget/shares.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
-import type { RequestLine } from '../messages/messages.ts';
+import type { RequestLine } from '../../agent/messages/messages.ts';
 import { Confirmations, majorFormOf } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';

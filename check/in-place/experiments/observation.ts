@@ -1,5 +1,5 @@
 import type { Step } from '../../../experiments/flow/step.ts';
-import type { RequestLine } from '../messages/messages.ts';
+import type { RequestLine } from '../../agent/messages/messages.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 
 /** A request of the tests, with what it has changed. */

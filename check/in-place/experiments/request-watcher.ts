@@ -8,7 +8,7 @@ import { routeWithPattern } from '../../../experiments/plan/routes.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
 import type { Workspace } from '../hub/workspace.ts';
-import type { Exchange, RequestLine } from '../messages/messages.ts';
+import type { Exchange, RequestLine } from '../../agent/messages/messages.ts';
 import { BACKGROUND_SILENCE, InPlaceLab } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { WatchedData } from './watched-data.ts';

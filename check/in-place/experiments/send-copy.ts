@@ -2,8 +2,8 @@ import { request as sendRequest } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import type { StepRequest } from '../../../experiments/flow/step.ts';
 import type { WholeResponse } from '../../../experiments/lab/lab.ts';
-import { COPY_HEADER } from '../messages/messages.ts';
-import type { CopyMark } from '../messages/messages.ts';
+import { COPY_HEADER } from '../../agent/messages/messages.ts';
+import type { CopyMark } from '../../agent/messages/messages.ts';
 
 const CLOSED: WholeResponse = { status: 0, headers: [], body: '' };
 /** These headers are replaced, so that the response is not compressed and the connection is not reused. */

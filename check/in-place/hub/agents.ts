@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Channel } from '../messages/channel.ts';
-import type { AgentApi, HubApi, Identity, IdleQuery } from '../messages/messages.ts';
+import { Channel } from '../../agent/messages/channel.ts';
+import type { AgentApi, HubApi, Identity, IdleQuery } from '../../agent/messages/messages.ts';
 
 /**
  * How long a notification waits for its acknowledgement. A busy process cannot respond, but it handles the message

@@ -10,11 +10,11 @@ import { CopyRefusal, Refusal } from '../databases/database-server.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import type { DatabaseServers } from '../databases/database-servers.ts';
 import { Peer } from '../databases/peer.ts';
-import { redirectLaunch } from '../launch/redirect-launch.ts';
-import type { Launch } from '../launch/redirect-launch.ts';
-import { FrameReader } from '../messages/frames.ts';
-import type { Frame } from '../messages/frames.ts';
-import { formatAddress } from '../messages/messages.ts';
+import { redirectLaunch } from '../../agent/launch/redirect-launch.ts';
+import type { Launch } from '../../agent/launch/redirect-launch.ts';
+import { FrameReader } from '../../agent/messages/frames.ts';
+import type { Frame } from '../../agent/messages/frames.ts';
+import { formatAddress } from '../../agent/messages/messages.ts';
 import type {
   Greeting,
   HubApi,
@@ -23,7 +23,7 @@ import type {
   PortTarget,
   Target,
   WriteOrigin,
-} from '../messages/messages.ts';
+} from '../../agent/messages/messages.ts';
 import { RemoteAgent } from './agents.ts';
 import { ProxiedConnection } from './proxied-connection.ts';
 import type { Workspace, WorkspaceContext } from './workspace.ts';

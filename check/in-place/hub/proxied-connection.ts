@@ -6,7 +6,7 @@ import { Gate } from '../../../experiments/lab/gate.ts';
 import type { Traffic } from '../../../experiments/lab/traffic.ts';
 import type { DatabaseCopy, Redirection } from '../databases/database-server.ts';
 import { Peer, TaskQueue } from '../databases/peer.ts';
-import type { DatabaseKind, WriteOrigin } from '../messages/messages.ts';
+import type { DatabaseKind, WriteOrigin } from '../../agent/messages/messages.ts';
 
 /** The workspace of a proxied connection, which attributes its writes to requests and may delay them. */
 export interface ConnectionOwner {

@@ -3,7 +3,7 @@ import type { Micros } from '../../../sim/index.ts';
 import type { Actor, Origin } from '../../../experiments/lab/actor.ts';
 import { Traffic } from '../../../experiments/lab/traffic.ts';
 import type { CopyOwner, DatabaseCopy } from '../databases/database-server.ts';
-import type { WriteOrigin } from '../messages/messages.ts';
+import type { WriteOrigin } from '../../agent/messages/messages.ts';
 import type { RemoteAgent } from './agents.ts';
 import type { ConnectionOwner, ProxiedConnection } from './proxied-connection.ts';
 

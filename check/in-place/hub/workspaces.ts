@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TaskQueue } from '../databases/peer.ts';
-import type { Identity } from '../messages/messages.ts';
+import type { Identity } from '../../agent/messages/messages.ts';
 import { Workspace } from './workspace.ts';
 import type { WorkspaceContext } from './workspace.ts';
 

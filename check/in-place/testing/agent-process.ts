@@ -11,7 +11,7 @@ import { writeTree } from '../../../programs/testing/temporary-project.ts';
 import { writeAgentFiles } from '../command/agent-files.ts';
 import { sendCopy } from '../experiments/send-copy.ts';
 import { RemoteAgent } from '../hub/agents.ts';
-import { FrameReader } from '../messages/frames.ts';
+import { FrameReader } from '../../agent/messages/frames.ts';
 import type {
   CopyMark,
   Exchange,
@@ -20,7 +20,7 @@ import type {
   PauseRole,
   Target,
   WriteOrigin,
-} from '../messages/messages.ts';
+} from '../../agent/messages/messages.ts';
 import type { Tools } from './agent-tools.ts';
 import { eventually } from './eventually.ts';
 

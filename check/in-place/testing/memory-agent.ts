@@ -1,6 +1,6 @@
 import { RemoteAgent } from '../hub/agents.ts';
-import { FrameReader } from '../messages/frames.ts';
-import type { AgentApi, HubApi, Identity } from '../messages/messages.ts';
+import { FrameReader } from '../../agent/messages/frames.ts';
+import type { AgentApi, HubApi, Identity } from '../../agent/messages/messages.ts';
 import { memorySocket } from './memory-socket.ts';
 
 /** An agent without a process. `calls` lists the calls that `api` has no function for. */

@@ -7,7 +7,7 @@ import { Peer } from '../databases/peer.ts';
 import { ProxiedConnection } from '../hub/proxied-connection.ts';
 import type { Opener } from '../hub/proxied-connection.ts';
 import type { Workspace } from '../hub/workspace.ts';
-import type { WriteOrigin } from '../messages/messages.ts';
+import type { WriteOrigin } from '../../agent/messages/messages.ts';
 import { memorySocket } from './memory-socket.ts';
 import { delay } from './virtual-time.ts';
 

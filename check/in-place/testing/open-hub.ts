@@ -4,7 +4,7 @@ import { Refusal } from '../databases/database-server.ts';
 import { DatabaseServers } from '../databases/database-servers.ts';
 import { Hub } from '../hub/hub.ts';
 import type { Workspace } from '../hub/workspace.ts';
-import type { DatabaseKind } from '../messages/messages.ts';
+import type { DatabaseKind } from '../../agent/messages/messages.ts';
 import { memoryAgent } from './memory-agent.ts';
 
 /** A hub in front of one loopback server, for one test. Unlike `throughHub`, it has workers, and shows their workspaces. */

@@ -2,7 +2,7 @@ import { messageOf } from '../../../runner/host/command-error.ts';
 import { Refusal } from '../databases/database-server.ts';
 import { DatabaseServers } from '../databases/database-servers.ts';
 import { Hub } from '../hub/hub.ts';
-import { DATABASE_URL, redirectAddresses, serverOfUrl } from '../launch/database-urls.ts';
+import { DATABASE_URL, redirectAddresses, serverOfUrl } from '../../agent/launch/database-urls.ts';
 
 export interface HubEnd {
   readonly warnings: readonly string[];

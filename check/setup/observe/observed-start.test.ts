@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Listener } from './listener-preload.ts';
+import type { Listener } from '../../agent/messages/messages.ts';
 import { observedStartOf } from './observed-start.ts';
 
 const LISTENER: Listener = { port: 80, cwd: '/app', argv: ['/app/a.js'], execArgv: [], env: {} };

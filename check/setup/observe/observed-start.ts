@@ -4,7 +4,7 @@ import { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../../../programs/api/pro
 import { shellQuote } from '../../../reports/index.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { isToolVariable } from '../../project/tool-variables.ts';
-import type { Listener } from './listener-preload.ts';
+import type { Listener } from '../../agent/messages/messages.ts';
 
 /** How a service was seen to start. */
 export interface ObservedStart {

@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inheritedEnv, runInSandbox } from '../../../programs/api/sandbox.ts';
@@ -6,8 +6,6 @@ import type { HasTestServer } from '../../../programs/api/sandbox.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { UNATTENDED, inTestSandbox } from '../../record/test-sandbox.ts';
 import { lastLines } from '../../record/command-output.ts';
-import { listenerPreloadCode } from './listener-preload.ts';
-import type { Listener } from './listener-preload.ts';
 import { observedStartOf } from './observed-start.ts';
 import type { ObservedStart } from './observed-start.ts';
 
@@ -35,34 +33,30 @@ export function startForReal(
   project: { readonly directory: string; readonly variables: Variables; readonly port: number },
 ): Promise<ObservedStart | FailedStart> {
   const { directory, variables, port } = project;
-  return inTestSandbox(databases, project, async ({ sandbox }) => {
-    const [preload, reports] = [join(sandbox.folder, 'listeners.cjs'), join(sandbox.folder, 'listeners')];
-    writeFileSync(preload, listenerPreloadCode(reports));
-    writeFileSync(reports, '');
-    const listeners = (): Listener[] =>
-      (readFileSync(reports, 'utf8').match(/.*\n/g) ?? []).map((line) => JSON.parse(line) as Listener);
-    const stop = new AbortController();
-    const given = { ...inheritedEnv(), ...UNATTENDED, ...variables } as Variables;
-    const running = runInSandbox({ kind: 'command', command, cwd: directory, env: {} }, sandbox, {
-      // A script that reaches PM2 after all must not disturb the user's own daemon.
-      env: {
-        ...given,
-        PM2_HOME: join(sandbox.folder, 'tmp/pm2'),
-        LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}`,
-      },
-      timeoutMs: TIMEOUT_MS,
-      maxIdleMs: () => IDLE_MS,
-      signal: stop.signal,
-    });
-    let hasEnded = false;
-    while (!hasEnded && listeners().length === 0)
-      hasEnded = (await Promise.race([running, sleep(POLL_MS)])) !== undefined;
-    if (!hasEnded && listeners().every((each) => each.port !== port)) await sleep(GRACE_MS);
-    stop.abort();
-    const { failure, output, wasIdle } = await running;
-    const listener = listeners().find((each) => each.port === port) ?? listeners()[0];
-    if (listener !== undefined) return observedStartOf(listener, realpathSync(directory), given);
-    const cause = wasIdle ? 'it waits for something' : (failure ?? 'exit code 0');
-    return { problem: `'${command}' listens on no port (${cause})`, output: lastLines(output) };
-  });
+  return inTestSandbox(
+    databases,
+    { ...project, observesStart: true },
+    async ({ sandbox, env, collector }) => {
+      const { listeners } = collector;
+      const stop = new AbortController();
+      const given = { ...inheritedEnv(), ...UNATTENDED, ...variables } as Variables;
+      const running = runInSandbox({ kind: 'command', command, cwd: directory, env: {} }, sandbox, {
+        // A script that reaches PM2 after all must not disturb the user's own daemon.
+        env: { ...given, ...env, PM2_HOME: join(sandbox.folder, 'tmp/pm2') },
+        timeoutMs: TIMEOUT_MS,
+        maxIdleMs: () => IDLE_MS,
+        signal: stop.signal,
+      });
+      let hasEnded = false;
+      while (!hasEnded && listeners.length === 0)
+        hasEnded = (await Promise.race([running, sleep(POLL_MS)])) !== undefined;
+      if (!hasEnded && listeners.every((each) => each.port !== port)) await sleep(GRACE_MS);
+      stop.abort();
+      const { failure, output, wasIdle } = await running;
+      const listener = listeners.find((each) => each.port === port) ?? listeners[0];
+      if (listener !== undefined) return observedStartOf(listener, realpathSync(directory), given);
+      const cause = wasIdle ? 'it waits for something' : (failure ?? 'exit code 0');
+      return { problem: `'${command}' listens on no port (${cause})`, output: lastLines(output) };
+    },
+  );
 }

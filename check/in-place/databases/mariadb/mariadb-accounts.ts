@@ -1,5 +1,5 @@
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
-import type { Address } from '../../messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import type { CopyNames } from '../copy-names.ts';
 import { GRANTS, listGrants } from './mariadb-inventory.ts';
 import { MariadbError } from './mariadb-session.ts';

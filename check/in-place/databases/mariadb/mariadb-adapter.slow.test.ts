@@ -1,5 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { CAPABILITY, encodeLogin, encodePacket } from '../../../../programs/databases/mariadb/protocol.ts';
+import { describeAdapter } from '../../testing/adapter-conformance.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { leftOverName } from '../../testing/left-over.ts';
 import { TestMariadb } from '../../testing/mariadb-server.ts';
@@ -254,4 +255,21 @@ it('sees a statement that waits for a lock, and logs in again after losing its o
   expect(await run(url, 'select n from locks.t')).toBe('3');
   expect(await hub.finish()).toEqual([]);
   expect(await run(server.url, 'select n from locks.t')).toBe('1');
+});
+
+describeAdapter({
+  kind: 'mariadb',
+  async reset() {
+    await run(server.url, 'create or replace database stock; create table stock.items (id serial)');
+    return Number(new URL(server.url).port);
+  },
+  async connect(port) {
+    const session = await logIn(`mysql://127.0.0.1:${port}`);
+    return {
+      add: () => session.query('insert into items () values ()', 'stock'),
+      count: async () => (await session.query('select id from items', 'stock')).length,
+      close: () => session.close(),
+    };
+  },
+  inventory: () => run(server.url, 'show databases; select user from mysql.user order by 1'),
 });

@@ -1,4 +1,4 @@
-import type { Address } from '../../messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal } from '../database-server.ts';
 import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { documentsOf } from '../../../../programs/api/mongodb.ts';
+import { describeAdapter } from '../../testing/adapter-conformance.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { leftOverName } from '../../testing/left-over.ts';
+import { mongodbItems } from '../../testing/mongodb-items.ts';
 import { MongodbMock, cursorOver, failure } from '../../testing/mongodb-mock.ts';
 import { OpenHub } from '../../testing/open-hub.ts';
 import { Peer } from '../peer.ts';
@@ -164,3 +166,5 @@ describe('a login', () => {
     expect(await hub.finish()).toEqual([expect.stringContaining('too old')]);
   });
 });
+
+describeAdapter(mongodbItems(() => new MongodbMock({}).listen()));

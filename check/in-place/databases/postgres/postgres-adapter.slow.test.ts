@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { Actor } from '../../../../experiments/lab/actor.ts';
 import { PostgresServer } from '../../../../runner/campaign/queue/testing/postgres-server.ts';
 import { WatchedData } from '../../experiments/watched-data.ts';
+import { describeAdapter } from '../../testing/adapter-conformance.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { leftOverName } from '../../testing/left-over.ts';
 import { OpenHub } from '../../testing/open-hub.ts';
@@ -283,4 +284,23 @@ it.each([
     '1',
     mayBePooled ? '0' : '1s',
   ]);
+});
+
+describeAdapter({
+  kind: 'postgres',
+  async reset() {
+    await run(port, 'drop database if exists stock with (force)', { database: 'postgres' });
+    await run(port, 'create database stock', { database: 'postgres' });
+    await run(port, 'create table items (id serial)', { database: 'stock' });
+    return port;
+  },
+  async connect(to) {
+    const client = await connect(to, { database: 'stock' });
+    return {
+      add: () => client.run('insert into items default values'),
+      count: async () => Number(await client.run('select count(*) from items')),
+      close: client.end,
+    };
+  },
+  inventory: () => run(port, DATABASES, { database: 'postgres' }),
 });

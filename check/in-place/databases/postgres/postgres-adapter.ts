@@ -7,8 +7,8 @@ import {
 } from '../../../../programs/api/postgres.ts';
 import type { StartupPacket } from '../../../../programs/api/postgres.ts';
 import { PostgresProtocol } from '../../../../experiments/protocols/postgres.ts';
-import { DISPOSABLE_ADVICE, formatAddress } from '../../messages/messages.ts';
-import type { Address } from '../../messages/messages.ts';
+import { DISPOSABLE_ADVICE, formatAddress } from '../../../agent/messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import { replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal, Refusal } from '../database-server.ts';
 import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';

@@ -1,7 +1,7 @@
 import { quoteIdentifier, quoteLiteral } from '../../../../programs/api/postgres.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { PostgresStore } from '../../../../experiments/state/postgres-store.ts';
-import type { Address } from '../../messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import { CopyRefusal, MAX_DATABASE_BYTES, tooLarge } from '../database-server.ts';
 import type { DatabaseCopy } from '../database-server.ts';
 import { FIRST_USER_OID } from './postgres-inventory.ts';

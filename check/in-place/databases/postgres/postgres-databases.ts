@@ -1,5 +1,5 @@
 import { quoteIdentifier, quoteLiteral } from '../../../../programs/api/postgres.ts';
-import type { Address } from '../../messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import { CopyTable, Refusal } from '../database-server.ts';
 import type { Client, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';

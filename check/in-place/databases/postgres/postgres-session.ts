@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { encodeMessage, encodeStartupMessage, errorField } from '../../../../programs/api/postgres.ts';
 import type { Message } from '../../../../programs/api/postgres.ts';
-import type { Address } from '../../messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import { Refusal } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import type { Parser } from '../peer.ts';

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { PASSWORD, RedisServer } from '../../../../runner/campaign/queue/testing/redis-server.ts';
+import { describeAdapter } from '../../testing/adapter-conformance.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { leftOverName } from '../../testing/left-over.ts';
 import { OpenHub } from '../../testing/open-hub.ts';
@@ -187,4 +188,18 @@ it.each([
   const client = await connect(await hub.port(), `${AUTH}; dbsize`);
   for (let key = 0; key < writes; key += 1) await client.run(`set new${key} ${'x'.repeat(100_000)}`);
   expect(await hub.finish()).toEqual(isRefused ? [expect.stringMatching(/^the copy would bring Redis/)] : []);
+});
+
+describeAdapter({
+  kind: 'redis',
+  reset: () => Promise.resolve(server.port),
+  connect(port) {
+    const session = new RedisSession({ host: '127.0.0.1', port }, [PASSWORD]);
+    return Promise.resolve({
+      add: () => session.command('rpush', 'items', 'lamp'),
+      count: async () => Number(await session.command('llen', 'items')),
+      close: () => session.close(),
+    });
+  },
+  inventory: keyspace,
 });

@@ -1,7 +1,7 @@
 import { ErrorReply, encodeCommand, parseValue } from '../../../../programs/api/redis.ts';
 import type { Value } from '../../../../programs/api/redis.ts';
 import { RedisStore } from '../../../../experiments/state/redis-store.ts';
-import type { Address } from '../../messages/messages.ts';
+import type { Address } from '../../../agent/messages/messages.ts';
 import type { DatabaseCopy } from '../database-server.ts';
 import { Peer, TaskQueue } from '../peer.ts';
 import type { Parser } from '../peer.ts';

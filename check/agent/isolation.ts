@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { Address, OwnServer } from '../messages/messages.ts';
+import type { Address, OwnServer } from './messages/messages.ts';
 import { now, sleep } from './clock.ts';
 import { contexts } from './context.ts';
 

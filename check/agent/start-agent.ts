@@ -1,9 +1,10 @@
 import { syncBuiltinESMExports } from 'node:module';
-import { restoreLaunch } from '../launch/redirect-launch.ts';
-import type { AgentApi, AgentSettings } from '../messages/messages.ts';
+import { restoreLaunch } from './launch/redirect-launch.ts';
+import type { AgentApi, AgentSettings, HubApi } from './messages/messages.ts';
 import type { Agent } from './agent.ts';
 import { ChildProcesses } from './child-processes.ts';
 import { RunnerClock } from './clock.ts';
+import { CopyServer } from './copy-server.ts';
 import { CrashGuard } from './crashes.ts';
 import { installFrameworkHooks } from './frameworks.ts';
 import { connectToHub, identify } from './hub-link.ts';
@@ -17,7 +18,7 @@ import { findSources } from './stacks.ts';
 import { TestRunner } from './test-runner.ts';
 
 /** Installs the agent in a process or a thread of the tests, before any of their code runs. */
-export function startAgent(settings: AgentSettings): void {
+export function start(settings: AgentSettings): void {
   restoreLaunch(process);
   const identity = identify();
   const isolation = new Isolation();
@@ -25,6 +26,7 @@ export function startAgent(settings: AgentSettings): void {
   const clock = new RunnerClock();
   const processWork = new ProcessWork(work);
   const runner = new TestRunner();
+  const copies = new CopyServer(settings.token);
   const api: AgentApi = {
     addServers(servers) {
       for (const server of servers) isolation.addServer(server);
@@ -43,7 +45,7 @@ export function startAgent(settings: AgentSettings): void {
       if (role === 'service') {
         await isolation.settle();
         clock.isServing = false;
-        requests.copies.clear();
+        copies.clear();
         work.stop();
       }
       if (role !== 'bystander') isolation.end();
@@ -51,7 +53,7 @@ export function startAgent(settings: AgentSettings): void {
     },
     findSources,
     isIdle: (query) => work.isIdle(query),
-    hasReceived: (request) => requests.copies.hasReceived(request),
+    hasReceived: (request) => copies.hasReceived(request),
     status: (horizonMs) => ({
       pid: process.pid,
       pending: processWork.pending(horizonMs),
@@ -60,7 +62,12 @@ export function startAgent(settings: AgentSettings): void {
     exit: () => runner.exit(),
     releaseConnections: () => crashes.releaseConnections(),
   };
-  const agent: Agent = { settings, identity, isolation, work, hub: connectToHub(settings, identity, api) };
+  const hub = connectToHub<HubApi>(settings.hubPort, api, {
+    purpose: 'control',
+    token: settings.token,
+    ...identity,
+  });
+  const agent: Agent = { settings, identity, isolation, work, hub };
   const script = process.argv[1] ?? '';
   const isVitest =
     /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
@@ -71,7 +78,10 @@ export function startAgent(settings: AgentSettings): void {
     identity.worker === identity.agent ||
     /jest|\b(?:test|spec)s?\b[^/]*$/.test(script);
   const crashes = new CrashGuard(agent, runsTests);
-  const requests = new Requests(agent);
+  const requests = new Requests(
+    { begin: (line) => hub.call('begin', line), end: (ended) => hub.call('end', ended) },
+    { copies, work },
+  );
   const native = new NativeClients(agent);
 
   clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { CRASH_MECHANISMS, missingListener } from '../../../experiments/lab/crash-mechanisms.ts';
-import { AgentProcess } from '../testing/agent-process.ts';
-import type { Tools } from '../testing/agent-tools.ts';
-import { eventually } from '../testing/eventually.ts';
+import { CRASH_MECHANISMS, missingListener } from '../../experiments/lab/crash-mechanisms.ts';
+import { AgentProcess } from '../in-place/testing/agent-process.ts';
+import type { Tools } from '../in-place/testing/agent-tools.ts';
+import { eventually } from '../in-place/testing/eventually.ts';
 
 const files = {
   'bug.js': `${'\n'.repeat(11)}module.exports = () => { throw new Error(' broken\\ndetails'); };`,

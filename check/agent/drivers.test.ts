@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { encodeCommand as encodeMongodb } from '../../../programs/api/mongodb.ts';
-import { encodeStartupMessage } from '../../../programs/api/postgres.ts';
-import { encodeCommand as encodeRedis } from '../../../programs/api/redis.ts';
-import { encodeLogin } from '../../../programs/databases/mariadb/protocol.ts';
+import { encodeCommand as encodeMongodb } from '../../programs/api/mongodb.ts';
+import { encodeStartupMessage } from '../../programs/api/postgres.ts';
+import { encodeCommand as encodeRedis } from '../../programs/api/redis.ts';
+import { encodeLogin } from '../../programs/databases/mariadb/protocol.ts';
 import { databaseKindOf, isOpenedByPool, protocolOf, unsupportedDriverOf } from './drivers.ts';
 
 it.each([

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
-import { ADDRESS_IN_PARAMETER, redirectAddresses, withDirectConnections } from '../launch/database-urls.ts';
-import { encodeFrame } from '../messages/frames.ts';
-import type { Greeting, PortTarget } from '../messages/messages.ts';
+import { ADDRESS_IN_PARAMETER, redirectAddresses, withDirectConnections } from './launch/database-urls.ts';
+import { encodeFrame } from './messages/frames.ts';
+import type { Greeting, PortTarget } from './messages/messages.ts';
 import type { Agent } from './agent.ts';
 import { refuse } from './hub-link.ts';
 import { patch } from './patch.ts';

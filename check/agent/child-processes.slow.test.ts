@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { AgentProcess } from '../testing/agent-process.ts';
-import type { Tools } from '../testing/agent-tools.ts';
+import { AgentProcess } from '../in-place/testing/agent-process.ts';
+import type { Tools } from '../in-place/testing/agent-tools.ts';
 
 /** No program connects to anything. Each only prints what it has been given. */
 const PRINT = '#!/bin/sh\necho "$@" $URL $PGPORT';

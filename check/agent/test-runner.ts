@@ -1,6 +1,6 @@
 import { createHook } from 'node:async_hooks';
 import timers from 'node:timers';
-import type { ProcessStatus } from '../messages/messages.ts';
+import type { ProcessStatus } from './messages/messages.ts';
 import { callerNames } from './stacks.ts';
 
 /** The functions are saved at startup, because tests and their runners replace them. */

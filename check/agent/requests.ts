@@ -1,18 +1,18 @@
 import { Server as HttpServer } from 'node:http';
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { Server as HttpsServer } from 'node:https';
-import type { Exchange, RequestLine } from '../messages/messages.ts';
+import type { Exchange, HubApi, RequestLine } from './messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
-import type { Agent } from './agent.ts';
 import { sleep } from './clock.ts';
 import { contexts, liveContext, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
-import { CopyServer, dispatchIn, intercepted, takeHeader } from './copy-server.ts';
-import type { Application, Dispatch } from './copy-server.ts';
+import { dispatchIn, intercepted, takeHeader } from './copy-server.ts';
+import type { Application, CopyServer, Dispatch } from './copy-server.ts';
 import { markEndHooks } from './end-hooks.ts';
 import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
 import { bytesOf, patch } from './patch.ts';
+import type { PendingWork } from './pending-work.ts';
 import { patternOf, watchExpress } from './route-patterns.ts';
 
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
@@ -22,17 +22,20 @@ export const MAX_RESPONSE_MS = 300;
  * A completed request of the tests, with its response and its application. It is null if the request cannot be copied.
  */
 export type Completion =
-  | (Pick<Exchange, 'request' | 'status' | 'body'> & { readonly application: Application })
+  | (Pick<Exchange, 'request' | 'status' | 'responseHeaders' | 'body'> & {
+      readonly application: Application;
+    })
   | null;
 
-/** Reports the requests of the tests to the hub, and holds their responses while it experiments. */
+/** Reports the requests of the tests to the hub, and holds their responses while it reads the data or experiments. */
 export class Requests {
-  readonly copies: CopyServer;
-  private readonly agent: Agent;
+  /** The parts of the agent that experiments need. A recording has none, and so can also wait for the end of a stream. */
+  readonly experiments: { readonly copies: CopyServer; readonly work: PendingWork } | null;
+  private readonly hub: Pick<HubApi, 'begin' | 'end'>;
 
-  constructor(agent: Agent) {
-    this.agent = agent;
-    this.copies = new CopyServer(agent.settings.token);
+  constructor(hub: Requests['hub'], experiments: Requests['experiments'] = null) {
+    this.hub = hub;
+    this.experiments = experiments;
   }
 
   install(): void {
@@ -70,7 +73,11 @@ export class Requests {
       received.push(bytesOf(args));
       return push(...args);
     });
-    let release = (): void => undefined;
+    let releaseOnce: (() => void) | null = null;
+    const release = (): void => {
+      releaseOnce?.();
+      releaseOnce = null;
+    };
     const run = (context: RequestContext | null): Promise<Completion> =>
       new Promise((resolve) => {
         if (context === null) {
@@ -78,16 +85,23 @@ export class Requests {
           dispatch(request, response);
           return;
         }
-        release = hold(response);
+        releaseOnce = hold(response);
+        const onStream = (): void => {
+          if (this.experiments !== null) resolve(null);
+          else if (!response.writableEnded) release();
+        };
         let timeout: Promise<void> | null = null;
-        const body = collectBody(
-          response,
-          () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(() => resolve(null))),
-        );
+        const body = collectBody(response, () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(onStream)));
         response.once('close', () => resolve(null));
         response.once('finish', () => {
           const sent = { method, path, headers, body: Buffer.concat(received).toString('latin1') };
-          resolve({ request: sent, status: response.statusCode, body: body(), application });
+          resolve({
+            request: sent,
+            status: response.statusCode,
+            responseHeaders: response.getHeaders(),
+            body: body(),
+            application,
+          });
         });
         dispatchIn(context, request, () => {
           watchExpress(request);
@@ -95,7 +109,7 @@ export class Requests {
           dispatch(request, response);
         });
       });
-    void this.watch({ method, path }, run).then(() => release());
+    void this.watch({ method, path }, run).then(release);
   }
 
   /** Lets a request run when the hub is ready, and resolves when its response may be released. A watched request gets a context. */
@@ -103,27 +117,26 @@ export class Requests {
     line: RequestLine,
     run: (context: RequestContext | null) => Promise<Completion>,
   ): Promise<void> {
-    const { hub, work } = this.agent;
-    const { id, isWatched } = await hub.call('begin', line);
+    const { copies, work } = this.experiments ?? {};
+    const { id, isWatched } = await this.hub.begin(line);
     const context = newContext(id, false);
     let exchange: Exchange | null = null;
-    if (isWatched) work.start();
+    if (isWatched) work?.start();
     try {
       const completion = await run(isWatched ? context : null);
       if (completion === null) return;
       const { application, ...rest } = completion;
-      this.copies.application = application;
       const [pattern = null] = context.routers.flatMap((match) => patternOf(line.path, match()) ?? []);
       exchange = {
         ...rest,
         pattern,
-        copyPort: await this.copies.listen(),
+        copyPort: (await copies?.listen(application)) ?? 0,
         foreignServer: context.foreignServer,
       };
     } finally {
-      await hub.call('end', { id, exchange });
+      await this.hub.end({ id, exchange });
       context.isOver = true;
-      if (isWatched) work.stop();
+      if (isWatched) work?.stop();
     }
   }
 }

@@ -1,5 +1,5 @@
-import type { Channel } from '../messages/channel.ts';
-import type { AgentSettings, HubApi, Identity } from '../messages/messages.ts';
+import type { Channel } from './messages/channel.ts';
+import type { AgentSettings, HubApi, Identity } from './messages/messages.ts';
 import type { Isolation } from './isolation.ts';
 import type { PendingWork } from './pending-work.ts';
 

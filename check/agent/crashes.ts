@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { EventEmitter } from 'node:events';
 import { relative } from 'node:path';
-import { CRASH_MECHANISMS, missingListener } from '../../../experiments/lab/crash-mechanisms.ts';
+import { CRASH_MECHANISMS, missingListener } from '../../experiments/lab/crash-mechanisms.ts';
 import type { Agent } from './agent.ts';
 import { contexts } from './context.ts';
 import { patch } from './patch.ts';

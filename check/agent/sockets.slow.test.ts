@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { AgentProcess, COPY_ID, REQUEST_ID } from '../testing/agent-process.ts';
-import type { Tools } from '../testing/agent-tools.ts';
-import { eventually } from '../testing/eventually.ts';
-import { recordingServer } from '../testing/recording-server.ts';
+import { AgentProcess, COPY_ID, REQUEST_ID } from '../in-place/testing/agent-process.ts';
+import type { Tools } from '../in-place/testing/agent-tools.ts';
+import { eventually } from '../in-place/testing/eventually.ts';
+import { recordingServer } from '../in-place/testing/recording-server.ts';
 
 const tests = new AgentProcess({
   files: {

@@ -1,7 +1,7 @@
 import { AsyncResource, createHook } from 'node:async_hooks';
 import type { Socket } from 'node:net';
 import { setImmediate as realSetImmediate } from 'node:timers';
-import type { IdleQuery } from '../messages/messages.ts';
+import type { IdleQuery } from './messages/messages.ts';
 import { now } from './clock.ts';
 import { contexts, liveContext } from './context.ts';
 

@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { COPY_HEADER } from '../messages/messages.ts';
-import type { CopyMark } from '../messages/messages.ts';
+import { COPY_HEADER } from './messages/messages.ts';
+import type { CopyMark } from './messages/messages.ts';
 import { contexts, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
 import { markEndHooks } from './end-hooks.ts';
@@ -50,7 +50,7 @@ export function dispatchIn(context: RequestContext, request: IncomingMessage, di
 
 /** Receives the copies of requests from the hub, and passes them to the application whose response is being held. */
 export class CopyServer {
-  application: Application | null = null;
+  private application: Application | null = null;
   private readonly token: string;
   private port: Promise<number> | null = null;
   private readonly served = new Set<RequestContext>();
@@ -59,8 +59,9 @@ export class CopyServer {
     this.token = token;
   }
 
-  /** Starts the server on the first call, and returns its loopback port. */
-  listen(): Promise<number> {
+  /** Passes copies to an application from now on. Starts the server on the first call, and returns its loopback port. */
+  listen(application: Application): Promise<number> {
+    this.application = application;
     this.port ??= new Promise((resolve) => {
       const server: Server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, requireHostHeader: false });
       // As an own property, this hides the server from the agent's patches.

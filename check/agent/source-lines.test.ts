@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { SourceLines } from './source-lines.ts';
 
 const SOURCE = '// A comment.\n\nasync function save() {\n\n  await query();\n}\n';

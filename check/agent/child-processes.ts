@@ -1,17 +1,17 @@
 import childProcess from 'node:child_process';
 import { basename, delimiter, dirname } from 'node:path';
 import threads from 'node:worker_threads';
-import { ADDRESS_IN_PARAMETER } from '../launch/database-urls.ts';
+import { ADDRESS_IN_PARAMETER } from './launch/database-urls.ts';
 import {
   OTHER_RUNTIMES,
   POSTGRES_PROGRAMS,
   SERVER_PROGRAMS,
   URL_PROGRAMS,
-} from '../launch/native-programs.ts';
-import { redirectPostgresProgram } from '../launch/postgres-programs.ts';
-import { redirectLaunch } from '../launch/redirect-launch.ts';
-import type { Environment, Launch } from '../launch/redirect-launch.ts';
-import { DISPOSABLE_ADVICE } from '../messages/messages.ts';
+} from './launch/native-programs.ts';
+import { redirectPostgresProgram } from './launch/postgres-programs.ts';
+import { redirectLaunch } from './launch/redirect-launch.ts';
+import type { Environment, Launch } from './launch/redirect-launch.ts';
+import { DISPOSABLE_ADVICE } from './messages/messages.ts';
 import type { Agent } from './agent.ts';
 import { contexts } from './context.ts';
 import { WORKER_VARIABLE, refuse } from './hub-link.ts';

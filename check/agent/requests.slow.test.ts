@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { AgentProcess, COPY_ID } from '../testing/agent-process.ts';
-import type { Tools } from '../testing/agent-tools.ts';
-import { eventually } from '../testing/eventually.ts';
+import { AgentProcess, COPY_ID } from '../in-place/testing/agent-process.ts';
+import type { Tools } from '../in-place/testing/agent-tools.ts';
+import { eventually } from '../in-place/testing/eventually.ts';
 import type { Dispatch } from './copy-server.ts';
 
 interface Injector {
@@ -16,7 +16,7 @@ interface HonoModule {
 /* These stubs have the lines of their libraries that the agent patches. */
 const INJECT = `(dispatch) => new Promise((resolve) => {
   const request = Object.assign(new (require('node:stream').Readable)(), { method: 'PUT', url: '/items/7', headers: { a: 1, b: undefined, c: ['x'] } });
-  const response = Object.assign(new (require('node:events'))(), { statusCode: 201, write() {}, end(body) { this.write(body); this.emit('finish'); } });
+  const response = Object.assign(new (require('node:events'))(), { statusCode: 201, getHeaders: () => ({}), write() {}, end(body) { this.write(body); this.emit('finish'); } });
   dispatch(request, response.once('finish', resolve));
 })`;
 const HONO = `class {

@@ -1,8 +1,8 @@
 import { Server as HttpServer } from 'node:http';
 import { Server, Socket } from 'node:net';
-import { encodeFrame } from '../messages/frames.ts';
-import { formatAddress } from '../messages/messages.ts';
-import type { Address, Greeting, Target, WriteOrigin } from '../messages/messages.ts';
+import { encodeFrame } from './messages/frames.ts';
+import { formatAddress } from './messages/messages.ts';
+import type { Address, Greeting, Target, WriteOrigin } from './messages/messages.ts';
 import { CONTEXT_HEADER } from './agent.ts';
 import type { Agent } from './agent.ts';
 import { now, sleep } from './clock.ts';

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
-import { encodeFrame } from './frames.ts';
+import { FrameReader, encodeFrame } from './frames.ts';
 
 /** The functions of one side of a channel. Each takes at most one argument, and all values are JSON. */
-type Functions<Api> = { readonly [Name in keyof Api]: (argument: never) => unknown };
+export type Functions<Api> = { readonly [Name in keyof Api]: (argument: never) => unknown };
 
 type Message =
   | { readonly id: number; readonly name: string; readonly argument: unknown }
@@ -15,7 +15,7 @@ export class Channel<Remote extends Functions<Remote>> {
   private readonly waiting = new Map<number, (result: never) => void>();
   private lastId = 0;
 
-  /** `local` has the functions that the other side may call. The caller passes incoming headers to {@link receive}. */
+  /** `local` has the functions that the other side may call. The caller calls {@link listen}, or passes incoming headers to {@link receive}. */
   constructor(socket: Socket, local: object) {
     this.socket = socket;
     this.local = local;
@@ -31,6 +31,13 @@ export class Channel<Remote extends Functions<Remote>> {
     // A process stays alive while it waits for a result, but not because of the channel alone.
     this.socket.ref();
     return new Promise((resolve) => this.waiting.set(this.lastId, resolve));
+  }
+
+  listen(): void {
+    const frames = new FrameReader();
+    this.socket.on('data', (data) => {
+      for (const { header } of frames.take(data)) void this.receive(header);
+    });
   }
 
   async receive(header: unknown): Promise<void> {

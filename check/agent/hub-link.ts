@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { isMainThread, threadId } from 'node:worker_threads';
-import { Channel } from '../messages/channel.ts';
-import { FrameReader, encodeFrame } from '../messages/frames.ts';
-import type { AgentApi, AgentSettings, HubApi, Identity } from '../messages/messages.ts';
+import { Channel } from './messages/channel.ts';
+import type { Functions } from './messages/channel.ts';
+import { encodeFrame } from './messages/frames.ts';
+import type { AgentSettings, Greeting, Identity } from './messages/messages.ts';
 
 /** The environment variable that tells a child process which worker of the test runner it descends from. */
 export const WORKER_VARIABLE = 'LOCKSTEP_IN_PLACE_WORKER';
@@ -25,16 +26,17 @@ export function identify(): Identity {
 }
 
 /** Opens the control connection. It must be called before sockets are patched. */
-export function connectToHub(settings: AgentSettings, identity: Identity, api: AgentApi): Channel<HubApi> {
+export function connectToHub<Api extends Functions<Api>>(
+  port: number,
+  api: object,
+  greeting?: Greeting,
+): Channel<Api> {
   const socket = new Socket();
-  const channel = new Channel<HubApi>(socket, api);
-  const frames = new FrameReader();
+  const channel = new Channel<Api>(socket, api);
   const kill = process.kill.bind(process);
-  socket.connect({ host: '127.0.0.1', port: settings.hubPort, noDelay: true }).unref();
-  socket.write(encodeFrame({ purpose: 'control', token: settings.token, ...identity }));
-  socket.on('data', (data) => {
-    for (const { header } of frames.take(data)) void channel.receive(header);
-  });
+  socket.connect({ host: '127.0.0.1', port, noDelay: true }).unref();
+  if (greeting !== undefined) socket.write(encodeFrame(greeting));
+  channel.listen();
   socket.on('error', () => undefined);
   // Without Lockstep, there are no databases, and nothing would end the isolation of copies that are in progress.
   socket.on('close', () => kill(process.pid, 'SIGKILL'));

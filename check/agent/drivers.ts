@@ -1,5 +1,5 @@
-import { DATABASE_URL, USUAL_PORTS, serverOfUrl } from '../launch/database-urls.ts';
-import type { Address, DatabaseKind } from '../messages/messages.ts';
+import { DATABASE_URL, USUAL_PORTS, serverOfUrl } from './launch/database-urls.ts';
+import type { Address, DatabaseKind } from './messages/messages.ts';
 
 const DRIVERS: readonly (readonly [RegExp, DatabaseKind])[] = [
   [/\/node_modules\/(?:pg\/lib|postgres\/(?:cjs\/)?src)\//, 'postgres'],

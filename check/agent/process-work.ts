@@ -1,5 +1,5 @@
 import { createHook } from 'node:async_hooks';
-import type { ProcessStatus } from '../messages/messages.ts';
+import type { ProcessStatus } from './messages/messages.ts';
 import { now } from './clock.ts';
 import { contexts } from './context.ts';
 import type { PendingWork } from './pending-work.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { unescape } from 'node:querystring';
-import { PARAMETER, isRandomToken } from '../../../experiments/plan/routes.ts';
+import { PARAMETER, isRandomToken } from '../../experiments/plan/routes.ts';
 import { liveContext } from './context.ts';
 import type { RouteMatch } from './context.ts';
 

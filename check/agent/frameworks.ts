@@ -67,11 +67,12 @@ async function interceptFetch(requests: Requests, request: Request, fetch: Fetch
         .catch(() => null),
       sleep(MAX_RESPONSE_MS),
     ]);
-    if (typeof text !== 'string') return null;
+    if (typeof text !== 'string' && requests.experiments !== null) return null;
     return {
       request: { method, path: pathname + search, headers, body },
       status: result.status,
-      body: text,
+      responseHeaders: { ...Object.fromEntries(result.headers), 'set-cookie': result.headers.getSetCookie() },
+      body: text ?? '',
       application,
     };
   });

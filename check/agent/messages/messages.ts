@@ -42,6 +42,14 @@ export interface AgentSettings {
   readonly isDisposable: boolean;
 }
 
+/** The settings of an agent that only records. */
+export interface RecorderSettings extends Pick<AgentSettings, 'hubPort'> {
+  /** The file to which the agent appends the path of each env file that the process loads. */
+  readonly envFileList: string;
+  /** Whether the agent reports HTTP servers instead of requests. */
+  readonly observesStart: boolean;
+}
+
 /** The identity of a process or a thread of the tests. */
 export interface Identity {
   readonly agent: string;
@@ -76,10 +84,11 @@ export type RequestLine = Pick<StepRequest, 'method' | 'path'>;
 export interface Exchange {
   readonly request: StepRequest;
   readonly status: number;
+  readonly responseHeaders: Readonly<Record<string, unknown>>;
   readonly body: string;
   /** The path as the framework's router has matched it, such as `/shelves/:kind`, or null if that is unknown. */
   readonly pattern: string | null;
-  /** The loopback port on which the agent accepts copies of requests for the same application. */
+  /** The loopback port on which the agent accepts copies of requests for the same application, or 0 in a recording. */
   readonly copyPort: number;
   /** The address of a foreign server that the request has used and that copies must not reach, or null. */
   readonly foreignServer: string | null;
@@ -114,6 +123,24 @@ export interface HubApi {
   crashed(crash: Crash): void;
   /** Reports that a connection or a child process has been blocked during experiments. */
   blocked(description: string): void;
+}
+
+/** A Node process that has begun to listen for HTTP requests. */
+export interface Listener {
+  /** The port that the service has asked for. */
+  readonly port: number;
+  readonly cwd: string;
+  /** The entry file and its arguments. Tools such as ts-node have put the service's own file there by then. */
+  readonly argv: readonly string[];
+  readonly execArgv: readonly string[];
+  /** The variables with which the process was started. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/** The functions that agents call during a recording. */
+export interface RecorderApi extends Pick<HubApi, 'end'> {
+  begin(request: RequestLine & { readonly variables: NodeJS.ProcessEnv }): ReturnType<HubApi['begin']>;
+  listening(listener: Listener): void;
 }
 
 /**
