@@ -11,7 +11,7 @@ const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
 /** The settings of `check.yaml`: which findings a team accepts, and which data it ignores. */
 export interface Accepted {
-  /** Ids of findings that do not fail the check. */
+  /** The causes that do not fail the check. The id of a finding stands for all causes that it may have. */
   readonly accept: readonly string[];
   /** Tables, and columns as `table.column`, that are not compared. */
   readonly ignore: readonly string[];
@@ -52,7 +52,7 @@ export function readAcceptFile(file: string, directory: string): Accepted {
   return { accept: listOf('accept'), ignore: listOf('ignore'), prefix, requiresComplete: requireComplete };
 }
 
-/** Adds ids to `accept`, and keeps the file's comments. */
+/** Adds entries to `accept`, and keeps the file's comments. */
 export function addToAcceptFile(file: string, directory: string, ids: readonly string[]): void {
   const document = documentOf(file, directory);
   if (!isSeq(document.get('accept', true))) document.set('accept', document.createNode([]));

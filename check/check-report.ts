@@ -1,6 +1,7 @@
 import type { RunFiles } from '../reports/index.ts';
 import type { Subject } from '../experiments/probes/probe.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
+import type { Cause } from './causes/causes.ts';
 import type { CheckShard } from './shard.ts';
 
 /** A route that may change data, and was not checked. */
@@ -21,14 +22,21 @@ export interface ReportedFinding extends CheckFinding {
   readonly subjects: readonly Subject[];
 }
 
+/** The worst major finding of one id that is not accepted. */
+export interface MajorFinding extends ReportedFinding {
+  readonly origin: Cause;
+  /** The entries of `check.yaml` that accept all of this id's causes. The first is that of `origin`. */
+  readonly causeIds: readonly string[];
+}
+
 /** A finding that has been reproduced in a fresh simulation. */
-export interface ProvenFinding extends ReportedFinding {
+export interface ProvenFinding extends MajorFinding {
   /** The files of the reproduction. `experiment` is the module that runs it again. */
   readonly files: RunFiles & { readonly experiment: string };
 }
 
 /** A finding in the processes of the tests that has appeared again in a second run. */
-export interface ConfirmedFinding extends ReportedFinding {
+export interface ConfirmedFinding extends MajorFinding {
   /** The command that looks for this finding only. */
   readonly repeat: string;
 }
@@ -48,11 +56,15 @@ export interface CheckReport {
   readonly unchecked: readonly UncheckedRoute[];
   /** Those of `checkedRoutes` for which some planned experiments have not run. */
   readonly partlyChecked: readonly UncheckedRoute[];
+  /** With `--since`: the routes that run changed code, and the changed files that have made all routes count. */
+  readonly changes?: { readonly routes: readonly string[]; readonly unattributed: readonly string[] };
   /** The major findings that are not accepted, the most severe first. */
   readonly findings: readonly (ProvenFinding | ConfirmedFinding)[];
   readonly minor: readonly ReportedFinding[];
-  /** Ids of findings that the accept file lists. */
+  /** Ids of findings that the accept file covers. */
   readonly accepted: readonly string[];
+  /** The causes behind each entry of the accept file that is the id of a finding. */
+  readonly covered: readonly { readonly entry: string; readonly causeIds: readonly string[] }[];
   /** The ids of major findings that could not be reproduced. */
   readonly unproven: readonly string[];
   /** The routes of those findings. */
@@ -86,14 +98,27 @@ export interface CheckReport {
   readonly realMs: number;
 }
 
+/** Groups the findings that share a cause. */
+export function byCause({ findings }: CheckReport): readonly (readonly [MajorFinding, ...MajorFinding[]])[] {
+  return findings.flatMap((finding) => {
+    const [first, ...others] = findings.filter(({ causeIds }) => causeIds[0] === finding.causeIds[0]);
+    return first === finding ? [[first, ...others] as const] : [];
+  });
+}
+
+/** The routes that were not checked in full. With `--since`, only the changed ones count. */
+export function gapsOf({ unchecked, partlyChecked, changes }: CheckReport): readonly UncheckedRoute[] {
+  return [...unchecked, ...partlyChecked].filter(({ route }) => changes?.routes.includes(route) ?? true);
+}
+
 /** Whether every route that changes data was checked, every planned combination has run, and every finding is proven. */
 export function isComplete(report: CheckReport): boolean {
-  const { unchecked, partlyChecked, unproven, isInterrupted, cutShort } = report;
+  const { unproven, isInterrupted, cutShort } = report;
   return (
     !isInterrupted &&
     report.mayHaveChangedOriginal !== true &&
     cutShort === undefined &&
-    unchecked.length + partlyChecked.length + unproven.length === 0
+    gapsOf(report).length + unproven.length === 0
   );
 }
 
@@ -105,6 +130,8 @@ export function verdictOf(
   if (findings.length > 0) return 'violated';
   if (isInterrupted) return 'interrupted';
   const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
-  if (checkedRoutes.length === 0 && !isEmptyShard) return 'vacuous';
+  // A small change may well have no route that can be checked.
+  const isFocused = report.changes?.unattributed.length === 0;
+  if (checkedRoutes.length === 0 && !isEmptyShard && !isFocused) return 'vacuous';
   return requiresComplete && !isComplete(report) ? 'incomplete' : 'passed';
 }

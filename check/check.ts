@@ -15,7 +15,6 @@ import { acceptFileOf, addToAcceptFile, readAcceptFile } from './accept-file.ts'
 import type { Accepted } from './accept-file.ts';
 import type { CheckReport } from './check-report.ts';
 import { isService, serverNodes } from '../experiments/lab/simulated/lab-system.ts';
-import { shownId } from '../experiments/verdict/finding.ts';
 import { checkInPlace } from './in-place/check-in-place.ts';
 import type { InPlaceOptions } from './in-place/check-in-place.ts';
 import type { Variables } from './project/env-file.ts';
@@ -177,10 +176,10 @@ async function searched(
       requests: steps.length,
       cutShort: recording?.cutShort,
       ...proven,
-      ...results.report(dispatcher.whyLeft),
+      ...results.report(() => dispatcher.whyLeft),
       acceptFile: acceptFileOf(loaded.path),
       backgroundTables: search.background.tables,
-      uncompared: search.background.uncompared,
+      uncompared: [...search.background.uncompared, ...results.noise],
       notes: [],
       experiments: dispatcher.experiments,
       shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },
@@ -200,6 +199,7 @@ function withoutNodeEnv(variables: Variables): Variables {
 
 function acceptAll(report: CheckReport, host: Host): CheckReport {
   const ids = report.findings.map(({ id }) => id);
-  if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, report.findings.map(shownId));
+  const entries = [...new Set(report.findings.flatMap(({ causeIds }) => causeIds))];
+  if (ids.length > 0) addToAcceptFile(report.acceptFile, host.directory, entries);
   return { ...report, findings: [], accepted: [...report.accepted, ...ids] };
 }

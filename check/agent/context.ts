@@ -12,6 +12,10 @@ export interface RouteMatch {
 export interface RequestContext {
   /** The id that the hub has assigned to the request. */
   readonly id: number;
+  /** Its method and its path. */
+  readonly line: string;
+  /** How often it has used each stub that has a state. */
+  readonly stubUses: Map<object, number>;
   /**
    * Whether the request is a copy that Lockstep has sent. Code that a copy causes can never reach foreign servers, even
    * after the experiments.
@@ -36,8 +40,17 @@ export interface RequestContext {
 export const contexts = new AsyncLocalStorage<RequestContext | undefined>();
 
 /** Creates the context of a request. */
-export function newContext(id: number, isCopy: boolean): RequestContext {
-  return { id, isCopy, isOver: false, stack: [], foreignServer: null, routers: [] };
+export function newContext(id: number, isCopy: boolean, line = ''): RequestContext {
+  return {
+    id,
+    line,
+    stubUses: new Map(),
+    isCopy,
+    isOver: false,
+    stack: [],
+    foreignServer: null,
+    routers: [],
+  };
 }
 
 /** The context of the request in progress that has caused the running code, if any. */

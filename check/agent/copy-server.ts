@@ -100,7 +100,7 @@ export class CopyServer {
       value: mark.client ?? application.remoteAddress,
     });
     if (application.isEncrypted) Reflect.set(request.socket, 'encrypted', true);
-    const context = newContext(mark.request, true);
+    const context = newContext(mark.request, true, `${request.method} ${request.url}`);
     this.served.add(context);
     intercepted.add(request);
     markEndHooks(response, context);

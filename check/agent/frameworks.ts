@@ -12,6 +12,7 @@ import { watchRouter } from './route-patterns.ts';
 import { patchLibraries } from './source-patches.ts';
 import type { Fetch } from './source-patches.ts';
 import { BOUND_CALLBACK } from './stacks.ts';
+import { useStub } from './stubs.ts';
 
 /** Intercepts the `inject` of Fastify and hapi, and the `request` and `fetch` of Hono, and follows their routers. */
 export function installFrameworkHooks(requests: Requests): void {
@@ -20,6 +21,7 @@ export function installFrameworkHooks(requests: Requests): void {
     fetch: (request, fetch) =>
       liveContext() === undefined ? interceptFetch(requests, request, fetch) : fetch(request),
     route: watchRouter,
+    stub: useStub,
     bind: (callback) => AsyncResource.bind(callback, BOUND_CALLBACK),
   });
 }

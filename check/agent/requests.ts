@@ -119,7 +119,7 @@ export class Requests {
   ): Promise<void> {
     const { copies, work } = this.experiments ?? {};
     const { id, isWatched } = await this.hub.begin(line);
-    const context = newContext(id, false);
+    const context = newContext(id, false, `${line.method} ${line.path}`);
     let exchange: Exchange | null = null;
     if (isWatched) work?.start();
     try {

@@ -13,10 +13,15 @@ export interface Position {
   readonly column: number;
 }
 
-/** Returns the source line of a position in one script, or null if it has none. */
-type Mapper = (position: Position) => string | null;
+/** The relation of one script to its sources. */
+interface Mapper {
+  /** The files from which it was compiled. */
+  readonly files: readonly string[];
+  /** Returns the source line of a position, or null if it has none. */
+  lineAt(position: Position): string | null;
+}
 
-const UNMAPPED: Mapper = () => null;
+const UNMAPPED: Mapper = { files: [], lineAt: () => null };
 
 /** Converts a `file:` URL to a path, and leaves a path as it is. */
 export const pathOf = (file: string): string =>
@@ -43,7 +48,15 @@ export class SourceLines {
 
   /** Returns a line such as `/shop/src/store.ts:41`, or null for code that a compiler has added, or that has no map. */
   lineAt(position: Position): string | null {
-    const path = pathOf(position.file);
+    return this.mapperOf(pathOf(position.file)).lineAt(position);
+  }
+
+  /** Returns the path of a script, and those of its sources. */
+  filesOf(script: string): readonly string[] {
+    return [pathOf(script), ...this.mapperOf(pathOf(script)).files];
+  }
+
+  private mapperOf(path: string): Mapper {
     if (!this.mappers.has(path)) this.readScripts();
     let mapper = UNMAPPED;
     try {
@@ -52,7 +65,7 @@ export class SourceLines {
       // The file or its source map is missing or invalid.
     }
     this.mappers.set(path, () => mapper);
-    return mapper(position);
+    return mapper;
   }
 
   /** Registers the scripts that have been loaded so far. A session in the same thread responds synchronously. */
@@ -82,22 +95,22 @@ function throughMap(path: string, url: string): Mapper {
   const text = (inline === undefined ? readFileSync(mapFile) : Buffer.from(inline, 'base64')).toString();
   const payload = JSON.parse(text) as Partial<SourceMapPayload>;
   const map = new SourceMap(payload as SourceMapPayload);
-  return ({ line, column }) => {
+  const fileOf = (source: string): string =>
+    source.startsWith('file:') ? pathOf(source) : resolve(dirname(mapFile), payload.sourceRoot ?? '', source);
+  const lineAt: Mapper['lineAt'] = ({ line, column }) => {
     const entry: Partial<SourceMapping> = map.findEntry(line - 1, column - 1);
     const { generatedLine, originalSource: source, originalLine } = entry;
     // For a line without mappings, the entry is the last one of an earlier line.
     if (generatedLine !== line - 1 || source === undefined || originalLine === undefined) return null;
-    const file = source.startsWith('file:')
-      ? pathOf(source)
-      : resolve(dirname(mapFile), payload.sourceRoot ?? '', source);
-    return `${file}:${originalLine + 1}`;
+    return `${fileOf(source)}:${originalLine + 1}`;
   };
+  return { files: (payload.sources ?? []).map(fileOf), lineAt };
 }
 
 /** Without a source map, a line counts only if it is the same as in the file. A loader may have wrapped it. */
 function ifUnchanged(path: string, code: string): Mapper {
   const [running, stored] = [code.split('\n'), readFileSync(path, 'utf8').split('\n')];
-  return ({ line }) => {
+  const lineAt: Mapper['lineAt'] = ({ line }) => {
     const [own = '', original = ''] = [running[line - 1], stored[line - 1]?.trim()];
     // Node replaces the types of TypeScript with spaces.
     const isStripped = own.length === stored[line - 1]?.length && running.length - stored.length <= 3;
@@ -105,4 +118,5 @@ function ifUnchanged(path: string, code: string): Mapper {
       original !== '' && (line === 1 ? own.includes(original) : own.trim() === original || isStripped);
     return isSame ? `${path}:${line}` : null;
   };
+  return { files: [], lineAt };
 }

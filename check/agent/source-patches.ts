@@ -16,6 +16,8 @@ export interface LibraryHooks {
   fetch(request: Request, next: Fetch): ReturnType<Fetch>;
   /** Receives a function that tells, after the response, which route has matched. */
   route(match: () => RouteMatch): void;
+  /** Uses a stub that has a state. */
+  stub(stub: object, use: () => unknown): unknown;
   /** Ties a function to the running request. */
   bind(callback: AnyFunction): AnyFunction;
 }
@@ -24,6 +26,8 @@ export interface LibraryHooks {
 const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
 const HONO = /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/;
 
+const VITEST_SPY = /[\\/]@vitest[\\/]spy[\\/]dist[\\/]index\.js(?:\?|$)/;
+const STUB = `(${HOOKS}?.stub ?? ((_stub, use) => use()))`;
 const reportRoute = (path: string): string => `${HOOKS}?.route(() => ({ path: ${path} })); $&`;
 
 /** No patch moves a line. One that does not fit the version of its library changes nothing. */
@@ -62,6 +66,29 @@ const PATCHES = [
     file: /[\\/]koa[\\/]lib[\\/]application\.js$/,
     find: /context\.originalUrl = /,
     insert: reportRoute('context.routerPath ?? context._matchedRoute ?? context.routePath'),
+  },
+  // Each call takes the next implementation that was given for one call.
+  {
+    file: /[\\/]jest-mock[\\/]build[\\/]index\.js$/,
+    find: /(?<=let specificMockImpl = )(.*)\.shift\(\)/,
+    insert: `${STUB}($1, () => $&)`,
+  },
+  {
+    file: VITEST_SPY,
+    find: /(?<![\w.])((?:config\.)?once(?:Mock)?Implementations)\.shift\(\)/,
+    insert: `${STUB}($1, () => $&)`,
+  },
+  // An interceptor of nock is removed when it has matched.
+  {
+    file: /[\\/]nock[\\/]lib[\\/]intercepted_request_router\.js$/,
+    find: /(?<=const matchedInterceptor = )interceptors/,
+    insert: `${STUB}(module, () => [...interceptors])`,
+  },
+  // All requests share the stub's user, and passport replaces it. Only the tests' own request keeps doing so.
+  {
+    file: /[\\/]passport-stub[\\/]lib[\\/]passport-stub\.js$/,
+    find: /var passport;/,
+    insert: `$& var isOwn, state = ${STUB}(exports, () => ((isOwn = true), { ...exports })), _this = isOwn ? exports : { ...state };`,
   },
   // Experiments can make a test fail, and `--bail` would then skip all later tests.
   {
@@ -102,7 +129,8 @@ export function patchLibraries(hooks: LibraryHooks): void {
     return typeof content === 'string' ? source : Buffer.from(source);
   });
   // A hook for ES modules starts a thread, which loads the agent too, and has no parent port.
-  if ((isMainThread || parentPort !== null) && isInstalled('hono')) registerHonoHook();
+  if ((isMainThread || parentPort !== null) && ('VITEST' in process.env || isInstalled('hono')))
+    registerModuleHook();
 }
 
 function isInstalled(name: string): boolean {
@@ -110,14 +138,15 @@ function isInstalled(name: string): boolean {
   return folders.some((folder) => fs.existsSync(join(folder, name)));
 }
 
-function registerHonoHook(): void {
-  const replacements = PATCHES.filter(({ file }) => file === HONO).map(
-    ({ find, insert }) => `.replace(${String(find)}, ${JSON.stringify(insert)})`,
+function registerModuleHook(): void {
+  const patches = PATCHES.filter(({ file }) => file === HONO || file === VITEST_SPY).map(
+    ({ file, find, insert }) => `[${String(file)}, ${String(find)}, ${JSON.stringify(insert)}]`,
   );
   const hooks = `export async function load(url, context, next) {
     const loaded = await next(url, context);
-    if (!${String(HONO)}.test(url) || !loaded.source) return loaded;
-    return { ...loaded, source: Buffer.from(loaded.source).toString()${replacements.join('')} };
+    for (const [file, find, insert] of [${patches.join()}])
+      if (file.test(url) && loaded.source) loaded.source = Buffer.from(loaded.source).toString().replace(find, insert);
+    return loaded;
   }`;
   register(`data:text/javascript,${encodeURIComponent(hooks)}`);
 }

@@ -45,7 +45,8 @@ export function callerNames(limit: number): readonly string[] {
     .map((site) => `${fileOf(site)} ${site.getFunctionName()}`);
 }
 
-const isUserFile = (file: string): boolean =>
+/** Whether a script is the user's own, and no part of Node, of a package or of the agent. */
+export const isUserFile = (file: string): boolean =>
   /^(?:\/|file:|\w:)/.test(file) &&
   !file.includes('node_modules') &&
   !file.replaceAll('\\', '/').endsWith(OWN_FILE);
@@ -55,7 +56,8 @@ export const BOUND_CALLBACK = 'LockstepCallback';
 /** The types of async resource that continue one piece of work. A socket, by contrast, serves many. */
 const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout', BOUND_CALLBACK]);
 
-const sources = new SourceLines(isUserFile);
+/** The source lines of the user's scripts in this process. */
+export const sources = new SourceLines(isUserFile);
 /** The user's lines that have led to each continuation. A request may have several chains of them at once. */
 const origins = new WeakMap<
   object,

@@ -13,6 +13,7 @@ import { NativeClients } from './native-clients.ts';
 import { PendingWork } from './pending-work.ts';
 import { ProcessWork } from './process-work.ts';
 import { Requests } from './requests.ts';
+import { takeRunFiles } from './run-files.ts';
 import { Sockets } from './sockets.ts';
 import { findSources } from './stacks.ts';
 import { TestRunner } from './test-runner.ts';
@@ -52,6 +53,7 @@ export function start(settings: AgentSettings): void {
       clock.resume();
     },
     findSources,
+    takeRunFiles,
     isIdle: (query) => work.isIdle(query),
     hasReceived: (request) => copies.hasReceived(request),
     status: (horizonMs) => ({

@@ -152,6 +152,30 @@ describe('the findings', () => {
   );
 });
 
+describe('a middleware', () => {
+  it(
+    'does not make a route unrepeatable by its noise',
+    inVirtualTime(async () => {
+      let requests = 0;
+      const routes: MemoryRoutes = {
+        async likes(context) {
+          if (context.path !== '/likes') return 404;
+          await ROUTES.likes(context);
+          // Every other request renews its session.
+          if ((requests += 1) % 3 === 0)
+            await context.query('update visits set n = 7', { isOfMiddleware: true });
+        },
+      };
+      expect(await check(sending('POST /likes'), {}, { routes })).toMatchObject({
+        ids: [LIKES_RACE],
+        unchecked: [],
+        partlyChecked: [],
+        uncompared: ['visits.n'],
+      });
+    }),
+  );
+});
+
 describe('the routes', () => {
   it(
     'have a reason if they are not checked',
@@ -278,33 +302,34 @@ describe('the routes', () => {
         );
       }
       expect(summaries.join('\n\n')).toMatchInlineSnapshot(`
-      "maxExperiments 8; passes: 1
-      checked: POST /add/sold, PUT /add/likes
-      gap in POST /add/sold: the budget of experiments ran out
-      gap in PUT /add/likes: the budget of experiments ran out
-      gap in POST /visits: the budget of experiments ran out
-      probes: 2 done, 0 skipped, 3 left; 8 experiments
+        "maxExperiments 8; passes: 1
+        checked: POST /add/sold, PUT /add/likes
+        gap in POST /add/sold: the budget of experiments ran out
+        gap in PUT /add/likes: the budget of experiments ran out
+        gap in POST /visits: the budget of experiments ran out
+        probes: 2 done, 0 skipped, 3 left; 8 experiments
 
-      forMs 1; passes: 1
-      checked: nothing
-      gap in POST /add/sold: the time ran out
-      gap in POST /visits: the time ran out
-      gap in PUT /add/likes: the time ran out
-      probes: 0 done, 0 skipped, 3 left; 1 experiments
+        forMs 1; passes: 1
+        checked: nothing
+        gap in POST /add/sold: the time ran out
+        gap in POST /visits: the time ran out
+        gap in PUT /add/likes: the time ran out
+        probes: 0 done, 0 skipped, 3 left; 1 experiments
 
-      maxExperiments 30; passes: 2
-      checked: POST /add/sold, POST /visits, PUT /add/likes
-      gap in POST /add/sold: the budget of experiments ran out
-      gap in PUT /add/likes: the budget of experiments ran out
-      probes: 5 done, 0 skipped, 2 left; 28 experiments
+        maxExperiments 30; passes: 2
+        major: repeat PUT /add/likes
+        checked: POST /add/sold, POST /visits, PUT /add/likes
+        gap in POST /add/sold: the budget of experiments ran out
+        gap in POST /visits: the budget of experiments ran out
+        probes: 5 done, 0 skipped, 2 left; 41 experiments
 
-      maxExperiments 30 isSinglePass true; passes: 1
-      major: repeat PUT /add/likes
-      checked: POST /add/sold, POST /visits, PUT /add/likes
-      gap in POST /add/sold: the budget of experiments ran out
-      gap in POST /visits: the budget of experiments ran out
-      probes: 5 done, 0 skipped, 2 left; 38 experiments"
-    `);
+        maxExperiments 30 isSinglePass true; passes: 1
+        major: repeat PUT /add/likes
+        checked: POST /add/sold, POST /visits, PUT /add/likes
+        gap in POST /add/sold: the budget of experiments ran out
+        gap in POST /visits: the budget of experiments ran out
+        probes: 5 done, 0 skipped, 2 left; 38 experiments"
+      `);
     }),
   );
 });

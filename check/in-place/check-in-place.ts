@@ -3,23 +3,31 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
 import type { Accepted } from '../accept-file.ts';
-import type { CheckReport, ConfirmedFinding } from '../check-report.ts';
+import type { CheckReport } from '../check-report.ts';
+import { withRelativeLines } from '../../experiments/verdict/calls/reported-calls.ts';
 import { shownId } from '../../experiments/verdict/finding.ts';
-import { routesOf } from '../shard.ts';
+import { reported } from '../search/results.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
+import { Changes, changedFiles } from './budget/changes.ts';
 import { Explorer } from './experiments/explorer.ts';
 import { TestPasses } from './test-passes.ts';
 import type { PassOptions } from './test-passes.ts';
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
+const UNCHANGED =
+  'it runs no changed code, so it gets only the rest of a budget that --for or --experiments gives';
 const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
 
 /** The options that only `check --in-place` has. */
 export interface InPlaceOptions extends Omit<PassOptions, 'tests' | 'out'> {
   /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
+  /** The Git commit or branch since which the changes come first, or null. */
+  readonly since: string | null;
+  /** Whether the user has stated a budget, whose rest then goes to the routes without changes. */
+  readonly triesUnchanged: boolean;
   /** Whether the tests run only once, even if that leaves experiments undone. */
   readonly isSinglePass: boolean;
 }
@@ -59,7 +67,9 @@ async function runPasses(
   interrupt: Interrupt,
   passes: TestPasses,
 ): Promise<CheckReport> {
-  const { shard, only, accepted, acceptFile } = request;
+  const { shard, only, since, triesUnchanged, accepted, acceptFile } = request;
+  const { directory } = host;
+  const changes = since === null ? null : new Changes(changedFiles(since, directory, request.out), directory);
   const { line, logFile } = passes;
   host.progress.notes([
     `Running ${line} on ${request.isDisposable ? 'its disposable' : 'copies of its'} databases`,
@@ -67,13 +77,15 @@ async function runPasses(
   const progress = host.progress.work({ total: null, forMs: null, what: 'experiments', atMost: false });
   const budget = new Budget(request, () => host.clock());
   const isStopped = (): boolean =>
-    interrupt.pressed() || (only !== null && explorer.confirmations.confirmed.size > 0);
+    interrupt.pressed() || (only !== null && explorer.confirmations.hasConfirmed);
   const explorer: Explorer = new Explorer({
     accepted,
     budget,
     shard,
     only,
-    directory: host.directory,
+    changes,
+    triesUnchanged,
+    directory,
     isStopped,
     onProgress: () =>
       progress.update({
@@ -89,7 +101,13 @@ async function runPasses(
       return pass;
     })
     .finally(() => progress.end());
+  changes?.conclude();
   explorer.close();
+  const isChanged = (route: string): boolean => changes?.affects(route) ?? true;
+  const results = explorer.results.report((route) =>
+    isChanged(route) || triesUnchanged ? budget.whyLeft : UNCHANGED,
+  );
+  const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
   return {
     system: '',
     source: 'in-place',
@@ -98,9 +116,12 @@ async function runPasses(
     cutShort: isStopped() ? undefined : passes.whyCutShort,
     mayHaveChangedOriginal: passes.mayHaveChangedOriginal,
     ...findingsOf(explorer, request),
-    ...explorer.results.report(budget.whyLeft),
+    ...results,
+    ...(changes !== null && {
+      changes: { routes: routes.filter(isChanged), unattributed: changes.unattributed },
+    }),
     backgroundTables: [...explorer.backgroundTables],
-    uncompared: [...explorer.uncompared],
+    uncompared: [...explorer.uncompared, ...explorer.results.noise],
     notes: [
       ...passes.notes,
       ...explorer.coverage.notes,
@@ -120,7 +141,7 @@ async function runPasses(
  * its results.
  */
 async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Host): Promise<void> {
-  const { budget, isStopped } = explorer.options;
+  const { budget, changes, isStopped } = explorer.options;
   // Experiments can make a test fail, as when it counts calls, and later tests may then miss their routes.
   for (let before = 0; budget.experiments > before && passes.canCatchUp && !isStopped();) {
     before = budget.experiments;
@@ -128,37 +149,23 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
     explorer.beginCatchUpPass();
     await passes.runAgain(explorer, isStopped);
   }
-  if (!budget.hasWorkToDivide || !passes.isRepeatable || isStopped()) return;
-  host.progress.notes(['Running it again, to divide the rest of the budget between its routes']);
+  changes?.conclude();
+  if (!explorer.hasWaitingWork || !budget.isWorthDividing || !passes.isRepeatable || isStopped()) return;
+  host.progress.notes(['Running it again, for the combinations that were put off']);
   explorer.beginFinalPass();
   await passes.runAgain(explorer, isStopped);
 }
 
 function findingsOf(
-  { results, confirmations }: Explorer,
+  { results, options }: Explorer,
   { tests, allowedHosts, isDisposable }: InPlaceRequest,
 ): Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'> {
-  const worst = results.major.flatMap((examples) => examples.slice(0, 1));
-  const unconfirmed = worst.filter(({ finding }) => !confirmations.confirmed.has(shownId(finding)));
   const hosts = allowedHosts.length === 0 ? [] : ['--allow-host', allowedHosts.join()];
-  const findings = worst
-    .flatMap(({ finding }) => confirmations.confirmed.get(shownId(finding)) ?? [])
-    .map((finding): ConfirmedFinding => {
-      const args = [
-        'check',
-        '--in-place',
-        ...(isDisposable ? ['--disposable'] : []),
-        ...hosts,
-        '--only',
-        shownId(finding),
-        '--',
-        ...tests,
-      ];
-      return { ...finding, repeat: `${COMMAND} ${args.map(shellQuote).join(' ')}` };
-    });
-  return {
-    findings: findings.sort((a, b) => b.harm - a.harm || (a.id < b.id ? -1 : 1)),
-    unproven: unconfirmed.map(({ finding }) => finding.id),
-    unprovenRoutes: [...new Set(unconfirmed.flatMap(({ probe }) => routesOf(probe)))],
-  };
+  const command = ['check', '--in-place', ...(isDisposable ? ['--disposable'] : []), ...hosts];
+  return results.conclude(({ finding, probe }) => {
+    if (finding.isConfirmed !== true) return undefined;
+    const args = [...command, '--only', shownId(finding), '--', ...tests];
+    const repeat = `${COMMAND} ${args.map(shellQuote).join(' ')}`;
+    return { ...reported({ finding: withRelativeLines(finding, options.directory), probe }), repeat };
+  });
 }

@@ -12,6 +12,7 @@ const PACKAGES = [
   ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
   ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13', 'koa-route@3', 'bluebird@3'],
+  ...['nock@14', 'express4@npm:express@4', 'passport@0.4', 'passport-stub@1'],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -165,6 +166,43 @@ it.each([`vitest ${VITEST}`, `node ${VITEST_4} ${VITEST}`])(
     );
   },
 );
+
+const ONCE = "shop.login.userOf = (globalThis.vi ?? jest).fn(() => null).mockReturnValueOnce('ann');";
+
+it.each([
+  [JEST, ONCE],
+  [`vitest ${VITEST}`, ONCE],
+  [`node ${VITEST_4} ${VITEST}`, ONCE],
+  [
+    'mocha shop.test.js',
+    `require('nock')('http://login.test').get('/').reply(200, 'ann');
+    const order = shop.routes['/orders'];
+    shop.login.userOf = () => 'ann';
+    shop.routes['/orders'] = async (body) => (await fetch('http://login.test/'), order(body));`,
+  ],
+  [
+    'mocha shop.test.js',
+    `const [passport, stub] = ['passport', 'passport-stub'].map(require);
+    passport.deserializeUser((name, done) => done(null, { name: name.trim() }));
+    const app = require('express4')().use(passport.initialize(), passport.session(), async ({ user }, response) =>
+      response.sendStatus((await shop.handle('/orders', { item: user.name }))[0]));
+    stub.install(app);
+    stub.login('lamp');
+    shop.login.userOf = () => 'ann';
+    serve = () => require('node:http').createServer(app);`,
+  ],
+])('gives the copies of a request a stub that serves one request (%#, %s)', async (line, stubbing) => {
+  const directory = projectWith({
+    'shop.test.js': `const shop = require('./shop.cjs');
+    it('sells', async () => {
+      let serve = shop.httpServer;
+      ${stubbing}
+      await shop.query('update items set stock = 1');
+      await require('supertest')(serve()).post('/orders').send({ item: 'lamp' }).expect(201);
+    });`,
+  });
+  expect((await servers.check(directory, line, '--only', SHOP_RACE)).ids).toEqual([SHOP_RACE]);
+});
 
 it('gives each worker of jest its own copy of what the global set-up has prepared', async () => {
   const before = servers.dump();

@@ -67,6 +67,23 @@ it.each(['superuser', 'nosuperuser'])(
   },
 );
 
+it('restores with a savepoint if a deferred trigger keeps the rows from being written', async () => {
+  servers.sql("create role deferring login createdb password 'secret'");
+  servers.sql('create database deferred template shop owner deferring', 'postgres');
+  servers.sql(
+    `${['items', 'orders', 'counters'].map((table) => `alter table ${table} owner to deferring;`).join('')}
+    create function nothing() returns trigger language plpgsql as $$ begin return null; end $$;
+    create constraint trigger late after insert on orders deferrable initially deferred for each row execute function nothing()`,
+    'deferred',
+  );
+  const result = await check(
+    `${SHARE} ${ORDER}
+    assert.deepEqual(await query("select stock, count(*)::int from items, orders where name = 'lamp' group by 1"), [{ stock: 0, count: 4 }]);`,
+    `DATABASE_URL=${servers.url('deferred').replace(/\/\/.*@/, '//deferring:secret@')}`,
+  );
+  expect(result.ids).toEqual([SHOP_RACE]);
+});
+
 it('names the correct routes that would look wrong on one connection', async () => {
   const { ids, unchecked } = await check(`${SHARE}
     const count = (first, last = 'select 1') => async () => {

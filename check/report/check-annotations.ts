@@ -1,8 +1,8 @@
 import { relative, resolve } from 'node:path';
 import { plainPaint, printable } from '../../reports/index.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { isComplete, verdictOf } from '../check-report.ts';
-import type { CheckReport, ReportedFinding } from '../check-report.ts';
+import { byCause, isComplete, verdictOf } from '../check-report.ts';
+import type { CheckReport, MajorFinding } from '../check-report.ts';
 import { checkSummary } from './check-summary.ts';
 import { findingLines } from './finding-lines.ts';
 
@@ -25,8 +25,8 @@ export function checkAnnotations(
     return hasPassed ? ofData : [...ofData, command('warning', { title }, lines)];
   }
   const root = environment['GITHUB_WORKSPACE'] ?? directory;
-  const ofFindings = report.findings.map((finding) => {
-    const [title = '', ...lines] = findingLines(finding, plainPaint);
+  const ofFindings = byCause(report).map(([finding, ...others]) => {
+    const [title = '', ...lines] = findingLines(finding, plainPaint, false, others);
     const [, path, line = ''] = /^(.*):(\d+)$/s.exec(lineOf(finding) ?? '') ?? [];
     const location = path === undefined ? {} : { file: relative(root, resolve(directory, path)), line };
     return command('error', { ...location, title }, lines);
@@ -34,11 +34,11 @@ export function checkAnnotations(
   return [...ofData, ...ofFindings];
 }
 
-/** The line of the stale read or of the fault, or else the first one that is known. */
-function lineOf({ calls }: ReportedFinding): string | null {
+/** The line in the function of the cause, or else that of the stale read or of the fault, or the first one that is known. */
+function lineOf({ origin, calls }: MajorFinding): string | null {
   const located = calls.filter(({ isKey, source }) => isKey && source !== null);
   const call = located.find(({ remark }) => remark !== '') ?? located[0];
-  return call?.handler ?? call?.source ?? null;
+  return origin.location ?? call?.handler ?? call?.source ?? null;
 }
 
 function command(level: 'error' | 'warning', properties: Properties, lines: readonly string[]): string {

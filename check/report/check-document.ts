@@ -1,6 +1,7 @@
 import { isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { routeNameOf } from '../../experiments/probes/probe.ts';
+import { mechanismOf } from './finding-lines.ts';
 
 /** Builds the document of `check --json`. It omits the headers of requests, because they hold credentials. */
 export function checkDocument(report: CheckReport): object {
@@ -20,9 +21,11 @@ export function checkDocument(report: CheckReport): object {
     ...(report.testRun !== undefined && { testRun: report.testRun }),
     ...(report.cutShort !== undefined && { cutShort: report.cutShort }),
     ...(report.warnings !== undefined && { warnings: report.warnings }),
+    ...(report.changes !== undefined && { changes: report.changes }),
     findings: report.findings.map(findingDocument),
     minor: report.minor.map(findingDocument),
     accepted: report.accepted,
+    covered: report.covered,
     unproven: report.unproven,
     checkedRoutes,
     unchecked,
@@ -36,13 +39,14 @@ export function checkDocument(report: CheckReport): object {
 }
 
 function findingDocument(finding: ReportedFinding | ProvenFinding | ConfirmedFinding): object {
-  const { id, alias, kind, title, cause, subjects, expected, seen, calls } = finding;
+  const { id, alias, kind, title, subjects, expected, seen, calls } = finding;
   return {
     id,
     ...(alias !== undefined && { alias }),
     kind,
     title,
-    ...(cause !== undefined && { cause }),
+    cause: mechanismOf(finding),
+    ...('origin' in finding && { causeIds: finding.causeIds, location: finding.origin.location }),
     expected,
     seen,
     requests: subjects.map(({ route, declaredRoute, request: { method, path, body } }) => ({
@@ -51,8 +55,10 @@ function findingDocument(finding: ReportedFinding | ProvenFinding | ConfirmedFin
       path,
       body: Buffer.from(body, 'latin1').toString(),
     })),
-    calls: calls.map(({ by, text, source, handler, remark }) => ({
+    calls: calls.map(({ by, connection, transaction, text, source, handler, remark }) => ({
       by,
+      connection,
+      transaction,
       text,
       source,
       ...(handler !== null && { handler }),

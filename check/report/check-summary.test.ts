@@ -4,9 +4,9 @@ import { OUT_OF_TIME, verdictOf } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import type { PlannedProbe } from '../../experiments/plan/plan-probes.ts';
 import type { Probe, ProbeEnd } from '../../experiments/probes/probe.ts';
-import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import { subject } from '../../experiments/verdict/testing/outcomes.ts';
 import { Results } from '../search/results.ts';
+import { findingOf } from '../search/testing/scripted-search.ts';
 import { checkAnnotations } from './check-annotations.ts';
 import { checkDocument } from './check-document.ts';
 import { checkSuite } from './check-suite.ts';
@@ -20,7 +20,7 @@ const plannedFor = (routes: string): PlannedProbe => ({
   probe: { subjects: routes.split(' and ').map(subject) } as Partial<Record<keyof Probe, unknown>> as Probe,
 });
 const newResults = (requiresComplete = false): Results =>
-  new Results({ accept: [], ignore: [], prefix: null, requiresComplete });
+  new Results({ accept: [], ignore: [], prefix: null, requiresComplete }, '.');
 
 /** The report after probes of these routes have ended in these ways. Null: it has not run. */
 function reportOf(ends: Record<string, ProbeEnd | null>, rest: Partial<CheckReport> = {}): CheckReport {
@@ -45,7 +45,7 @@ function reportOf(ends: Record<string, ProbeEnd | null>, rest: Partial<CheckRepo
     notes: [],
     shard: null,
     isInterrupted: false,
-    ...results.report(OUT_OF_TIME),
+    ...results.report(() => OUT_OF_TIME),
     ...rest,
   };
 }
@@ -109,7 +109,7 @@ it('names what is not compared', () => {
 
 it('makes a finding major once a request turns out to read its log', () => {
   const results = newResults();
-  const finding = { id: 'race PUT /a (notes)', harm: 70, trigger: null } as CheckFinding;
+  const finding = findingOf('race PUT /a (notes)', 70);
   results.record(plannedFor('PUT /a'), RAN, [
     { ...finding, harm: 0, ifRead: { tables: ['notes'], finding } },
   ]);

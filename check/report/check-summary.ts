@@ -1,6 +1,6 @@
 import { count, duration, formatCount, printable } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, isComplete, verdictOf } from '../check-report.ts';
+import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, byCause, gapsOf, isComplete, verdictOf } from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
 import { findingLines, table } from './finding-lines.ts';
 
@@ -36,11 +36,29 @@ function whyVacuous({ unchecked, cutShort }: CheckReport): string {
 
 /** The end of the heading: ` in 5 routes` if the check is complete, or else `; checked 3 of 5 routes and 12 of 40 combinations`. */
 function extentOf(report: CheckReport): string {
-  const { checkedRoutes, unchecked, probes } = report;
+  const { checkedRoutes, unchecked, probes, changes } = report;
   const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
-  if (isComplete(report)) return ` in ${routes}`;
+  if (isComplete(report))
+    return ` in ${changes === undefined ? routes : formatCount(changes.routes.length, 'changed route')}`;
   const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
   return `; checked ${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
+}
+
+/** Names the routes that run changed code, and says whether all of their combinations have run. */
+function changeLines(report: CheckReport): string[] {
+  if (report.changes === undefined) return [];
+  const { routes, unattributed } = report.changes;
+  const gaps = gapsOf(report).map(({ route }) => route);
+  const more = unattributed.length > 1 ? ` and ${formatCount(unattributed.length - 1, 'more file')}` : '';
+  if (routes.length === 0) return ['no route that changes data'];
+  return [
+    unattributed.length === 0
+      ? routes.join(', ')
+      : `all routes, because no request runs ${unattributed[0]}${more}`,
+    gaps.length === 0
+      ? 'all of their combinations have run'
+      : `not all combinations have run for ${gaps.join(', ')}`,
+  ];
 }
 
 /** One line for each reason why something was not checked. */
@@ -65,7 +83,8 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
     ...(listed.length < lines.length
       ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`]
       : []),
-    ...(probes.left === 0
+    ...(probes.left === 0 ||
+    (report.changes !== undefined && budgetReasonOf([...unchecked, ...partlyChecked]) === undefined)
       ? []
       : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
     ...(report.mayHaveChangedOriginal === true
@@ -92,11 +111,10 @@ export function warningLines({ warnings = [] }: CheckReport, paint: Paint): stri
 
 /** Formats the heading of the summary. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
-  const { findings } = report;
   const extent = extentOf(report);
   switch (verdictOf(report)) {
     case 'violated':
-      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(findings.length, 'finding')}${extent}`;
+      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(byCause(report).length, 'finding')}${extent}`;
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven${extent}`;
     case 'vacuous':
@@ -113,6 +131,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
   const named = (name: string, texts: readonly string[]): string[][] =>
     texts.map((text, at) => [at === 0 ? name : '', text]);
   const rows = [
+    ...named('changed', changeLines(report)),
     ...named('cut short', report.cutShort === undefined ? [] : [report.cutShort]),
     [
       'tried',
@@ -139,7 +158,14 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     ),
     ...named(
       'accepted',
-      accepted.length === 0 ? [] : [`${formatCount(accepted.length, 'finding')} in ${acceptFile}`],
+      accepted.length === 0
+        ? []
+        : [
+            `${formatCount(accepted.length, 'finding')} in ${acceptFile}`,
+            ...report.covered.map(
+              ({ entry, causeIds }) => `the id ${entry} has covered: ${causeIds.join('; ')}`,
+            ),
+          ],
     ),
     ...named(
       'unproven',
@@ -160,14 +186,13 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     ...named('not compared', notComparedLines(report)),
     ...named(
       'next',
-      findings.length === 0 ? [] : [`fix them, or add their ids to ${acceptFile} with --accept`],
+      findings.length === 0 ? [] : [`fix them, or add their causes to ${acceptFile} with --accept`],
     ),
   ];
   return [
     ...warningLines(report, paint),
-    ...[...findings, ...(isVerbose ? minor : [])].flatMap((finding) =>
-      findingLines(finding, paint, isVerbose),
-    ),
+    ...byCause(report).flatMap(([finding, ...others]) => findingLines(finding, paint, isVerbose, others)),
+    ...(isVerbose ? minor : []).flatMap((finding) => findingLines(finding, paint, isVerbose)),
     checkVerdictLine(report, paint),
     ...table(rows, paint),
   ];

@@ -21,6 +21,9 @@ function raceWith(calls: readonly Call[]): ConfirmedFinding {
     title: 'POST /likes/:id',
     harm: 1,
     trigger: null,
+    defect: { mechanism: 'race', tables: [], calls: [] },
+    origin: { name: '', file: '', location: null },
+    causeIds: ['race'],
     repeat: 'check',
     expected: [line, line],
     seen: [line],
@@ -109,6 +112,31 @@ it.each([
   expect(findingLines({ ...raceWith([]), subjects }, plainPaint)).toContain(`  B  ${text}`);
 });
 
+it('shows the connection and the transaction of each call, and a write that bypasses its transaction', () => {
+  const [client, pool] = [{}, {}];
+  const calls = [
+    call('A', 'begin', { connection: client, isInTransaction: true }),
+    call('A', 'delete from orders', { connection: client, isInTransaction: true }),
+    call('A', 'delete from notices', { connection: pool }),
+    call('B', 'delete from carts', { connection: pool }),
+    call('A', 'commit', { connection: client }),
+    call('A', 'delete from items', { connection: client }),
+    call('A', 'begin', { connection: client, isInTransaction: true }),
+    call('A', 'commit', { connection: client, fault: 'break-before' }),
+  ];
+  const finding = { ...raceWith([]), calls: selectReportedCalls(calls, ({ writes }) => writes.length > 0) };
+  expect(findingLines(finding, plainPaint).filter((line) => /conn|↳/.test(line))).toEqual([
+    '  A  conn 1 tx 1  delete from orders',
+    '  A  conn 2       delete from notices',
+    '     ↳ commits at once, outside the transaction that its request has open',
+    '  B  conn 2       delete from carts',
+    '  A  conn 1 tx 1  commit',
+    '  A  conn 1       delete from items',
+    '  A  conn 1 tx 2  commit',
+    '     ↳ the connection breaks before this',
+  ]);
+});
+
 it('shows one request for a fault, and only the files that were written', () => {
   const race = { ...findingOf('race', 0), title: 'POST /likes/:id', subjects: [subject('POST /likes')] };
   const linesWith = (files: object): string[] =>
@@ -125,8 +153,9 @@ it('shows one request for a fault, and only the files that were written', () => 
     'minor RACE  POST /likes/:id',
     '  A  POST /likes',
     '',
-    '  id    race',
-    '  test  x.mjs',
+    '  cause  another request can come between two calls',
+    '  id     race',
+    '  test   x.mjs',
     '',
   ]);
   expect(linesWith({ trace: 'x.jsonl', page: 'x.html' }).join('\n')).toMatch(

@@ -5,6 +5,7 @@ import type { Paint } from '../../reports/index.ts';
 import type { ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { userOf } from '../../experiments/plan/variants.ts';
 import type { Subject } from '../../experiments/probes/probe.ts';
+import type { Mechanism } from '../../experiments/verdict/defect.ts';
 import { shownId } from '../../experiments/verdict/finding.ts';
 import type { FindingKind, ReportedCall } from '../../experiments/verdict/finding.ts';
 
@@ -16,6 +17,18 @@ const HEADINGS: Readonly<Record<FindingKind, string>> = {
   hang: 'HANG',
   'open-transaction': 'OPEN TRANSACTION',
   'no-recovery': 'NO RECOVERY',
+};
+
+const MECHANISMS: Readonly<Record<Mechanism, string>> = {
+  race: 'another request can come between two calls',
+  'half-done': 'a write stays although a later call fails',
+  'ignored-error': 'the request reports success although a call has failed',
+  'ignored-commit': 'the request reports success although its commit has failed',
+  repeat: 'a repeated request takes effect again',
+  crash: 'the service exits',
+  hang: 'the request gets no response',
+  'open-transaction': 'a transaction is not ended',
+  'no-recovery': 'the service does not recover from a broken connection',
 };
 
 const MAX_PATH_LENGTH = 70;
@@ -30,13 +43,21 @@ export function table(rows: readonly (readonly string[])[], paint: Paint): strin
   );
 }
 
-/** Formats one finding: the difference, the requests, the relevant calls, and its files. */
+/** Describes the mechanism of a finding. */
+export function mechanismOf({ cause, defect }: ReportedFinding): string {
+  return cause ?? MECHANISMS[defect.mechanism];
+}
+
+/** Formats one finding: the difference, the requests, the relevant calls, and its files. `others` share its cause. */
 export function findingLines(
   finding: ReportedFinding | ProvenFinding | ConfirmedFinding,
   paint: Paint,
   isVerbose = false,
+  others: readonly ReportedFinding[] = [],
 ): string[] {
-  const { kind, title, harm, expected, seen, calls, subjects, cause } = finding;
+  const { kind, title, harm, expected, seen, calls, subjects } = finding;
+  const { name = '', file = '', location = null } = 'origin' in finding ? finding.origin : {};
+  const where = `${file && `, in ${name}`}${location === null ? '' : ` (${location})`}`;
   const heading =
     harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
   const isPair = finding.trigger === null || 'schedule' in finding.trigger;
@@ -66,7 +87,8 @@ export function findingLines(
     callLines(calls, paint, isVerbose),
     table(
       [
-        ...(cause === undefined ? [] : [['cause', cause]]),
+        ['cause', mechanismOf(finding) + where],
+        ...(others.length === 0 ? [] : [['also in', others.map((other) => other.title).join(', ')]]),
         ['id', shownId(finding)],
         ...files,
         ...('repeat' in finding ? [['repeat', finding.repeat]] : []),
@@ -83,8 +105,9 @@ export function findingLines(
 /** A remark has a line of its own, and does not widen the columns. */
 function callLines(calls: readonly ReportedCall[], paint: Paint, isVerbose: boolean): string[] {
   const shown = calls.filter(({ isKey }) => isKey || isVerbose);
-  const rows = shown.map(({ by, text, source, handler }) => [
+  const rows = shown.map(({ by, connection, transaction, text, source, handler }) => [
     by,
+    connection === null ? '' : `conn ${connection}${transaction === null ? '' : ` tx ${transaction}`}`,
     text,
     handler === null ? (source ?? '') : `${handler} via ${basename(source ?? '')}`,
   ]);

@@ -19,6 +19,7 @@ const PASSED: CheckReport = {
   findings: [],
   minor: [],
   accepted: [],
+  covered: [],
   unproven: [],
   unprovenRoutes: [],
   acceptFile: 'check.yaml',
@@ -35,7 +36,15 @@ const PASSED: CheckReport = {
   realMs: 5,
 };
 
-const call = { by: 'A', handler: null, isKey: true, remark: '', event: 1 } as const;
+const call = {
+  by: 'A',
+  connection: 1,
+  transaction: null,
+  handler: null,
+  isKey: true,
+  remark: '',
+  event: 1,
+} as const;
 const RACE = {
   ...findingOf('race PUT /a', 70, {
     alias: 'race PUT /:name',
@@ -50,6 +59,8 @@ const RACE = {
     ],
   }),
   subjects: [subject('PUT /a as secret-token')],
+  origin: { name: 'PUT /:name', file: '', location: null },
+  causeIds: ['race in PUT /:name'],
   repeat: 'lockstep check --only race',
 };
 
@@ -100,10 +111,10 @@ it('summarizes only the parts that a report has', () => {
       A  PUT /a
       B  the same request
 
-      A  begin         db.ts:2
-      B  update items
+      A  conn 1  begin         db.ts:2
+      B  conn 1  update items
          ↳ fails
-      A  select stock  app.ts:41 via db.ts:3
+      A  conn 1  select stock  app.ts:41 via db.ts:3
          ↳ is stale
          … 1 other call (--verbose)
 
@@ -125,7 +136,7 @@ it('summarizes only the parts that a report has', () => {
                     3 combinations, the least promising: raise --experiments
                     a note
       not compared  tables that change without requests: jobs
-      next          fix them, or add their ids to check.yaml with --accept"
+      next          fix them, or add their causes to check.yaml with --accept"
   `);
   expect(summaryOf({ ...FULL, source: 'flow' })).toContain('did not appear again in a new world');
   expect(summaryOf({ ...FULL, logTables: [] })).not.toContain('taken for logs');
@@ -196,10 +207,31 @@ it('has optional fields in its JSON only if they apply, and never credentials', 
     Object.keys(more).filter((key) => !(key in less));
   const [finding] = full.findings;
   expect(added(full, checkDocument(PASSED))).toEqual(['shard', 'testRun', 'cutShort', 'warnings']);
-  expect(added(finding, full.minor[0])).toEqual(['alias', 'cause', 'repeat']);
+  expect(added(finding, full.minor[0])).toEqual(['alias', 'causeIds', 'location', 'repeat']);
   expect(added(finding.calls[3], finding.calls[0])).toEqual(['handler']);
   expect(finding.requests).toEqual([{ route: 'PUT /a', method: 'PUT', path: '/a', body: '' }]);
   expect(JSON.stringify(full)).not.toContain('secret-token');
+});
+
+it('shows and annotates the findings that share a cause once, in its function, and keeps the entry of each', () => {
+  const origin = { name: 'reserve', file: 'stock.ts', location: 'stock.ts:7' };
+  const report = {
+    ...PASSED,
+    findings: [
+      { ...RACE, origin },
+      { ...RACE, origin, id: 'race PUT /b', title: 'PUT /b' },
+    ],
+  };
+  const summary = checkSummary(report, plainPaint, false).join('\n');
+  expect(summary.match(/^RACE/gm)).toHaveLength(1);
+  expect(summary).toMatch(
+    /a lost update, in reserve \(stock.ts:7\)\n +also in +PUT \/b\n[^]*FAILED {2}1 finding/,
+  );
+  expect(checkAnnotations(report, ON_GITHUB)).toEqual([expect.stringContaining('file=api/stock.ts,line=7,')]);
+  expect(checkDocument(report)).toMatchObject({
+    findings: [{ id: 'race PUT /a' }, { id: 'race PUT /b', causeIds: RACE.causeIds }],
+  });
+  expect(checkSuite(report).cases.filter(({ outcome }) => outcome.kind === 'failure')).toHaveLength(2);
 });
 
 it.each([

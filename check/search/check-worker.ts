@@ -152,7 +152,7 @@ export class CheckWorker {
       case 'probe':
         return runProbe(lab, task.probe, {
           found: (finding) => this.findings.push(finding) > 0,
-          wantsSources: false,
+          wantsSources: true,
           known: task.known,
         });
     }

@@ -3,11 +3,11 @@ import { dirname, join } from 'node:path';
 import type { Snapshot } from '../../experiments/flow/step.ts';
 import { storedState } from '../../experiments/proof.ts';
 import type { ExperimentData } from '../../experiments/proof.ts';
+import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeExperiment } from './proof.ts';
-import type { CheckReport, ProvenFinding } from '../check-report.ts';
-import { routesOf } from '../shard.ts';
+import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { reported } from './results.ts';
 import type { Candidate } from './results.ts';
 import type { Search } from './search.ts';
@@ -34,7 +34,7 @@ export async function proveFindings(
   { system, out, keeps }: ProofPaths,
   host: Host,
 ): Promise<Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'>> {
-  const proven = new Map<string, ProvenFinding>();
+  const proven = new Map<CheckFinding, ReportedFinding & Pick<ProvenFinding, 'files'>>();
   const prove = async ({ finding, probe }: Candidate, state: Snapshot): Promise<boolean> => {
     const name = nameOf(finding.id);
     const directory = join(out, 'check', name);
@@ -66,26 +66,20 @@ export async function proveFindings(
     if (proof === null) return false;
     const experiment = keeps ? join(dirname(system), 'experiments', `${name}.mjs`) : file;
     if (keeps) writeExperiment(experiment, system, data, host);
-    proven.set(finding.id, {
+    proven.set(finding, {
       ...reported({ finding: proof.finding, probe }),
       id: finding.id,
       files: { ...proof.files, experiment },
     });
     return true;
   };
-  const { major } = results;
   await dispatcher.inParallel(
-    major.map((examples) => async () => {
+    results.major.map((examples) => async () => {
       for (const example of examples.slice(0, MAX_ATTEMPTS))
         for (const state of statesOf(example)) if (await prove(example, state)) return;
     }),
   );
-  const unproven = major.flatMap((all) => all.slice(0, 1)).filter(({ finding }) => !proven.has(finding.id));
-  return {
-    findings: [...proven.values()].sort((a, b) => b.harm - a.harm || (a.id < b.id ? -1 : 1)),
-    unproven: unproven.map(({ finding }) => finding.id),
-    unprovenRoutes: [...new Set(unproven.flatMap(({ probe }) => routesOf(probe)))],
-  };
+  return results.conclude(({ finding }) => proven.get(finding));
 }
 
 /** The data to try a candidate with: first only the tables that its requests use, and then all, which a trigger may need. */

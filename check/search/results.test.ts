@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
-import { Results } from './results.ts';
+import { Results, reported } from './results.ts';
 import { NOTHING_ACCEPTED, findingOf, plannedOf } from './testing/scripted-search.ts';
 
 function resultsOf(findings: readonly CheckFinding[], accept: readonly string[] = []): Results {
-  const results = new Results({ ...NOTHING_ACCEPTED, accept });
+  const results = new Results({ ...NOTHING_ACCEPTED, accept }, '.');
   results.record(plannedOf('POST /a'), null, findings);
   return results;
 }
@@ -29,8 +29,8 @@ it('divides findings into major, minor and accepted ones, in whichever order the
         [60, 30],
         [40],
       ]);
-      expect(results.known.toSorted()).toEqual(['hang c', 'race a']);
-      expect(results.report('')).toMatchObject({
+      expect(results.known.toSorted()).toEqual(['hang c', 'race a ["race",[],[]]']);
+      expect(results.report(() => '')).toMatchObject({
         minor: [{ id: 'race d', subjects: [{ route: 'POST /a' }] }, { id: 'repeat e' }],
         accepted: ['race x', 'race y'],
       });
@@ -51,12 +51,46 @@ it.each([
     paused('race b', 2, 'B', 'select'),
     paused('race a', 3, 'A', 'select'),
   ];
-  expect(
-    resultsOf(findings, accept)
-      .major.flat()
-      .map(({ finding }) => finding.id),
-  ).toEqual(ids);
+  expect(resultsOf(findings, accept).major.map(([{ finding }]) => finding.id)).toEqual(ids);
 });
+
+it.each([
+  ['a log', [], 'minor'],
+  ['no log', ['audit'], 'major'],
+])('takes a table for %s in all findings, whichever probe shows its role', (_name, used, expected) => {
+  const results = resultsOf([findingOf('half-done a', 60, { minorIfLog: ['audit'] })]);
+  expect(results.major).toHaveLength(1);
+  results.record(
+    plannedOf('PUT /b'),
+    { skipped: null, roles: { logLike: ['audit'], used: [], noise: [] } },
+    [],
+  );
+  results.record(plannedOf('PUT /c'), { skipped: null, roles: { logLike: [], used, noise: [] } }, []);
+  expect({ major: results.major.length, ...results.report(() => '') }).toMatchObject(
+    expected === 'minor'
+      ? { major: 0, minor: [{ id: 'half-done a' }], logTables: ['audit'] }
+      : { major: 1, minor: [], logTables: [] },
+  );
+});
+
+it.each([
+  [[], ['half-done in POST /a (notices)', 'half-done in POST /a (payments)'], []],
+  [['half-done in POST /a (notices)'], ['half-done in POST /a (payments)'], []],
+  [['half-done in POST /a (notices, payments)'], [], []],
+  [['half-done POST /a'], [], ['half-done in POST /a (notices)', 'half-done in POST /a (payments)']],
+])(
+  'with the entries %j, the new causes of a route are %j, and its id has covered %j',
+  (accept, causeIds, covered) => {
+    const findings = ['notices', 'payments'].map((table) =>
+      findingOf('half-done POST /a', 60, { defect: { mechanism: 'half-done', tables: [table], calls: [] } }),
+    );
+    const results = resultsOf(findings, accept);
+    const report = results.report(() => '');
+    expect(results.conclude(reported).findings.flatMap((each) => each.causeIds)).toEqual(causeIds);
+    expect(report.accepted).toEqual(causeIds.length === 0 ? ['half-done POST /a'] : []);
+    expect(report.covered.flatMap((each) => each.causeIds)).toEqual(covered);
+  },
+);
 
 it('gives each route the first reason for a gap, and sorts the routes', () => {
   const results = resultsOf([]);
@@ -65,7 +99,7 @@ it('gives each route the first reason for a gap, and sorts the routes', () => {
   results.record(plannedOf('PUT /b'), { skipped: 'PUT /b fails on its own' }, []);
   results.skip('PUT /b', 'a later reason');
   for (const route of ['PUT /b', 'PUT /a', 'PUT /e']) results.plan(plannedOf(route));
-  expect(results.report('no time')).toMatchObject({
+  expect(results.report(() => 'no time')).toMatchObject({
     checkedRoutes: ['PUT /c', 'PUT /d'],
     partlyChecked: [{ route: 'PUT /c', reason: 'a rate limit' }],
     unchecked: [

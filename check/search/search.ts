@@ -66,7 +66,7 @@ export class Search {
 
   constructor(settings: SearchSettings) {
     this.settings = settings;
-    this.results = new Results(settings.accepted);
+    this.results = new Results(settings.accepted, settings.host.directory);
     this.dispatcher = new Dispatcher(settings, () => this.results.major.length);
   }
 

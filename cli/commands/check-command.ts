@@ -33,6 +33,10 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   options: [
     ['--in-place', 'experiment inside the processes of the tests, on copies of their databases'],
     ['--only <id>', 'with --in-place: look for this finding only'],
+    [
+      '--since <ref>',
+      'with --in-place: check the routes that run code changed since this Git branch or commit',
+    ],
     ['--disposable', "with --in-place: the tests' databases may be changed, so make no copies"],
     ['--allow-host <hosts>', 'with --in-place: also use databases on these hosts, separated by commas'],
     ['--single-pass', 'with --in-place: never run the tests a second time'],
@@ -40,7 +44,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
       '--max-silence <time>',
       'with --in-place: end tests after this long without a request or output (default: 10m)',
     ],
-    ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
+    ['--accept', "add the findings' causes to check.yaml beside the system, so that only new ones fail"],
     ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
   ],
   accepts: ['system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep', ...OUTPUT_OPTIONS],
@@ -109,10 +113,11 @@ incomplete and check.yaml has requireComplete: true.
 };
 
 function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPlaceOptions | null {
-  const { inPlace, only, disposable, allowHost, singlePass, maxSilence } = own;
+  const { inPlace, only, since, disposable, allowHost, singlePass, maxSilence } = own;
   if (inPlace === undefined) {
     const values = {
       '--only': only,
+      '--since': since,
       '--disposable': disposable,
       '--allow-host': allowHost,
       '--single-pass': singlePass,
@@ -135,6 +140,8 @@ function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPla
     );
   return {
     only: typeof only === 'string' ? only : null,
+    since: typeof since === 'string' ? since : null,
+    triesUnchanged: raw.for !== undefined || own['experiments'] !== undefined,
     allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],
     isDisposable: disposable === true,
     isSinglePass: singlePass === true,

@@ -90,6 +90,11 @@ export function hasRepeatKey({ headers, isWebhook }: StepRequest): boolean {
   return isWebhook === true || Object.keys(headers).some((name) => REPEATABLE.test(name));
 }
 
+/** Whether the method of a request promises that it changes nothing. */
+export function isMeantToRead({ method }: Pick<StepRequest, 'method'>): boolean {
+  return ['GET', 'HEAD', 'OPTIONS'].includes(method);
+}
+
 /** Whether the method of a request promises a change. A POST may only be a login or a search. */
 export function isMeantToChange({ method }: StepRequest): boolean {
   return ['PUT', 'PATCH', 'DELETE'].includes(method);

@@ -21,6 +21,8 @@ export interface CallName {
 export interface Call extends Operation, CallName, Pick<Origin, 'isOfMiddleware'> {
   readonly by: ActorName;
   readonly server: ServerKind;
+  /** Identifies its connection. In MongoDB, a transaction may use any connection, so this is the request itself. */
+  readonly connection: object;
   /**
    * The source lines that made the call, such as `/shop/src/store.ts:41`, the innermost first. The list is
    * empty if they are unknown.

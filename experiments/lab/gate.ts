@@ -99,7 +99,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     }
     const { operation } = unit;
     const isCall = operation !== null && cause !== null && callerOf(queued) !== null;
-    const call = isCall ? owner.traffic.begin(cause, operation, owner.server) : null;
+    const call = isCall ? owner.traffic.begin(cause, operation, owner.server, this) : null;
     if (operation !== null && call === null) owner.traffic.background();
     if (call !== null && !owner.canBreak) call.fault = null;
     if (call?.fault === 'break-before') {

@@ -72,7 +72,12 @@ export class Traffic {
   }
 
   /** Records a call that is about to reach its server. Returns it, with the fault to inject. */
-  begin({ actor, stack, isOfMiddleware = false }: Origin, operation: Operation, server: ServerKind): Call {
+  begin(
+    { actor, stack, isOfMiddleware = false }: Origin,
+    operation: Operation,
+    server: ServerKind,
+    connection: object,
+  ): Call {
     const { shape } = operation;
     const name = { shape, occurrence: actor.calls.filter((call) => call.shape === shape).length };
     const call: Call = {
@@ -80,6 +85,7 @@ export class Traffic {
       ...name,
       by: actor.name,
       server,
+      connection: server === 'mongodb' ? actor : connection,
       stack,
       isOfMiddleware,
       event: this.owner.event(),

@@ -11,7 +11,7 @@ import type { Difference } from '../verdict/differences.ts';
 import { effectsOf, isIgnored } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { Evidence } from '../verdict/evidence.ts';
-import { isListed } from '../verdict/finding.ts';
+import { DATA_KINDS, shownId, signatureOf } from '../verdict/finding.ts';
 import type { CheckFinding } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
 import { filterSignificant } from '../verdict/harm.ts';
@@ -56,8 +56,10 @@ export class ProbeRun {
   instability: string | null = null;
   /** The tables and servers that the requests have used. */
   readonly used = new Set<string>();
+  /** The part of `ignored` that a middleware has written differently in two runs of the same requests. */
+  readonly noise: string[] = [];
+  readonly tableRoles: TableRoles;
   private readonly listener: ProbeListener;
-  private readonly tableRoles: TableRoles;
   private hasLearnedRoles = false;
   /** Whether 429 is how the service refuses the second of two requests, however long the first has waited. */
   private refusesWith429 = false;
@@ -68,7 +70,7 @@ export class ProbeRun {
   private readonly generated = new GeneratedValues();
   /** A table that the first request has changed although none of its calls is a write, so that no pause was planned for it. */
   unexplainedChange: string | null = null;
-  /** The highest rank that has been reported for each id. */
+  /** The highest rank that has been reported for each signature. */
   private readonly reported = new Map<string, number>();
 
   constructor(lab: Lab, probe: Probe, listener: ProbeListener) {
@@ -194,6 +196,7 @@ export class ProbeRun {
           this.tableRoles.roles(new Set()),
         );
       if (differences().length > 0) await this.learnRoles();
+      for (const each of differences()) this.ignoreIfNoise(each, next);
       const [difference] = differences();
       this.instability =
         difference === undefined
@@ -251,14 +254,14 @@ export class ProbeRun {
     return effectsOf(outcome, this.generated, this.ignored);
   }
 
-  /** Applies a verdict. If it takes a table for a mere log, each finding also says what holds if that table is read. */
+  /** Applies a verdict. Each finding also says what holds if the whole check gives one of its tables another role. */
   evaluate(verdict: (evidence: Evidence) => readonly (CheckFinding | null)[]): readonly CheckFinding[] {
     const subjects = { A: this.subject('A'), B: this.subject('B') };
-    const findingsIf = (assumed: Set<string> | null): CheckFinding[] =>
+    const findingsIf = (assumed: Set<string> | null, log?: string): CheckFinding[] =>
       verdict({
         subjects,
         instances: this.probe.instances ?? 1,
-        roles: this.tableRoles.roles(assumed),
+        roles: this.tableRoles.roles(assumed, log),
         ignored: this.ignored,
         effects: (outcome) => this.effects(outcome),
       }).flatMap((each) => (each === null ? [] : withDeclaredRoutes(each, subjects)));
@@ -266,9 +269,11 @@ export class ProbeRun {
     const findings = findingsIf(assumed);
     const alternatives = assumed.size === 0 ? [] : findingsIf(null);
     return findings.map((finding) => {
-      const worse = alternatives.find(
-        ({ kind, harm }) => kind === finding.kind && harm > 0 && finding.harm === 0,
-      );
+      const isMinorWith = (log: string): boolean =>
+        !findingsIf(new Set(), log).some(({ kind, harm }) => kind === finding.kind && harm > 0);
+      if (finding.harm > 0)
+        return { ...finding, minorIfLog: this.tableRoles.possibleLogs.filter(isMinorWith) };
+      const worse = alternatives.find(({ kind, harm }) => kind === finding.kind && harm > 0);
       return worse === undefined ? finding : { ...finding, ifRead: { tables: [...assumed], finding: worse } };
     });
   }
@@ -276,34 +281,51 @@ export class ProbeRun {
   /** Like {@link evaluate}, but learns the roles of the tables first if a finding about data would be major. */
   async evaluateFully(verdict: Parameters<ProbeRun['evaluate']>[0]): Promise<readonly CheckFinding[]> {
     const findings = this.evaluate(verdict);
-    const dependsOnRoles = findings.some(
-      (each) => each.harm > 0 && ['race', 'half-done', 'repeat'].includes(each.kind),
-    );
+    const dependsOnRoles = findings.some((each) => each.harm > 0 && DATA_KINDS.includes(each.kind));
     return dependsOnRoles && (await this.learnRoles()) ? this.evaluate(verdict) : findings;
   }
 
-  /** Whether a finding with this id is known already, and is at least as severe. */
+  /** Whether a finding with this signature is known already, and is at least as severe. A major one hides a minor one. */
   isKnown(finding: CheckFinding): boolean {
-    return isListed(finding, this.listener.known) || (this.reported.get(finding.id) ?? -1) >= rankOf(finding);
+    const signature = signatureOf(finding);
+    const isHidden = (each: string): boolean =>
+      rankOf(finding) === 0 && each.startsWith(`${shownId(finding)} [`);
+    return (
+      this.signatures.some(isHidden) ||
+      this.listener.known.includes(signature) ||
+      (this.reported.get(signature) ?? -1) >= rankOf(finding)
+    );
   }
 
   /** Whether the first request is known to hang. */
   get hasHung(): boolean {
-    const id = `hang ${this.subject('A').route}`;
-    const alias = `hang ${routeNameOf(this.subject('A'))}`;
-    return isListed({ id, alias }, this.listener.known) || this.reported.has(id);
+    return this.signatures.includes(`hang ${routeNameOf(this.subject('A'))}`);
   }
 
   /** Whether the service is known to crash. */
   get hasCrashed(): boolean {
-    return [...this.listener.known, ...this.reported.keys()].some((id) => id.startsWith('crash '));
+    return this.signatures.some((id) => id.startsWith('crash '));
   }
 
   /** Passes a new finding to the listener. Returns whether the probe should continue. */
   report(finding: CheckFinding): boolean {
     if (this.isKnown(finding)) return true;
-    this.reported.set(finding.id, rankOf(finding));
+    this.reported.set(signatureOf(finding), rankOf(finding));
     return this.listener.found(finding);
+  }
+
+  private get signatures(): readonly string[] {
+    return [...this.listener.known, ...this.reported.keys()];
+  }
+
+  /** A difference between two runs of the same requests does not count against their route if a middleware has made it. */
+  private ignoreIfNoise({ table, data, columns }: Difference, { calls }: Outcome): void {
+    const writes = calls.filter((call) => call.writes.includes(resourceOf({ table, kind: data })));
+    const isInEndHook = writes.length > 0 && writes.every(({ isOfMiddleware }) => isOfMiddleware);
+    if (!isInEndHook && !this.tableRoles.isWrittenByMiddleware(table)) return;
+    const names = columns.length === 0 ? [table] : columns.map((column) => `${table}.${column}`);
+    this.noise.push(...names);
+    this.ignored.push(...names);
   }
 
   private async sendVariant(title: string, request: StepRequest): Promise<Outcome> {

@@ -52,7 +52,7 @@ export interface ProbeListener {
   found(finding: CheckFinding): boolean;
   /** Whether the calls of findings need their source lines. */
   readonly wantsSources: boolean;
-  /** The ids of findings that have enough examples, and need not be confirmed again. */
+  /** The signatures of the findings that have enough examples. */
   readonly known: readonly string[];
 }
 
@@ -68,6 +68,8 @@ export interface ProbeEnd {
   readonly gap?: string;
   /** The tables of its state that its requests need, as `node table`. */
   readonly neededTables?: readonly string[];
+  /** What it has learned about tables. `noise` names what a middleware writes differently each time. */
+  readonly roles?: Readonly<Record<'logLike' | 'used' | 'noise', readonly string[]>>;
   /** Whether the part `best` has left out further interleavings or faults. */
   readonly hasRest?: boolean;
   /** Whether the service serialized the two requests in its own memory, which two instances could not do. */

@@ -13,12 +13,6 @@ import type { ProbeEnd } from './probe.ts';
 import { RateLimited } from './probe-run.ts';
 import type { ProbeRun } from './probe-run.ts';
 
-/**
- * The number of interleavings that are still tried after a major race is known. Further ones mostly show the
- * same race.
- */
-const SCHEDULES_AFTER_FINDING = 4;
-
 interface Interleaved extends Outcome {
   /** Whether the service itself has kept the second request from starting. */
   readonly wasSerialized: boolean;
@@ -51,12 +45,9 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
 
   let hasLearned = false;
   let needsTwoInstances = false;
-  // The number of schedules still to try. It is infinite until one shows a major finding that is known.
-  let left = Infinity;
   const inconclusive = new Map<Schedule, string>();
   const { part, hasRest } = run.partOf(schedulesOf(run, serial, isSelf));
   for (const schedule of part) {
-    if ((left -= 1) < 0) break;
     const attempt = (): Promise<Interleaved | null> =>
       run
         .withinRateLimit(
@@ -82,13 +73,6 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
       }
     }
     const candidate = evaluate(outcome);
-    if (
-      candidate !== undefined &&
-      candidate.harm > 0 &&
-      run.isKnown(candidate) &&
-      run.probe.first === undefined
-    )
-      left = Math.min(left, SCHEDULES_AFTER_FINDING);
     if (candidate === undefined || run.isKnown(candidate)) continue;
     // A request that succeeded alone may write values that neither sequential order has shown to be
     // generated.
@@ -103,7 +87,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     if (finding !== undefined && finding.id === evaluate(outcome)?.id && !run.report(finding)) break;
   }
   const [skipped = null] = inconclusive.size === part.length ? inconclusive.values() : [];
-  return { skipped, needsTwoInstances, hasRest: hasRest && left === Infinity };
+  return { skipped, needsTwoInstances, hasRest };
 }
 
 function unlessRateLimited(error: unknown): null {

@@ -15,6 +15,7 @@ export async function runProbe(lab: Lab, probe: Probe, listener: ProbeListener):
       ...(run.unexplainedChange !== null && {
         skipped: `it changes ${run.unexplainedChange}, but none of its calls was seen to write`,
       }),
+      roles: { ...run.tableRoles.summary, noise: run.noise },
       neededTables: lab.stores.neededTables(probe.state, [...run.used]),
     };
   } catch (error) {

@@ -1,10 +1,13 @@
 import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { StepRequest } from '../flow/step.ts';
-import type { CallFault } from '../lab/actor.ts';
+import { isNamed } from '../lab/actor.ts';
+import type { Call, CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import { middlewareAlias } from './aliases.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
+import { defectOf } from './defect.ts';
+import type { Defect, Mechanism } from './defect.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
@@ -47,7 +50,7 @@ export function evaluateInterruption(
   const label =
     fault.kind === 'kill-after' ? 'killed' : times === 1 ? 'connection broken' : `broken ${times} times`;
   const finding = (
-    part: Pick<CheckFinding, 'id' | 'alias' | 'kind' | 'harm'>,
+    part: Pick<CheckFinding, 'id' | 'alias' | 'kind' | 'harm' | 'defect'>,
     differences: readonly Difference[],
     state?: string,
   ): CheckFinding => {
@@ -77,14 +80,26 @@ export function evaluateInterruption(
       trigger: { fault, ...(times > 1 && { times }) },
     };
   };
+  // The undisturbed request has the source lines of all calls, including those that the fault has prevented.
+  const calls = twice.calls.filter(({ by }) => by === 'A');
+  const failing = calls.findIndex((call) => isNamed(call, fault.at));
   const unavailable = (kind: 'hang' | 'open-transaction' | 'no-recovery', state?: string): CheckFinding =>
-    finding({ id: `${kind} ${route}`, kind, harm: HARM.unavailable }, [], state);
+    finding(
+      {
+        id: `${kind} ${route}`,
+        kind,
+        harm: HARM.unavailable,
+        defect: kind === 'hang' ? defectOf(kind) : inTransaction(kind, calls, failing),
+      },
+      [],
+      state,
+    );
 
   const found: CheckFinding[] = [];
   if (outcome.crash !== null)
     found.push(
       finding(
-        { id: crashId(outcome.crash), kind: 'crash', harm: HARM.crash },
+        { id: crashId(outcome.crash), kind: 'crash', harm: HARM.crash, defect: defectOf('crash') },
         [],
         `the service exits: ${outcome.crash.error}`,
       ),
@@ -150,10 +165,20 @@ export function evaluateInterruption(
   const described = new Map(
     [...reported.slice(0, 1), ...context, ...reported].map((each) => [each.describe(done), each]),
   );
+  const isLostCommit = !isFailed && fault.kind === 'break-before' && calls[failing]?.ends === 'commit';
+  const undone = failing < 0 ? calls.length : failing + Number(fault.kind !== 'break-before');
+  const defect = isLostCommit
+    ? inTransaction('ignored-commit', calls, failing)
+    : defectOf(
+        isFailed ? 'half-done' : 'ignored-error',
+        reported.map(({ table }) => table),
+        ...writesAround(calls, undone, partial),
+      );
   return [
     ...found,
     finding(
       {
+        defect,
         id: `half-done ${route}`,
         kind: 'half-done',
         harm,
@@ -161,6 +186,35 @@ export function evaluateInterruption(
       },
       [...described.values()],
     ),
+  ];
+}
+
+/** Describes a defect of the code that begins and ends the transaction of a call, whatever its tables are. */
+function inTransaction(mechanism: Mechanism, calls: readonly Call[], at: number): Defect {
+  const isOwn = (call: Call): boolean => call.connection === calls[at]?.connection;
+  const start = calls.findLastIndex((call, index) => index < at && isOwn(call) && !call.isInTransaction);
+  const own = calls.slice(start + 1).filter(isOwn);
+  return own[0]?.isInTransaction === true
+    ? defectOf(
+        mechanism,
+        [],
+        own[0],
+        own.find(({ isInTransaction }) => !isInTransaction),
+      )
+    : defectOf(mechanism);
+}
+
+/** Returns the last write that stays, and the first write or commit among the calls from `undone` on. */
+function writesAround(
+  calls: readonly Call[],
+  undone: number,
+  partial: readonly Difference[],
+): readonly [Call | undefined, Call | undefined] {
+  const stays = partial.map(({ table, data }) => resourceOf({ table, kind: data }));
+  const writes = calls.slice(0, undone).filter((call) => call.writes.length > 0);
+  return [
+    writes.findLast((call) => call.writes.some((table) => stays.includes(table))) ?? writes.at(-1),
+    calls.slice(undone).find((call) => call.writes.length > 0 || call.ends === 'commit'),
   ];
 }
 
@@ -187,6 +241,10 @@ export function evaluateRepetition(
     id: `repeat ${route}`,
     ...middlewareAlias('repeat', reported, roles.isMiddleware),
     kind: 'repeat',
+    defect: defectOf(
+      'repeat',
+      reported.map(({ table }) => table),
+    ),
     title: route,
     harm: isMinor || isToggle(done, again) ? HARM.minor : harmOf(major, HARM.duplicate),
     expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(reported, done) }],

@@ -117,7 +117,7 @@ function evaluateData(evidence: Evidence, race: Race): CheckFinding | null {
     kind: 'race',
     harm: isHarmless || isDoubleToggle(evidence, race) ? HARM.minor : harmOf(major, defaultHarm),
     describe: (of) => describeAll(shown, of === outcome ? seen : effects(of)),
-    tables: differences.map(({ table, data }) => resourceOf({ table, kind: data })),
+    differences,
     ...(alone !== undefined && { alone }),
   });
 }

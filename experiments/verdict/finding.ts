@@ -3,6 +3,8 @@ import type { ActorName, CallFault, CallName } from '../lab/actor.ts';
 import type { Crash } from '../lab/lab.ts';
 import type { Outcome } from '../lab/experiment.ts';
 
+import type { Defect } from './defect.ts';
+
 /** The kinds of finding. */
 export type FindingKind =
   | 'race'
@@ -12,6 +14,9 @@ export type FindingKind =
   | 'hang'
   | 'open-transaction'
   | 'no-recovery';
+
+/** The kinds of finding that are about wrong data. */
+export const DATA_KINDS: readonly FindingKind[] = ['race', 'half-done', 'repeat'];
 
 /**
  * An interleaving, in which the request `first` is paused after a call while the other runs. If `pauseAfter`
@@ -41,6 +46,10 @@ export interface ComparedOutcome {
 export interface ReportedCall {
   readonly by: ActorName;
   readonly text: string;
+  /** The number of its database connection among those of the finding, from 1. It is null for a mock. */
+  readonly connection: number | null;
+  /** The number of its transaction among those of the finding, from 1. It is null outside of transactions. */
+  readonly transaction: number | null;
   /** The source line, such as `src/store.ts:41`, or null if it is unknown. */
   readonly source: string | null;
   /** The line of the handler, if `source` is in a database adapter that it has called. */
@@ -55,7 +64,7 @@ export interface ReportedCall {
 /** A defect of the service that an experiment has shown. */
 export interface CheckFinding {
   /**
-   * Identifies the cause, such as `race POST /orders (items)`. It stays the same between checks, because
+   * Names the kind and the route, such as `race POST /orders (items)`. It stays the same between checks, because
    * users list it in `check.yaml`.
    */
   readonly id: string;
@@ -65,7 +74,8 @@ export interface CheckFinding {
    */
   readonly alias?: string;
   readonly kind: FindingKind;
-  /** The mechanism of the defect, if the calls do not show it. */
+  readonly defect: Defect;
+  /** Describes the mechanism, if more is known than `defect` says. */
   readonly cause?: string;
   /** The affected routes, such as `POST /orders and DELETE /items/:id`. */
   readonly title: string;
@@ -78,6 +88,27 @@ export interface CheckFinding {
   readonly trigger: Trigger | null;
   /** The worse finding that applies if one of these tables, which were taken for mere logs, is read after all. */
   readonly ifRead?: { readonly tables: readonly string[]; readonly finding: CheckFinding };
+  /** The finding is minor if one of these tables is a mere log, which other probes may show. */
+  readonly minorIfLog?: readonly string[];
+  /** In place: whether it has appeared in a second run, which has recorded its source lines. */
+  readonly isConfirmed?: boolean;
+}
+
+/** Returns a finding if it is major, or else the major one that it becomes if its table turns out to be read. */
+export function majorFormOf(finding: CheckFinding): CheckFinding | undefined {
+  return finding.harm > 0 ? finding : finding.ifRead?.finding;
+}
+
+/**
+ * Tells the findings of one id apart without their source lines, so that each is examined once. An example of a crash, a
+ * hang or a leak takes seconds, so those have only their id.
+ */
+export function signatureOf(finding: CheckFinding): string {
+  const major = majorFormOf(finding);
+  if (major === undefined) return `minor ${shownId(finding)}`;
+  if (!DATA_KINDS.includes(major.kind)) return shownId(major);
+  const { mechanism, tables, calls } = major.defect;
+  return `${shownId(major)} ${JSON.stringify([mechanism, tables, calls.map(({ shape }) => shape)])}`;
 }
 
 /** The id that reports show for a finding. */

@@ -1,7 +1,10 @@
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
+import { resourceOf } from '../probes/footprint.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
+import { defectOf } from './defect.ts';
+import type { Difference } from './differences.ts';
 import type { Evidence } from './evidence.ts';
 import { responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
@@ -21,8 +24,8 @@ export interface Race {
 interface RaceVerdict extends Pick<CheckFinding, 'id' | 'alias' | 'kind' | 'harm'> {
   /** Describes the relevant state after an experiment. */
   describe?(this: void, outcome: Outcome): string;
-  /** The tables that differ. The default is all that were written. */
-  readonly tables?: readonly string[];
+  /** How the data differ, if they do. */
+  readonly differences?: readonly Difference[];
   /** The request whose outcome alone is nearest to that of the interleaving. */
   readonly alone?: ActorName;
 }
@@ -34,7 +37,7 @@ export function raceFinding(
   verdict: RaceVerdict,
 ): CheckFinding {
   const { outcome, serial, schedule } = race;
-  const { id, alias, kind, harm, describe = () => '', alone } = verdict;
+  const { id, alias, kind, harm, describe = () => '', alone, differences } = verdict;
   const line = (label: string, of: Outcome): ComparedOutcome => ({
     label,
     responses: responsesOf(of),
@@ -53,10 +56,20 @@ export function raceFinding(
   const known = [...stale.keys(), ...(paused === undefined ? [] : [paused])];
   // If neither a result nor a pause points to a read, any read of a written table may be the stale one.
   const decisive = (known.length > 0 ? known : outcome.calls).flatMap(({ reads }) => reads);
-  const tables = [...(verdict.tables ?? written), ...decisive.filter((name) => written.includes(name))];
+  const differing = differences?.map(({ table, data }) => resourceOf({ table, kind: data })) ?? written;
+  const tables = [...differing, ...decisive.filter((name) => written.includes(name))];
   const isWanted = (call: Call): boolean =>
     call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
+  // The defect lies between the paused request's first stale read and the write that relies on it.
+  const own = outcome.calls.filter(({ by }) => by === schedule.first);
+  const read = own.find((call) => stale.has(call)) ?? paused ?? own.find(isWanted);
+  const later = own
+    .slice(own.findIndex((call) => call === read) + 1)
+    .filter(({ writes }) => writes.length > 0);
+  const write = later.find(({ writes }) => writes.some((table) => differing.includes(table))) ?? later[0];
+  const wrong = differences?.map(({ table }) => table) ?? write?.writes;
   return {
+    defect: kind === 'race' ? defectOf(kind, wrong, read, write) : defectOf(kind),
     id,
     ...(alias !== undefined && { alias }),
     kind,

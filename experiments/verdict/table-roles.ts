@@ -2,6 +2,7 @@ import { isSuccess } from '../flow/step.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
+import { plainTableName } from '../protocols/sql.ts';
 import { differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import type { Effect, Effects } from './effects.ts';
@@ -37,6 +38,9 @@ export class TableRoles {
   private readonly ofMiddleware = new Set<string>();
   private readonly ofHandlers = new Set<string>();
 
+  /** The SQL tables to which an experiment has added rows. */
+  private readonly grown = new Set<string>();
+
   /** `read` holds the tables that other requests are known to read. */
   constructor(read: readonly string[]) {
     this.read = new Set(read);
@@ -45,7 +49,29 @@ export class TableRoles {
   /** Notes the tables that an experiment has read, and those in which it has modified rows. */
   observe({ calls, changes }: Pick<Outcome, 'calls' | 'changes'>): void {
     for (const { reads } of calls) for (const table of reads) this.read.add(table);
-    for (const { table, removed } of changes) if (removed.length > 0) this.modified.add(table);
+    for (const { table, kind, removed } of changes)
+      if (removed.length > 0) this.modified.add(table);
+      else if (kind === 'sql') this.grown.add(table);
+  }
+
+  /** What the whole check needs to know: the tables that behave like logs, and those that cannot be logs. */
+  get summary(): { readonly logLike: readonly string[]; readonly used: readonly string[] } {
+    return {
+      logLike: [...this.growsWithoutEffect].filter((table) => this.grown.has(table)),
+      used: [...this.read, ...[...this.modified].map(plainTableName)],
+    };
+  }
+
+  /** The tables that are not known to be logs, but that another probe may show to be. */
+  get possibleLogs(): readonly string[] {
+    return [...this.grown].filter(
+      (table) => !this.growsWithoutEffect.has(table) && !this.read.has(plainTableName(table)),
+    );
+  }
+
+  /** Whether a request without a route changes a table. */
+  isWrittenByMiddleware(table: string): boolean {
+    return this.ofMiddleware.has(table);
   }
 
   /** Notes the effects of a request that got a 4xx status. `before` holds those of an earlier request. */
@@ -84,9 +110,9 @@ export class TableRoles {
 
   /**
    * Returns the roles as they are known now. Each table that they take for unread is added to `assumed`. Without
-   * that set, every table counts as read.
+   * that set, every table counts as read. `log` is a further table that is taken to behave like a log.
    */
-  roles(assumed: Set<string> | null): Roles {
+  roles(assumed: Set<string> | null, log?: string): Roles {
     const isUnread = ({ table, data }: Difference): boolean => {
       const name = resourceOf({ table, kind: data });
       if (assumed === null || data !== 'sql' || this.read.has(name) || this.modified.has(table)) return false;
@@ -94,7 +120,7 @@ export class TableRoles {
       return true;
     };
     return {
-      isLog: (each) => this.growsWithoutEffect.has(each.table) && isUnread(each),
+      isLog: (each) => (this.growsWithoutEffect.has(each.table) || each.table === log) && isUnread(each),
       isUnreadRecord: (each) => this.growsOnRepeat.has(each.table) && isUnread(each),
       isCounter: ({ table, data }) => data !== 'mock' && this.counters.has(table),
       isMiddleware: ({ table, data }) =>

@@ -173,6 +173,8 @@ export interface AgentApi {
   pause(role: PauseRole): Promise<void>;
   resume(role: PauseRole): Promise<void>;
   findSources(isOn: boolean): void;
+  /** Returns the paths of the user's source files that have run since the last call. */
+  takeRunFiles(): readonly string[];
   isIdle(query: IdleQuery): Promise<boolean>;
   /** Whether the copy with this request id has reached the application. */
   hasReceived(request: number): boolean;

@@ -1,6 +1,14 @@
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../../check-report.ts';
-import { Shares } from './shares.ts';
-import type { ExpectedRoute, Work } from './shares.ts';
+/**
+ * Some experiments that ask for their part of the budget. The `first` race of a route is with itself. Interruptions,
+ * and the same race for its other kinds of request, are `essential`. All other races are `optional`.
+ */
+export interface Work {
+  readonly tier: 'first' | 'essential' | 'optional';
+  readonly cost: number;
+  /** In the final pass, work with a higher priority gets the budget first. */
+  readonly priority: number;
+}
 
 /**
  * While the routes are unknown, each tier ends when this part of the budget is used. The rest is kept for the first races
@@ -31,15 +39,13 @@ export class Budget {
   experiments = 0;
   /** Which limit has last refused some work, as a reason for a report. */
   whyLeft = OUT_OF_TIME;
-  /** It has no routes until `divide`, before the final pass. Work without a share has `unplannedLimits`. */
-  shares = new Shares([]);
+  /** Returns the work that has been put off. It is null until the final pass, and `unplannedLimits` apply instead. */
+  private waiting: (() => readonly Work[]) | null = null;
   private readonly unplannedLimits: Readonly<Record<Work['tier'], number>>;
-  private readonly charged: Work[] = [];
-  private hasRefused = false;
   private readonly forMs: number;
   private readonly maxExperiments: number;
   private readonly clock: () => number;
-  /** The sum of the costs in `charged`, over all passes, in estimated experiments. */
+  /** The sum of the charged costs, over all passes, in estimated experiments. */
   private spentCost = 0;
   private spentMs = 0;
   private exemptMs = 0;
@@ -59,35 +65,37 @@ export class Budget {
     return this.spentMs + (this.users > 0 ? this.clock() - this.since : 0);
   }
 
-  /** Whether some work has been refused, although much of the budget is left. */
-  get hasWorkToDivide(): boolean {
-    const used = Math.max(this.usedMs / this.forMs, this.spentCost / this.maxExperiments);
-    return this.hasRefused && used < MAX_USED_TO_DIVIDE;
+  /** Whether enough of the budget is left for another run of the tests. */
+  get isWorthDividing(): boolean {
+    return Math.max(this.usedMs / this.forMs, this.spentCost / this.maxExperiments) < MAX_USED_TO_DIVIDE;
   }
 
-  /** Gives each route its share, against which its work so far counts. */
-  divide(routes: readonly ExpectedRoute[]): void {
-    this.shares = new Shares(routes);
-    for (const work of this.charged) this.shares.charge(work);
+  /** A route can be tried only while the tests are at one of its requests. So from now on, the cost of `waiting` work is kept for it. */
+  divide(waiting: () => readonly Work[]): void {
+    this.waiting = waiting;
   }
 
-  /** Whether the work fits into both limits. A refusal is remembered in `whyLeft` and `hasWorkToDivide`. */
-  allows(work: Work): boolean {
-    const reason = !this.fitsExperiments(work)
-      ? OUT_OF_EXPERIMENTS
-      : this.fitsTime(work)
-        ? null
-        : OUT_OF_TIME;
-    this.whyLeft = reason ?? this.whyLeft;
-    this.hasRefused ||= reason !== null;
-    return reason === null;
+  /** Whether the work fits into both limits. A refusal is remembered in `whyLeft`. */
+  allows({ tier, cost, priority }: Work): boolean {
+    const { spentCost, usedMs, forMs, maxExperiments } = this;
+    const waiting = tier === 'first' ? undefined : this.waiting?.();
+    const needed = waiting?.reduce(
+      (sum, other) => sum + (other.priority > priority ? other.cost : 0),
+      spentCost + cost,
+    );
+    const part = this.unplannedLimits[tier];
+    const fitsExperiments =
+      needed === undefined ? spentCost < part * maxExperiments : needed <= maxExperiments;
+    // The work must fit into the time limit at the speed so far.
+    const fitsTime =
+      needed === undefined ? usedMs < part * forMs : needed * usedMs <= Math.max(1, spentCost) * forMs;
+    if (!fitsExperiments || !fitsTime) this.whyLeft = fitsExperiments ? OUT_OF_TIME : OUT_OF_EXPERIMENTS;
+    return fitsExperiments && fitsTime;
   }
 
   /** Counts the cost of work that is about to run. */
-  charge(work: Work): void {
-    this.spentCost += work.cost;
-    this.charged.push(work);
-    this.shares.charge(work);
+  charge(cost: number): void {
+    this.spentCost += cost;
   }
 
   /** Runs a part of some `spend` whose duration does not count against the time limit. Overlapping calls add up. */
@@ -111,22 +119,5 @@ export class Budget {
 
   private get usedMs(): number {
     return Math.max(0, this.elapsedMs - this.exemptMs);
-  }
-
-  private hasShare({ route, tier }: Work): boolean {
-    return tier !== 'first' && this.shares.has(route);
-  }
-
-  private fitsExperiments(work: Work): boolean {
-    const { spentCost, maxExperiments } = this;
-    if (!this.hasShare(work)) return spentCost < this.unplannedLimits[work.tier] * maxExperiments;
-    return this.shares.fits(work, spentCost, maxExperiments);
-  }
-
-  private fitsTime(work: Work): boolean {
-    const { usedMs, forMs, spentCost } = this;
-    if (!this.hasShare(work)) return usedMs < this.unplannedLimits[work.tier] * forMs;
-    // This much work fits into the time limit, at the speed so far. While that is unknown, everything fits.
-    return this.shares.fits(work, spentCost, (spentCost * forMs) / usedMs);
   }
 }

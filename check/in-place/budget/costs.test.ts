@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { BEST_PART } from '../../../experiments/probes/probe-run.ts';
-import { SURVEY_COST, firstRaceCost, probeCost } from './costs.ts';
+import { probeCost } from './costs.ts';
 
 it.each([
   ['race', 1, undefined, 1, 2 + 1],
@@ -11,8 +11,4 @@ it.each([
   ['race', 1, 'rest', 1, 2 + BEST_PART],
 ])('prices a %s of %i requests (part: %s) with %i calls at %i', (kind, length, part, calls, cost) => {
   expect(probeCost({ kind, subjects: Array.from({ length }, () => ({})), part }, calls)).toBe(cost);
-});
-
-it.each([1, 1000])('prices the first race with %i calls as a survey and a race', (calls) => {
-  expect(firstRaceCost(calls)).toBe(SURVEY_COST + probeCost({ kind: 'race', subjects: [{}] }, calls));
 });

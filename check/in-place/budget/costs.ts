@@ -25,9 +25,4 @@ export function probeCost(
 /** The cost of replaying a request once. */
 export const SURVEY_COST = 1;
 
-/** The cost of replaying a request with this many calls, and of racing it against itself. */
-export function firstRaceCost(calls: number): number {
-  return SURVEY_COST + BASELINE.race + bestPartOf(calls);
-}
-
 const bestPartOf = (triggers: number): number => (triggers > 2 * BEST_PART ? BEST_PART : triggers);

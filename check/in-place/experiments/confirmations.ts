@@ -1,10 +1,7 @@
 import type { Probe } from '../../../experiments/probes/probe.ts';
 import { runProbe } from '../../../experiments/probes/run-probe.ts';
-import { withRelativeLines } from '../../../experiments/verdict/calls/reported-calls.ts';
-import { isListed, shownId } from '../../../experiments/verdict/finding.ts';
+import { majorFormOf, shownId, signatureOf } from '../../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
-import type { ReportedFinding } from '../../check-report.ts';
-import { reported } from '../../search/results.ts';
 import type { InPlaceLab } from './in-place-lab.ts';
 
 /** The maximum number of attempts to confirm a finding. */
@@ -15,83 +12,69 @@ const WITHOUT_TRANSACTION =
   "the request has no lock or transaction, unless the tests' own transaction replaces it";
 
 /**
- * Returns a finding if it is major. For a minor one, returns the major finding that it becomes if its table turns out
- * to be read.
- */
-export const majorFormOf = (finding: CheckFinding): CheckFinding | undefined =>
-  finding.harm > 0 ? finding : finding.ifRead?.finding;
-
-/**
- * Returns the key under which a finding is tracked. The id alone is not enough, since a minor and a major finding may
- * share it.
- */
-const keyOf = (finding: CheckFinding): string => {
-  const major = majorFormOf(finding);
-  return major === undefined ? `minor ${shownId(finding)}` : shownId(major);
-};
-
-/**
- * Runs the probe of a finding a second time, with generous timeouts and source lines. The quick search may mistake a
+ * Runs the probe of some findings a second time, with generous timeouts and source lines. The quick search may mistake a
  * token with a timestamp in seconds for a constant, and so report false differences. Here, such a request is repeated
  * in another second.
  */
 export class Confirmations {
-  /** The major findings that have appeared again, by the id that reports show. */
-  readonly confirmed = new Map<string, ReportedFinding>();
+  /** Whether a major finding has appeared again. */
+  hasConfirmed = false;
+  /** These three are keyed by signature. */
   private readonly appeared = new Set<string>();
   private readonly refuted = new Set<string>();
   private readonly attempts = new Map<string, number>();
-  private readonly directory: string;
 
-  /** Source lines are shown relative to `directory`. */
-  constructor(directory: string) {
-    this.directory = directory;
+  /** Whether a finding has been confirmed, or has used up its attempts. */
+  isSettled(finding: CheckFinding): boolean {
+    const signature = signatureOf(finding);
+    return this.appeared.has(signature) || (this.attempts.get(signature) ?? 0) >= MAX_ATTEMPTS;
   }
 
-  /** Whether a major finding has been confirmed, or has used up its attempts. */
-  isSettled(id: string): boolean {
-    return this.appeared.has(id) || (this.attempts.get(id) ?? 0) >= MAX_ATTEMPTS;
+  /** Whether no second run has either reproduced a finding or completed without it. */
+  isUndecided(finding: CheckFinding): boolean {
+    return !this.refuted.has(signatureOf(finding)) && !this.appeared.has(signatureOf(finding));
   }
 
-  /** Whether a second run has completed without reproducing a finding, and no other run has reproduced it. */
-  isRefuted(finding: CheckFinding): boolean {
-    return this.refuted.has(keyOf(finding)) && !this.appeared.has(keyOf(finding));
-  }
-
-  async confirm(lab: InPlaceLab, probe: Probe, candidate: CheckFinding): Promise<void> {
-    const key = keyOf(candidate);
-    const { trigger } = majorFormOf(candidate) ?? candidate;
-    if (this.isSettled(key)) return;
-    this.attempts.set(key, (this.attempts.get(key) ?? 0) + 1);
-    const { silence, aftermath } = probe.timing;
-    const timing = { silence: TIME_FACTOR * silence, aftermath: TIME_FACTOR * aftermath };
+  /** Adds to `confirmed` the findings with the ids of the candidates that appear in a second run. */
+  async confirm(
+    lab: InPlaceLab,
+    probe: Probe,
+    candidates: readonly CheckFinding[],
+    confirmed: CheckFinding[],
+  ): Promise<void> {
+    const open = candidates.filter((each) => !this.isSettled(each));
+    const missing = new Set(open.map(signatureOf));
+    if (open[0] === undefined) return;
+    for (const signature of missing) this.attempts.set(signature, (this.attempts.get(signature) ?? 0) + 1);
+    const mark = ({ ifRead, ...finding }: CheckFinding): CheckFinding => ({
+      ...(lab.sharesTransaction && { cause: WITHOUT_TRANSACTION }),
+      ...finding,
+      ...(ifRead !== undefined && { ifRead: { ...ifRead, finding: mark(ifRead.finding) } }),
+      isConfirmed: true,
+    });
     const found = (again: CheckFinding): boolean => {
-      if (keyOf(again) !== key) return true;
-      this.appeared.add(key);
-      const finding = majorFormOf(again);
-      if (finding !== undefined)
-        this.confirmed.set(
-          key,
-          reported({
-            finding: {
-              ...(lab.sharesTransaction && { cause: WITHOUT_TRANSACTION }),
-              ...withRelativeLines(finding, this.directory),
-            },
-            probe,
-          }),
-        );
-      return false;
+      if (!open.map(shownId).includes(shownId(again))) return true;
+      this.appeared.add(signatureOf(again));
+      this.hasConfirmed ||= majorFormOf(again) !== undefined;
+      confirmed.push(mark(again));
+      missing.delete(signatureOf(again));
+      return missing.size > 0;
     };
-    const known = [...this.confirmed.keys()].filter(
-      (id) => !id.startsWith('crash ') && !isListed(candidate, [id]),
-    );
+    const { trigger } = majorFormOf(open[0]) ?? open[0];
+    const { part, timing, ...rest } = probe;
+    const again: Probe = {
+      ...rest,
+      timing: { silence: TIME_FACTOR * timing.silence, aftermath: TIME_FACTOR * timing.aftermath },
+      ...(part === 'best' && { part }),
+      ...(trigger !== null && { first: trigger }),
+    };
+    const known = [...this.appeared].filter((signature) => !signature.startsWith('crash '));
     // A token must not equal one that the test has made, or it would count as a copy of that.
     await lab.leaveSecond(lab.openedAt);
     lab.isConfirming = true;
     try {
-      const again = { ...probe, timing, ...(trigger !== null && { first: trigger }) };
       const { skipped, gap } = await runProbe(lab, again, { found, known, wantsSources: true });
-      if (skipped === null && gap === undefined) this.refuted.add(key);
+      if (skipped === null && gap === undefined) for (const signature of missing) this.refuted.add(signature);
     } finally {
       lab.isConfirming = false;
     }

@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Accepted } from '../../accept-file.ts';
-import { isSuccess } from '../../../experiments/flow/step.ts';
+import { isMeantToRead, isSuccess } from '../../../experiments/flow/step.ts';
 import { LabError } from '../../../experiments/lab/lab-error.ts';
 import type { Timing } from '../../../experiments/lab/experiment.ts';
 import { PRIORITY } from '../../../experiments/plan/plan-probes.ts';
@@ -12,23 +12,22 @@ import { runProbe } from '../../../experiments/probes/run-probe.ts';
 import { survey } from '../../../experiments/probes/survey.ts';
 import type { Survey } from '../../../experiments/probes/survey.ts';
 import { isIgnored } from '../../../experiments/verdict/effects.ts';
-import { isListed, shownId } from '../../../experiments/verdict/finding.ts';
+import { isListed, majorFormOf, signatureOf } from '../../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import { Results } from '../../search/results.ts';
 import { whyUncheckable } from '../../search/search.ts';
 import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
-import type { Budget } from '../budget/budget.ts';
-import { SURVEY_COST, firstRaceCost, probeCost } from '../budget/costs.ts';
-import { RouteCensus } from '../budget/route-census.ts';
-import type { Work } from '../budget/shares.ts';
+import type { Budget, Work } from '../budget/budget.ts';
+import type { Changes } from '../budget/changes.ts';
+import { SURVEY_COST, probeCost } from '../budget/costs.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { RequestLine } from '../../agent/messages/messages.ts';
-import { Confirmations, majorFormOf } from './confirmations.ts';
+import { Confirmations } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
-import type { AgendaItem, VisitedKind } from './probe-agenda.ts';
+import type { AgendaItem, PlannedWork, VisitedKind } from './probe-agenda.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
 
@@ -44,6 +43,11 @@ const MAX_SURVEYS = 3;
  * requests.
  */
 const MAX_HISTORY = 200;
+/** The source files of a route that only reads are found out from this many of its requests. */
+const MAX_SAMPLED_READS = 3;
+/** The priority that a probe loses if its routes run no changed code. It then comes after all others. */
+const UNCHANGED_PENALTY = 1000;
+const SURVEY: Work = { tier: 'first', cost: SURVEY_COST, priority: Infinity };
 /** How long to wait after the response of a request that has made no later calls, if its work cannot be observed. */
 const SHORT_AFTERMATH = 2 * MILLISECOND;
 /**
@@ -63,6 +67,10 @@ export interface ExplorerOptions {
   readonly shard: CheckShard | null;
   /** The id of the only finding to look for, or null to look for all findings. */
   readonly only: string | null;
+  /** With `--since`, the changes whose routes come first. Otherwise it is null. */
+  readonly changes: Changes | null;
+  /** Whether the routes without changes get what the others leave of the budget. */
+  readonly triesUnchanged: boolean;
   readonly directory: string;
   /** Reports progress. It is called after each probe. */
   onProgress(): void;
@@ -81,6 +89,14 @@ function withLikelyCause(end: ProbeEnd): ProbeEnd {
   return end.failsAlone === true ? { ...end, skipped: `${end.skipped}; ${USED_UP}` } : end;
 }
 
+function asUnconfirmed({ ifRead, ...finding }: CheckFinding): CheckFinding {
+  return {
+    ...finding,
+    ...(ifRead && { ifRead: { ...ifRead, finding: asUnconfirmed(ifRead.finding) } }),
+    isConfirmed: false,
+  };
+}
+
 /**
  * Decides which experiments follow each request of the tests, runs them, and collects their results.
  *
@@ -94,7 +110,7 @@ function withLikelyCause(end: ProbeEnd): ProbeEnd {
  */
 export class Explorer implements RequestListener {
   readonly results: Results;
-  readonly confirmations: Confirmations;
+  readonly confirmations = new Confirmations();
   readonly coverage = new RouteCoverage();
   readonly uncompared = new Set<string>();
   /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
@@ -113,7 +129,7 @@ export class Explorer implements RequestListener {
   readonly options: ExplorerOptions;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
-  private readonly census = new RouteCensus();
+  private isFinalPass = false;
   private readonly histories = new Map<object, History>();
   /** The tables that the tests' requests have read. `addReads` keeps `results` in step with it. */
   private readonly read = new Set<string>();
@@ -128,17 +144,27 @@ export class Explorer implements RequestListener {
 
   constructor(options: ExplorerOptions) {
     this.options = options;
-    this.results = new Results(options.accepted);
+    this.results = new Results(options.accepted, options.directory);
     this.agenda = new ProbeAgenda(this.results);
-    this.confirmations = new Confirmations(options.directory);
   }
 
-  observe(workspace: object, observation: Observation): Visit | null {
+  /** Whether a final pass would have work to do. */
+  get hasWaitingWork(): boolean {
+    return this.agenda.waiting.some((item) => this.options.triesUnchanged || this.isChanged(item));
+  }
+
+  wantsFiles(line: RequestLine): boolean {
+    if (this.isFinalPass || this.options.changes?.unattributed.length !== 0) return false;
+    return !isMeantToRead(line) || this.countVisit(`${this.guessRoute(line)} files`) <= MAX_SAMPLED_READS;
+  }
+
+  observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null {
     const history: History = this.histories.get(workspace) ?? { steps: [], kinds: new Map() };
     this.histories.set(workspace, history);
     const step = this.remember(history, observation);
     const { status, changed } = step;
     const route = routeNameOf(step);
+    if (files !== undefined) this.options.changes?.observe(route, files);
     if (!isSuccess(status)) {
       // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
       const label = [...history.kinds].find(
@@ -160,7 +186,6 @@ export class Explorer implements RequestListener {
       this.coverage.obstruct(observation.sharesTransaction ? route : label, { route, reason });
     if (observation.obstacle !== null) skip(observation.obstacle);
     if (observation.obstacle !== null || changed.length === 0) return null;
-    this.census.addKind(route, label, observation.calls);
     if (this.visits.get(label) === Infinity) return null;
     const known = history.kinds.get(label);
     if (known !== undefined) {
@@ -169,7 +194,7 @@ export class Explorer implements RequestListener {
       history.kinds.set(label, { ...known, visit, steps: [...known.steps, step] });
       return this.probeVisit(history, label);
     }
-    if (!this.hasBudget({ route, tier: this.tierOfRace(route), cost: firstRaceCost(observation.calls) })) {
+    if (!this.hasBudget(SURVEY)) {
       skip(this.options.budget.whyLeft);
       return null;
     }
@@ -184,9 +209,8 @@ export class Explorer implements RequestListener {
   }
 
   miss(workspace: object, line: RequestLine, reason: string): void {
-    const before = this.histories.get(workspace)?.steps.at(-1)?.before ?? {};
     this.requests += 1;
-    this.coverage.miss(this.routes.of({ request: { ...line, headers: {}, body: '' }, before }), reason);
+    this.coverage.miss(this.guessRoute(line, this.histories.get(workspace)?.steps.at(-1)?.before), reason);
   }
 
   /** Prepares another pass over the tests, which leaves alone the kinds of request that have had experiments. */
@@ -194,9 +218,10 @@ export class Explorer implements RequestListener {
     this.beginPass(() => true);
   }
 
-  /** Prepares the pass in which each route has a share of the budget for the probes that are still open. */
+  /** Prepares the pass in which the probes that have been put off get the rest of the budget, the most promising first. */
   beginFinalPass(): void {
-    this.options.budget.divide(this.census.routes);
+    this.isFinalPass = true;
+    this.options.budget.divide(() => this.agenda.waiting.map((item) => this.workOf(item)));
     this.beginPass((label) => this.coverage.isObstructed(label));
   }
 
@@ -207,10 +232,13 @@ export class Explorer implements RequestListener {
       if (this.concerns([route])) this.results.skip(route, reason);
   }
 
+  private guessRoute(line: RequestLine, before: RoutedStep['before'] = {}): string {
+    return this.routes.of({ request: { ...line, headers: {}, body: '' }, before });
+  }
+
   private beginPass(isLeftAlone: (label: string) => boolean): void {
     this.requests = 0;
     this.histories.clear();
-    this.census.beginPass();
     for (const label of this.visits.keys()) this.visits.set(label, isLeftAlone(label) ? Infinity : 0);
   }
 
@@ -233,8 +261,6 @@ export class Explorer implements RequestListener {
     this.requests += 1;
     if (steps.push(step) > MAX_HISTORY) steps.shift();
     this.coverage.watched(step);
-    this.census.countRequest(routeNameOf(step));
-    this.options.budget.shares.countRequest(routeNameOf(step));
     this.addReads(step.reads ?? []);
     return step;
   }
@@ -250,15 +276,28 @@ export class Explorer implements RequestListener {
     return count;
   }
 
-  /** The tier in which a request of a route is raced against itself. */
-  private tierOfRace(route: string): Work['tier'] {
-    return this.racedRoutes.has(route) ? 'essential' : 'first';
+  private isChanged({ probe }: PlannedWork): boolean {
+    return routesOf(probe).some((route) => this.options.changes?.affects(route) ?? true);
   }
 
-  private workOf({ after: { route, survey }, probe, priority }: AgendaItem): Work {
-    const cost = probeCost(probe, survey.calls);
-    if (priority >= PRIORITY.againstItself) return { route, cost, tier: this.tierOfRace(route) };
-    return { route, cost, tier: priority >= PRIORITY.oneCommit ? 'essential' : 'optional' };
+  private workOf(item: PlannedWork): Work {
+    const { after, probe, priority } = item;
+    const cost = probeCost(probe, after.survey.calls);
+    if (!this.isChanged(item)) return { cost, tier: 'optional', priority: priority - UNCHANGED_PENALTY };
+    const isFirst = priority >= PRIORITY.againstItself && !this.racedRoutes.has(after.route);
+    return {
+      cost,
+      priority,
+      tier: isFirst ? 'first' : priority >= PRIORITY.oneCommit ? 'essential' : 'optional',
+    };
+  }
+
+  /** A probe without changed routes waits for the final pass, when it is known what the others need. */
+  private mayRun(item: PlannedWork): boolean {
+    return (
+      (this.isChanged(item) || (this.isFinalPass && this.options.triesUnchanged)) &&
+      this.hasBudget(this.workOf(item))
+    );
   }
 
   /** The search for a single finding keeps nothing for other routes. */
@@ -292,7 +331,8 @@ export class Explorer implements RequestListener {
     skip: Visit['skip'],
   ): Promise<Survey | null> {
     const route = routeNameOf(step);
-    this.options.budget.charge({ route, tier: this.tierOfRace(route), cost: SURVEY_COST });
+    // The budget that the final pass keeps for waiting probes does not include their second survey.
+    if (!this.isFinalPass) this.options.budget.charge(SURVEY_COST);
     const replayed = await this.counted(lab, () => this.survey(lab, step));
     if (replayed instanceof LabError) {
       skip(replayed.message);
@@ -339,7 +379,7 @@ export class Explorer implements RequestListener {
 
   private probeVisit(history: History, label: string): Visit | null {
     const items = this.openProbes(history, label);
-    if (!items.some((item) => this.hasBudget(this.workOf(item)))) return null;
+    if (!items.some((item) => this.mayRun(item))) return null;
     return this.visit(
       (lab) => this.runProbes(lab, items),
       (reason) => {
@@ -368,11 +408,10 @@ export class Explorer implements RequestListener {
   private async runProbes(lab: InPlaceLab, items: readonly AgendaItem[]): Promise<void> {
     const queue = [...items];
     for (const item of queue) {
-      const work = this.workOf(item);
-      if (!this.agenda.isOpen(item) || !this.hasBudget(work)) continue;
-      this.options.budget.charge(work);
+      if (!this.agenda.isOpen(item) || !this.mayRun(item)) continue;
+      this.options.budget.charge(this.workOf(item).cost);
       const { skipped } = await this.runProbe(lab, item);
-      if (skipped === null) this.racedRoutes.add(work.route);
+      if (skipped === null) this.racedRoutes.add(item.after.route);
       const rest = this.agenda.restOf(item);
       if (rest === null) continue;
       this.agenda.plan(rest);
@@ -390,11 +429,9 @@ export class Explorer implements RequestListener {
       read: [...this.read],
       ignore: [...item.probe.ignore, ...this.backgroundTables],
     };
-    const majorIds = results.major.flatMap(([worst]) => (worst === undefined ? [] : shownId(worst.finding)));
-    const known = [
-      ...majorIds.filter((id) => confirmations.isSettled(id)),
-      ...(only === null ? results.acceptedIds : []),
-    ];
+    const known = results.majorCandidates
+      .filter(({ finding }) => confirmations.isSettled(finding) || (only === null && !isWanted(finding)))
+      .map(({ finding }) => signatureOf(finding));
     const findings: CheckFinding[] = [];
     const listener = {
       found: (finding: CheckFinding) => findings.push(finding) > 0,
@@ -407,18 +444,18 @@ export class Explorer implements RequestListener {
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
     const isStale = end.skipped !== null && !lab.isCurrent(probe.state);
     const relevant = findings.filter((finding) => only === null || isWanted(finding));
-    for (const finding of relevant) {
-      const confirm = (): Promise<unknown> =>
-        this.counted(lab, () => confirmations.confirm(lab, probe, finding));
+    const candidates = relevant.filter((finding) => {
       const major = majorFormOf(finding);
-      if (
-        major === undefined
-          ? this.hasBudget({ ...this.workOf(item), tier: 'essential', cost: 0 })
-          : isWanted(major)
-      )
-        await (finding.harm > 0 ? options.budget.exempt(confirm) : confirm());
-    }
-    const standing = relevant.filter((finding) => !confirmations.isRefuted(finding));
+      return major === undefined
+        ? this.hasBudget({ ...this.workOf(item), tier: 'essential', cost: 0 })
+        : isWanted(major);
+    });
+    const confirmed: CheckFinding[] = [];
+    const confirm = (): Promise<unknown> =>
+      this.counted(lab, () => confirmations.confirm(lab, probe, candidates, confirmed));
+    await (candidates.some(({ harm }) => harm > 0) ? options.budget.exempt(confirm) : confirm());
+    const undecided = relevant.filter((finding) => confirmations.isUndecided(finding));
+    const standing = [...confirmed, ...undecided.map(asUnconfirmed)];
     this.agenda.record(item, isStale ? { ...end, isInapplicable: true } : end, standing);
     this.traits.hasLeaked ||= standing.some(({ kind }) => kind === 'no-recovery');
     options.onProgress();

@@ -232,7 +232,7 @@ export class InPlaceLab implements Lab {
 
   async restore(snapshot: Snapshot): Promise<Snapshot> {
     await this.prepared;
-    return this.retryAfterCut('restored', () => this.stores.restore(snapshot));
+    return this.retryAfterCut('restored', () => this.options.data.restore(snapshot));
   }
 
   changes(before: Snapshot, after: Snapshot): readonly TableChange[] {

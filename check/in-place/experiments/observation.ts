@@ -6,9 +6,7 @@ import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 export interface Observation extends Step {
   /** The route as the framework's router knows it. */
   readonly declaredRoute: string | undefined;
-  /** The number of calls that the request has made before its response. */
-  readonly calls: number;
-  /** The shapes of those calls that write. */
+  /** The shapes of the calls before its response that write. */
   readonly writeShapes: readonly string[];
   /** Whether the request has run in a transaction of the tests. */
   readonly sharesTransaction: boolean;
@@ -28,8 +26,10 @@ export interface Visit {
 export interface RequestListener {
   /** The number of requests so far. */
   readonly requests: number;
+  /** Whether the source files that a request runs are to be found out. */
+  wantsFiles(line: RequestLine): boolean;
   /** Records a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
-  observe(workspace: object, observation: Observation): Visit | null;
+  observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null;
   /** Records a request that could not be watched. */
   miss(workspace: object, line: RequestLine, reason: string): void;
 }

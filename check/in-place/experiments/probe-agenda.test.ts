@@ -2,7 +2,13 @@ import { expect, it } from 'vitest';
 import { Results } from '../../search/results.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
 
-const item = (key: string) => ({ key, slot: 'a', priority: 5, probe: { kind: 'race', subjects: [] } });
+const item = (key: string) => ({
+  key,
+  slot: 'a',
+  priority: 5,
+  after: {},
+  probe: { kind: 'race', subjects: [] },
+});
 
 it.each([
   [null, 1],

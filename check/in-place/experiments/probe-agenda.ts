@@ -13,7 +13,7 @@ const DUPLICATE: ProbeEnd = { skipped: 'another combination has run its probe', 
 /** One combination of routes. Later requests of the tests offer other steps for it. */
 interface Slot {
   /** The probe that represents the combination in the results. */
-  readonly planned: PlannedProbe;
+  readonly planned: PlannedWork;
   attempts: number;
   /** Whether a worker is currently running the combination, so that other workers skip it. */
   isRunning: boolean;
@@ -21,11 +21,15 @@ interface Slot {
   end: ProbeEnd | null;
 }
 
+/** A probe, with what its cost depends on. */
+export interface PlannedWork extends PlannedProbe {
+  /** The kind of request after which the probe runs. */
+  readonly after: Pick<SurveyedKind, 'route' | 'survey'>;
+}
+
 /** A probe, with the combination that it stands for. */
-export interface AgendaItem extends PlannedProbe {
+export interface AgendaItem extends PlannedWork {
   readonly slot: string;
-  /** The kind of request after which the probe runs, and whose route pays for it. */
-  readonly after: SurveyedKind;
 }
 
 /** A kind of request, as one workspace has seen it in one pass. */
@@ -42,6 +46,13 @@ export class ProbeAgenda {
 
   constructor(results: Results) {
     this.results = results;
+  }
+
+  /** The combinations that have been planned, and have had no attempt. */
+  get waiting(): readonly PlannedWork[] {
+    return [...this.slots.values()].flatMap(({ planned, end, isRunning }) =>
+      end === null && !isRunning ? planned : [],
+    );
   }
 
   /**
@@ -106,8 +117,14 @@ export class ProbeAgenda {
     const known = this.slots.get(item.slot);
     if (known !== undefined) return known;
     // The results keep the probe until the end, but not its data.
+    const {
+      key,
+      priority,
+      probe,
+      after: { route, survey },
+    } = item;
     const slot = {
-      planned: { key: item.key, priority: item.priority, probe: { ...item.probe, state: {} } },
+      planned: { key, priority, probe: { ...probe, state: {} }, after: { route, survey } },
       attempts: 0,
       isRunning: false,
       end: null,
@@ -128,6 +145,7 @@ export class ProbeAgenda {
     slot.end = end;
     this.tried.add(item.key);
     this.results.record(item, null, findings);
+    this.results.learnRoles(end);
   }
 
   /** Records the last outcome of each combination in the results. */

@@ -27,6 +27,7 @@ function watch(run?: Visit['run'], routes = ROUTES) {
   let id = 0;
   const listener: RequestListener = {
     requests: 0,
+    wantsFiles: () => false,
     observe(_workspace, observation) {
       seen.push(observation);
       return run === undefined ? null : { traits: {}, run, skip: (reason) => gaps.push(reason) };
@@ -42,14 +43,14 @@ function watch(run?: Visit['run'], routes = ROUTES) {
 
 describe('the observation of a request', () => {
   it.each([
-    ['GET /read', 1, { changed: [], reads: ['stock'], calls: 1, declaredRoute: 'GET /:any' }],
+    ['GET /read', 1, { changed: [], reads: ['stock'], declaredRoute: 'GET /:any' }],
     ['POST /read', 21, { changed: [], writeShapes: [] }],
-    ['POST /write', 6, { changed: ['visits'], calls: 2, writeShapes: [expect.stringContaining('visits')] }],
+    ['POST /write', 6, { changed: ['visits'], writeShapes: [expect.stringContaining('visits')] }],
     ['POST /refuse', 1, { changed: [], status: 409 }],
     ['GET /session', 6, { changed: ['visits'], declaredRoute: 'GET (middleware)' }],
     ['POST /session', 6, { declaredRoute: 'POST /:any' }],
     ['GET /both', 6, { declaredRoute: 'GET /:any' }],
-    ['POST /late/200', 204, { changed: ['visits'], calls: 0 }],
+    ['POST /late/200', 204, { changed: ['visits'] }],
     ['POST /late/400', 20, { changed: [] }],
   ])(
     '%s takes %i ms',

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { messageOf } from '../../../runner/host/command-error.ts';
-import { isSuccess, statusOf } from '../../../experiments/flow/step.ts';
+import { isMeantToRead, isSuccess, statusOf } from '../../../experiments/flow/step.ts';
 import { Actor } from '../../../experiments/lab/actor.ts';
 import type { Crash } from '../../../experiments/lab/lab.ts';
 import { routeWithPattern } from '../../../experiments/plan/routes.ts';
@@ -26,7 +26,6 @@ const BEFORE_WRITE = 20 * MILLISECOND;
 const MAX_LATE_WORK = 300 * MILLISECOND;
 const MAX_SETTLE = 2 * SECOND;
 
-const READ_METHOD = /^(?:GET|HEAD|OPTIONS)$/;
 const OVERLAPPING = 'another request of the tests was in progress';
 
 /** The objects that all request watchers of a run share. */
@@ -42,6 +41,7 @@ interface Turn {
   readonly service: RemoteAgent;
   readonly line: RequestLine;
   readonly isRead: boolean;
+  readonly findsFiles: boolean;
   readonly actor: Actor;
   readonly data: WatchedData;
   readonly beganAt: Micros;
@@ -70,7 +70,7 @@ export class RequestWatcher implements RequestHandler {
   async begin(service: RemoteAgent, line: RequestLine): ReturnType<RequestHandler['begin']> {
     const { workspace } = this;
     const id = this.options.nextId();
-    const isRead = READ_METHOD.test(line.method);
+    const isRead = isMeantToRead(line);
     const isFree = (): boolean => {
       const { turn } = this;
       return (
@@ -96,21 +96,14 @@ export class RequestWatcher implements RequestHandler {
     this.abandon(this.turn);
     const data = new WatchedData(workspace.connections);
     const actor = new Actor('A', workspace.now);
-    this.turn = {
-      id,
-      line,
-      service,
-      isRead,
-      actor,
-      data,
-      beganAt: workspace.now,
-      isHeld: false,
-    };
+    const findsFiles = this.options.listener.wantsFiles(line);
+    this.turn = { id, findsFiles, line, service, isRead, actor, data, beganAt: workspace.now, isHeld: false };
     workspace.observer = data;
     workspace.actors.clear();
     workspace.traffic.clear();
     workspace.disconnectIdleCopies();
     await Promise.all(workspace.activeCopies.map((copy) => data.addCopy(copy)));
+    if (findsFiles) await workspace.hideTime(() => service.call('takeRunFiles'));
     workspace.actors.set(id, actor);
     return { id, isWatched: true };
   }
@@ -123,7 +116,11 @@ export class RequestWatcher implements RequestHandler {
       if (exchange === null) return this.abandon(turn);
       turn.isHeld = true;
       const duration = workspace.now - turn.beganAt;
-      const visit = this.options.listener.observe(workspace, await this.observe(turn, exchange));
+      const observation = await this.observe(turn, exchange);
+      const files = turn.findsFiles
+        ? await workspace.hideTime(() => turn.service.call('takeRunFiles'))
+        : undefined;
+      const visit = this.options.listener.observe(workspace, observation, files);
       if (visit !== null)
         await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
     } finally {
@@ -171,7 +168,6 @@ export class RequestWatcher implements RequestHandler {
       obstacle: null,
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
       sharesTransaction: data.shared !== null,
-      calls: actor.calls.length,
       writeShapes: writes.map(({ shape }) => shape),
     };
     actor.status = status;

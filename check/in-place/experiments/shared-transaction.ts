@@ -26,6 +26,8 @@ export class SharedTransaction {
   readonly connection: ProxiedConnection;
   readonly store: TransactionStore;
   private readonly transaction: Transaction | null;
+  /** Whether the transaction has returned to its state before the request. That discards the later checkpoint. */
+  isRewound = false;
 
   constructor(connection: ProxiedConnection) {
     this.connection = connection;
@@ -73,13 +75,13 @@ export class SharedTransaction {
     return usesOthers ? 'its other connections see other data' : null;
   }
 
-  /** Marks the state to which {@link rollBack} returns. The savepoint ends with the transaction. */
-  async save(): Promise<void> {
-    await this.query('savepoint lockstep_checkpoint');
+  /** Marks the state before the request, or the state in which the test continues. Savepoints end with the transaction. */
+  async save(state: 'request' | 'checkpoint'): Promise<void> {
+    await this.query(`savepoint lockstep_${state}`);
   }
 
   async rollBack(): Promise<void> {
-    await this.query('rollback to savepoint lockstep_checkpoint');
+    await this.query(`rollback to savepoint lockstep_${this.isRewound ? 'request' : 'checkpoint'}`);
   }
 }
 

@@ -60,7 +60,13 @@ export class WatchedData implements Observer {
     this.shared = new SharedTransaction(connection);
     connection.setTransactionAside();
     const [copy] = opener.copies;
-    return opener.kind === 'postgres' && copy !== undefined ? this.add(copy, this.shared.store) : null;
+    const { shared } = this;
+    if (opener.kind !== 'postgres' || copy === undefined) return null;
+    // In an aborted transaction, both steps fail, and `add` records that.
+    return shared
+      .save('request')
+      .catch(() => undefined)
+      .then(() => this.add(copy, shared.store));
   }
 
   /** Leaves a transaction that has ended before the response. It was that of background work, since a test's lasts longer. */
@@ -99,7 +105,21 @@ export class WatchedData implements Observer {
   async saveCheckpoint(): Promise<void> {
     const counters = await Promise.all(this.copies.map((copy) => copy.saveCounters()));
     this.checkpoint = { data: { ...(await this.stores.read()) }, counters };
-    await this.shared?.save();
+    await this.shared?.save('checkpoint');
+  }
+
+  /**
+   * Restores a snapshot. In the tests' transaction, rows are written as long as that works, because the test then gets its
+   * own transaction back. Otherwise, as with a deferred trigger, each restore starts from the savepoint before the request.
+   */
+  async restore(snapshot: Snapshot): Promise<Snapshot> {
+    const { shared, stores } = this;
+    if (shared?.isRewound === true) await shared.rollBack().then(() => stores.read());
+    return stores.restore(snapshot).catch((error: unknown) => {
+      if (shared === null || shared.isRewound) throw error;
+      shared.isRewound = true;
+      return this.restore(snapshot);
+    });
   }
 
   /**
@@ -113,7 +133,7 @@ export class WatchedData implements Observer {
     await stores.read();
     const restored: Snapshot = await stores.restore(checkpoint.data);
     // That also undoes the settings which the restore has made.
-    await this.shared?.rollBack();
+    if (this.shared?.isRewound === false) await this.shared.rollBack();
     for (const restore of checkpoint.counters) await restore();
     // The keys of Redis are meant to differ in their expiry times.
     return stores

@@ -52,7 +52,7 @@ export const sending =
 export async function check(
   tests: Tests,
   options: Partial<InPlaceRequest> = {},
-  { routes = ROUTES, isPressed = false } = {},
+  { routes = ROUTES, isPressed = false, directory = temporaryProject({}) } = {},
 ): Promise<CheckReport & { passes: MemoryService[]; directory: string; ids: string[] }> {
   const passes: MemoryService[] = [];
   vi.spyOn(InPlaceRun.prototype, 'run').mockImplementation(async function (
@@ -75,7 +75,6 @@ export async function check(
       ...end,
     };
   });
-  const directory = temporaryProject({});
   const progress = { notes() {}, work: () => ({ update() {}, end() {} }) };
   const host: object = { directory, environment: {}, clock: () => performance.now(), progress };
   const report = await checkInPlace(
@@ -86,6 +85,8 @@ export async function check(
       allowedHosts: [],
       isDisposable: false,
       only: null,
+      since: null,
+      triesUnchanged: false,
       isSinglePass: false,
       forMs: Infinity,
       maxExperiments: null,

@@ -32,11 +32,14 @@ export const INITIAL_VALUES = { stock: 1, sold: 0, visits: 0, likes: 0 };
 export class MemoryService {
   readonly database = new MemoryDatabase('shop', INITIAL_VALUES);
   readonly notes: string[] = [];
+  /** The source files that routes say they have run. */
+  readonly runFiles: string[] = [];
   /** The copies of requests that have arrived. */
   readonly copies: (CopyMark & { readonly path: string })[] = [];
   readonly agent = memoryAgent(
     { agent: 'service', worker: null },
     {
+      takeRunFiles: () => this.runFiles.splice(0),
       hasReceived: (id) => this.copies.some(({ request }) => request === id),
       isIdle: ({ requests, since, withinMs }) =>
         Promise.resolve(

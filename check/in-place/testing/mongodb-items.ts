@@ -25,7 +25,8 @@ export function mongodbItems(start: () => Promise<number>): ConformingServer {
     },
     async inventory() {
       const session = await open(port);
-      return session.databases().finally(() => session.close());
+      // The server creates its database `config` some time after its start.
+      return (await session.databases().finally(() => session.close())).filter((name) => name !== 'config');
     },
   };
 }

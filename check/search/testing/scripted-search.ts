@@ -46,6 +46,7 @@ export function findingOf(id: string, harm: number, rest: Partial<CheckFinding> 
     kind: kind as FindingKind,
     title: title.join(' '),
     harm,
+    defect: { mechanism: kind as FindingKind, tables: [], calls: [] },
     expected: [],
     seen: [],
     calls: [],
@@ -87,7 +88,7 @@ export function scriptedSearch(
   };
   const search = new Search({
     workers: { size: 1, run: (task) => Promise.resolve(respond(task as CheckTask)) } as CheckWorkers,
-    host: { clock: () => tasks.length } as Host,
+    host: { clock: () => tasks.length, directory: '.' } as Host,
     progress: NO_METER,
     forMs: Infinity,
     maxExperiments: null,

@@ -73,7 +73,7 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
     const cause = this.causes.current;
     const operation = cause === null || cause.actor.isOver ? null : sqlOperation(statement, SQLITE);
     if (cause === null || operation === null) return;
-    const call = this.traffic.begin(cause, operation, 'sqlite');
+    const call = this.traffic.begin(cause, operation, 'sqlite', connection);
     call.result = '';
     call.isInTransaction = !connection.isAutocommit;
     if (cause.actor.isPaused) this.traffic.held(cause.actor);

@@ -1,7 +1,7 @@
 import type { Call } from '../../lab/actor.ts';
 
 /** The rows that the calls of a finding and their remarks may take, so that the finding fits on 24 lines. */
-export const MAX_CALL_ROWS = 11;
+export const MAX_CALL_ROWS = 10;
 
 /** The number of remarkable calls that come before all others. A race may have dozens of stale reads. */
 const MAX_ANCHORS = 2;

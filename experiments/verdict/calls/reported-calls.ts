@@ -29,10 +29,12 @@ export function selectReportedCalls(
   isWanted: (call: Call) => boolean,
   { others = [], remarks, state = '' }: CallContext = {},
 ): readonly ReportedCall[] {
+  const { transactions, outside } = transactionsIn(calls);
   const remarkOn = (call: Call): string => {
     const { fault, wasBlocked, isError, result } = call;
     if (fault !== null) return FAULTS[fault];
     if (isError) return `fails with ${result?.slice(0, MAX_ERROR_LENGTH)}`;
+    if (outside.has(call)) return 'commits at once, outside the transaction that its request has open';
     return wasBlocked ? 'waits for a lock' : (remarks?.get(call) ?? '');
   };
   const isRemarkable = (call: Call): boolean => remarkOn(call) !== '';
@@ -58,14 +60,43 @@ export function selectReportedCalls(
   );
   const key = keyCalls(fewer, isRemarkable, state);
   const all = [...calls, ...others];
+  const numberOf = (call: Call, keyOf: (each: Call) => object | undefined): number | null =>
+    [...new Set(fewer.flatMap((each) => keyOf(each) ?? []))].findIndex((each) => each === keyOf(call)) + 1 ||
+    null;
   return fewer.map((call) => ({
     by: call.by,
+    connection: numberOf(call, ({ server, connection }) =>
+      server === 'http' || server === 'smtp' ? undefined : connection,
+    ),
+    transaction: numberOf(call, (each) => transactions.get(each)),
     text: shortenStatements([compact(call.text)]),
     ...linesOf(call, all),
     isKey: key.has(call),
     event: call.event,
     remark: remarkOn(call),
   }));
+}
+
+/** Maps each call in a transaction to the first call of that, and finds the writes that bypass their request's transaction. */
+function transactionsIn(calls: readonly Call[]): {
+  readonly transactions: ReadonlyMap<Call, Call>;
+  readonly outside: ReadonlySet<Call>;
+} {
+  const [open, transactions, outside] = [new Map<object, Call>(), new Map<Call, Call>(), new Set<Call>()];
+  for (const call of calls) {
+    const { connection, isInTransaction, ends, fault } = call;
+    const first = open.get(connection) ?? (isInTransaction ? call : undefined);
+    if (first !== undefined && (isInTransaction || ends !== undefined || fault !== null)) {
+      transactions.set(call, first);
+      if (isInTransaction) open.set(connection, first);
+      else open.delete(connection);
+    } else if (
+      call.writes.length > 0 &&
+      [...open.values()].some(({ by, server }) => by === call.by && server === call.server)
+    )
+      outside.add(call);
+  }
+  return { transactions, outside };
 }
 
 /**

@@ -11,6 +11,8 @@ import { TableRoles } from '../table-roles.ts';
 
 export const NOW = Date.parse('2026-01-01T12:00:00Z');
 
+const CONNECTIONS = { A: {}, B: {} };
+
 export const inserted = (table: string, ...added: Row[]): TableChange => ({
   table,
   kind: 'sql',
@@ -41,6 +43,7 @@ export function call(by: ActorName, text: string, rest: Partial<Call> = {}): Cal
     by,
     occurrence: 0,
     server: 'postgres',
+    connection: CONNECTIONS[by],
     stack: [],
     event: 0,
     result: '',

@@ -1,0 +1,86 @@
+import { relative, resolve } from 'node:path';
+import type { Defect } from '../../experiments/verdict/defect.ts';
+import { shownId } from '../../experiments/verdict/finding.ts';
+import type { CheckFinding } from '../../experiments/verdict/finding.ts';
+import { SourceFunctions } from './source-functions.ts';
+
+/** The cause of a finding, which the findings of several routes may share. */
+export interface Cause extends Pick<Defect, 'mechanism' | 'tables'> {
+  /** The name of the function, or else that of the route. For a crash, it is the error in parentheses. */
+  readonly name: string;
+  /** The file of the function, from the project's folder. It is empty if `name` is not that of a function. */
+  readonly file: string;
+  /** The line in the function that leads to the defect's first call, such as `src/store.ts:41`, if it is known. */
+  readonly location: string | null;
+}
+
+const nameOf = ({ mechanism, name }: Cause): string =>
+  `${mechanism} ${mechanism === 'crash' ? '' : 'in '}${name}`;
+
+/** Returns the entry of `check.yaml` that accepts a cause, such as `race in reserve at src/stock.ts (items)`. */
+export function causeId(cause: Cause): string {
+  const { file, tables } = cause;
+  return `${nameOf(cause)}${file && ` at ${file}`}${tables.length === 0 ? '' : ` (${tables.join(', ')})`}`;
+}
+
+/** Gives a cause the tables of those among `all` that have its mechanism and its function, and share a table with it. */
+export function widened(cause: Cause, all: readonly Cause[]): Cause {
+  const siblings = all.filter((other) => nameOf(other) === nameOf(cause) && other.file === cause.file);
+  const tables = new Set(cause.tables);
+  // A Set also iterates over the items that are added meanwhile.
+  for (const table of tables)
+    for (const each of siblings.flatMap((other) => (other.tables.includes(table) ? other.tables : [])))
+      tables.add(each);
+  return { ...cause, tables: [...tables].sort() };
+}
+
+/** Finds the causes of findings in the sources of a project. */
+export class Causes {
+  private readonly functions = new SourceFunctions();
+  private readonly directory: string;
+
+  constructor(directory: string) {
+    this.directory = directory;
+  }
+
+  /**
+   * The function of a cause is the innermost one that contains both calls of the defect: its callers reach both from
+   * one line. Without source lines or such a function, the route stands for it, which no other route can share.
+   */
+  of(finding: CheckFinding): Cause {
+    const { functions, directory } = this;
+    const { mechanism, tables, calls } = finding.defect;
+    const [first = [], second = []] = calls.map(({ stack }) => stack);
+    const common = first
+      .map((line) => functions.at(line))
+      .findLast((each) => {
+        const [one, other] = [first, second].map((stack) =>
+          stack.find((line) => functions.at(line) === each),
+        );
+        return other !== undefined && one !== other;
+      });
+    const line = first.find((each) => functions.at(each) === common);
+    const location = line === undefined ? null : relative(directory, line);
+    const id = shownId(finding).slice(finding.kind.length + 1);
+    const isOfMiddleware = id.startsWith('middleware (');
+    if (typeof common?.name === 'string' && !isOfMiddleware)
+      return { mechanism, tables, name: common.name, file: relative(directory, common.file), location };
+    const name = isOfMiddleware || finding.kind === 'race' ? id.replace(/ \([^()]*\)$/, '') : id;
+    return { mechanism, tables, name, file: '', location };
+  }
+
+  /** Whether entries of `check.yaml` cover a cause with all of its tables. A function may have left the file of its entry. */
+  isCovered(cause: Cause, entries: readonly string[]): boolean {
+    const prefix = nameOf(cause);
+    const covering = entries.flatMap((entry) => {
+      const match = /^(?: at (.+?))?(?: \(([^()]*)\))?$/.exec(entry.slice(prefix.length));
+      if (!entry.startsWith(prefix) || match === null) return [];
+      const [, file = '', tables = ''] = match;
+      const isElsewhere =
+        file !== cause.file &&
+        this.functions.inFile(resolve(this.directory, file)).some(({ name }) => name === cause.name);
+      return isElsewhere ? [] : [tables.split(', ')];
+    });
+    return covering.length > 0 && cause.tables.every((table) => covering.flat().includes(table));
+  }
+}

@@ -1,0 +1,128 @@
+import { execFileSync } from 'node:child_process';
+import { realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { temporaryProject, writeTree } from '../../../programs/testing/temporary-project.ts';
+import { plainPaint } from '../../../reports/index.ts';
+import { verdictOf } from '../../check-report.ts';
+import { checkSummary } from '../../report/check-summary.ts';
+import type { InPlaceRequest } from '../check-in-place.ts';
+import { NOTHING_ACCEPTED, ROUTES, check, sending } from '../testing/check-in-memory.ts';
+import type { MemoryRoutes } from '../testing/memory-service.ts';
+import { commitAll } from '../testing/repository.ts';
+import { inVirtualTime } from '../testing/virtual-time.ts';
+import { changedFiles } from './changes.ts';
+
+it("lists the branch's own changes, committed or not, from the folder of a service", () => {
+  const root = temporaryProject({
+    'api/same.js': '',
+    'api/gone.js': '',
+    'api/theirs.js': '',
+    '.gitignore': 'ignored.js',
+  });
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, stdio: 'pipe' });
+  commitAll(root);
+  git('branch', 'feature');
+  writeTree(root, { 'api/theirs.js': 'later' });
+  commitAll(root);
+  git('checkout', 'feature');
+  writeTree(root, { 'shared/größe.js': '' });
+  commitAll(root);
+  writeTree(root, {
+    'api/new file.js': '',
+    'api/ignored.js': '',
+    'api/out/tests.log': '',
+    'api/outer.js': '',
+  });
+  rmSync(join(root, 'api/gone.js'));
+  expect(changedFiles('main', join(root, 'api'), 'out').toSorted()).toEqual([
+    '../shared/größe.js',
+    'gone.js',
+    'new file.js',
+    'outer.js',
+  ]);
+  for (const ref of ['none', '--all'])
+    expect(() => changedFiles(ref, root, 'out')).toThrow('Git finds no common commit');
+});
+
+describe('a check with --since', () => {
+  const ALL = ['POST /add/likes', 'POST /likes', 'POST /orders'];
+  /** Each route runs the file of its name. `POST /orders` also has findings, and `POST /forbidden` is never checked. */
+  async function checkSince(changed: readonly string[], options: Partial<InPlaceRequest> = {}) {
+    const directory = realpathSync(temporaryProject({}));
+    commitAll(directory);
+    writeTree(directory, Object.fromEntries(changed.map((file) => [file, ''])));
+    const routes: MemoryRoutes = Object.fromEntries(
+      Object.entries(ROUTES).map(([name, route]) => [
+        name,
+        (context) => (context.service.runFiles.push(join(directory, `${name}.js`)), route(context)),
+      ]),
+    );
+    const tests = sending('GET /report', 'POST /add/likes', 'POST /orders', 'POST /forbidden', 'POST /likes');
+    const accepted = { ...NOTHING_ACCEPTED, requiresComplete: true };
+    const report = await check(tests, { since: 'HEAD', accepted, ...options }, { routes, directory });
+    return {
+      ...report,
+      verdict: verdictOf(report),
+      summary: checkSummary(report, plainPaint, false).join('\n'),
+    };
+  }
+
+  it(
+    'tries a changed route alone and against the others, in one pass',
+    inVirtualTime(async () => {
+      const report = await checkSince(['likes.js', 'README.md', 'test/likes.js']);
+      expect(report).toMatchObject({
+        ids: ['race POST /likes (likes)'],
+        changes: { routes: ['POST /likes'], unattributed: [] },
+        checkedRoutes: ['POST /add/likes', 'POST /likes'],
+      });
+      expect(report.passes).toHaveLength(1);
+      expect(report.summary).toMatch(
+        /changed +POST \/likes\n +all of their combinations have run\n[^]*POST \/orders and 1 more route: it runs no changed code/,
+      );
+    }),
+  );
+
+  it.each([[['README.md']], [['report.js']]])(
+    'passes if %j has changed no route that changes data',
+    inVirtualTime(async (files) => {
+      expect(await checkSince(files)).toMatchObject({
+        verdict: 'passed',
+        changes: { routes: [] },
+        probes: { done: 0 },
+      });
+    }),
+  );
+
+  it(
+    'is incomplete if a changed route is',
+    inVirtualTime(async () => {
+      const { verdict, summary } = await checkSince(['forbidden.js']);
+      expect(verdict).toBe('incomplete');
+      expect(summary).toContain('not all combinations have run for POST /forbidden');
+    }),
+  );
+
+  it.each(['package-lock.json', 'test/schema.sql', 'migrations/1.js', 'config.js'])(
+    'takes all routes for changed after a change of %s',
+    inVirtualTime(async (file) => {
+      expect(await checkSince(['likes.js', file])).toMatchObject({
+        checkedRoutes: ALL,
+        changes: { routes: [...ALL, 'POST /forbidden'], unattributed: [file] },
+        probes: { left: 0 },
+      });
+    }),
+  );
+
+  it(
+    'gives the other routes only what the changed ones leave of a stated budget',
+    inVirtualTime(async () => {
+      const small = await checkSince(['likes.js'], { triesUnchanged: true, maxExperiments: 50 });
+      expect(small.summary).toContain('all of their combinations have run');
+      expect(small.probes.left).toBeGreaterThan(0);
+      const large = await checkSince(['likes.js'], { triesUnchanged: true, maxExperiments: 1000 });
+      expect(large).toMatchObject({ checkedRoutes: ALL, probes: { left: 0 } });
+    }),
+  );
+});
