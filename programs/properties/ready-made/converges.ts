@@ -11,6 +11,7 @@ import type {
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
+import { differenceClues } from './differences.ts';
 import { contentOf, eventsOf, formatOperation, isAcknowledged, trackOperations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
@@ -124,8 +125,18 @@ function sameResponsesMonitor(
       const seen = [first, other]
         .map((each) => `at ${view.name(each.node)}, ${formatOperation(each)}`)
         .join('; ');
+      const clues = differenceClues(
+        [view.name(first.node), valueOf(first)],
+        [view.name(other.node), valueOf(other)],
+      );
       return {
-        ...divergence({ node: other.node, others: [first.node], seen, evidence: eventsOf(first, other) }),
+        ...divergence({
+          node: other.node,
+          others: [first.node],
+          seen,
+          clues,
+          evidence: eventsOf(first, other),
+        }),
         retry() {
           for (const { node, request } of found.flatMap(({ all }) => all)) report.probe?.(node, request);
         },
@@ -189,7 +200,11 @@ function sameStatesMonitor(
       const seen = [first, other]
         .map((node) => `${view.name(node)} has ${shorten(JSON.stringify(view.state(node)))}`)
         .join('; ');
-      return divergence({ node: other, others: [first], seen });
+      const clues = differenceClues(
+        [view.name(first), view.state(first)],
+        [view.name(other), view.state(other)],
+      );
+      return divergence({ node: other, others: [first], seen, clues });
     },
   });
   return {
