@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { basename } from 'node:path';
 import { shardOf } from './shard.mjs';
 
 /**
@@ -44,6 +45,7 @@ const LONG_TOOLS = [...SERVERS, 'chromium'];
 const LONG_TESTS = {
   table: ['programs/compatibility/'],
   found: ['dev/found/', 'programs/databases/sqlite/'],
+  'first-screen': ['dev/bench/first-screen/'],
   benchmarks: ['dev/documents/scripts.'],
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
@@ -267,6 +269,15 @@ export const LONG = [
     debian: ALL_DATABASES,
     tasks: () =>
       longTestFiles('differential').map((file) => longTestTask(`differential ${file.split('/')[2]}`, [file])),
+  },
+  {
+    name: 'first-screen',
+    covers: "40 known bugs, the examples and the bugs found in packages: each shrunk failure's first screen",
+    debian: DATABASES,
+    tasks: () =>
+      longTestFiles('first-screen').map((file) =>
+        longTestTask(`first screen ${basename(file, '.long.test.ts')}`, [file]),
+      ),
   },
   {
     name: 'compatibility-rest',

@@ -1,25 +1,15 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { FOUND, foundBugs } from './testing/bugs.ts';
-
-/** Returns the executable of a Node version. */
-function nodeOf(version: number | undefined): string {
-  if (version === undefined) return process.execPath;
-  const script = `import('./.ci/node-version.mjs').then(({ nodeOf }) => console.log(nodeOf('${version}')))`;
-  return execFileSync(process.execPath, ['-e', script], { encoding: 'utf8' }).trim();
-}
+import { installBug } from './testing/install-bug.ts';
 
 describe.each(foundBugs())('$folder', { timeout: 600_000 }, (bug) => {
-  const cwd = resolve('build/found', bug.folder);
-  let node = '';
+  let [cwd, node] = ['', ''];
 
   beforeAll(() => {
-    rmSync(cwd, { recursive: true, force: true });
-    cpSync(join(FOUND, bug.folder), cwd, { recursive: true });
-    execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, stdio: 'pipe' });
-    node = nodeOf(bug.node);
+    ({ cwd, node } = installBug(bug, 'build/found'));
   }, 600_000);
 
   it('has a bug that Lockstep finds', () => {

@@ -3,13 +3,16 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import fc from 'fast-check';
 import { expect, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { formatFault, formatFired } from '../../../sim/format/text/fault.ts';
-import { moment } from '../../../sim/format/text/number-format.ts';
-import type { ArmableFault, TraceEvent } from '../../../sim/index.ts';
+import { formatFault, formatFired } from '../../../../sim/format/text/fault.ts';
+import { moment } from '../../../../sim/format/text/number-format.ts';
+import type { ArmableFault, TraceEvent } from '../../../../sim/index.ts';
+import { MEASURED_BUGS } from '../../known-bugs.ts';
+import type { MeasuredScenario } from '../../known-bugs.ts';
 
-const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 
 /** One step of a screen, with its lines joined. */
 interface Row {
@@ -18,26 +21,37 @@ interface Row {
   readonly text: string;
 }
 
-/** The first screen of a shrunk failure, compared with the files of that run. */
-interface ShrunkScreen {
-  readonly text: string;
-  /** The number of lines from the campaign's verdict to the failure's last command. */
-  readonly lines: number;
-  /** The number of faults and requests in the scenario file. */
-  readonly itemsInFile: number;
-  /** The number of those that have a step of their own, plus the counts of the groups. */
-  readonly itemsShown: number;
+/** Returns a seeded sample of the known bugs that a scenario finds. */
+export function sampledBugs(scenario: MeasuredScenario, count: number): readonly string[] {
+  const subsets = fc.subarray<string>([...MEASURED_BUGS[scenario]], { minLength: count, maxLength: count });
+  return fc.sample(subsets, { seed: 1, numRuns: 1 }).flat();
 }
 
-/** Runs a campaign until it fails, lets it shrink the failure, and reads its first screen. */
-export function shrunkScreen(...options: readonly string[]): ShrunkScreen {
+/**
+ * Runs a campaign until it fails, and lets it shrink the failure. Checks that the output up to the failure's last
+ * command has at most 40 lines, and that each fault and request of the scenario file has a step of its own or is
+ * counted in a group. Returns the number of those items.
+ */
+export function expectWholeScreen(
+  options: readonly string[],
+  { cwd, node } = { cwd: ROOT, node: process.execPath },
+): number {
   const out = mkdtempSync(join(tmpdir(), 'lockstep-screen-'));
   onTestFinished(() => rmSync(out, { recursive: true, force: true }));
-  const argv = ['cli/launch.mjs', 'sim', ...options, '--until-failure', '--jobs', '1', '--out', out];
-  const { stdout, stderr, status } = spawnSync(process.execPath, argv, { cwd: ROOT, encoding: 'utf8' });
+  const argv = [
+    join(ROOT, 'cli/launch.mjs'),
+    'sim',
+    ...options,
+    '--until-failure',
+    '--jobs',
+    '1',
+    '--out',
+    out,
+  ];
+  const { stdout, stderr, status } = spawnSync(node, argv, { cwd, encoding: 'utf8' });
   expect(status, stdout + stderr).toBe(1);
   const [, text = '', folder = ''] =
-    /^(VIOLATED[^]*?\n {2}keep .* --scenario (\S+)scenario\.yaml.*)/m.exec(stdout) ?? [];
+    /^([^]*?\n {2}keep .* --scenario (\S+)scenario\.yaml.*)/.exec(stdout) ?? [];
   expect(text, stdout).not.toBe('');
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const { faults = [], requests = [] } = parse(read('scenario.yaml')) as Record<
@@ -48,8 +62,10 @@ export function shrunkScreen(...options: readonly string[]): ShrunkScreen {
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line) as TraceEvent);
-  const itemsShown = countShown(rowsOf(text), events);
-  return { text, lines: text.split('\n').length, itemsInFile: faults.length + requests.length, itemsShown };
+  const items = faults.length + requests.length;
+  expect(countShown(rowsOf(text), events), text).toBe(items);
+  expect(text.split('\n').length, text).toBeLessThanOrEqual(40);
+  return items;
 }
 
 function rowsOf(screen: string): readonly Row[] {
