@@ -151,10 +151,7 @@ export class FakeBackend implements SimulationBackend {
         return {
           ...outcome(true),
           nodeStates: sampleNodeStates,
-          witnesses: [],
-          steps: null,
-          losses: [],
-          next: null,
+          analysis: {},
         };
       },
       runBranch: () => Promise.resolve(false),

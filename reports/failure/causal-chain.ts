@@ -1,251 +1,224 @@
+import { durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { nodesOfFault } from '../../sim/index.ts';
 import type { TraceEvent, Violation } from '../../sim/index.ts';
-import { Causes } from './causes.ts';
-import { conflictingSteps } from './conflicts.ts';
-import { timersBetweenSenders } from './timers-between-senders.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
+import { chainSteps } from './chain-steps.ts';
+import type { ChainStep, NodeFieldList } from './chain-steps.ts';
 import { injectedFaults } from './injected-faults.ts';
-import { effectsOf, hasNote, isFromPlan, nodeOf, patternOf } from './trace-fields.ts';
+import { MAX_PLAN_STEPS, withPlan } from './plan-steps.ts';
+import { RunSteps } from './run-steps.ts';
+import { selectSteps } from './step-selection.ts';
+import type { Selection } from './step-selection.ts';
+import { statesAtViolation, subsystemSteps } from './subsystem-chain.ts';
+import type { SubsystemStates } from './subsystem-history.ts';
+import { effectsOf, isFromPlan, nodeOf, senderOf } from './trace-fields.ts';
 
-/**
- * The maximum total weight of the causal edges from a fault to the violation at which the fault still counts
- * as an explanation. A message weighs 1, and an earlier state change 4 or more.
- */
-const MAX_DISTANCE = 20;
+/** A randomly lost message without whose loss the violation does not occur. */
+export interface NeededLoss {
+  /** The number of the event that sent the message. */
+  readonly event: number;
+  readonly to: string;
+}
 
-/** The maximum number of events in a chain that does not begin with a fault. */
-const MAX_WITHOUT_FAULT = 10;
+/** The results of analysing a violation, which supplement the events of its run. Absent or null parts are not known. */
+export interface ViolationAnalysis {
+  /** Whether the plan was shrunk, so that the violation needs all its faults and requests. Default: false. */
+  readonly isShrunk?: boolean;
+  /** The numbers of the earlier events that the property must see to be violated. */
+  readonly witnesses?: readonly number[];
+  /** For a shrunk run, the numbers of all events without which it does not fail in the same way. */
+  readonly needed?: readonly number[] | null;
+  /** For a shrunk run, the randomly lost messages that the violation depends on. */
+  readonly losses?: readonly NeededLoss[];
+  /** The event that came too late to satisfy the property, had the run continued. */
+  readonly next?: TraceEvent | null;
+  /** The subsystem that the violated property reads, with its state over the run. */
+  readonly states?: SubsystemStates | null;
+  /** The values that a violated invariant has read. */
+  readonly values?: readonly NodeFieldList[];
+  /** Describes how an event changed its node's state, or returns null if there is no visible change. */
+  readonly changeOf?: (event: number) => string | null;
+}
 
-/**
- * Returns the events on the shortest causal chains from a fault to the violation and to each witness, oldest
- * first. If no fault led there, a chain begins with the message, request or timer that did. `witnesses` are
- * the numbers of the events without which the property is not violated.
- */
+/** The events of a run that failed: its latest ones, and all that come from its plan. */
+interface FailedRun {
+  readonly events: readonly TraceEvent[];
+  readonly planned: readonly TraceEvent[];
+}
+
+/** The number of latest faults that the chain has of a long plan that was not shrunk, or of those of mocks. */
+const LATEST_FAULTS = 4;
+
+/** Returns the steps that explain a violation, oldest first. The last one has the values that the property read. */
 export function causalChain(
-  events: readonly TraceEvent[],
+  { events, planned }: FailedRun,
   violation: Violation,
-  witnesses: readonly number[] = [],
+  known: ViolationAnalysis,
+  vocabulary: Vocabulary,
+): readonly ChainStep[] {
+  const { isShrunk = false, witnesses = [], needed = null, states = null, changeOf = () => null } = known;
+  const deadline = events.findLast(({ e }) => e === 'deadline');
+  const isOverdue = deadline !== undefined || violation.atMicros > (events.at(-1)?.t ?? 0);
+  const run = new RunSteps(events);
+  const selection = selectSteps(
+    run,
+    violation,
+    { isOverdue, witnesses, needed, states, changeOf },
+    vocabulary,
+  );
+  const fields = states?.subsystem.state === undefined ? null : states;
+  const described =
+    fields === null
+      ? plainSteps(run, selection, known, vocabulary)
+      : subsystemSteps(selection, fields, vocabulary);
+  const own = [
+    ...described.map((step) => withImportance(step, selection)),
+    ...lostSteps(known.losses ?? [], events, vocabulary),
+    ...notedFaults(eventsOf(selection), isShrunk ? events : [], vocabulary),
+    ...chainSteps(
+      events.filter(({ e, t }) => e === 'recovery' && t === violation.since),
+      vocabulary,
+    ),
+  ];
+  const isWhole = isShrunk || planned.length <= MAX_PLAN_STEPS;
+  const items = withPlan(
+    own,
+    isWhole ? planned : itemsNear(selection, violation, events),
+    events,
+    vocabulary,
+  );
+  const ordered = items.toSorted((a, b) => a.n - b.n);
+  const steps = isWhole ? ordered : ordered.map((step, at) => asOptional(step, ordered.slice(at), violation));
+  const late = chainSteps(known.next ? [known.next] : [], vocabulary);
+  const chain = [
+    ...withClockStart(steps, violation),
+    ...(deadline === undefined ? [] : [waitStep(deadline, violation, steps.at(-1))]),
+    ...(fields === null ? late.map((step) => ({ ...step, words: `later: ${step.words}` })) : []),
+  ];
+  const values = fields === null ? (known.values ?? []) : statesAtViolation(violation, selection, fields);
+  return chain.map((step, at) =>
+    at === chain.length - 1 && values.length > 0 ? { ...step, states: values } : step,
+  );
+}
+
+/** Describes the selected steps of a system whose subsystems, if any, name no fields. */
+function plainSteps(
+  run: RunSteps,
+  selection: Selection,
+  { witnesses = [], changeOf = () => null }: ViolationAnalysis,
+  vocabulary: Vocabulary,
+): readonly ChainStep[] {
+  const isRequest = (event: TraceEvent): boolean =>
+    (senderOf(event) !== null || isFromPlan(event)) &&
+    vocabulary.isAnswer?.(event['message']) !== true &&
+    vocabulary.isRoutine?.(event['message']) !== true;
+  const servedBy = ({ n }: TraceEvent): TraceEvent | null =>
+    run
+      .containing([n])
+      .flatMap((step) => run.pathTo(step).filter(({ node }) => node === step.node))
+      .find(({ input }) => isRequest(input))?.input ?? null;
+  const cited = [...witnesses, ...selection.decisive.flatMap(({ events }) => events.map(({ n }) => n))];
+  return chainSteps(eventsOf(selection), vocabulary, { cited, changeOf, servedBy });
+}
+
+function eventsOf({ steps }: Selection): readonly TraceEvent[] {
+  return steps.flatMap(({ events }) => events).sort((a, b) => a.n - b.n);
+}
+
+function withImportance(step: ChainStep, { steps, decisive }: Selection): ChainStep {
+  const rank = steps.findIndex(({ events }) => events.some(({ n }) => n === step.n));
+  return { ...step, rank, ...(decisive.some((each) => each === steps[rank]) && { isEvidence: true }) };
+}
+
+/**
+ * Ranks a fault that the violation may not need, so that a summary can omit it: the sooner an important step follows,
+ * the longer it stays. `rest` is the chain from this step on.
+ */
+function asOptional(
+  { planned: _, ...step }: ChainStep,
+  rest: readonly ChainStep[],
+  { evidence }: Violation,
+): ChainStep {
+  const ranks = rest.map(({ n, rank = rest.length }, at) => at + (evidence?.includes(n) === true ? 0 : rank));
+  return { rank: Math.min(...ranks), ...step };
+}
+
+/** Marks the step from which a missed deadline was counted. */
+function withClockStart(steps: readonly ChainStep[], { since }: Violation): readonly ChainStep[] {
+  const start = steps.findLast(({ at }) => at === since);
+  return steps.map((step) =>
+    step === start
+      ? { ...step, words: `${step.words}; the deadline counts from here`, rank: 0, isEvidence: true }
+      : step,
+  );
+}
+
+/** Returns the one line for the wait between the last step that matters and the violation. */
+function waitStep(deadline: TraceEvent, { since }: Violation, last: ChainStep | undefined): ChainStep {
+  const wait =
+    since === undefined && last !== undefined ? `${durationOfMicros(deadline.t - last.at)} later, ` : '';
+  const words = `${wait}${String(deadline['description'])}`;
+  return { n: deadline.n, at: deadline.t, node: nodeOf(deadline), words, isEvidence: true, isDeadline: true };
+}
+
+/**
+ * Selects the faults of a long plan that was not shrunk: those that the violation cites, and the latest ones at the
+ * nodes involved before the moment at which it went wrong.
+ */
+function itemsNear(
+  { nodes, decisive }: Selection,
+  { evidence = [], since, event: last }: Violation,
+  events: readonly TraceEvent[],
 ): readonly TraceEvent[] {
-  const end = endOf(events, violation);
-  const shown = positionsOf(events, violation.evidence ?? []);
-  if (end === null) return [...faultsDuring(events, shown), ...shown].map((at) => events[at] as TraceEvent);
-  // Follow the causes backwards from the violation and from each witness, preferring a chain that begins with
-  // a fault.
-  const causes = new Causes(events, end);
-  const seen = positionsOf(events, witnesses).filter((at) => at !== end);
-  const chain =
-    seen.length > 0
-      ? [...seen, end].flatMap(
-          (at) => chainFromFault(events, causes, at) ?? chainFromTrigger(events, causes, at),
-        )
-      : chainWithoutWitnesses(events, violation, causes, end);
-  const selected = [...chain, ...diskLossAfter(events, violation, end), ...shown];
-  // Add the other side of any race: the steps of others that used the same resources, and the requests behind
-  // them.
-  const others = conflictingSteps(events, selected, end);
-  const requests = others.flatMap((at) => requestBehind(events, causes, at) ?? []);
-  const ended = timersBetweenSenders(events, selected);
-  return [...new Set([...selected, ...others, ...requests, ...ended])]
-    .sort((a, b) => a - b)
-    .flatMap((at) => events[at] ?? []);
-}
-
-/**
- * Returns the positions of the faults that were active during the events at the given positions. They are the
- * best explanation if no single event caused the violation.
- */
-function faultsDuring(events: readonly TraceEvent[], shown: readonly number[]): readonly number[] {
-  const times = shown.flatMap((at) => events[at]?.t ?? []);
-  return injectedFaults(events)
-    .filter(({ from, until }) => times.some((time) => from <= time && time < until))
-    .map(({ at }) => at);
-}
-
-/**
- * Returns the position of the plan's request that led to an event through messages and timers, or null if
- * there is none.
- */
-function requestBehind(events: readonly TraceEvent[], causes: Causes, from: number): number | null {
-  let at: number | null = from;
-  while (at !== null) {
-    const event = events[at];
-    if (event !== undefined && isFromPlan(event)) return at;
-    at = causes.timerOrigin(at) ?? causes.trigger(at);
-  }
-  return null;
-}
-
-function positionsOf(events: readonly TraceEvent[], numbers: readonly number[]): readonly number[] {
-  const wanted = new Set(numbers);
-  return wanted.size === 0 ? [] : [...events.keys()].filter((at) => wanted.has(events[at]?.n ?? -1));
-}
-
-/**
- * Returns the causal chain of a violation if the events that the property needs are not known, as when the
- * run cannot be repeated. The last message that each node received is then the best guess.
- */
-function chainWithoutWitnesses(
-  events: readonly TraceEvent[],
-  violation: Violation,
-  causes: Causes,
-  end: number,
-): readonly number[] {
-  const conflicting = lastReceivedByOthers(events, violation, end);
-  return (
-    chainFromFault(events, causes, end) ??
-    chainFromOtherNode(events, causes, conflicting, end) ??
-    [end, ...conflicting].flatMap((at) => chainFromTrigger(events, causes, at))
+  const isNear = (named: readonly string[]): boolean =>
+    named.length === 0 || named.some((node) => nodes.includes(node));
+  const near = injectedFaults(events).flatMap(({ at, fault }) =>
+    isNear(nodesOfFault(fault)) ? (events[at] ?? []) : [],
   );
+  const before = (n: number): readonly TraceEvent[] => near.filter((fault) => fault.n <= n);
+  const cited = events.filter(({ e, n, t }) => e === 'fault' && (evidence.includes(n) || t === since));
+  const latest = [
+    ...decisive.flatMap(({ end }) => before(end.n).slice(-1)),
+    ...before(last).slice(-LATEST_FAULTS),
+  ];
+  return [...new Set([...cited, ...latest])].sort((a, b) => a.n - b.n);
 }
 
 /**
- * Returns the position of the fault that wiped or corrupted the violating node's disk after its last event,
- * if there is one.
+ * Returns steps for the faults that processes simulated deliberately, as mocks do: all those in `chain`, and
+ * the last few in `others`.
  */
-function diskLossAfter(
-  events: readonly TraceEvent[],
-  { node, event: last }: Violation,
-  end: number,
-): readonly number[] {
-  const loss = injectedFaults(events).findLast(
-    ({ at, fault }) =>
-      at > end &&
-      (events[at]?.n ?? 0) <= last &&
-      (fault.kind === 'diskWipe' || fault.kind === 'diskCorrupt') &&
-      fault.node === node,
-  );
-  return loss === undefined ? [] : [loss.at];
+function notedFaults(
+  chain: readonly TraceEvent[],
+  others: readonly TraceEvent[],
+  vocabulary: Vocabulary,
+): readonly ChainStep[] {
+  const stepsOf = (event: TraceEvent): readonly ChainStep[] =>
+    effectsOf(event)
+      .filter(({ note }) => note !== undefined && vocabulary.isFault?.(note) === true)
+      .map(({ note }) => ({
+        n: event.n,
+        at: event.t,
+        node: null,
+        words: `${nodeOf(event) ?? ''} ${vocabulary.note(note)}`,
+      }));
+  const inChain = new Set(chain.map(({ n }) => n));
+  const last = others.flatMap((event) => (inChain.has(event.n) ? [] : stepsOf(event))).slice(-LATEST_FAULTS);
+  return [...chain.flatMap(stepsOf), ...last];
 }
 
-/**
- * Returns the position of the last message received by each other node that the violation names, because two
- * nodes may be in conflict.
- */
-function lastReceivedByOthers(
+/** Returns a step for each lost message that the violation depends on. Each is shown like a fault. */
+function lostSteps(
+  losses: readonly NeededLoss[],
   events: readonly TraceEvent[],
-  { node, others }: Violation,
-  end: number,
-): readonly number[] {
-  const violating = nodeOf(events[end] ?? { n: 0, t: 0, e: '' });
-  return [...(node === null ? [] : [node]), ...others].flatMap((other) => {
-    if (other === violating) return [];
-    const heard = events.findLastIndex(
-      (each, at) => at < end && each.e === 'deliver' && nodeOf(each) === other,
-    );
-    return heard === -1 ? [] : [heard];
+  vocabulary: Vocabulary,
+): readonly ChainStep[] {
+  return losses.flatMap(({ event: n, to }): readonly ChainStep[] => {
+    const event = events.find((each) => each.n === n);
+    const lost = event && effectsOf(event).find(({ send, fate }) => send === to && fate === 'lost');
+    if (event === undefined || lost === undefined) return [];
+    const message = vocabulary.payload(lost['message']);
+    const description = `${message} from ${nodeOf(event) ?? ''} to ${to} is lost (random packet loss)`;
+    return [{ n, at: event.t, node: null, words: description }];
   });
-}
-
-/**
- * Returns the chain from a fault that affected the other of two conflicting nodes, followed by the violation.
- * Returns null if there is no such fault.
- */
-function chainFromOtherNode(
-  events: readonly TraceEvent[],
-  causes: Causes,
-  conflicting: readonly number[],
-  end: number,
-): readonly number[] | null {
-  for (const heard of conflicting) {
-    const chain = chainFromFault(events, causes, heard);
-    if (chain !== null) return [...chain, end];
-  }
-  return null;
-}
-
-/**
- * Returns the position of the chain's last event: the event that violated the property, or else the last
- * event at a node that the violation names. If a liveness property timed out, it is the last event that
- * changed a node's state.
- */
-function endOf(events: readonly TraceEvent[], violation: Violation): number | null {
-  const { node, others, atMicros, event: last } = violation;
-  const nodes = node === null ? others : [node, ...others];
-  const until = events.findLast(({ n }) => n <= last)?.t ?? 0;
-  const isSudden = atMicros === until;
-  const violating = events.findLastIndex((event) => event.n === last && nodeOf(event) !== null);
-  if (isSudden && violating !== -1) return violating;
-  const end = events.findLastIndex((event) => {
-    const own = nodeOf(event);
-    if (event.n > last || own === null || (nodes.length > 0 && !nodes.includes(own))) return false;
-    return isSudden || hasNote(event);
-  });
-  return end === -1 ? null : end;
-}
-
-/**
- * How the backward search reached an event: its distance from the violation, and the later event that it
- * caused.
- */
-interface SearchStep {
-  readonly distance: number;
-  readonly effect?: number;
-  readonly via?: number;
-}
-
-/**
- * Returns the chain from the nearest fault to the event at `end`, found by Dijkstra's algorithm backwards
- * along the causes. Returns null if no fault is near enough.
- */
-function chainFromFault(
-  events: readonly TraceEvent[],
-  causes: Causes,
-  end: number,
-): readonly number[] | null {
-  const steps = new Map<number, SearchStep>([[end, { distance: 0 }]]);
-  const open = new Set([end]);
-  const distanceOf = (at: number): number => steps.get(at)?.distance ?? Infinity;
-  while (open.size > 0) {
-    const nearest = [...open].reduce((a, b) => (distanceOf(b) < distanceOf(a) ? b : a));
-    if (events[nearest]?.e === 'fault') return chainFrom(nearest, steps);
-    open.delete(nearest);
-    for (const { at, distance, via } of causes.of(nearest)) {
-      const total = distanceOf(nearest) + distance;
-      if (total > MAX_DISTANCE || total >= distanceOf(at)) continue;
-      steps.set(at, { distance: total, effect: nearest, ...(via === undefined ? {} : { via }) });
-      open.add(at);
-    }
-  }
-  return null;
-}
-
-function chainFrom(fault: number, steps: ReadonlyMap<number, SearchStep>): readonly number[] {
-  const chain = new Set<number>();
-  for (let at: number | undefined = fault; at !== undefined; at = steps.get(at)?.effect) {
-    chain.add(at);
-    const via = steps.get(at)?.via;
-    if (via !== undefined) chain.add(via);
-  }
-  return [...chain].sort((a, b) => a - b);
-}
-
-/**
- * Returns the chain of messages that led to the event at `end`. A timer leads to the event that set it, and
- * to the lost message that it waited for. Of a repeated exchange, such as polling for jobs, only the last
- * round is included. The plan's request that began the chain is always included.
- */
-function chainFromTrigger(events: readonly TraceEvent[], causes: Causes, end: number): readonly number[] {
-  const chain = new Set<number>();
-  const shapes = new Set<string>();
-  const include = (at: number): void => {
-    const event = events[at];
-    if (event === undefined) return;
-    // A timer is identified by the effects of its firing.
-    const done = event.e === 'deliver' ? '' : JSON.stringify(effectsOf(event)).replace(/\d+/g, '#');
-    const shape = `${patternOf(event)} ${done}`;
-    if (isFromPlan(event) || (chain.size < MAX_WITHOUT_FAULT && !shapes.has(shape))) chain.add(at);
-    shapes.add(shape);
-  };
-  let at: number | null = end;
-  while (at !== null) {
-    include(at);
-    const occasion: number | null = causes.timerOrigin(at);
-    const lost: number | null = occasion === null ? null : causes.lostBetween(occasion, at);
-    if (occasion !== null && lost !== null) {
-      // Include the event that started the save as well.
-      for (const each of [occasion, causes.saveStart(occasion)]) if (each !== null) include(each);
-    }
-    at = lost ?? occasion ?? causes.trigger(at);
-    // The initial start of a node explains nothing.
-    if (at !== null && causes.isFirstStart(at)) at = null;
-  }
-  return [...chain].sort((a, b) => a - b);
 }

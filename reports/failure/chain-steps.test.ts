@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../sim/index.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
 import { deliver, send, timer, traceOf } from '../testing/trace-events.ts';
 import type { Draft } from '../testing/trace-events.ts';
-import { chainSteps, weightOf } from './chain-steps.ts';
+import { chainSteps } from './chain-steps.ts';
 
 const wordsOf = (...chain: TraceEvent[]): string[] =>
   chainSteps(chain, plainVocabulary).map(({ at, node, words }) => `${at} ${node ?? 'fault'} ${words}`);
@@ -44,7 +44,7 @@ it("shows a send whose trigger is not in the chain, and the message's delay", ()
   ]);
 });
 
-it('marks a message that is sent before its state is saved, and flags the state changes that no later message reveals', () => {
+it('marks a message that is sent before its state is saved', () => {
   const chain: TraceEvent[] = [
     { n: 1, t: 1, e: 'deliver', node: 'a', from: 'z', sentAt: 0, message: 'one', effects: [{ save: 9 }] },
     { n: 2, t: 2, e: 'timer', node: 'b', timer: 't', effects: [{ send: 'c', message: vote, fate: 'sent' }] },
@@ -54,7 +54,6 @@ it('marks a message that is sent before its state is saved, and flags the state 
   const changeOf = (event: number): string => `count becomes ${event}`;
   const steps = chainSteps(chain, plainVocabulary, { changeOf });
   expect(steps[0]?.words).toBe('count becomes 1; receives one from z; not yet durable');
-  expect(steps.map(({ isAction }) => isAction === true)).toEqual([true, false, true, true]);
 });
 
 it('shows every write, and shows a read only if a step in the chain wrote the value', () => {
@@ -75,29 +74,11 @@ it('shows every write, and shows a read only if a step in the chain wrote the va
   ]);
 });
 
-it("keeps each sender's last write to the resources that a failed action uses", () => {
-  const change = (n: number, from: string, what: string, did = 'done'): TraceEvent => {
-    return { n, t: n, e: 'deliver', node: 'db', from, message: 'do', effects: [{ did, changes: [what] }] };
-  };
-  const chain = [
-    change(1, 'b', 'orders where id = 1'),
-    change(2, 'migrate', 'orders'),
-    change(3, 'b', 'orders where id = 1'),
-    change(4, 'c', 'orders where id = 2'),
-    change(5, 'migrate', 'items'),
-    change(6, 'a', 'orders where id = 1', 'failed'),
-    change(7, 'b', 'orders'),
-  ];
-  const steps = chainSteps(chain, { ...plainVocabulary, hasFailed: (did) => did === 'failed' });
-  expect(steps.filter(({ isEvidence }) => isEvidence).map(({ n }) => n)).toEqual([2, 3, 6]);
-});
-
 const VOCABULARY = {
   ...plainVocabulary,
   note: String,
   action: String,
   isRoutine: (data: unknown) => data === 'ack',
-  hasFailed: (did: unknown) => did === 'fails',
 };
 const [TICK, PING] = ['timer tick fires', 'receives ping from b'];
 const [WAITED, WRITES, ACK] = [
@@ -172,22 +153,7 @@ it.each([
   expect(steps.map(({ words }) => words)).toEqual([...first, 'writes for b (ping); wins']);
 });
 
-it('weighs evidence above needed steps, and those above actions', () => {
-  const weighted: [Draft, number][] = [
-    [ack(), 2],
-    [timer('a', { of: 'other' }), 0],
-    [timer('a', { of: 'other' }, { of: 'last' }), 2],
-    [{ e: 'recovery' }, 2],
-    [timer('a', { note: 'wins' }), 1],
-    [timer('a', { reads: ['f', 'h'] }), 1],
-    [timer('a', WRITES), 3],
-    [timer('b', WRITES), 1],
-    [timer('a', { reads: ['f'] }), 0],
-    [timer('a', WAITED, { did: 'fails', reads: ['f', 'h'] }), 3],
-  ];
-  const steps = stepsBeforeTimer(
-    weighted.map(([draft]) => draft),
-    { witnesses: [{ event: 0, change: null }] },
-  );
-  expect(steps.map(weightOf)).toEqual(weighted.map(([, weight]) => weight));
+it("joins a save with its start, although another node's step lies between them", () => {
+  const steps = stepsBeforeTimer([timer('a', { save: 2 }), timer('b'), saved('a', { note: 'wins' })]);
+  expect(steps.map(({ node, words }) => `${node} ${words}`)).toEqual([`b ${TICK}`, `a ${TICK}; wins`]);
 });

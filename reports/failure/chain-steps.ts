@@ -3,21 +3,10 @@ import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { describeInput, describeEffects } from './described-event.ts';
-import { timersBetweenSenders } from './timers-between-senders.ts';
 import { canOverlap } from './same-resource.ts';
 import type { FieldChange } from './subsystem-history.ts';
 import type { Effect } from './trace-fields.ts';
-import {
-  effectsOf,
-  isNote,
-  hasNote,
-  lostBy,
-  nodeOf,
-  senderOf,
-  sinceOf,
-  usedBy,
-  groupsOf,
-} from './trace-fields.ts';
+import { effectsOf, isNote, hasNote, lostBy, nodeOf, senderOf, sinceOf, usedBy } from './trace-fields.ts';
 
 /** One step of the causal chain from a fault to a violation, as reports show it. */
 export interface ChainStep {
@@ -29,19 +18,11 @@ export interface ChainStep {
   readonly words: string;
   /** Set if the step stands for items of the plan: what they are, without their outcome. No report omits it. */
   readonly planned?: string;
-  /** Set if the violation is known to depend on this step. A shortened chain omits other steps first. */
-  readonly isNeeded?: true;
-  /**
-   * Set if the property cites this step as evidence, or if it is the last failed action or a write that this
-   * action ran into. A shortened chain omits such steps last.
-   */
+  /** The step's position in the order of importance, from 0. A shortened chain omits the highest first. Default: 0. */
+  readonly rank?: number;
+  /** Set if the property saw the violation in this step, or cites it as evidence. */
   readonly isEvidence?: true;
-  /**
-   * Set if the step did something notable: the node logged a note, or used a resource that several steps
-   * change, such as a file. If a report must shorten the chain, it omits other steps before these.
-   */
-  readonly isAction?: true;
-  /** Set on the entry for a missed deadline, whose `node` is null if the whole system missed it. */
+  /** Set on the entry that ends a wait, such as a missed deadline. Its `node` is null if it concerns the whole system. */
   readonly isDeadline?: true;
   /** The step's changes to the state that the violated property reads. Absent if that state is not known. */
   readonly changes?: readonly FieldChange[];
@@ -74,25 +55,12 @@ export interface NodeFieldList {
   readonly details: StateFields;
 }
 
-/** The highest priority of a step. */
-export const EVIDENCE = 3;
-
-/** Returns a step's priority, from 0. A shortened chain omits the steps with the lowest priority first. */
-export function weightOf({ node, isNeeded, isEvidence, isAction }: ChainStep): number {
-  if (isEvidence === true) return EVIDENCE;
-  if (node === null || isNeeded === true) return 2;
-  return isAction === true ? 1 : 0;
-}
-
 /** Information beyond the events themselves that improves the description of a chain's steps. */
 interface ChainContext {
-  /** The events without which the property is not violated, if they are known. */
-  readonly witnesses?: readonly Witness[];
-  /**
-   * Describes how an event changed its node's state. Without this function, state changes are shown only for
-   * the events in `witnesses`.
-   */
-  readonly changeOf?: ((event: number) => string | null) | undefined;
+  /** Describes how an event changed its node's state, or returns null if there is no visible change. */
+  readonly changeOf?: (event: number) => string | null;
+  /** The numbers of the events that are shown with their changes even if they are routine or have a note. */
+  readonly cited?: readonly number[];
   /**
    * Returns the message or request that a node is handling when its code resumes after a wait, or null if
    * there is none.
@@ -112,91 +80,47 @@ const LATE_MICROS = 1_000_000;
 export function chainSteps(
   events: readonly TraceEvent[],
   vocabulary: Vocabulary,
-  { witnesses = [], changeOf, servedBy = () => null }: ChainContext = {},
+  { cited = [], changeOf = () => null, servedBy = () => null }: ChainContext = {},
 ): readonly ChainStep[] {
   const whole = withoutIdleReads(events);
-  const changes = new Map(witnesses.map(({ event, change }) => [event, change]));
   // A request that is handled after a wait is named in that later step, so its delivery needs no step of its
   // own.
   const served = new Set(whole.flatMap((event) => (actsAfterWait(event) ? (servedBy(event)?.n ?? []) : [])));
-  const ends = new Set(timersBetweenSenders(whole, [...whole.keys()]).map((at) => whole[at]?.n));
   const chain = whole.filter((event, at) => {
-    if (at === whole.length - 1 || changes.has(event.n) || ends.has(event.n)) return true;
+    if (at === whole.length - 1 || cited.includes(event.n) || changeOf(event.n) !== null) return true;
     return (
       !isRoutine(event, vocabulary) && !(event.e === 'deliver' && served.has(event.n) && !hasActed(event))
     );
   });
-  const steps: ChainStep[] = [];
-  // The transaction that ends the chain is one side of the conflict, so all its steps are needed.
-  const last = chain.at(-1);
-  const ending = new Set(last === undefined ? [] : groupsOf(last));
-  const isOfEnd = (event: TraceEvent): boolean => groupsOf(event).some((each) => ending.has(each));
-  const failure = lastFailure(chain, vocabulary);
-  let first = 0;
-  // One step covers the events from `first` to the event that ends it, which differ only if the step saves.
-  for (const [i, ended] of chain.entries()) {
-    const after = chain.slice(i + 1);
-    if (endsStep(ended, after[0])) {
-      const began = chain[first] ?? ended;
-      const before = whole.slice(0, whole.indexOf(began));
-      // A note or a start already describes an intermediate step well enough, without its state change.
-      const isPlain = !hasNote(ended) && ended.e !== 'start';
-      const change = changes.get(ended.n) ?? (isPlain ? (changeOf?.(ended.n) ?? null) : null);
-      const client = actsAfterWait(ended) || ends.has(ended.n) ? servedBy(ended) : null;
-      const phrases = describeStep({ began, ended, before, after, client }, vocabulary);
-      const description = [
-        ...(change === null ? [] : [change]),
-        ...phrases,
-        ...(isSaving(ended, chain.at(-1)) ? ['not yet durable'] : []),
-      ];
-      // The completion of a save has no description if its start is not part of the chain.
-      if (description.length > 0)
-        steps.push({
-          n: ended.n,
-          at: ended.t,
-          node: nodeOf(ended),
-          words: description.join('; '),
-          ...(changes.has(ended.n) || isOfEnd(ended) ? { isNeeded: true } : {}),
-          ...(failure.includes(ended) ? { isEvidence: true } : {}),
-          ...(isSignificant(ended, change, after, changeOf !== undefined) ? { isAction: true } : {}),
-        });
-      first = i + 1;
+  // One step covers the events from `began` to `ended`, which differ only if the step saves.
+  const beginnings = new Map<string | null, TraceEvent>();
+  return chain.flatMap((ended, i): ChainStep[] => {
+    const [node, after] = [nodeOf(ended), chain.slice(i + 1)];
+    const began = beginnings.get(node) ?? ended;
+    beginnings.delete(node);
+    if (
+      !endsStep(
+        ended,
+        after.find((event) => nodeOf(event) === node),
+      )
+    ) {
+      beginnings.set(node, began);
+      return [];
     }
-  }
-  return steps;
-}
-
-/**
- * Returns the last failed action, preceded by each sender's last write to the resources that it uses. One of
- * these writes caused the failure.
- */
-function lastFailure(chain: readonly TraceEvent[], vocabulary: Vocabulary): readonly TraceEvent[] {
-  const at = chain.findLastIndex((event) =>
-    effectsOf(event).some((effect) => 'did' in effect && vocabulary.hasFailed?.(effect['did']) === true),
-  );
-  const failed = chain[at];
-  if (failed === undefined) return [];
-  const used = [...usedBy(failed, 'reads'), ...usedBy(failed, 'changes')];
-  const changes = chain
-    .slice(0, at)
-    .filter((event) => nodeOf(event) === nodeOf(failed))
-    .filter((event) => usedBy(event, 'changes').some((what) => used.some((each) => canOverlap(what, each))));
-  return [...new Map(changes.map((event) => [senderOf(event), event])).values(), failed];
-}
-
-/**
- * Whether a step adds information that other steps do not, as a note does. If the chain has all needed steps
- * (`isWhole`), a step is significant if it changed state and no later step shows the receipt of its message.
- */
-function isSignificant(
-  event: TraceEvent,
-  change: string | null,
-  after: readonly TraceEvent[],
-  isWhole: boolean,
-): boolean {
-  if (hasNote(event)) return true;
-  if (!isWhole) return isContested(event, after);
-  return change !== null && !after.some((later) => sentTo([later], event).length > 0);
+    const before = whole.slice(0, whole.indexOf(began));
+    // A note or a start already describes an intermediate step well enough, without its state change.
+    const change =
+      cited.includes(ended.n) || (!hasNote(ended) && ended.e !== 'start') ? changeOf(ended.n) : null;
+    const client = actsAfterWait(ended) ? servedBy(ended) : null;
+    const description = [
+      ...(change === null ? [] : [change]),
+      ...describeStep({ began, ended, before, after, client }, vocabulary),
+      ...(isSaving(ended, chain.at(-1)) ? ['not yet durable'] : []),
+    ];
+    // The completion of a save has no description if its start is not part of the chain.
+    if (description.length === 0) return [];
+    return [{ n: ended.n, at: ended.t, node, words: description.join('; ') }];
+  });
 }
 
 /**
@@ -228,17 +152,6 @@ function actsAfterWait(event: TraceEvent): boolean {
   return event.e === 'timer' && hasActed(event);
 }
 
-/** Whether an event writes a resource, or reads one that a later event writes. */
-function isContested(event: TraceEvent, after: readonly TraceEvent[]): boolean {
-  const read = usedBy(event, 'reads');
-  return (
-    usedBy(event, 'changes').length > 0 ||
-    after.some((later) =>
-      usedBy(later, 'changes').some((what) => read.some((each) => canOverlap(each, what))),
-    )
-  );
-}
-
 /** Whether a process performed a local action in this event, such as a file operation. */
 function hasActed(event: TraceEvent): boolean {
   return effectsOf(event).some((effect) => 'did' in effect);
@@ -248,7 +161,7 @@ function hasActed(event: TraceEvent): boolean {
  * Whether an event involves only routine traffic, such as acknowledgements, or a timer without visible
  * effects.
  */
-function isRoutine(event: TraceEvent, { isRoutine: serves = () => false }: Vocabulary): boolean {
+export function isRoutine(event: TraceEvent, { isRoutine: serves = () => false }: Vocabulary): boolean {
   if (event.e === 'deliver') return serves(event['message']) && !hasNote(event) && !hasActed(event);
   const effects = effectsOf(event);
   const sent = effects.filter((effect) => 'send' in effect);
@@ -258,9 +171,9 @@ function isRoutine(event: TraceEvent, { isRoutine: serves = () => false }: Vocab
   return sent.every(({ message }) => serves(message));
 }
 
-/** Whether `event` ends its step, because the next event is not the completion of a save that it started. */
+/** Whether `event` ends its step, because its node's next event is not the completion of a save that it started. */
 function endsStep(event: TraceEvent, next: TraceEvent | undefined): boolean {
-  if (next?.e !== 'durable' || nodeOf(next) !== nodeOf(event)) return true;
+  if (next?.e !== 'durable') return true;
   return !effectsOf(event).some(({ save }) => typeof save === 'number' && event.t + save === next.t);
 }
 
@@ -343,15 +256,4 @@ function sentTo(later: readonly TraceEvent[], event: TraceEvent): readonly Effec
   return effectsOf(event).filter(
     (effect) => effect['send'] === nodeOf(received) && isDeepStrictEqual(effect['message'], message),
   );
-}
-
-/** An event that a violation depends on: without it, the property would hold or fail differently. */
-export interface Witness {
-  /** The number of the event. */
-  readonly event: number;
-  /**
-   * A description of how the event changed its node's state, or null if that adds nothing to the event's own
-   * description.
-   */
-  readonly change: string | null;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { deliver, send, timer, traceOf } from '../testing/trace-events.ts';
-import { DuplicateDetector, withFirstCopies } from './duplicates.ts';
+import { DuplicateDetector } from './duplicates.ts';
 
 it.each(['ping', null, { kind: 'ping' }])(
   'matches each delivery of %j with its own transmission',
@@ -24,8 +24,3 @@ it.each(['ping', null, { kind: 'ping' }])(
     expect(events.map((event) => detector.firstCopyOf(event) ?? '-').join('')).toBe('----3-5-7-95-');
   },
 );
-
-it('adds the missing first copies to a chain, in order', () => {
-  const events = traceOf([null, null, null, 0, 2].map((duplicateOf) => ({ e: 'deliver', duplicateOf })));
-  expect(withFirstCopies(events.slice(2), events).map(({ n }) => n)).toEqual([0, 2, 3, 4]);
-});

@@ -57,14 +57,3 @@ export function duplicateOf(event: TraceEvent): number | null {
   const first = event['duplicateOf'];
   return typeof first === 'number' ? first : null;
 }
-
-/** Returns the chain with the first copy of each duplicated message added. */
-export function withFirstCopies(
-  chain: readonly TraceEvent[],
-  events: readonly TraceEvent[],
-): readonly TraceEvent[] {
-  const missing = new Set(chain.flatMap((event) => duplicateOf(event) ?? []));
-  for (const { n } of chain) missing.delete(n);
-  if (missing.size === 0) return chain;
-  return [...chain, ...events.filter(({ n }) => missing.has(n))].sort((a, b) => a.n - b.n);
-}

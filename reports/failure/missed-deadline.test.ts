@@ -4,7 +4,6 @@ import { sampleViolation } from '../testing/sample.ts';
 import { missedDeadline } from './missed-deadline.ts';
 
 const LAST = { n: 7, t: 5000, e: 'timer', node: 'a' };
-const CONTEXT = { span: { chaos: 6000, recovery: 2000 }, subsystem: { timers: [], includes: () => true } };
 const VIOLATION = { ...sampleViolation, event: 7, node: 'a', atMicros: 6000 };
 const CLOCK = `after the clock started at ${moment(1000)}`;
 
@@ -14,17 +13,14 @@ it.each([
   ['b', 5000, 1000, `misses its deadline, 4 ms ${CLOCK}`],
   [null, 5000, 1000, `the deadline passes, 4 ms ${CLOCK}`],
   ['b', 5000, undefined, null],
-  ['a', 7999, undefined, 'misses its deadline'],
-  ['a', 8000, undefined, null],
-  [null, 7999, undefined, null],
+  [null, 8000, undefined, 'the wait ends, and the property does not hold'],
 ])('describes a violation of %s at %i, since %s, as %j', (node, atMicros, since, description) => {
-  expect(missedDeadline({ ...VIOLATION, node, atMicros, since }, LAST, CONTEXT)).toEqual(
+  expect(missedDeadline({ ...VIOLATION, node, atMicros, since }, LAST)).toEqual(
     description === null ? null : { n: 8, t: atMicros, e: 'deadline', node: node ?? undefined, description },
   );
 });
 
-it('needs a violation, a last event, and either a clock or a subsystem', () => {
-  expect(missedDeadline(null, LAST, CONTEXT)).toBeNull();
-  expect(missedDeadline(VIOLATION, null, CONTEXT)).toBeNull();
-  expect(missedDeadline(VIOLATION, LAST, { ...CONTEXT, subsystem: undefined })).toBeNull();
+it('needs a violation and a last event', () => {
+  expect(missedDeadline(null, LAST)).toBeNull();
+  expect(missedDeadline(VIOLATION, null)).toBeNull();
 });

@@ -1,34 +1,19 @@
 import { durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
-import type { RunSpan, Subsystem, TraceEvent, Violation } from '../../sim/index.ts';
+import type { TraceEvent, Violation } from '../../sim/index.ts';
 import { nodeOf } from './trace-fields.ts';
 
 /**
- * The phases of a run, and the part of the system that its violated property reads. They decide whether the
- * violation counts as a missed deadline.
+ * The entry with which reports end a run whose violation the passing of time has revealed, or null if a step has. The
+ * entry follows the run's `last` event, and is not part of the trace.
  */
-interface DeadlineContext {
-  readonly span: Pick<RunSpan, 'chaos' | 'recovery'>;
-  readonly subsystem: Subsystem | undefined;
-}
-
-/**
- * The entry with which reports end a run that missed a deadline, or null if a step or a final check revealed the violation.
- * The entry follows the run's `last` event, and is not part of the trace.
- */
-export function missedDeadline(
-  violation: Violation | null,
-  last: TraceEvent | null,
-  context: DeadlineContext,
-): TraceEvent | null {
-  if (violation === null || last === null) return null;
-  if (!isRevealedByTime(violation, last) || !hasDeadline(violation, context)) return null;
+export function missedDeadline(violation: Violation | null, last: TraceEvent | null): TraceEvent | null {
+  if (violation === null || last === null || !isRevealedByTime(violation, last)) return null;
   const { event, atMicros, node, since } = violation;
-  const clock =
-    since === undefined
-      ? ''
-      : `, ${durationOfMicros(atMicros - since)} after the clock started at ${moment(since)}`;
-  const description = `${node === null ? 'the deadline passes' : 'misses its deadline'}${clock}`;
-  return { n: event + 1, t: atMicros, e: 'deadline', ...(node !== null && { node }), description };
+  const entry = { n: event + 1, t: atMicros, e: 'deadline' };
+  if (since === undefined) return { ...entry, description: 'the wait ends, and the property does not hold' };
+  const clock = `${durationOfMicros(atMicros - since)} after the clock started at ${moment(since)}`;
+  if (node === null) return { ...entry, description: `the deadline passes, ${clock}` };
+  return { ...entry, node, description: `misses its deadline, ${clock}` };
 }
 
 /**
@@ -37,13 +22,4 @@ export function missedDeadline(
  */
 function isRevealedByTime({ atMicros, node, since }: Violation, last: TraceEvent): boolean {
   return atMicros > last.t || (since !== undefined && (node === null || nodeOf(last) !== node));
-}
-
-/**
- * Whether the violated property had a deadline: either the violation states when its clock started, or a
- * property with a known subsystem blamed a node before the end of the run. A final check is not a deadline.
- */
-function hasDeadline({ node, since, atMicros }: Violation, { span, subsystem }: DeadlineContext): boolean {
-  if (since !== undefined) return true;
-  return node !== null && subsystem !== undefined && atMicros < span.chaos + span.recovery;
 }

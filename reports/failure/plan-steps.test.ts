@@ -66,7 +66,7 @@ describe('the faults and requests of a shrunk plan', () => {
     ]);
     expect(steps).toEqual([
       '5 bob receives request begin from the workload',
-      '6 server sends go to ann',
+      '6 server receives begin from bob',
       '7 fault pause ann for 20 µs',
       '27 ann receives go from server',
     ]);

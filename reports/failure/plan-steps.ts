@@ -56,7 +56,7 @@ export function withPlan(
     const label = fired?.words ?? input;
     const skipped = effectsOf(event).filter((effect) => 'skipped' in effect);
     const outcome = outcomes.get(event) ?? describeEffects(skipped, node, vocabulary)[0];
-    const base = own ?? { n: event.n, at: event.t, node, words: input, isNeeded: true };
+    const base = own ?? { n: event.n, at: event.t, node, words: input };
     const words = [fired?.words ?? base.words, outcome ?? []].flat().join('; ');
     const nodes = fault === undefined ? [node ?? []].flat() : nodesOfFault(fault);
     const kind = fault === undefined ? 'request' : faultKey(fault);
@@ -135,6 +135,5 @@ function stepOfGroup(group: Group): ChainStep {
     node: isEqual || first.kind !== 'request' ? node : 'workload',
     words,
     planned,
-    isNeeded: true,
   };
 }

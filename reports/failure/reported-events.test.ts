@@ -37,16 +37,8 @@ const STATES = [
   { last: 38, beats: 2 },
 ];
 
-it('finds the step that gave a node the value that a violation names, and describes its change', () => {
+it('describes the change of a step, but not the initial state', () => {
   const events = after(STATES, words);
-  const violation = { property: 'p', atMicros: 9, node: 'a', others: [], message: '', event: 4 };
-  expect(
-    events.eventsThatSetValuesOf({
-      ...violation,
-      expected: 'a log that ends at 38',
-      seen: 'one that ends at 37',
-    }),
-  ).toEqual([2]);
   expect(events.stateChange(2)).toBe('last becomes 38');
   expect(events.stateChange(1)).toBe(null);
   expect(after(STATES, {}).stateChange(3)).toBe('beats becomes 1');
@@ -68,16 +60,6 @@ it('shows a fragmented message reassembled, at both its sender and its receiver'
   ]);
   const arrived = { n: 2, t: 2, e: 'deliver', node: 'b', from: 'a', message: second };
   expect(events.enrich(arrived)).toEqual({ ...arrived, message: { part: 'GET /a' } });
-});
-
-it.each([
-  ['a', 2, '38 and 0', [2]],
-  ['a', 1, '3', []],
-  ['a', 4, '2', [4]],
-])('finds for node %s after %i steps the setters of %s, but not its start', (node, steps, seen, setters) => {
-  const violation = { node, others: [], expected: '', seen };
-  expect(after(STATES.slice(0, steps), words).eventsThatSetValuesOf(violation)).toEqual(setters);
-  expect(after(STATES, {}).eventsThatSetValuesOf(violation)).toEqual([]);
 });
 
 it('adds each new label to the next event once, in place of a state change', () => {

@@ -1,18 +1,10 @@
-import type {
-  NodeIndex,
-  ProcessTypes,
-  ReportFormatters,
-  TraceEvent,
-  Violation,
-  Watch,
-} from '../../sim/index.ts';
+import type { NodeIndex, ProcessTypes, ReportFormatters, TraceEvent, Watch } from '../../sim/index.ts';
 import { DuplicateDetector } from './duplicates.ts';
 import { effectsOf } from './trace-fields.ts';
 import type { Effect } from './trace-fields.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
 interface StateTransition {
-  readonly node: string;
   readonly before: unknown;
   readonly after: unknown;
 }
@@ -36,9 +28,9 @@ export class ReportedEvents<T extends ProcessTypes> {
   constructor(formatters: ReportFormatters = {}) {
     this.formatters = formatters;
     this.watch = (view) => ({
-      onStep: (node: NodeIndex, before: unknown, after: unknown) => {
+      onStep: (_node: NodeIndex, before: unknown, after: unknown) => {
         if (before === after) return;
-        this.states.set(view.events, { node: view.name(node), before, after });
+        this.states.set(view.events, { before, after });
         // The start of a node is shown anyway.
         if (before === undefined) return;
         const next = formatters.label?.(after);
@@ -84,30 +76,6 @@ export class ReportedEvents<T extends ProcessTypes> {
       : changed.map(([name, value]) => `${name} becomes ${value}`).join(', ');
   }
 
-  /**
-   * Returns the numbers of the events that set the values which a violation mentions. If it mentions a log
-   * that ends at 38, that is the event in which the log reached 38. Only the fields of the system's `state`
-   * formatter are considered.
-   */
-  eventsThatSetValuesOf({ node, others, expected, seen }: Violation): readonly number[] {
-    const { formatters } = this;
-    if (formatters.state === undefined) return [];
-    const named = new Set(`${expected} ${seen}`.match(/[\p{L}\p{N}_-]+/gu));
-    const found: number[] = [];
-    for (const name of new Set([node, ...others])) {
-      const own = [...this.states].filter(([, step]) => step.node === name);
-      const last = formatters.state(own.at(-1)?.[1].after) ?? {};
-      for (const [column, value] of Object.entries(last)) {
-        if (!named.has(value)) continue;
-        const setter = own.findLast(
-          ([, { before }]) => before === undefined || formatters.state?.(before)?.[column] !== value,
-        );
-        if (setter?.[1].before !== undefined) found.push(setter[0]);
-      }
-    }
-    return found;
-  }
-
   /** Returns the effects with fragmented messages reassembled, or null if there are no fragments. */
   private reassemble(effects: readonly Effect[]): readonly Effect[] | null {
     if (this.formatters.joined === undefined) return null;
@@ -147,8 +115,7 @@ export function formatChange(before: unknown, after: unknown): string | null {
 }
 
 function changedParts(before: unknown, after: unknown, path: string): readonly string[] {
-  const [was, is] = [JSON.stringify(before), JSON.stringify(after)];
-  if (was === is) return [];
+  if (before === after) return [];
   if (isRecord(after)) {
     const known = isRecord(before) ? before : {};
     const names = [...new Set([...Object.keys(known), ...Object.keys(after)])];
@@ -156,10 +123,28 @@ function changedParts(before: unknown, after: unknown, path: string): readonly s
       changedParts(known[name], after[name], path === '' ? name : `${path}.${name}`),
     );
   }
-  if (is === undefined) return [`${path} is removed`];
-  const value = is;
-  const shown = value.length > MAX_LENGTH ? `${value.slice(0, MAX_LENGTH)}…` : value;
-  return [`${path === '' ? 'the state' : path} becomes ${shown}`];
+  const [name, was, is] = [path === '' ? 'the state' : path, JSON.stringify(before), JSON.stringify(after)];
+  if (was === is) return [];
+  if (is === undefined) return [`${name} is removed`];
+  const items =
+    is.length > MAX_LENGTH && Array.isArray(before) && Array.isArray(after)
+      ? changedItems(before, after)
+      : [];
+  return (items.length > 0 ? items : [`becomes ${brief(is)}`]).map((change) => `${name} ${change}`);
+}
+
+/** Describes the items that a list has lost and gained. The start of a long list would not show them. */
+function changedItems(before: readonly unknown[], after: readonly unknown[]): readonly string[] {
+  const only = (verb: string, items: readonly unknown[], others: readonly unknown[]): readonly string[] => {
+    const known = new Set(others.map((item) => JSON.stringify(item)));
+    const found = items.map((item) => JSON.stringify(item)).filter((item) => !known.has(item));
+    return found.length === 0 ? [] : [`${verb} ${brief(found.join(', '))}`];
+  };
+  return [...only('loses', before, after), ...only('gains', after, before)];
+}
+
+function brief(text: string): string {
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { formatChange } from './reported-events.ts';
 
+const JOBS = Array.from({ length: 20 }, (_, at) => `job${at}`);
+
 it.each([
   [{ job: 0 }, { job: 1 }, 'job becomes 1'],
   [{ at: { work: false, since: 3 } }, { at: { work: true, since: 3 } }, 'at.work becomes true'],
@@ -8,6 +10,7 @@ it.each([
   [undefined, { jobs: [] }, 'jobs becomes []'],
   [{ a: 1, b: 1 }, { b: 1 }, 'a is removed'],
   [{}, { a: 1, b: 2, c: 3, d: 4, e: 5 }, 'a becomes 1, b becomes 2, c becomes 3 and 2 more'],
+  [{ jobs: [...JOBS, 'old'] }, { jobs: [...JOBS, 'new'] }, 'jobs loses "old", jobs gains "new"'],
   [{ job: 1 }, { job: 1 }, null],
 ])('describes the state change from %j to %j', (before, after, words) => {
   expect(formatChange(before, after)).toBe(words);

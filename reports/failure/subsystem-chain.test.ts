@@ -3,7 +3,8 @@ import { SECOND } from '../../sim/index.ts';
 import type { ProcessTypes, StateFields, TraceEvent, Violation, WorldView } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
-import { subsystemChain } from './subsystem-chain.ts';
+import { causalChain } from './causal-chain.ts';
+import { missedDeadline } from './missed-deadline.ts';
 import { SubsystemHistory, formatFieldChange } from './subsystem-history.ts';
 
 /** An event with the fields that it sets at its node. Event n occurs at n/10 seconds. */
@@ -29,11 +30,7 @@ const times = (length: number, step: (index: number) => Step): Step[] =>
   Array.from({ length }, (_, index) => step(index));
 
 /** Explains a violation at node a. Whatever is named `noise` is outside the subsystem, and the field `heard` is a detail. */
-function chainOf(
-  steps: readonly Step[],
-  change: Partial<Violation> = {},
-  findings: Partial<Parameters<typeof subsystemChain>[4]> = {},
-) {
+function chainOf(steps: readonly Step[], change: Partial<Violation> = {}, witnesses: readonly number[] = []) {
   const history = new SubsystemHistory({
     timers: ['election'],
     includes: (payload) => payload !== 'noise',
@@ -58,18 +55,24 @@ function chainOf(
       watch.onStep?.('abcd'.indexOf(node), states[node], (states[node] = { ...states[node], ...sets }), null);
     return { n: view.events, t: at(view.events), ...event };
   });
-  const violation = { ...sampleViolation, node: 'a', others: [], event: steps.length, ...change };
-  return subsystemChain(events, violation, history, plainVocabulary, {
-    generic: [],
-    ending: [],
-    witnesses: [],
-    ...findings,
-  });
+  const violation = {
+    ...sampleViolation,
+    node: 'a',
+    others: [],
+    event: steps.length,
+    atMicros: at(steps.length),
+    ...change,
+  };
+  const deadline = missedDeadline(violation, events.at(-1) ?? null);
+  const run = {
+    events: [...events, ...(deadline === null ? [] : [deadline])],
+    planned: events.filter(({ e }) => e === 'fault'),
+  };
+  return causalChain(run, violation, { states: history, witnesses }, plainVocabulary);
 }
 
 const eventsOf = (...input: Parameters<typeof chainOf>): number[] => chainOf(...input).map(({ n }) => n);
 const LAST = timer('a', 'election');
-const ending = [{ n: 99, at: at(99), node: 'a', words: 'misses its deadline' }];
 
 describe('the chain within a subsystem', () => {
   it('describes only the effects and fields that matter to each step', () => {
@@ -102,26 +105,11 @@ describe('the chain within a subsystem', () => {
       },
     ]);
     expect(
-      chain.map(({ n, words, changes = [], isEvidence, isNeeded }) => [
-        n,
-        words,
-        changes.map(formatFieldChange),
-        { isEvidence, isNeeded },
-      ]),
+      chain.map(({ words, changes = [] }) => [words, ...changes.map(formatFieldChange)].join(' · ')),
     ).toEqual([
-      [2, 'timer election fires', ['term: 1 → 2'], { isNeeded: true }],
-      [
-        4,
-        'timer election fires; sends vote to a; clears timer election',
-        ['heard: 0:00.000 → 0:02.000'],
-        { isNeeded: true },
-      ],
-      [
-        14,
-        'receives vote from b, sent at 0:00.400000; sends yes to d; returns ok; sets timer election to 2 s; not yet durable',
-        ['term: none → 2'],
-        { isEvidence: true },
-      ],
+      'timer election fires · term: 1 → 2',
+      'timer election fires; sends vote to a; clears timer election · heard: 0:00.000 → 0:02.000',
+      'receives vote from b, sent at 0:00.400000; sends yes to d; returns ok; sets timer election to 2 s; not yet durable · term: none → 2',
     ]);
     expect(chain.map(({ states }) => states)).toEqual([
       undefined,
@@ -133,72 +121,31 @@ describe('the chain within a subsystem', () => {
     ]);
   });
 
-  it('follows four messages back, but none of another subsystem', () => {
-    const relay = (messages: readonly string[]): Step[] =>
-      messages.map((message, index) => {
-        const [from = '', node = '', next = ''] = [
-          'bcbcbcad'[index],
-          'bcbcbcad'[index + 1],
-          'bcbcbcad'[index + 2],
-        ];
-        return deliver(from, node, message, index, send(next, messages[index + 1] ?? 'noise'));
-      });
-    const chain = chainOf(relay(['u', 'v', 'w', 'x', 'y', 'z']));
-    expect(chain.map(({ n }) => n)).toEqual([2, 3, 4, 5, 6]);
-    expect(chain.at(-1)?.states?.map(({ node }) => node)).toEqual(['a', 'c']);
-    expect(eventsOf(relay(['u', 'v', 'w', 'noise', 'y', 'noise']))).toEqual([4, 5, 6]);
+  it('follows the messages back until one of another subsystem', () => {
+    const relay = [
+      timer('b', 'election', {}, send('c', 'noise')),
+      deliver('b', 'c', 'noise', 1, send('d', 'u')),
+      deliver('c', 'd', 'u', 2, send('a', 'v')),
+      deliver('d', 'a', 'v', 3),
+    ];
+    expect(eventsOf(relay)).toEqual([3, 4]);
   });
 
-  it('has the latest changes: two of a kind at the violating node, and one at the others', () => {
+  it('has the last two changes of each kind at the nodes involved, and none of other nodes', () => {
     const terms = (node: string) => times(3, (index) => timer(node, 'noise', { term: String(index) }));
-    const steps = [
-      timer('b', 'noise', { x: '1' }),
-      timer('b', 'noise', { y: '1' }),
-      ...terms('b'),
-      ...terms('a'),
-      ...terms('c'),
-      LAST,
-    ];
-    expect(eventsOf(steps, { others: ['b'] })).toEqual([2, 5, 7, 8, 12]);
-    expect(chainOf(steps, { others: ['b', 'c'] }).at(-1)?.states).toHaveLength(3);
-    expect(eventsOf(steps, { node: null }, { ending })).toEqual([2, 5, 8, 10, 11, 99]);
+    const steps = [timer('b', 'noise', { x: '1' }), ...terms('b'), ...terms('a'), ...terms('c'), LAST];
+    expect(eventsOf(steps, { others: ['b'] })).toEqual([1, 3, 4, 6, 7, 11]);
   });
 
-  it('has the last change of each field, within twelve steps', () => {
-    expect(eventsOf([...times(13, (index) => timer('a', 'noise', { [index]: 'set' })), LAST])).toEqual([
-      3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
-    ]);
-    expect(
-      eventsOf([...times(8, (index) => timer('a', 'noise', { [index >> 1]: String(index) })), LAST]),
-    ).toEqual([2, 4, 5, 6, 7, 8, 9]);
+  it('has the latest inputs of the violating node, although they have changed nothing', () => {
+    const steps = ['y1', 'y2', 'y3', 'noise'].map((message) => deliver('b', 'a', message, 0));
+    expect(eventsOf([...steps, LAST])).toEqual([2, 3, 5]);
   });
 
-  it('has the latest inputs of different kinds from the nodes involved', () => {
-    const steps = [
-      ...['w', 'x', 'y1', 'y2', 'noise'].map((message) => deliver('b', 'a', message, 0)),
-      deliver('c', 'a', 'z', 0),
-      { ...deliver('b', 'a', 'y2', 0), duplicateOf: 4 },
-      LAST,
-    ];
-    expect(eventsOf(steps, { others: ['b'] })).toEqual([4, 8]);
-    expect(eventsOf(steps, { others: ['b'] }, { ending })).toEqual([2, 4, 8, 99]);
-    expect(eventsOf(steps)).toEqual([6, 8]);
-  });
-
-  it('has the last four relevant witnesses, and the changes on the generic chain', () => {
-    const steps = [
-      ...times(4, () => timer('c', 'election')),
-      timer('c', 'noise', { heard: SECOND }),
-      timer('c', 'noise'),
-      timer('d', 'noise', { x: '1' }),
-      LAST,
-    ];
-    const findings = {
-      witnesses: [1, 2, 3, 4, 5, 6],
-      generic: [6, 7].map((n) => ({ n, at: at(n), node: 'd', words: '' })),
-    };
-    expect(eventsOf(steps, {}, findings)).toEqual([2, 3, 4, 5, 7, 8]);
-    expect(eventsOf(steps, {}, { ...findings, ending })).toEqual([8, 99]);
+  it('has the witnesses within the subsystem, but for a deadline only those of the named nodes', () => {
+    const steps = [timer('c', 'election'), timer('d', 'noise'), LAST];
+    expect(eventsOf(steps, {}, [1, 2])).toEqual([1, 3]);
+    expect(eventsOf(steps, { atMicros: at(9) }, [1, 2])).toEqual([3, 4]);
   });
 
   it('ends at the evidence that the property names', () => {
@@ -221,12 +168,11 @@ describe('the chain within a subsystem', () => {
       ],
       { others: ['b'] },
     );
-    expect(chain.map(({ words }) => words)).toEqual([
-      'receives v2 from b',
-      'receives v1 from b, sent at 0:00.000000 and overtaken by a later message',
+    expect(chain.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0)).slice(0, 2)).toMatchObject([
+      { words: 'receives v1 from b, sent at 0:00.000000 and overtaken by a later message' },
+      { words: 'receives v2 from b' },
     ]);
     const first = { ...deliver('b', 'a', 'noise', 0), sets: { x: '1' } };
-    expect(eventsOf([first, { ...first, duplicateOf: 1 }, LAST])).toEqual([1, 2, 3]);
     expect(
       eventsOf([
         { ...first, sets: {} },
@@ -239,7 +185,6 @@ describe('the chain within a subsystem', () => {
     [1, [1]],
     [2, [2]],
     [3, []],
-    [4, []],
   ])('marks a change or fault from which a deadline counts: event %i', (n, marked) => {
     const steps = [
       timer('a', 'noise', { x: '1' }),
@@ -247,12 +192,7 @@ describe('the chain within a subsystem', () => {
       timer('c', 'noise', { x: '1' }),
       LAST,
     ];
-    const chain = chainOf(
-      steps,
-      { since: at(n) },
-      { ending, generic: [{ n: 2, at: at(2), node: null, words: 'isolate b' }] },
-    );
-    expect(chain.map((step) => step.n)).toEqual([1, 2, 4, 99]);
+    const chain = chainOf(steps, { since: at(n), atMicros: at(9) });
     expect(
       chain
         .filter(({ words, isEvidence }) => isEvidence === true && words.endsWith('counts from here'))

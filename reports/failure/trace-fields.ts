@@ -41,20 +41,16 @@ export function usedBy(event: TraceEvent, how: 'reads' | 'changes'): readonly st
 export interface ResourceUse {
   /** The resource's owner: the node itself, or a machine or server that several nodes share. */
   readonly owner: string | null;
-  readonly isShared: boolean;
   readonly what: string;
 }
 
 /** Returns the resources that a process read or changed in an event, each with its owner. */
-export function usesOf(event: TraceEvent | undefined, how: 'reads' | 'changes'): readonly ResourceUse[] {
-  if (event === undefined) return [];
+export function usesOf(event: TraceEvent, how: 'reads' | 'changes'): readonly ResourceUse[] {
   return effectsOf(event).flatMap((effect) => {
     const { on, [how]: used } = effect;
     if (!Array.isArray(used)) return [];
-    const isShared = typeof on === 'string';
     return (used as readonly string[]).map((what) => ({
-      owner: isShared ? on : nodeOf(event),
-      isShared,
+      owner: typeof on === 'string' ? on : nodeOf(event),
       what,
     }));
   });
@@ -88,12 +84,6 @@ export function isNote(effect: Effect): boolean {
 /** Whether the node logged a note or changed its state's label in this event. */
 export function hasNote(event: TraceEvent): boolean {
   return effectsOf(event).some(isNote);
-}
-
-/** Returns a key that is equal for events which differ only in numbers. */
-export function patternOf(event: TraceEvent): string {
-  const what = event['message'] ?? event['body'] ?? event['timer'] ?? '';
-  return `${event.e} ${nodeOf(event)} ${senderOf(event)} ${JSON.stringify(what).replace(/\d+/g, '#')}`;
 }
 
 function textOf(event: TraceEvent, field: string): string | null {

@@ -111,6 +111,11 @@ export function briefAt(value: ValueHistory, event: number): string | null {
 /** The column name for a node's state that is a single value rather than an object. */
 export const SCALAR_STATE_KEY = 'state';
 
+/** Whether the system's formatters give a node fields for the tables. */
+export function hasFormattedFields(node: ValueHistory): boolean {
+  return (valueAt(node, ['facts'])?.parts.length ?? 0) > 0;
+}
+
 /**
  * Returns a node's table columns after an event: the fields from the system's `state` formatter, or else the
  * fields of its raw state.

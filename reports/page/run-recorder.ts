@@ -19,7 +19,7 @@ import type { Vocabulary } from '../text/vocabulary.ts';
 import { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
 import { textCode } from './encoding/text-codes.ts';
-import { EventCauses } from './event-causes.ts';
+import { EventCauses } from '../failure/event-causes.ts';
 import { FaultSpans } from './fault-spans.ts';
 import { LogRecorder } from './log-recorder.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';

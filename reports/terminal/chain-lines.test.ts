@@ -5,7 +5,14 @@ import { plainPaint } from './paint.ts';
 
 /** A chain of nine steps, of which some are changed. */
 function chainWith(changes: Readonly<Record<number, Partial<ChainStep>>>): ChainStep[] {
-  return Array.from({ length: 9 }, (_, n) => ({ n, at: n, node: 'db', words: `event ${n}`, ...changes[n] }));
+  return Array.from({ length: 9 }, (_, n) => ({
+    n,
+    at: n,
+    node: 'db',
+    words: `event ${n}`,
+    rank: 9,
+    ...changes[n],
+  }));
 }
 
 const shown = (chain: readonly ChainStep[], maxLines: number): string[] | null =>
@@ -28,7 +35,7 @@ it('omits whole phrases from the middle of a step that has too many', () => {
 });
 
 it('highlights a fault, and omits the earliest other steps before it', () => {
-  expect(shown(chainWith({ 0: { node: null } }), 4)).toEqual([
+  expect(shown(chainWith({ 0: { node: null, rank: 0 } }), 4)).toEqual([
     '<fault>',
     'event 0',
     '6 more',
@@ -37,19 +44,15 @@ it('highlights a fault, and omits the earliest other steps before it', () => {
   ]);
 });
 
-it('omits evidence last, and before it the needed steps', () => {
-  const chain = chainWith({ 1: { isEvidence: true }, 3: { isNeeded: true } });
+it('omits the steps with the highest rank first', () => {
+  const chain = chainWith({ 1: { rank: 0 }, 3: { rank: 1 } });
   expect(shown(chain, 4)).toEqual(['6 more', 'event 1', 'event 3', 'event 8']);
   expect(shown(chain, 3)).toEqual(['7 more', 'event 1', 'event 8']);
 });
 
 it('keeps the step that ran the most relevant source line', () => {
   const code = [{ at: 2, node: 'db', file: 'a.ts', line: 1, action: 'saves' }];
-  expect(shown(chainWith({ 5: { isNeeded: true }, 8: { code } }), 6)).toEqual([
-    '7 more',
-    'event 2',
-    'event 8',
-  ]);
+  expect(shown(chainWith({ 5: { rank: 1 }, 8: { code } }), 6)).toEqual(['7 more', 'event 2', 'event 8']);
 });
 
 it('never omits an item of the plan', () => {

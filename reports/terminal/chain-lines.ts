@@ -1,5 +1,4 @@
 import { formatCount, moment } from '../../sim/format/text/number-format.ts';
-import { EVIDENCE, weightOf } from '../failure/chain-steps.ts';
 import type { ChainStep, CodeLine, NodeFieldList } from '../failure/chain-steps.ts';
 import { codeLines } from './code-lines.ts';
 import type { Cell } from './columns.ts';
@@ -19,6 +18,9 @@ interface Layout {
 
 /** The number of source lines, and of steps beside those of the plan, that stay until little else is left. */
 const FEW = 3;
+
+/** The number of steps beside those of the plan that matter more than the details of any. */
+const MANY = 10;
 
 const COLUMNS = [
   { title: '', align: 'right' },
@@ -67,12 +69,12 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
   let layout: Layout = { form: 'whole', omitted: new Set(), states, code };
   const change = (part: Partial<Layout>): Layout => (layout = { ...layout, ...part });
   // The step that ran the most relevant source line stays as long as the evidence does.
-  const weight = (step: ChainStep): number =>
-    step.at === code[0]?.at && step.node === code[0].node ? EVIDENCE : weightOf(step);
+  const rankOf = (step: ChainStep): number =>
+    step.at === code[0]?.at && step.node === code[0].node ? 0 : (step.rank ?? 0);
   const optional = chain
     .slice(0, -1)
     .filter(({ planned }) => planned === undefined)
-    .sort((a, b) => weight(a) - weight(b));
+    .sort((a, b) => rankOf(b) - rankOf(a));
   function* omitUntil(count: number): Generator<Layout> {
     while (layout.omitted.size < count)
       yield change({ omitted: new Set(optional.slice(0, layout.omitted.size + 1)) });
@@ -80,11 +82,12 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
   yield layout;
   yield change({ form: 'packed' });
   yield change({ code: code.slice(0, FEW) });
+  yield* omitUntil(optional.length - MANY);
   yield change({ states: states.map((state, at) => (at === 0 ? state : { ...state, details: {} })) });
   yield change({ form: 'brief' });
-  yield change({ states: states.slice(0, 1) });
-  yield* omitUntil(optional.filter((step) => weight(step) === 0).length - FEW);
-  yield change({ states: layout.states.map((state) => ({ ...state, details: {} })) });
+  yield* omitUntil(optional.length - 2 * FEW);
+  yield change({ states: states.map((state) => ({ ...state, details: {} })) });
+  yield change({ states: layout.states.slice(0, 1) });
   yield* omitUntil(optional.length - FEW);
   yield change({ code: code.slice(0, 1) });
   yield* omitUntil(optional.length);

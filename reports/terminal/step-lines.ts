@@ -20,14 +20,17 @@ const PHRASE_WIDTH = 72;
  */
 const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any)) \((?!lost|cut)[^()]*\)/gi;
 
-/** Formats what a step did and changed. Decisive steps, items of the plan and changes of state keep their details. */
+/** Formats what a step did and changed. Decisive steps, changes of state and the items of the plan themselves keep their details. */
 export function stepLines(step: ChainStep, form: StepForm, width: number, isLast: boolean): string[] {
   const isDecisive = isLast || step.isEvidence === true;
   const { words, planned, changes = [] } = step;
   if (form === 'bare' && planned !== undefined && !isLast) return wrapped(shortPhrase(planned), width);
-  const isExact = isDecisive || planned !== undefined || changes.length > 0;
-  const keepsDetails = isExact || form === 'whole' || form === 'packed';
-  const phrases = (keepsDetails ? words : words.replace(ASIDE, '')).split('; ');
+  const keepsDetails = isDecisive || changes.length > 0 || form === 'whole' || form === 'packed';
+  const phrases = words
+    .split('; ')
+    .map((phrase) =>
+      keepsDetails || planned?.includes(phrase) === true ? phrase : phrase.replace(ASIDE, ''),
+    );
   const maxLines = MAX_LINES[isDecisive && form === 'brief' ? 'packed' : form];
   return [...fitted(phrases, maxLines, width, planned), ...changeLines(changes, width, form !== 'whole')];
 }

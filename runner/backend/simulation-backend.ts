@@ -6,6 +6,7 @@ import type {
   RecordedRun,
   RunEvidence,
   Seed,
+  ViolationAnalysis,
   Vocabulary,
 } from '../../reports/index.ts';
 import type {
@@ -38,7 +39,6 @@ import type {
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { GoroutineSnapshot } from './goroutine-snapshot.ts';
-import type { FailureAnalysis } from './failure-analysis.ts';
 import type { ExternalInputs } from './external-inputs.ts';
 import type { SearchOver } from './shrink-search.ts';
 import type { Mutant } from './mutant-catalogue.ts';
@@ -268,7 +268,11 @@ export interface Outcome extends RunEvidence {
 }
 
 /** The result of executing a run with a trace, including the analysis of its violation. */
-export interface TracedOutcome extends Outcome, FailureAnalysis {
+export interface TracedOutcome extends Outcome {
+  /** What repetitions of the run have shown about its violation. Empty if there is none. */
+  readonly analysis: ViolationAnalysis;
+  /** The stacks that programs have recorded for their steps, by the number of the event. Default: none. */
+  readonly stacks?: ReadonlyMap<number, readonly string[]>;
   /** The state of each node at the end. */
   readonly nodeStates: readonly FinalNodeState[];
   /** The events and states for the HTML report, if they were recorded. */

@@ -1,7 +1,6 @@
 import type { CodeLine, FailureContext } from '../../reports/index.ts';
 import type { Subsystem, Violation } from '../../sim/index.ts';
-import type { FailureAnalysis } from '../backend/failure-analysis.ts';
-import type { PreparedRun } from '../backend/simulation-backend.ts';
+import type { PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { executedLines } from './executed-lines.ts';
 import { rankLines } from './rank-lines.ts';
@@ -12,7 +11,7 @@ import { takenSteps } from './taken-steps.ts';
 interface Failure {
   readonly violation: Violation;
   readonly subsystem: Subsystem | undefined;
-  readonly stacks?: FailureAnalysis['stacks'];
+  readonly stacks?: TracedOutcome['stacks'];
 }
 
 /**

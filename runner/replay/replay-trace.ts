@@ -7,7 +7,7 @@ import {
   substituteOf,
 } from '../../reports/index.ts';
 import type { FailureContext, RunReport, Seed } from '../../reports/index.ts';
-import { SpecError, isShrunk } from '../../sim/index.ts';
+import { SpecError } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 import { openTrace } from '../backend/expect-mutants.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
@@ -142,7 +142,7 @@ async function contextOf(
 ): Promise<FailureContext | null> {
   if (violation === null) return null;
   const timeline = new FailureTimeline(prepared.vocabulary);
-  const { nodeStates, witnesses, steps, losses, next, states, stacks } = await guarded(file, () =>
+  const { nodeStates, analysis, stacks } = await guarded(file, () =>
     prepared.trace(
       () => undefined,
       (event) => {
@@ -151,16 +151,9 @@ async function contextOf(
       yieldNow,
     ),
   );
-  const context = timeline.context(violation, nodeStates, {
-    isShrunk: isShrunk(prepared.scenario),
-    witnesses,
-    steps,
-    losses,
-    next,
-    states,
-  });
+  const context = timeline.context(violation, nodeStates, analysis);
   return guarded(file, () =>
-    withCode(context, prepared, { violation, subsystem: states?.subsystem, stacks }, yieldNow),
+    withCode(context, prepared, { violation, subsystem: analysis.states?.subsystem, stacks }, yieldNow),
   );
 }
 

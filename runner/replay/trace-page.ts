@@ -86,9 +86,8 @@ export async function repeatedRun(
   };
   try {
     const outcome = await prepared.trace(() => undefined, onEvent, yieldNow, true);
-    const { result, recorded, witnesses, steps, losses, next, states, account } = outcome;
+    const { result, recorded, analysis: known, account } = outcome;
     const isSame = result.hash === footer.hash && result.events === footer.events;
-    const known = { witnesses, steps, losses, next, states };
     const observed = { ...evidenceIn(outcome), ...(account && { account }) };
     return isSame && recorded !== undefined ? { result, recorded, timeline, known, observed } : null;
   } catch (error) {

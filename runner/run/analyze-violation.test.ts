@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { ReportedEvents } from '../../reports/index.ts';
+import type { ViolationAnalysis } from '../../reports/index.ts';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { Process, ProcessTypes, SystemRun } from '../../sim/index.ts';
-import type { FailureAnalysis } from '../backend/failure-analysis.ts';
 import { withTimeLimit } from '../host/time-limit.ts';
 import { analyzeViolation } from './analyze-violation.ts';
 
@@ -29,7 +29,7 @@ const system = defineSystem({
 });
 
 /** Returns the analysis that is reached if each yield takes a second. */
-async function knownWithin(ms: number): Promise<FailureAnalysis> {
+async function knownWithin(ms: number): Promise<ViolationAnalysis> {
   const asked = (node: string, at: number) => ({ at, node, body: 'count' });
   const requests = [...Array.from({ length: MANY }, (_, i) => asked('ann', i + 1)), asked('bob', SECOND)];
   const input = { ...system.generate(1), plan: { faults: [], requests } };
@@ -53,6 +53,6 @@ async function knownWithin(ms: number): Promise<FailureAnalysis> {
 }
 
 it('analyses a violation only as far as its time limit allows', async () => {
-  expect((await knownWithin(Infinity)).witnesses).toHaveLength(2);
-  expect(await knownWithin(0)).toMatchObject({ witnesses: [{}], steps: null, losses: [], next: null });
+  expect((await knownWithin(Infinity)).witnesses).toHaveLength(1);
+  expect(await knownWithin(0)).toMatchObject({ witnesses: [], needed: null, losses: [], next: null });
 });

@@ -1,7 +1,6 @@
-import type { ReportedEvents, SubsystemStates } from '../../reports/index.ts';
+import type { ReportedEvents, SubsystemStates, ViolationAnalysis } from '../../reports/index.ts';
 import { isShrunk } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
-import type { FailureAnalysis } from '../backend/failure-analysis.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { OutOfTime, orOnTimeout } from '../host/time-limit.ts';
 import { neededLosses } from './needed-losses.ts';
@@ -23,7 +22,7 @@ export async function analyzeViolation<T extends ProcessTypes>(
   violation: Violation,
   { reported, last, states = null }: Observed<T>,
   yieldNow: YieldNow,
-): Promise<FailureAnalysis> {
+): Promise<ViolationAnalysis> {
   let isOver = false;
   const yieldOrExpire: YieldNow = async (position) => {
     await yieldNow(position).catch((error: unknown) => {
@@ -33,19 +32,15 @@ export async function analyzeViolation<T extends ProcessTypes>(
   };
   const found = <Part>(search: (until: YieldNow) => Promise<Part>, instead: Part): Promise<Part> =>
     isOver ? Promise.resolve(instead) : orOnTimeout(() => search(yieldOrExpire), instead);
-  const seen = await found((until) => witnessesOf(run, violation, until), []);
-  const changeOf = (event: number): string | null => reported.stateChange(event);
+  const witnesses = await found((until) => witnessesOf(run, violation, until), []);
   const isSmall = isShrunk(run.scenario);
   // Where the state that the property reads is known, its changes select the steps.
   const isSearched = isSmall && states?.subsystem.state === undefined;
-  const needed = isSearched ? await found((until) => neededSteps(run, violation, seen, until), null) : null;
-  const setters = reported
-    .eventsThatSetValuesOf(violation)
-    .filter((event) => needed?.includes(event) ?? true);
-  const events = new Set([...seen, ...setters, ...(last?.e === 'deadline' ? [] : [violation.event])]);
   return {
-    witnesses: [...events].map((event) => ({ event, change: changeOf(event) })),
-    steps: needed === null ? null : { events: needed, changeOf },
+    isShrunk: isSmall,
+    witnesses,
+    changeOf: (event) => reported.stateChange(event),
+    needed: isSearched ? await found((until) => neededSteps(run, violation, witnesses, until), null) : null,
     losses: isSmall ? await found((until) => neededLosses(run, violation, until), []) : [],
     next: await found((until) => nextChange(run, violation, last, until), null),
     states,

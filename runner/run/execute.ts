@@ -24,7 +24,7 @@ import {
   printableFile,
 } from '../../reports/index.ts';
 import type { RunResult, TraceEvent, Violation } from '../../sim/index.ts';
-import { SpecError, isShrunk } from '../../sim/index.ts';
+import { SpecError } from '../../sim/index.ts';
 import { withCode } from '../code/locate-code.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { setAside } from '../files/earlier-output.ts';
@@ -180,15 +180,8 @@ async function writeFailureFiles(
   if (violation === null) throw new Error(`nothing was violated by seed ${execution.seed}`);
   try {
     const failed = traced ?? (await tracedRun(prepared, execution, report.result));
-    const explained = failed.timeline.context(violation, failed.nodeStates, {
-      isShrunk: isShrunk(prepared.scenario),
-      witnesses: failed.witnesses,
-      steps: failed.steps,
-      losses: failed.losses,
-      next: failed.next,
-      states: failed.states,
-    });
-    const subject = { violation, subsystem: failed.states?.subsystem, stacks: failed.stacks };
+    const explained = failed.timeline.context(violation, failed.nodeStates, failed.analysis);
+    const subject = { violation, subsystem: failed.analysis.states?.subsystem, stacks: failed.stacks };
     const context = await guarded(execution, () =>
       withCode(explained, prepared, subject, execution.yieldNow),
     );

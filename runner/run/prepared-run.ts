@@ -22,7 +22,7 @@ import type { YieldNow } from '../host/slices.ts';
 import { withTimeLimit } from '../host/time-limit.ts';
 import { analyzeViolation } from './analyze-violation.ts';
 import { goroutinesAt } from './goroutines-at.ts';
-import { readsOfInvariant } from './property-reads.ts';
+import { readsOfInvariant, valuesRead } from './property-reads.ts';
 import { runWithTrace } from './recorded-run.ts';
 import { inSlices, runWorld, unguarded, untracedRun } from './run-world.ts';
 import type { Guard } from './run-world.ts';
@@ -80,19 +80,23 @@ export function preparedRun<T extends ProcessTypes>(
           runWorld(run, spec, true, yieldNow, ...watches),
         );
         const { violation } = outcome.result;
-        const deadline = missedDeadline(violation, last, {
-          span: run.spec().span,
-          subsystem: states?.subsystem,
-        });
+        const deadline = missedDeadline(violation, last);
         if (deadline !== null) emit(deadline);
         const yieldWithinLimit = withTimeLimit(() => host.clock(), explainMs, yieldNow);
         return {
           ...outcome,
           stacks,
           nodeStates: finalNodeStates(world.view, violation, formatters),
-          ...(violation === null
-            ? { witnesses: [], steps: null, losses: [], next: null }
-            : await analyzeViolation(run, violation, { reported, last, states }, yieldWithinLimit)),
+          analysis:
+            violation === null
+              ? {}
+              : {
+                  values:
+                    states?.subsystem.state === undefined
+                      ? valuesRead(run.spec().families, violation, world.view)
+                      : [],
+                  ...(await analyzeViolation(run, violation, { reported, last, states }, yieldWithinLimit)),
+                },
           ...(recorder === null ? {} : { recorded: recorder.finish() }),
         };
       }),

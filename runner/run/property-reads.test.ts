@@ -1,34 +1,46 @@
 import { expect, it } from 'vitest';
-import { sampleViolation } from '../../reports/testing/sample.ts';
-import { always } from '../../sim/index.ts';
-import type { ProcessTypes, WorldView } from '../../sim/index.ts';
-import { readsOfInvariant } from './property-reads.ts';
+import { always, createWorld, defineSystem } from '../../sim/index.ts';
+import type { InvariantView } from '../../sim/invariants/always.ts';
+import { valuesRead } from './property-reads.ts';
 
-const STATE = { term: 2, peers: [{ online: false, delay: 5 }] };
-const view: Partial<WorldView<ProcessTypes>> = {
-  nodeCount: 2,
-  name: (node) => 'ab'.charAt(node),
-  state: () => STATE,
-};
-
-function pathsOf(holds: Parameters<typeof always<typeof STATE>>[1], property = 'own'): unknown {
-  const violation = { ...sampleViolation, property, node: 'b' };
-  return readsOfInvariant([always('own', holds)], violation, view as WorldView<ProcessTypes>)?.paths;
+/** Returns the fields that a report shows for an invariant that fails once all nodes have started with these states. */
+function shownFor<State>(
+  states: Readonly<Record<string, State>>,
+  holds: (world: InvariantView<State>) => boolean,
+) {
+  const nodes = Object.fromEntries(
+    Object.entries(states).map(([name, state]) => [
+      name,
+      { timers: [], start: () => state, step: () => state },
+    ]),
+  );
+  const invariant = always<State>(
+    'it holds',
+    (world) => world.nodes.some((name) => !world.state(name)) || holds(world),
+  );
+  const system = defineSystem({ nodes, faults: [], properties: [invariant] });
+  const spec = system.build(system.generate(1));
+  const world = createWorld(spec);
+  while (world.step());
+  const { violation } = world.result();
+  if (violation === null) throw new Error('nothing is violated');
+  return Object.fromEntries(
+    valuesRead(spec.families, violation, world.view).map(({ node, fields }) => [node, fields]),
+  );
 }
 
-it("finds the values that an invariant reads of the violating node's state, and no others", () => {
-  expect(
-    pathsOf((world) => world.state('a')?.term === 2 && world.state('b')?.peers[0]?.online === true),
-  ).toEqual([['peers', '0', 'online']]);
+it('shows the values that an invariant has read, and no other field or node', () => {
+  const state = { lease: { holder: 'ann' }, beats: 7 };
+  expect(shownFor({ ann: state, bob: state }, (world) => world.state('ann')?.lease.holder !== 'ann')).toEqual(
+    {
+      ann: { 'lease.holder': '"ann"' },
+    },
+  );
 });
 
-it('keeps what an invariant has read before it throws', () => {
-  const paths = pathsOf((world) => {
-    throw new Error(`term ${world.state('b')?.term}`);
-  });
-  expect(paths).toEqual([['term']]);
-});
-
-it('knows no reads of a property that is not an invariant', () => {
-  expect(pathsOf(() => false, 'no-crash')).toBeUndefined();
+it('shows only the paths that differ if the invariant compares large states', () => {
+  const [ann, bob] = [{ log: [1, 2, 3, 4, 5, 6, 7] }, { log: [1, 9, 3, 4, 5, 6, 7] }];
+  const isSame = (world: InvariantView<typeof ann>) =>
+    JSON.stringify(world.state('ann')) === JSON.stringify(world.state('bob'));
+  expect(shownFor({ ann, bob }, isSame)).toEqual({ ann: { 'log[1]': '2' }, bob: { 'log[1]': '9' } });
 });

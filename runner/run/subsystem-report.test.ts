@@ -101,7 +101,7 @@ async function explain(
   );
   const { result, recorded } = outcome;
   if (result.violation === null) throw new Error('nothing is violated');
-  const context: FailureContext = timeline.context(result.violation, [], outcome);
+  const context: FailureContext = timeline.context(result.violation, [], outcome.analysis);
   const page = pageRunOf({ ...prepared, result, files: {}, rerun: null }, context, 'found');
   return { chain: context.chain, page, recorded, result };
 }
@@ -144,7 +144,7 @@ describe('the chain of a duplicated message', () => {
     const { chain } = await explain(oneVote, ['vote'], 1, words);
     const received = chain
       .filter(({ node }) => node === 'bob')
-      .map((step) => /receives .* from ann/.exec(step.words)?.[0]);
+      .flatMap((step) => /receives .* from ann/.exec(step.words)?.[0] ?? []);
     expect(received).toEqual(['receives vote from ann', 'receives a duplicate of vote from ann']);
   });
 

@@ -33,10 +33,10 @@ export default defineSystem({
 });
 `;
 
-/** The events on the way to the violation, as a page has them. */
-function chainOf(page: string, role: string): readonly number[] {
+/** The steps to the violation, as a page has them. */
+function chainOf(page: string, role: string): readonly string[] {
   const [, data = ''] = new RegExp(`data-run="${role}">([^<]*)<`).exec(page) ?? [];
-  return decodeRun(new Uint8Array(gunzipSync(fromBase85(data)))).run.chain;
+  return decodeRun(new Uint8Array(gunzipSync(fromBase85(data)))).run.steps.map(({ words }) => words);
 }
 
 it('the remaining fault of a shrunk run appears in every report of that run', async () => {
@@ -58,7 +58,7 @@ it('the remaining fault of a shrunk run appears in every report of that run', as
     chainOf(report('reports/out/tickers-4/report.html'), 'shrunk'),
     chainOf(report(trace.replace('.jsonl', '.html')), 'found'),
   ];
-  expect(chains[0]).toHaveLength(2);
+  expect(chains[0]).toContainEqual(expect.stringMatching(/^pause [ab] for/));
   expect(chains[1]).toEqual(chains[0]);
   sandbox.remove();
 });

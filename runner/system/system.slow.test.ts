@@ -41,7 +41,7 @@ describe('a system of the user’s own', () => {
     expect(sandbox.stdout).toMatch(new RegExp(`^VIOLATED {2}${PROPERTY}`));
     expect(text(`reports/out/lock-${FAILING}/report.txt`)).toContain(`--seed ${FAILING} --system ./lock.ts`);
     expect(sandbox.stdout.replace(/^ +[\d:.]+ +/gm, '')).toMatch(
-      /fault +crash keeper.*\nkeeper +starts, disk blank\nkeeper +receives request [^;]*?from\s+(client\d)[^;]*\n\1 +heldUntil becomes \d+; receives granted/,
+      /fault +crash keeper.*\nkeeper +starts, disk blank\n(client\d) +timer ask fires\nkeeper +lease.client becomes [^]*?from\s+\1\n\1 +heldUntil becomes \d+; receives granted/,
     );
   });
 
@@ -65,7 +65,7 @@ describe('a system of the user’s own', () => {
     writeFileSync(join(sandbox.directory, 'lock.ts'), module);
     expect(await lock('--seed', String(FAILING), '--no-shrink', '--verbose')).toBe(1);
     expect(sandbox.stdout).toMatch(
-      /keeper +starts, disk blank\n.* keeper +receives request [^]*from\s+client\d[^]*is now\s+lent\n/,
+      /keeper +starts, disk blank\n.*\n.* keeper +receives request [^]*from\s+client\d[^]*is now\s+lent\n/,
     );
     expect(sandbox.stdout).toMatch(/Node +Status +State +Lease.*\n +keeper +running +lent +\{/);
     // The trace has the raw events, without formatted text.

@@ -50,6 +50,11 @@ export function valueAt(root: unknown, path: readonly string[]): unknown {
   return path.reduce((value, key) => (Object(value) as Record<string, unknown>)[key], root);
 }
 
+/** Formats a path as code does: `jobs[2].owner`. */
+export function pathName(path: readonly string[]): string {
+  return path.join('.').replace(/(?:^|\.)(\d+)(?=\.|$)/g, '[$1]');
+}
+
 function isPlain(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;

@@ -1,6 +1,7 @@
 import { useCallback, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
+import { hasFormattedFields } from '../decoded-state.ts';
 import type { PageWait } from '../page-data.ts';
 import { storyOf } from '../story.ts';
 import { EventDetails } from './event-details.tsx';
@@ -114,8 +115,8 @@ export function App({
       select={select}
     />
   );
-  // The tables already show the fields that the property reads, so they get the width and the raw state is folded.
-  const isFocused = run.run.steps.some(({ changes }) => changes.length > 0);
+  // The tables of a failure already show the formatted fields, so they get the width and the raw state is folded.
+  const isFocused = run.run.violation !== null && run.states.some(hasFormattedFields);
   return (
     <>
       <Headline found={found} shrunk={runs.get('shrunk') ?? null} />

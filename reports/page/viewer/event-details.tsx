@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { count, formatCount, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
 import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun, PageEvent } from '../decoded-run.ts';
-import { factsAt } from '../decoded-state.ts';
+import { factsAt, hasFormattedFields } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { RunName } from './run-name.tsx';
 
@@ -36,7 +36,7 @@ export function EventDetails({
       <header>
         <h2>
           {event.kind === 'deadline' ? (
-            'Missed deadline'
+            'End of the wait'
           ) : (
             <>
               Event {count(n)} <small>of {count(simulatedEvents(run))}</small>
@@ -207,7 +207,8 @@ function columnsOf(run: DecodedRun, { n, node, from, cause }: PageEvent): readon
   const nodes = [...new Set([node, ...(violation ?? []), from])].filter((each) => each >= 0);
   const columnOf = (each: number, at: number, suffix = ''): Column[] => {
     const state = run.states[each];
-    if (state === undefined) return [];
+    // A raw state has other fields than the formatted ones, and refers to nodes by their numbers.
+    if (state === undefined || (!hasFormattedFields(state) && run.states.some(hasFormattedFields))) return [];
     const title = `${run.nodes[each]?.name ?? ''}${suffix}`;
     return [{ title, facts: factsAt(state, at), before: factsAt(state, suffix === '' ? at - 1 : at) }];
   };

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { DecodedRun } from '../decoded-run.ts';
-import { factsAt, plainAt, valueAt } from '../decoded-state.ts';
+import { factsAt, hasFormattedFields, plainAt, valueAt } from '../decoded-state.ts';
 import { inFlight } from '../event-effects.ts';
 import { paletteOf, roleAt } from './colours.ts';
 import { OperatorView } from './operator-view.tsx';
@@ -27,9 +27,8 @@ export function NodeTable({
   readonly inspect: (node: number) => void;
 }): JSX.Element {
   const facts = run.states.map((state) => [factsAt(state, event - 1), factsAt(state, event)] as const);
-  const hasFormattedFields = run.states.some((state) => (valueAt(state, ['facts'])?.parts.length ?? 0) > 0);
   const showsFields = run.states.map(
-    (state) => !hasFormattedFields || (valueAt(state, ['facts'])?.parts.length ?? 0) > 0,
+    (state) => hasFormattedFields(state) || !run.states.some(hasFormattedFields),
   );
   const names = [
     ...new Set(facts.flatMap(([, after], node) => (showsFields[node] === true ? [...after.keys()] : []))),

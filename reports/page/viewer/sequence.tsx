@@ -12,7 +12,7 @@ import { SequenceLines } from './sequence-lines.tsx';
 import type { RowBounds } from './sequence-lines.tsx';
 
 /** The estimated width of one letter of a node's name, in pixels. Names that are wider than a lane stand upright. */
-const NAME_LETTER_WIDTH = 8.5;
+const NAME_LETTER_WIDTH = 7.8;
 
 /**
  * A sequence diagram of the steps to the violation. Time runs downwards, each node has a lifeline, and each

@@ -1,5 +1,5 @@
 import type { StateFields, Subsystem } from '../../../sim/index.ts';
-import { scalarReads, valueAt } from '../../../sim/values/watched-reads.ts';
+import { pathName, scalarReads, valueAt } from '../../../sim/values/watched-reads.ts';
 import type { ReadState } from '../../../sim/values/watched-reads.ts';
 
 /** The maximum number of fields that are shown by their paths, because no part of the cluster has a label for them. */
@@ -13,24 +13,20 @@ type Part = Pick<Subsystem, 'state'>;
  */
 export function partThatCovers<P extends Part>(parts: readonly [P, ...P[]], { state, paths }: ReadState): P {
   const candidates = parts.map((part) => {
-    const shown = new Set(scalarReads(state, (watched) => part.state?.(watched, String)).map(nameOf));
-    return { part, missing: paths.filter((path) => !shown.has(nameOf(path))) };
+    const shown = new Set(scalarReads(state, (watched) => part.state?.(watched, String)).map(pathName));
+    return { part, missing: paths.filter((path) => !shown.has(pathName(path))) };
   });
   const { part, missing } = candidates.reduce((a, b) => (b.missing.length < a.missing.length ? b : a));
   // The last reads are the closest to the property's verdict.
   const valuesIn = (nodeState: unknown): StateFields =>
     Object.fromEntries(
-      missing.slice(-MAX_PATHS).map((path) => [nameOf(path), textOf(valueAt(nodeState, path))]),
+      missing.slice(-MAX_PATHS).map((path) => [pathName(path), textOf(valueAt(nodeState, path))]),
     );
   const fields: Part['state'] = (nodeState, time) => {
     const own = part.state?.(nodeState, time);
     return own === undefined ? undefined : { ...valuesIn(nodeState), ...own };
   };
   return { ...part, state: fields };
-}
-
-function nameOf(path: readonly string[]): string {
-  return path.join('.').replace(/\.(\d+)(?=\.|$)/g, '[$1]');
 }
 
 /** Formats a value that was a scalar at the violation. Earlier, it can have been anything. */

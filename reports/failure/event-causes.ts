@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
-import type { Effect } from '../failure/trace-fields.ts';
-import { isLost, nodeOf, senderOf } from '../failure/trace-fields.ts';
+import type { Effect } from './trace-fields.ts';
+import { isLost, nodeOf, senderOf, sinceOf } from './trace-fields.ts';
 
 /** The number of sent messages that are remembered for each pair of nodes. Older ones hardly ever arrive. */
 const MAX_SENT_MESSAGES = 2_000;
@@ -42,7 +42,7 @@ export class EventCauses {
       case 'request':
         return this.matchDelivery(event, event['body'], event['sentAt']);
       case 'timer':
-        return this.timers.get(keyOf(node, event['timer'])) ?? null;
+        return sinceOf(event) ?? this.timers.get(keyOf(node, event['timer'])) ?? null;
       case 'durable':
         return this.saves.get(node) ?? null;
       default:

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { effectsOf } from '../failure/trace-fields.ts';
+import { effectsOf } from './trace-fields.ts';
 import { deliver, send, timer, traceOf } from '../testing/trace-events.ts';
 import type { Draft } from '../testing/trace-events.ts';
 import { EventCauses } from './event-causes.ts';

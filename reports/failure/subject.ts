@@ -1,0 +1,79 @@
+import type { Violation } from '../../sim/index.ts';
+import type { NodeStep, RunSteps } from './run-steps.ts';
+import { isSameResource } from './same-resource.ts';
+import { groupsOf, usesOf } from './trace-fields.ts';
+import type { ResourceUse } from './trace-fields.ts';
+
+/** The maximum number of changes of resources that are candidates for a chain. */
+const MAX_HISTORY = 12;
+
+/** Matches a name in a sentence: a quoted word, a word with a digit, a path, or a noun with its number. */
+const NAME =
+  /(?<=["'])[\w./:-]{3,}(?=["'])|\b[a-z][\w:-]*\d[\w:-]*|(?<!\S)\/[\w./-]*\w|\b[a-z]{3,} \d+\b(?![.,:]\d)/gi;
+
+/**
+ * Returns a pattern for each thing that a violation names, such as `job-7`, `"orders"` or `letter 99`, apart from the
+ * nodes. The last one also matches `letter:99` and `{"letter":99}`.
+ */
+export function namesIn({ message, expected, seen }: Violation, nodes: readonly string[]): readonly RegExp[] {
+  const names = Array.from(`${seen}; ${expected}; ${message}`.matchAll(NAME), ([name]) =>
+    name.replace(/\W+$/, ''),
+  );
+  return [...new Set(names)]
+    .filter((name) => name !== '' && !nodes.includes(name))
+    .map((name) => new RegExp(`(?<!\\w)${name.replaceAll('.', '\\.').replace(' ', 's?\\W+')}(?!\\w)`, 'i'));
+}
+
+/**
+ * Returns the steps that changed the files, rows or keys which the `cited` steps and their paths have used. Those that
+ * are nearest to a cited step in that history come first. Each is followed by the reads that it relied on.
+ */
+export function resourceHistory(run: RunSteps, cited: readonly NodeStep[]): readonly NodeStep[] {
+  const used = cited
+    .flatMap((step) => [step, ...run.pathTo(step)])
+    .flatMap((step) => [...usesIn(step, 'reads'), ...usesIn(step, 'changes')]);
+  const subject = [...new Map(used.map((use) => [`${use.owner} ${use.what}`, use])).values()];
+  if (subject.length === 0) return [];
+  const history = run.all.filter((step) => cited.includes(step) || overlap(usesIn(step, 'changes'), subject));
+  const positions = cited.map((step) => history.indexOf(step));
+  const nearestFirst = history
+    .map((step, at) => ({ step, distance: Math.min(...positions.map((each) => distanceOf(at, each))) }))
+    .reverse()
+    .sort((a, b) => a.distance - b.distance)
+    .slice(0, cited.length + MAX_HISTORY)
+    .map(({ step }) => step);
+  const changed = nearestFirst.flatMap((step) => usesIn(step, 'changes'));
+  return nearestFirst.flatMap((step) => {
+    const own = usesIn(step, 'changes');
+    const reads = (earlier: NodeStep): boolean =>
+      overlap(usesIn(earlier, 'reads'), own.length > 0 ? own : changed);
+    // A statement that has waited for a lock runs in the step of another client, so its path is not its own.
+    const groups = groupsIn(step);
+    const ofGroup = (groups.length === 0 ? [] : run.all).filter(
+      (each) => each.end.n < step.end.n && groupsIn(each).some((group) => groups.includes(group)),
+    );
+    return [
+      ...(own.length > 0 ? [step] : []),
+      ...ofGroup.filter(reads),
+      ...run.pathTo(step).filter(reads).slice(0, 1),
+    ];
+  });
+}
+
+/** Returns the resources that a step has read or changed. */
+export function usesIn({ events }: NodeStep, how: 'reads' | 'changes'): readonly ResourceUse[] {
+  return events.flatMap((event) => usesOf(event, how));
+}
+
+/** A change before a cited step is nearer than the one after it, because only the former can be its cause. */
+function distanceOf(change: number, cited: number): number {
+  return change > cited ? change - cited + 0.5 : cited - change;
+}
+
+function groupsIn({ node, events }: NodeStep): readonly string[] {
+  return events.flatMap(groupsOf).map((group) => `${node} ${group}`);
+}
+
+function overlap(uses: readonly ResourceUse[], others: readonly ResourceUse[]): boolean {
+  return uses.some((use) => others.some((other) => isSameResource(use, other)));
+}
