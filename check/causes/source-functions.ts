@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import type { Node } from 'oxc-parser';
 import { childrenOf, nameOf, parseSource } from '../../runner/coverage/syntax-tree.ts';
 
 /** A function with a name. The anonymous functions inside it count as its parts. */
@@ -10,6 +9,8 @@ export interface SourceFunction {
   readonly firstLine: number;
   readonly lastLine: number;
 }
+
+type Node = Parameters<typeof childrenOf>[0];
 
 const FUNCTION = /^(?:Function(?:Declaration|Expression)|ArrowFunctionExpression)$/;
 const MEANINGLESS_NAME = /^(?:handler|exports|default|createServer)$/;
