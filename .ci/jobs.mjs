@@ -58,6 +58,7 @@ const LONG_TESTS = {
   go: ['programs/go/', 'cli/commands/replay/go-', 'examples/hashicorp-raft/'],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
   oracle: ['dev/oracle/'],
+  'file-systems': ['dev/file-systems/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
   ),
@@ -263,6 +264,12 @@ export const LONG = [
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",
   ),
+  {
+    name: 'file-systems',
+    covers: 'power losses of the simulated disk against ext4, XFS and btrfs: 1,000 sequences; needs root',
+    debian: ['e2fsprogs', 'xfsprogs', 'btrfs-progs'],
+    tasks: () => [longTestTask('file systems', longTestFiles('file-systems'))],
+  },
   {
     name: 'differential',
     covers: 'PostgreSQL, MariaDB and Redis against real servers: 2,000 fresh scripts each',

@@ -241,6 +241,8 @@ export { inputShrinker } from './shrink/simplify-input.ts';
 export type { ClockFormat, StateFields, Subsystem } from './property/subsystem.ts';
 
 // Randomness.
+export { DEFAULT_DISK_MODEL, DISK_MODELS } from './process/disk-model.ts';
+export type { DiskModel } from './process/disk-model.ts';
 export { streams } from './random/streams.ts';
 export type { Streams } from './random/streams.ts';
 export type { Stream } from './random/stream.ts';

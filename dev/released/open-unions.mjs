@@ -15,6 +15,9 @@ const OPEN_UNIONS = {
   RaftNote: join(HERE, '../../core/raft/index.ts'),
 };
 
+/** The open unions that the first releases do not have. */
+const LATER_UNIONS = { FaultEffect: join(HERE, '../../sim/index.ts') };
+
 /**
  * Returns declarations in which each of the unions is a `WithNewVariants` of its released form.
  *
@@ -38,7 +41,9 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   for (const folder of [HERE, ...readdirSync(HERE).map((name) => join(HERE, name))]) {
     const [frozen, target] = [join(folder, 'declarations.d.ts'), join(folder, 'declarations.open.d.ts')];
     if (!existsSync(frozen)) continue;
-    const text = withOpenUnions(readFileSync(frozen, 'utf8'), folder, OPEN_UNIONS);
+    const declarations = readFileSync(frozen, 'utf8');
+    const later = Object.entries(LATER_UNIONS).filter(([name]) => declarations.includes(`\ntype ${name} =`));
+    const text = withOpenUnions(declarations, folder, { ...OPEN_UNIONS, ...Object.fromEntries(later) });
     // A file that is written again makes the compiler check its project again.
     if (!existsSync(target) || readFileSync(target, 'utf8') !== text) writeFileSync(target, text);
   }

@@ -1,6 +1,7 @@
 import { always, createWorld, defineSystem } from '../../sim/index.ts';
 import type {
   DefinedSystem,
+  DiskModel,
   Micros,
   NodeIndex,
   ProcessTypes,
@@ -29,6 +30,7 @@ export interface ScriptRunOptions {
   /** The maximum virtual duration of the run. */
   readonly limit: Micros;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  readonly diskModel: DiskModel;
   readonly trace: TraceSink;
 }
 
@@ -60,7 +62,7 @@ export class ScriptRun implements UnsettledRun {
   private due: number[] = [];
 
   /** @param script the function to run on the script's node */
-  constructor(script: () => void, { seed, limit, properties, trace }: ScriptRunOptions) {
+  constructor(script: () => void, { seed, limit, properties, diskModel, trace }: ScriptRunOptions) {
     const start = (): unknown => {
       script();
       return { resume: (id: number) => this.continuations[id]?.() };
@@ -74,6 +76,7 @@ export class ScriptRun implements UnsettledRun {
       nodes: { [SCRIPT]: { process, group: 'service' } },
       properties: [scriptMachineIsUp, databaseInvariants, ...properties],
       faults: [],
+      diskModel,
       chaos: limit,
       recovery: 0,
     });

@@ -1,4 +1,5 @@
-import type { ProcessTypes, PropertyFamily, RunResult } from '../../sim/index.ts';
+import { DEFAULT_DISK_MODEL } from '../../sim/index.ts';
+import type { DiskModel, ProcessTypes, PropertyFamily, RunResult } from '../../sim/index.ts';
 import { isRunning } from '../runtime/current.ts';
 import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
@@ -17,6 +18,8 @@ export interface SimulateOptions {
   readonly properties?: readonly PropertyFamily<ProcessTypes>[];
   /** The maximum virtual duration of the script. Default: `'10min'`. */
   readonly timeout?: Duration;
+  /** What a power loss can take from files. Default: `linux`. */
+  readonly diskModel?: DiskModel;
 }
 
 /** The most recently queued run. Runs with programs cannot overlap, so each waits for the previous one. */
@@ -51,7 +54,7 @@ export function simulate(
 async function runScript(
   seed: number | string,
   script: (world: ScriptWorld) => Promise<unknown>,
-  { properties = [], timeout = '10min' }: SimulateOptions,
+  { properties = [], timeout = '10min', diskModel = DEFAULT_DISK_MODEL }: SimulateOptions,
   calledAt: Error,
 ): Promise<RunResult> {
   const limit = parseDurationMicros(timeout);
@@ -69,7 +72,7 @@ async function runScript(
     }
     run.isOver = true;
   };
-  const run = new ScriptRun(() => void execute(), { seed, limit, properties, trace });
+  const run = new ScriptRun(() => void execute(), { seed, limit, properties, diskModel, trace });
   const driver = new RunDriver(run);
   try {
     await run.load();

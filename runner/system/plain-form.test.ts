@@ -36,6 +36,7 @@ const OPTIONAL = {
   handlerLatency: '2ms..3ms',
   ackDelay: '40ms',
   maxOpenCalls: 9,
+  diskModel: 'xfs',
   maxRecovery: '2m',
   faults: [{ at: '9s', crash: 'b' }],
   requests: [{ at: '8s', node: 'b', body: { n: 1 } }],
@@ -188,3 +189,16 @@ it.each([undefined, 'c0de00000000c0de'])(
       expect(reduction.fileOf({ ...input, plan: { faults: [], requests: [request] } })).toBeNull();
   },
 );
+
+it.each([
+  ['a handwritten scenario', {}, 'posix'],
+  ['a scenario that names one', { diskModel: 'ext4', name: 'own-shrunk' }, 'ext4'],
+  [
+    'a kept scenario that names none',
+    { shrunkWith: { simulator: '0'.repeat(16), property: 'holds' } },
+    undefined,
+  ],
+  ['an older shrunk scenario', { name: 'own-shrunk' }, undefined],
+])('chooses the disk model of %s', (_name, keys, model) => {
+  expect(inputOf(read(keys), 1, { ...system, diskModel: 'posix' }).profile.diskModel).toBe(model);
+});

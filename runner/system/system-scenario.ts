@@ -30,6 +30,7 @@ import { count, oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
+  DISK_MODELS,
   SECOND,
   drawnFrom,
   faultKey,
@@ -40,6 +41,7 @@ import {
 } from '../../sim/index.ts';
 import type {
   DefinedSystem,
+  DiskModel,
   Objectives,
   ProgramTiming,
   Settings,
@@ -99,6 +101,11 @@ const FIELDS = [
     'maxOpenCalls',
     count(1, 1_000_000),
     'Open calls at which ready-made workloads spare a busy program. Default: no limit.',
+  ),
+  optional(
+    'diskModel',
+    oneOf(DISK_MODELS),
+    "What a power loss can take from the files of programs. Default: the system's, except in a shrunk scenario.",
   ),
   optional('duration', durationRange(1, MAX_RUN), 'Duration of the fault phase. Default 5m.'),
   optional(
@@ -258,6 +265,14 @@ function extraDurationOf({ name, seed }: SystemScenario, { programs }: DefinedSy
   return programs !== undefined && seed === undefined && isShrunk(name) ? SECOND : 0;
 }
 
+/** A shrunk scenario that names no disk model is older than the models, and keeps the rules that it was shrunk with. */
+function diskModelOf(
+  { diskModel, shrunkWith, name }: SystemScenario,
+  system: DefinedSystem,
+): DiskModel | undefined {
+  return diskModel ?? (shrunkWith !== undefined || isShrunk(name) ? undefined : system.diskModel);
+}
+
 /** The input that follows from a scenario and a seed. */
 export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
   const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
@@ -277,6 +292,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
     seed,
     profile: {
       ...timingOf(scenario),
+      ...ifDefined('diskModel', diskModelOf(scenario, system)),
       network: {
         latency: network.latency ?? SCENARIO_DEFAULTS.latency,
         ...(clientLatency === undefined ? {} : { clientLatency }),
@@ -377,6 +393,7 @@ export function scenarioOf(
     disk: { latency: disk.latency },
     ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
     ...timingOf(profile),
+    ...ifDefined('diskModel', profile.diskModel),
     duration: singleValueRange(span.chaos),
     recovery: span.recovery,
     ...ifDefined('maxRecovery', span.maxRecovery),

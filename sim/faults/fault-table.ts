@@ -4,7 +4,7 @@ import type { FaultEffect } from './descriptor/fault-effect.ts';
 import type { FaultField } from './descriptor/fault-field.ts';
 import { faultKey } from './descriptor/fault-key.ts';
 import type { FaultKey } from './descriptor/fault-key.ts';
-import { diskCorrupt, diskFull, diskSlow, diskWipe } from './kinds/disk-faults.ts';
+import { diskCorrupt, diskFull, diskSlow, diskWipe, syncError } from './kinds/disk-faults.ts';
 import { clog, cut, duplicate, flap, isolate, lossy, partition, slow } from './kinds/network-faults.ts';
 import { crash, downgrade, drift, pause, suspend, upgrade } from './kinds/node-faults.ts';
 import { blackhole, dns, kill, reset, terminate } from './kinds/program-faults.ts';
@@ -32,6 +32,7 @@ export const FAULTS: Readonly<Record<FaultKey, Descriptor>> = {
   drift,
   diskSlow,
   diskFull,
+  syncError,
   diskWipe,
   diskCorrupt,
   upgrade,

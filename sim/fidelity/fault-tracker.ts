@@ -159,6 +159,7 @@ const SUBJECTS = {
   clog: 'links',
   diskSlow: 'disk',
   diskFull: 'disk',
+  syncError: 'disk',
   heal: 'node',
   blackhole: 'node',
   crash: 'node',

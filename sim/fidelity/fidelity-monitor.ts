@@ -302,7 +302,8 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
       if (!actsOn(fault, 'disk')) continue;
       if (fault.kind === 'diskSlow') this.nodeByName(fault.node)?.slowDisk(fault.latency);
       else if (fault.kind === 'diskFull') this.nodeByName(fault.node)?.disk.setFull(true);
-      else fault satisfies never;
+      // The world's saves succeed during `syncError`: only a program's own disk fails.
+      else fault.kind satisfies 'syncError';
     }
     for (const node of this.nodes) node.refreshSave(now);
   }

@@ -147,6 +147,8 @@ export type Fault =
     }
   /** Saves fail: the first one crashes the node, which cannot recover until the fault ends. */
   | { readonly kind: 'diskFull'; readonly node: NodeRef; readonly for?: Micros }
+  /** A program's sync of a file fails with `EIO`, and the file's unsynced data is lost. The next sync succeeds. */
+  | { readonly kind: 'syncError'; readonly node: NodeRef; readonly for?: Micros }
   /** Crashes the node, empties its disk, and restarts it after `for`. */
   | { readonly kind: 'diskWipe'; readonly node: NodeRef; readonly for: Micros }
   /** Crashes the node, corrupts its disk, and restarts it after `for`. */

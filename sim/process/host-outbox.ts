@@ -1,10 +1,13 @@
 import type { Micros } from '../clock/micros.ts';
 import type { MicrosRange, SessionPhase, Version } from '../plan/fault-plan.ts';
+import type { DiskModel } from './disk-model.ts';
 import type { NamedOutbox, NodeIndex, Process, ProcessTypes } from './process.ts';
 
 /** The current condition of a node's disk. */
 export interface DiskCondition {
   readonly isFull: boolean;
+  /** Whether a sync of unsynced data fails. Default: false. */
+  readonly failsSyncs?: boolean;
   /** The time that a write takes to become durable. */
   readonly latency: MicrosRange;
 }
@@ -19,6 +22,8 @@ export interface ProgramTiming {
   readonly ackDelay?: Micros;
   /** The number of open calls at which ready-made workloads skip further calls to a busy program. Default: no limit. */
   readonly maxOpenCalls?: number;
+  /** What a power loss can take from files. Default: the rules with which traces without a model were recorded. */
+  readonly diskModel?: DiskModel;
 }
 
 /** The current condition of another node, and of the links to and from it. */

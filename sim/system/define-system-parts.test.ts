@@ -29,12 +29,12 @@ it.each([
   [{ knownBugs: 'k' }, 'knownBugs'],
   [{ findings: Object }, 'observe'],
   [{ settings: {} }, 'settings nodesOf onBuild'],
-  [{ nodes: { a: scriptedProgram() } }, 'programs requests learn'],
+  [{ nodes: { a: scriptedProgram() } }, 'programs diskModel requests learn'],
   ...[{ isClient: true }, { isDatabase: true }].map(
     (role) =>
       [
         { nodes: { a: scriptedProgram(), b: scriptedProgram(role) } },
-        'programs requests learn service',
+        'programs diskModel requests learn service',
       ] as const,
   ),
 ] as const)('has optional members only for the parts that need them (%#)', (parts, members) => {

@@ -16,6 +16,7 @@ import { recoveryNeededBy, withWorkloads } from '../input/workload.ts';
 import { deliveryOfRequests } from '../invariants/delivery.ts';
 import { completionOfDeployment } from '../invariants/deployment-steps.ts';
 import { withKnownHooks } from '../invariants/known-hooks.ts';
+import { DEFAULT_DISK_MODEL } from '../process/disk-model.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import { BUILT_IN } from '../property/built-in.ts';
 import { withHeadlines } from '../property/headline.ts';
@@ -73,7 +74,7 @@ export function defineSystem(
 ): DefinedSystem {
   if ('form' in parts) return systemWithForm(parts);
   const definition = { ...parts, properties: parts.properties ?? [] } as SystemTemplate;
-  const { chaos = MINUTE, settings = {} } = definition;
+  const { chaos = MINUTE, settings = {}, diskModel = DEFAULT_DISK_MODEL } = definition;
   checkSettings(definition);
   const read = readObjectives(definition.objectives ?? {});
   if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
@@ -148,8 +149,10 @@ export function defineSystem(
       calibration === null
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
+    const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
     return {
-      ...generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService),
+      ...whole,
+      ...(programs.length > 0 && { profile: { ...whole.profile, diskModel } }),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
@@ -210,6 +213,7 @@ export function defineSystem(
     definedAt: new Error('defined here').stack ?? '',
     ...(programs.length > 0 && {
       programs,
+      diskModel,
       requests: standard.requests,
       learn: (known) => {
         behavior = known;

@@ -328,7 +328,12 @@ export class FileSystem {
   }
 
   private sync(file: OpenFile): number {
-    this.files.syncNow(file.path, this.files.inodeOf('fsync', file.descriptor));
+    try {
+      this.files.syncNow(file.path, this.files.inodeOf('fsync', file.descriptor));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'EIO') return IO.sync;
+      throw error;
+    }
     if (file.isNewInFolder) this.syncFolderOf(file.path);
     file.isNewInFolder = false;
     return OK;

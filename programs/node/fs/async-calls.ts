@@ -1,5 +1,5 @@
 import { program } from '../../runtime/current.ts';
-import type { SyncNote } from '../../os/disk/files.ts';
+import type { SyncScope } from '../../os/disk/journal.ts';
 import type { Inode } from '../../os/disk/volume.ts';
 import { PROMISE_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import { bindToContext } from '../timers/timers.ts';
@@ -43,8 +43,17 @@ export function toPromiseForm<A extends unknown[], R>(
 }
 
 /** Flushes a file to disk asynchronously, and records the start and end of the `fsync` in the trace. */
-export async function fsyncAsync(descriptor: number): Promise<void> {
-  const { files, kernel } = program();
+export function fsyncAsync(descriptor: number): Promise<void> {
+  return syncAsync(descriptor, 'all');
+}
+
+/** Like {@link fsyncAsync}, but only for the file's data and size. */
+export function fdatasyncAsync(descriptor: number): Promise<void> {
+  return syncAsync(descriptor, 'data');
+}
+
+async function syncAsync(descriptor: number, scope: SyncScope): Promise<void> {
+  const { files } = program();
   const resolveDescriptor = (): [Inode, string] => [
     files.inodeOf('fsync', descriptor),
     files.pathOf('fsync', descriptor),
@@ -52,9 +61,7 @@ export async function fsyncAsync(descriptor: number): Promise<void> {
   const [node, file] = await callAsync(
     Object.assign(resolveDescriptor, { use: 'none', target: descriptor } as const),
   );
-  kernel.note({ kind: 'fsync', file } satisfies SyncNote);
-  await new Promise<void>((resolve) => {
-    files.storeOf(node).sync(node.id, resolve);
+  await new Promise<void>((resolve, reject) => {
+    files.sync(file, node, scope, (error) => (error === null ? resolve() : reject(error)));
   });
-  kernel.note({ kind: 'fsync-done', file } satisfies SyncNote);
 }

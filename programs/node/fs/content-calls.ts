@@ -1,4 +1,5 @@
 import { constants } from 'node:fs';
+import type { SyncScope } from '../../os/disk/journal.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBoolean, expectInteger, invalidType } from '../internal/argument-errors.ts';
 import { TRUNCATE_WARNING, warnOnce } from '../internal/deprecation.ts';
@@ -42,8 +43,8 @@ function writeBytes(descriptor: number, data: Uint8Array, position: number | nul
   return count;
 }
 
-function fsyncNow(descriptor: number): void {
-  files().syncNow(files().pathOf('fsync', descriptor), files().inodeOf('fsync', descriptor));
+function fsyncNow(descriptor: number, scope: SyncScope = 'all'): void {
+  files().syncNow(files().pathOf('fsync', descriptor), files().inodeOf('fsync', descriptor), scope);
 }
 
 function readAll(descriptor: number): Buffer {
@@ -78,6 +79,10 @@ export const contentCalls = withDiskUses({
         withOpenFile(to, flags, (descriptor) => void files().write(descriptor, data, null));
         changeMode(to, files().find('copyfile', to), files().find('copyfile', from).mode);
       });
+  },
+  fdatasync: (descriptor: unknown): Action<void> => {
+    const open = descriptorOf(descriptor);
+    return () => fsyncNow(open, 'data');
   },
   fsync: (descriptor: unknown): Action<void> => {
     const open = descriptorOf(descriptor);

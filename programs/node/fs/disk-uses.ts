@@ -9,8 +9,8 @@ const MODIFYING_CALLS = new Set(
 );
 /** Functions that modify the path in their second argument. */
 const TARGET_IS_SECOND_ARGUMENT = new Set(['copyFile', 'symlink']);
-/** The `fs` functions to which no disk latency is added. `fsync` models its own latency. */
-const WITHOUT_DISK = new Set(['close', 'fsync']);
+/** The `fs` functions to which no disk latency is added. A sync models its own latency. */
+const WITHOUT_DISK = new Set(['close', 'fdatasync', 'fsync']);
 
 function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
   if (WITHOUT_DISK.has(name)) return 'none';

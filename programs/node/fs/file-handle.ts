@@ -6,7 +6,7 @@ import { ReadableStream } from 'node:stream/web';
 import { withCode, expectObject } from '../internal/argument-errors.ts';
 import { optionsOf, positionOf } from './arguments.ts';
 import { calls } from './calls.ts';
-import { callAsync, fsyncAsync } from './async-calls.ts';
+import { callAsync, fdatasyncAsync, fsyncAsync } from './async-calls.ts';
 import type { AnyStats } from './stats.ts';
 import { fileStreams } from './streams.ts';
 import type { FileStreams } from './streams.ts';
@@ -165,7 +165,7 @@ export class FileHandle extends EventEmitter {
   }
 
   datasync(): Promise<void> {
-    return this.runOperation('fdatasync', fsyncAsync);
+    return this.runOperation('fdatasync', fdatasyncAsync);
   }
 
   createReadStream(options?: object): Readable {

@@ -15,7 +15,7 @@ import { calls } from './calls.ts';
 import { copy, expectCopy } from './copy.ts';
 import { exists as isThere } from './exists.ts';
 import { Dir, openFolder, openFolderSync } from './dir.ts';
-import { toPromiseForm, fsyncAsync } from './async-calls.ts';
+import { toPromiseForm, fdatasyncAsync, fsyncAsync } from './async-calls.ts';
 import { promises } from './promises.ts';
 import { Dirent, Stats } from './stats.ts';
 import { streamsFor } from './file-handle.ts';
@@ -122,7 +122,7 @@ const callbacks = {
   exists,
   fchmod: toCallbackForm(calls.fchmod, { ...TWO, isCheckedLast }),
   fchown: toCallbackForm(calls.fchown, { ...THREE, isCheckedLast }),
-  fdatasync: asyncToCallbackForm(fsyncAsync, calls.fsync, ONE),
+  fdatasync: asyncToCallbackForm(fdatasyncAsync, calls.fdatasync, ONE),
   fstat: toCallbackForm(calls.fstat, ONE_OR_TWO),
   fsync: asyncToCallbackForm(fsyncAsync, calls.fsync, ONE),
   ftruncate: toCallbackForm(calls.ftruncate, { ...ONE_OR_TWO, isCheckedLast }),

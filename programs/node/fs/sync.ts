@@ -22,7 +22,7 @@ export const sync = {
   existsSync: toSyncForm(exists),
   fchmodSync: toSyncForm(calls.fchmod),
   fchownSync: toSyncForm(calls.fchown),
-  fdatasyncSync: toSyncForm(calls.fsync),
+  fdatasyncSync: toSyncForm(calls.fdatasync),
   fstatSync: toSyncForm(calls.fstat),
   fsyncSync: toSyncForm(calls.fsync),
   ftruncateSync: toSyncForm(calls.ftruncate),

@@ -3,12 +3,13 @@ import type { Disk as StoredDisk, Micros, MicrosRange, ProcessTypes, Stream } fr
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { SimulatedHost } from '../machines/host.ts';
 import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
+import { damage } from './damage.ts';
+import { discardingWrites } from './failed-sync.ts';
 import { FileStore } from './file-store.ts';
 import type { InitialFiles } from './initial-files.ts';
 import { install } from './install.ts';
-import type { JournalEntry, DiskImage } from './journal.ts';
-import { lostNote } from './lost-files.ts';
-import { afterPowerLoss, damage } from './power-loss.ts';
+import type { JournalEntry, DiskImage, SyncScope } from './journal.ts';
+import { recover } from './power-loss/recover.ts';
 import type { ProjectFiles } from '../../runtime/modules/project-files.ts';
 import { Volume } from './volume.ts';
 import type { Change, FolderInode, Inode } from './volume.ts';
@@ -16,7 +17,7 @@ import type { Change, FolderInode, Inode } from './volume.ts';
 /**
  * The range of delays, in microseconds, after which the system writes back dirty data even without a sync.
  */
-const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
+export const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
 /** The minimum duration of a sync, in microseconds. */
 const SYNC_MICROS = 20;
 
@@ -58,8 +59,11 @@ export class Disk extends FileStore {
     this.random = streams(kernel.incarnation).stream('disk');
     const image = imageOn(found);
     this.isNew = image === null;
-    this.volume = image === null ? new Volume(kernel.milliseconds) : afterPowerLoss(image, this.random);
-    const lost = image === null ? null : lostNote(image, this.volume);
+    const { volume, lost } =
+      image === null
+        ? { volume: new Volume(kernel.milliseconds), lost: null }
+        : recover(image, kernel.host.lossRules(kernel), this.random);
+    this.volume = volume;
     if (lost !== null) out.note(lost);
     if (found.kind === 'corrupt') damage(this.volume, this.random);
     this.image = { durable: this.volume.copy(), last: null };
@@ -139,16 +143,23 @@ export class Disk extends FileStore {
   }
 
   /** Syncs in the background. It covers only the changes before the call, and only once it has finished. */
-  sync(inode: number, done: () => void): void {
+  sync(inode: number, done: () => void, scope: SyncScope = 'all'): void {
     this.kernel.hasSynced = true;
     const upTo = this.position;
     this.publishImage('save');
     const finish = (): void => {
-      this.record({ kind: 'synced', node: inode, upTo });
+      this.record({ kind: 'synced', node: inode, upTo, scope });
       this.publishImage('saved');
       done();
     };
     this.kernel.after(this.syncMicros(), finish, CALLBACK_CALL_OWNER);
+  }
+
+  override failsSyncOf(inode: number): boolean {
+    const file = this.kernel.out.disk.failsSyncs === true ? this.volume.file(inode) : undefined;
+    const writes = file === undefined ? [] : discardingWrites({ ...this.image, last: this.last }, file);
+    for (const write of writes) this.change(write);
+    return writes.length > 0;
   }
 
   /** How long the next sync takes, in microseconds. */
@@ -157,11 +168,11 @@ export class Disk extends FileStore {
   }
 
   /** Syncs and blocks: by busy time if the program shares files, and otherwise by a save of the world. */
-  syncNow(inode: number): void {
+  syncNow(inode: number, scope: SyncScope = 'all'): void {
     const { kernel } = this;
     kernel.hasSynced = true;
     this.publishImage(kernel.sharesFiles ? 'save' : undefined);
-    this.record({ kind: 'synced', node: inode, upTo: this.position });
+    this.record({ kind: 'synced', node: inode, upTo: this.position, scope });
     // The world holds back a node's state while it saves. Other programs would see its files earlier, and
     // appear to contradict that state.
     if (kernel.sharesFiles) {

@@ -1,6 +1,7 @@
 import type { Micros, MicrosRange, TracedAction } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { FileAction } from './file-action.ts';
+import type { SyncScope } from './journal.ts';
 import { Timeline } from './timeline.ts';
 import type { Change, Volume } from './volume.ts';
 
@@ -32,9 +33,14 @@ export abstract class FileStore {
   abstract get now(): number;
 
   /** Syncs an inode asynchronously. */
-  abstract sync(inode: number, done: () => void): void;
+  abstract sync(inode: number, done: () => void, scope?: SyncScope): void;
   /** Syncs an inode synchronously: no output leaves the program before it is durable. */
-  abstract syncNow(inode: number): void;
+  abstract syncNow(inode: number, scope?: SyncScope): void;
+
+  /** Called before a sync. Returns whether that sync fails, in which case the inode has lost its unsynced data. */
+  failsSyncOf(_inode: number): boolean {
+    return false;
+  }
 
   /** One-way network latency to the store. */
   oneWayMicros(): Micros {

@@ -5,6 +5,7 @@ import type { Disk } from './disk.ts';
 import { contentOf, isChange, tracedFileAction } from './file-action.ts';
 import type { FileAction } from './file-action.ts';
 import type { FileStore } from './file-store.ts';
+import type { SyncScope } from './journal.ts';
 import { resolvePath } from './resolve-path.ts';
 import type { ErrorPaths, ResolveOptions, ResolvedPath } from './resolve-path.ts';
 import { crashAt } from './sudden-crash.ts';
@@ -32,9 +33,9 @@ interface OpenFile {
   position: number;
 }
 
-/** A trace note: a sync has started, or has completed. */
+/** A trace note: a sync has started, has completed, or has failed. */
 export interface SyncNote {
-  readonly kind: 'fsync' | 'fsync-done';
+  readonly kind: 'fsync' | 'fsync-done' | 'fsync-failed';
   /** The path as the program passed it. */
   readonly file: string;
   /** Set for a database's syncs, which reports omit. */
@@ -208,14 +209,30 @@ export class Files {
     this.report('touch', path);
   }
 
-  /** Syncs an inode, blocking the program. */
-  syncNow(file: string, node: Inode): void {
+  /** Syncs an inode, blocking the program. @throws `EIO` if a fault makes the sync fail */
+  syncNow(file: string, node: Inode, scope: SyncScope = 'all'): void {
     const { kernel } = program();
+    const store = this.storeOf(node);
     if (this.isTraced) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
-    this.storeOf(node).syncNow(node.id);
+    const fails = store.failsSyncOf(node.id);
+    store.syncNow(node.id, scope);
     crashAt('save');
+    if (fails) throw this.syncFailure(file, scope);
     kernel.note({ kind: 'fsync-done', file, ...(!this.isTraced && { isRoutine: true }) } satisfies SyncNote);
     crashAt('saved');
+  }
+
+  /** Syncs an inode in the background. `done` gets `EIO` if a fault makes the sync fail, and otherwise null. */
+  sync(file: string, node: Inode, scope: SyncScope, done: (error: Error | null) => void): void {
+    const { kernel } = program();
+    const store = this.storeOf(node);
+    kernel.note({ kind: 'fsync', file } satisfies SyncNote);
+    const fails = store.failsSyncOf(node.id);
+    const finish = (): void => {
+      if (!fails) kernel.note({ kind: 'fsync-done', file } satisfies SyncNote);
+      done(fails ? this.syncFailure(file, scope) : null);
+    };
+    store.sync(node.id, finish, scope);
   }
 
   /** Whether the file was opened with `O_SYNC`. */
@@ -366,6 +383,11 @@ export class Files {
   private failure(code: ErrorCode, call: string, path: string, dest?: string): Error {
     this.report('fail', path, () => ({ code }));
     return systemError(code, call, path, dest);
+  }
+
+  private syncFailure(file: string, scope: SyncScope): Error {
+    program().kernel.note({ kind: 'fsync-failed', file } satisfies SyncNote);
+    return systemError('EIO', scope === 'all' ? 'fsync' : 'fdatasync');
   }
 
   private create(

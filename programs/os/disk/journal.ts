@@ -13,11 +13,16 @@ export interface JournalEntry {
  * Records that all changes to an inode up to a journal position are durable: a file's content, or a folder's
  * entries.
  */
-interface SyncRecord {
+export interface SyncRecord {
   readonly kind: 'synced';
   readonly node: number;
   readonly upTo: number;
+  /** Default: `all`. */
+  readonly scope?: SyncScope;
 }
+
+/** What a sync covers: `all` for `fsync`, and `data` for `fdatasync`, which may skip the inode's other metadata. */
+export type SyncScope = 'all' | 'data';
 
 /**
  * A disk's last fully durable state, and the journal of changes since. Immutable, so that the world can keep it as a

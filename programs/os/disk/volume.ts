@@ -151,7 +151,7 @@ export class Volume {
         this.removeEntry(change, now);
         return;
       case 'rename': {
-        const node = this.folder(change.from.folder)?.entries.get(change.from.name);
+        const node = this.nodeAt(change.from);
         if (node === undefined) return;
         this.removeEntry(change.from, now);
         this.addEntry(change.to, node, now);
@@ -159,8 +159,8 @@ export class Volume {
     }
   }
 
-  /** A deep copy, without unlinked inodes. */
-  copy(): Volume {
+  /** A deep copy, without unlinked inodes. Without `hasData`, each file of the copy is one hole. */
+  copy({ hasData = true } = {}): Volume {
     const copy = new Volume(0);
     copy.created = this.created;
     for (const path of this.copiedProjectPaths) copy.copiedProjectPaths.add(path);
@@ -171,7 +171,7 @@ export class Volume {
       copy.nodes.set(
         id,
         node.kind === 'file'
-          ? { ...node, data: Buffer.from(node.data.subarray(0, node.size)) }
+          ? { ...node, data: Buffer.from(node.data.subarray(0, hasData ? node.size : 0)) }
           : node.kind === 'folder'
             ? { ...node, entries: new Map(node.entries) }
             : { ...node },
@@ -200,6 +200,21 @@ export class Volume {
     }
   }
 
+  file(id: number): FileInode | undefined {
+    const node = this.nodes.get(id);
+    return node?.kind === 'file' ? node : undefined;
+  }
+
+  folder(id: number): FolderInode | undefined {
+    const node = this.nodes.get(id);
+    return node?.kind === 'folder' ? node : undefined;
+  }
+
+  /** The inode number that a directory entry names, if the entry exists. */
+  nodeAt({ folder, name }: DirectoryEntry): number | undefined {
+    return this.folder(folder)?.entries.get(name);
+  }
+
   private countLinks(id: number, added: number): void {
     this.linkCounts.set(id, (this.linkCounts.get(id) ?? 0) + added);
   }
@@ -226,16 +241,6 @@ export class Volume {
     if (found?.entries.has(name) !== true) return;
     this.setEntry(found, name, undefined);
     found.modified = now;
-  }
-
-  private file(id: number): FileInode | undefined {
-    const node = this.nodes.get(id);
-    return node?.kind === 'file' ? node : undefined;
-  }
-
-  private folder(id: number): FolderInode | undefined {
-    const node = this.nodes.get(id);
-    return node?.kind === 'folder' ? node : undefined;
   }
 }
 

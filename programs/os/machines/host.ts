@@ -1,9 +1,12 @@
+import { streams } from '../../../sim/index.ts';
 import type { Disk as StoredDisk, HostOutbox, Micros, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { Disk } from '../disk/disk.ts';
 import type { Watcher } from '../disk/file-store.ts';
 import type { InitialFiles } from '../disk/initial-files.ts';
+import { FILE_SYSTEMS } from '../disk/power-loss/disk-models.ts';
+import type { LossRules } from '../disk/power-loss/disk-models.ts';
 
 const FIRST_PID = 100;
 const DEFAULT_FOLDERS = ['/tmp', '/home/node'];
@@ -56,6 +59,8 @@ export class SimulatedHost {
   /** The nodes whose initial files are on the disk. */
   private readonly installed = new Set<NodeIndex>();
   private lastPid = 0;
+  /** The incarnation of the machine's first start, which seeds the choice of its file system. */
+  private firstIncarnation: number | null = null;
 
   constructor(sharedAs: string | null, first: NodeIndex, all: ReadonlyMap<NodeIndex, SimulatedHost>) {
     this.sharedAs = sharedAs;
@@ -76,6 +81,7 @@ export class SimulatedHost {
     folders: readonly string[],
     files: InitialFiles,
   ): Disk {
+    this.firstIncarnation ??= kernel.incarnation;
     const losses = kernel.out.powerLosses ?? this.losses + 1;
     if (this.disk === null || losses !== this.losses) {
       this.losses = losses;
@@ -90,6 +96,15 @@ export class SimulatedHost {
     if (!this.installed.has(kernel.self)) this.disk.install([...DEFAULT_FOLDERS, ...folders], files);
     this.installed.add(kernel.self);
     return this.disk;
+  }
+
+  /** The rules by which the machine's disk loses data, throughout the run. Undefined if the run names no disk model. */
+  lossRules({ out, incarnation }: Kernel): LossRules | undefined {
+    const model = out.profile?.diskModel;
+    if (model !== 'linux') return model;
+    return streams(this.firstIncarnation ?? incarnation)
+      .stream('file system')
+      .pick(FILE_SYSTEMS);
   }
 
   /** The next pid for a node. Pids are reused after a power loss. */

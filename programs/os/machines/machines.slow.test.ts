@@ -126,7 +126,8 @@ describe('programs on one machine', () => {
         expect(await world.call('bob', 'read', 'count')).toBe(found);
         left.add(found);
       }, seed);
-    expect(left).toEqual(new Set(['synced', 'synced and more']));
+    // ext4 can commit a file's new size before its data.
+    expect(left).toEqual(new Set(['synced', 'synced'.padEnd(15, '\0'), 'synced and more']));
   });
 
   it('are all reported to monitors as stopped when the machine loses power, and the same seed gives the same run', async () => {

@@ -1,5 +1,5 @@
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
-import type { LostNote } from '../../os/disk/lost-files.ts';
+import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
 import { isServed } from '../responses.ts';
 import { formatRequest, formatTarget } from '../../runtime/requests/requests.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';

@@ -19,7 +19,8 @@ import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
 import { formatFileAction } from '../../os/disk/file-action.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
-import type { LostNote } from '../../os/disk/lost-files.ts';
+import { formatLoss } from '../../os/disk/power-loss/lost-files.ts';
+import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
 import type { BlackholeNote } from '../../os/tcp/blackhole.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
@@ -125,10 +126,10 @@ export const programLabels: ReportFormatters = {
         return `syncs ${typedNote.file}`;
       case 'fsync-done':
         return `finishes syncing ${typedNote.file}`;
-      case 'lost': {
-        const more = typedNote.more === 0 ? [] : [`${typedNote.more} more`];
-        return `loses unsynced changes to ${[...typedNote.files, ...more].join(', ')}`;
-      }
+      case 'fsync-failed':
+        return `fails to sync ${typedNote.file}, and loses its unsynced data`;
+      case 'lost':
+        return formatLoss(typedNote);
       case 'always':
       case 'sometimes':
         return `finds that ${quote(typedNote.sentence)}${typedNote.holds ? '' : ' is false'}`;

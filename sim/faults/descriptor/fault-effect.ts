@@ -57,6 +57,8 @@ export type FaultEffect =
   | { readonly kind: 'slowDisk'; readonly node: NodeRef; readonly latency: MicrosRange }
   /** Makes the node's saves fail until the fault's `for` is over. */
   | { readonly kind: 'fullDisk'; readonly node: NodeRef }
+  /** Makes the syncs of the node's programs fail until the fault's `for` is over. */
+  | { readonly kind: 'failingDisk'; readonly node: NodeRef }
   /** Crashes the node, and restarts it after `for` on a blank or corrupt disk. */
   | {
       readonly kind: 'loseDisk';

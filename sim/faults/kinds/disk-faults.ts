@@ -35,6 +35,20 @@ export const diskFull: FaultDescriptor<'diskFull'> = {
   simpler: (fault) => [{ kind: 'crash', node: fault.node, ...sameDuration(fault) }],
 };
 
+/** A disk that cannot write what a program syncs. */
+export const syncError: FaultDescriptor<'syncError'> = {
+  kind: 'syncError',
+  scope: 'programs',
+  fields: { node: NODE, for: OPTIONAL_DURATION },
+  syntax: 'flat',
+  doc: "A sync of a file fails with EIO on this node, and the file's unsynced data is lost. The next sync succeeds.",
+  noun: ['period of failing syncs', 'periods of failing syncs'],
+  label: 'failing syncs',
+  describe: (fault, text) => `fail the syncs of ${fault.node}${text.lasting(fault.for)}`,
+  effect: ({ node }) => ({ kind: 'failingDisk', node }),
+  simpler: () => [],
+};
+
 /** A crash that leaves an empty disk. */
 export const diskWipe: FaultDescriptor<'diskWipe'> = {
   kind: 'diskWipe',

@@ -1,6 +1,7 @@
 import { validateSettings } from '../../input/settings.ts';
 import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
 import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
+import { DISK_MODELS } from '../../process/disk-model.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { validateProcessFunction } from '../../world/spec/pure-process.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
@@ -29,6 +30,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   headlines: true,
   requests: true,
   faults: true,
+  diskModel: true,
   atMost: true,
   isRecovering: true,
   explore: true,
@@ -120,6 +122,8 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
     (name) => !FUNCTION_OR_ABSENT.includes(typeof definition[name]),
   );
   if (hook !== undefined) return `${hook} must be a function`;
+  if (definition.diskModel !== undefined && !DISK_MODELS.includes(definition.diskModel))
+    return `diskModel must be one of ${DISK_MODELS.join(', ')}`;
   return (
     validateFaults(definition.faults ?? []) ??
     validateLimits(definition) ??

@@ -6,6 +6,7 @@ import type { InputParts } from '../../input/input-parts.ts';
 import type { SettingValues, Settings, StatedSettings } from '../../input/settings.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
+import type { DiskModel } from '../../process/disk-model.ts';
 import type { Disk, Process, ProcessTypes } from '../../process/process.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Headline } from '../../property/headline.ts';
@@ -81,6 +82,8 @@ export interface SystemTemplate<S extends Settings = Settings> {
    * lists.
    */
   readonly faults?: StatedFaults;
+  /** What a power loss can take from the files of programs. Default: `linux`. */
+  readonly diskModel?: DiskModel;
   /** The fault model: a fault that would exceed these limits is skipped. Default: no limits. */
   readonly atMost?: FaultLimits;
   /** Whether a restarted member still counts as down for {@link SystemTemplate.atMost}. Default: false. */
@@ -176,6 +179,8 @@ export interface DefinedSystem {
   onBuild?(listener: (nodes: readonly NodeSpec<ProcessTypes>[]) => void): void;
   /** See {@link SystemTemplate.requests}; with the default settings. */
   readonly requests?: Readonly<Record<string, readonly unknown[]>>;
+  /** See {@link SystemTemplate.diskModel}. Absent for a system without programs. */
+  readonly diskModel?: DiskModel;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramProfile): void;
   /** Present for a service: a system with a database or an HTTP client. */

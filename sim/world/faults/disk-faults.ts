@@ -6,8 +6,8 @@ import { expediteSave } from '../nodes/save-end.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { FaultEffect } from '../../faults/descriptor/fault-effect.ts';
 
-/** A fault's effect that slows or fills a disk for some time. */
-type DiskEffect = Extract<FaultEffect, { readonly kind: 'slowDisk' | 'fullDisk' }>;
+/** A fault's effect that slows, fills or breaks a disk for some time. */
+type DiskEffect = Extract<FaultEffect, { readonly kind: 'slowDisk' | 'fullDisk' | 'failingDisk' }>;
 
 interface ActiveDiskFault<T extends ProcessTypes> {
   readonly serial: number;
@@ -30,6 +30,7 @@ export class DiskFaults<T extends ProcessTypes> {
   impose(serial: number, fault: Fault, effect: DiskEffect, machine: SimulatedNode<T>): void {
     for (const each of machine.host.nodes) {
       if (effect.kind === 'fullDisk') each.diskFull += 1;
+      else if (effect.kind === 'failingDisk') each.diskFailing += 1;
       else each.diskSlow.push(effect.latency);
     }
     this.active.push({ serial, fault, effect, machine });
@@ -56,6 +57,10 @@ export class DiskFaults<T extends ProcessTypes> {
     if (effect.kind === 'slowDisk') {
       for (const { diskSlow } of machine.host.nodes) diskSlow.splice(diskSlow.indexOf(effect.latency), 1);
       expediteSave(this.world, machine);
+      return;
+    }
+    if (effect.kind === 'failingDisk') {
+      for (const each of machine.host.nodes) each.diskFailing -= 1;
       return;
     }
     for (const each of machine.host.nodes) each.diskFull -= 1;

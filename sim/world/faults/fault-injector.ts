@@ -234,6 +234,7 @@ export class FaultInjector<T extends ProcessTypes> {
         return true;
       case 'slowDisk':
       case 'fullDisk':
+      case 'failingDisk':
         this.disks.impose(this.begin(fault), fault, effect, machine);
         return true;
       case 'loseDisk':

@@ -5,6 +5,7 @@ import type { FieldValue } from '../../faults/field-values.ts';
 import { MISPLACED_PHASE } from '../../faults/kinds/program-faults.ts';
 import { SESSION_PHASES } from '../../plan/fault-plan.ts';
 import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
+import { DISK_MODELS } from '../../process/disk-model.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
 import { isSettling } from './settling-process.ts';
@@ -62,6 +63,8 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   if (profile.handlerLatency !== undefined) checkRange('profile.handlerLatency', profile.handlerLatency);
   if (profile.ackDelay !== undefined) checkInteger('profile.ackDelay', profile.ackDelay, 0);
   if (profile.maxOpenCalls !== undefined) checkInteger('profile.maxOpenCalls', profile.maxOpenCalls, 1);
+  if (profile.diskModel !== undefined && !DISK_MODELS.includes(profile.diskModel))
+    throw new SpecError('profile.diskModel', `must be one of ${DISK_MODELS.join(', ')}`);
   checkInteger('span.chaos', span.chaos, 0);
   checkInteger('span.recovery', span.recovery, 0);
   checkInteger('span', span.chaos + span.recovery, 0);

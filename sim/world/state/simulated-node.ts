@@ -126,6 +126,8 @@ export class SimulatedNode<T extends ProcessTypes> {
   disk: Disk<T>;
   /** Number of active faults that fill the disk. */
   diskFull = 0;
+  /** The number of active faults that make syncs fail. */
+  diskFailing = 0;
   /** The latencies of the active slow-disk faults. */
   diskSlow: MicrosRange[] = [];
   /** Whether a full disk crashed the node, so that it restarts when the fault ends. */
@@ -183,6 +185,7 @@ export class SimulatedNode<T extends ProcessTypes> {
     this.host.nodes.push(this);
     this.disk = cohosted?.disk ?? spec.disk;
     this.diskFull = cohosted?.diskFull ?? 0;
+    this.diskFailing = cohosted?.diskFailing ?? 0;
     this.diskSlow = [...(cohosted?.diskSlow ?? [])];
     this.clock = clock;
     this.ownPpm = cohosted?.ownPpm ?? clock.ppm;
@@ -236,7 +239,8 @@ export function diskConditionOf<T extends ProcessTypes>(
   machine: SimulatedNode<T>,
   usual: MicrosRange,
 ): DiskCondition {
-  return { isFull: machine.diskFull > 0, latency: diskLatency(machine, usual) };
+  const condition = { isFull: machine.diskFull > 0, latency: diskLatency(machine, usual) };
+  return machine.diskFailing > 0 ? { ...condition, failsSyncs: true } : condition;
 }
 
 /** Returns the image on a disk, or undefined if the disk is blank or corrupt. */

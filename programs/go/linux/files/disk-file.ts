@@ -1,12 +1,12 @@
 import { constants } from 'node:fs';
 import type { DiskUse } from '../../../os/disk/call-time.ts';
-import type { SyncNote } from '../../../os/disk/files.ts';
+import type { SyncScope } from '../../../os/disk/journal.ts';
 import type { Inode } from '../../../os/disk/volume.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import { onDisk } from '../call.ts';
 import type { Pending } from '../call.ts';
 import { Description, O } from '../description.ts';
-import { ERRNO, fail } from '../errno.ts';
+import { ERRNO, errnoOf, fail } from '../errno.ts';
 import type { Locks } from './locks.ts';
 import type { Mappings } from './mappings.ts';
 
@@ -57,7 +57,10 @@ export class DiskFile extends Description {
   override transfer(use: DiskUse, attempt: () => number): Pending {
     const call = onDisk(use, attempt);
     if (use !== 'change' || (this.flags & O.DSYNC) === 0) return call;
-    return (done) => call((count) => (count <= 0 ? done(count) : this.sync()(() => done(count))));
+    return (done) =>
+      call((count) =>
+        count <= 0 ? done(count) : this.sync('data')((result) => done(result < 0 ? result : count)),
+      );
   }
 
   read(into: Buffer): number {
@@ -99,15 +102,13 @@ export class DiskFile extends Description {
     this.owner.mappings.refresh(this.node, 0, 0);
   }
 
-  sync(): Pending {
-    const { kernel, files } = this.owner.running;
+  sync(scope: SyncScope): Pending {
+    const { running, mappings } = this.owner;
     return (done) => {
-      this.owner.mappings.writeBack(this.node);
-      kernel.note({ kind: 'fsync', file: this.path } satisfies SyncNote);
-      files.storeOf(this.node).sync(this.node.id, () => {
-        kernel.note({ kind: 'fsync-done', file: this.path } satisfies SyncNote);
-        done(0);
-      });
+      mappings.writeBack(this.node);
+      running.files.sync(this.path, this.node, scope, (error) => done(error === null ? 0 : errnoOf(error)));
+      // A sync that fails has discarded data.
+      if (running.kernel.out.disk.failsSyncs === true) mappings.refresh(this.node, 0, this.size);
     };
   }
 

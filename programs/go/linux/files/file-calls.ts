@@ -1,5 +1,5 @@
 import { onDisk } from '../call.ts';
-import type { Calls, Result } from '../call.ts';
+import type { Calls } from '../call.ts';
 import { takesAssertions } from '../devices.ts';
 import { ERRNO, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
@@ -33,7 +33,6 @@ export function fileCalls(process: LinuxProcess): Calls {
     const address = mappings.map(request);
     return address < 0 ? process.unsimulated('a mapping that does not fit into 4 GiB', address) : address;
   };
-  const sync = (descriptor: number): Result => fileOf(descriptor, ERRNO.EINVAL).sync();
   /** For calls that change only the speed of later ones. */
   const hint = (): number => 0;
 
@@ -80,8 +79,8 @@ export function fileCalls(process: LinuxProcess): Calls {
         if (mode === 0) file.resize(offset + length);
       });
     },
-    fsync: sync,
-    fdatasync: sync,
+    fsync: (descriptor) => fileOf(descriptor, ERRNO.EINVAL).sync('all'),
+    fdatasync: (descriptor) => fileOf(descriptor, ERRNO.EINVAL).sync('data'),
     // This call makes nothing durable, as its manual page warns.
     sync_file_range: hint,
     fadvise64: hint,
@@ -151,7 +150,7 @@ export function fileCalls(process: LinuxProcess): Calls {
       const { file, isShared } = mapping;
       if (!(file instanceof DiskFile) || !isShared) return 0;
       mappings.writeBack(file.node);
-      return (flags & MS_SYNC) === 0 ? 0 : file.sync();
+      return (flags & MS_SYNC) === 0 ? 0 : file.sync('data');
     },
     madvise: (address, _length, advice) =>
       advice === MADV_DONTNEED && mappings.at(address)?.isShared !== true

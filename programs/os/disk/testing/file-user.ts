@@ -1,5 +1,5 @@
 import * as fs from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { open, readFile, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 
 /** Writes a file of the given size, and returns how many milliseconds that took. */
@@ -32,6 +32,12 @@ export function call(name: string, ...given: unknown[]): unknown {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code;
   }
+}
+
+/** Syncs the data of a file asynchronously. */
+export async function syncData(path: string): Promise<void> {
+  const file = await open(path);
+  await file.datasync().finally(() => file.close());
 }
 
 /** The content of a file. */

@@ -1,7 +1,8 @@
-import { entriesOf } from './journal.ts';
-import type { DiskImage } from './journal.ts';
-import { bytesAt } from './volume.ts';
-import type { FileInode, FolderInode, Volume } from './volume.ts';
+import { entriesOf } from '../journal.ts';
+import type { DiskImage } from '../journal.ts';
+import { bytesAt } from '../volume.ts';
+import type { FileInode, FolderInode, Volume } from '../volume.ts';
+import type { FileSystem } from './disk-models.ts';
 
 /** A trace note: the files whose changes were lost in a power loss. */
 export interface LostNote {
@@ -10,10 +11,24 @@ export interface LostNote {
   readonly files: readonly string[];
   /** The number of affected files beyond those that are listed. */
   readonly more: number;
+  /** The real file systems on which this loss can occur. It is absent in a run that names no disk model. */
+  readonly fileSystems?: readonly FileSystem[];
 }
 
 /** Max files named in a note. */
 const MAX_NAMED_FILES = 3;
+
+const NAMES: Readonly<Record<FileSystem, string>> = { ext4: 'ext4', xfs: 'XFS', btrfs: 'btrfs' };
+
+/** Describes a loss as a verb phrase, which follows the node's name in a report. */
+export function formatLoss({ files, more, fileSystems }: LostNote): string {
+  const loss = `loses unsynced changes to ${[...files, ...(more === 0 ? [] : [`${more} more`])].join(', ')}`;
+  if (fileSystems === undefined) return loss;
+  const names = fileSystems.map((each) => NAMES[each]);
+  return names.length === 0
+    ? `${loss} (only POSIX allows this)`
+    : `${loss} (possible on ${names.join(', ')})`;
+}
 
 /** The note for the files that differ after a power loss; null if none does. */
 export function lostNote(before: DiskImage, after: Volume): LostNote | null {

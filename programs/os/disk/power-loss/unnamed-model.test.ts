@@ -1,65 +1,16 @@
 import { constants } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { streams } from '../../../sim/index.ts';
-import type { Disk as StoredDisk, HostOutbox, ProcessTypes } from '../../../sim/index.ts';
-import { Kernel } from '../../runtime/kernel.ts';
-import { hostFor } from '../machines/host.ts';
-import { Disk } from './disk.ts';
-import { Files } from './files.ts';
-import type { DiskImage } from './journal.ts';
-import { afterPowerLoss, damage } from './power-loss.ts';
-import { imageOf, volumeWith, writing } from './testing/volumes.ts';
-import { bytesAt } from './volume.ts';
-import type { FileInode, Volume } from './volume.ts';
+import { streams } from '../../../../sim/index.ts';
+import { damage } from '../damage.ts';
+import type { Files } from '../files.ts';
+import type { DiskImage } from '../journal.ts';
+import { afterUnnamedPowerLoss } from './unnamed-model.ts';
+import { bootMachine, machine, outbox } from '../testing/machine.ts';
+import { imageOf, volumeWith, writing } from '../testing/volumes.ts';
+import { bytesAt } from '../volume.ts';
+import type { FileInode, Volume } from '../volume.ts';
 
 const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
-
-/** An outbox that only stores the durable disk image. */
-function outbox(keep: (durable: unknown) => void): HostOutbox<ProcessTypes> {
-  const nothing = (): void => {};
-  return {
-    nodes: ['a'],
-    disk: { isFull: false, latency: [1000, 1000] },
-    keep,
-    save: keep,
-    send: nothing,
-    setTimer: nothing,
-    clearTimer: nothing,
-    respond: nothing,
-    note: nothing,
-    halt: nothing,
-  };
-}
-
-/** Returns the files of a machine that boots from this disk. */
-function bootMachine(
-  found: StoredDisk<ProcessTypes>,
-  incarnation: number,
-  out: HostOutbox<ProcessTypes>,
-): { files: Files; kernel: Kernel } {
-  const kernel = new Kernel(hostFor(0, null, out), 0, incarnation, 0, out);
-  return { files: new Files(new Disk(found, kernel, null), new Map()), kernel };
-}
-
-/** Creates a machine with an empty disk, with access to the image that the world stores for it. */
-function machine(): { files: Files; kept: () => DiskImage; wait: () => void } {
-  let image: unknown = null;
-  const out = outbox((durable) => {
-    image = durable;
-  });
-  const { files, kernel } = bootMachine({ kind: 'blank' }, 1, out);
-  return {
-    files,
-    kept: () => {
-      files.disk.settle();
-      return image as DiskImage;
-    },
-    wait: () => {
-      kernel.begin(kernel.now + 1000, out);
-      kernel.wake();
-    },
-  };
-}
 
 function write(files: Files, path: string, text: string, flags = O_TRUNC): number {
   const descriptor = files.openFile(path, O_WRONLY | O_CREAT | flags, 0o644);
@@ -92,7 +43,7 @@ function syncFolder(files: Files): void {
   files.disk.syncNow(files.find('open', '/').id);
 }
 
-describe('after a power loss', () => {
+describe('after a power loss without a disk model', () => {
   it('a new file may be missing, or may hold only part of what was written', () => {
     const { files, kept } = machine();
     write(files, 'log', 'one');
@@ -194,7 +145,7 @@ describe('the possible states of a file', () => {
     [[writing(2, 511, 'abc')], ['....', '.a..', '..bc', '.abc']],
   ])('around a sector boundary follow from the journal %j', (changes, states) => {
     const image = imageOf(volumeWith({ a: '.'.repeat(514) }), changes);
-    const found = randoms().map((random) => textOf(afterPowerLoss(image, random), 2).slice(510));
+    const found = randoms().map((random) => textOf(afterUnnamedPowerLoss(image, random), 2).slice(510));
     expect(new Set(found)).toEqual(new Set(states));
   });
 
@@ -204,7 +155,7 @@ describe('the possible states of a file', () => {
       { kind: 'link', folder: 3, name: 'b', node: 2 },
       synced(3, 12),
     ]);
-    expect(new Set(randoms().map((random) => afterPowerLoss(image, random).linkCountOf(2)))).toEqual(
+    expect(new Set(randoms().map((random) => afterUnnamedPowerLoss(image, random).linkCountOf(2)))).toEqual(
       new Set([2]),
     );
   });

@@ -1,18 +1,16 @@
-import type { Stream } from '../../../sim/index.ts';
-import { entriesOf } from './journal.ts';
-import type { JournalEntry, DiskImage } from './journal.ts';
-import { store } from './volume.ts';
-import type { Change, Volume } from './volume.ts';
-
-/** The unit of atomic writes, in bytes. */
-const SECTOR = 512;
+import type { Stream } from '../../../../sim/index.ts';
+import { entriesOf } from '../journal.ts';
+import type { JournalEntry, DiskImage } from '../journal.ts';
+import type { Volume } from '../volume.ts';
+import { SECTOR, splitWrite } from './file-content.ts';
 
 /**
- * A disk's state after a power loss. Everything that was synced survives. Of the rest:
+ * A disk's state after a power loss, in a run that names no disk model. Stored traces and kept scenarios depend on
+ * each of its draws. Everything that was synced survives. Of the rest:
  * - A prefix of the directory changes survives: a file system writes them to one journal, in order.
  * - A file's content survives up to some point in time, but some sectors may be older or newer.
  */
-export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
+export function afterUnnamedPowerLoss(image: DiskImage, random: Stream): Volume {
   const entries = entriesOf(image);
   const volume = image.durable.copy();
   const first = (entries[0]?.position ?? 1) - 1;
@@ -26,7 +24,7 @@ export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
       case 'synced':
         break;
       case 'write':
-        for (const part of sectorsOf(change)) {
+        for (const part of splitWrite(change, SECTOR)) {
           if (position <= contents.until(change.node, Math.floor(part.position / SECTOR)))
             volume.apply(part, at);
         }
@@ -42,20 +40,6 @@ export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
     }
   }
   return volume.copy();
-}
-
-/** Corrupts a disk: overwrites up to one sector of a randomly chosen file with random bytes. */
-export function damage(volume: Volume, random: Stream): void {
-  const files = [...volume.nodes.values()]
-    .filter((inode) => inode.kind === 'file')
-    .filter(({ size }) => size > 0);
-  if (files.length === 0) return;
-  const file = random.pick(files);
-  const { size } = file;
-  const from = random.int(0, size - 1);
-  const to = Math.min(size, from + random.int(1, SECTOR));
-  store(file, to);
-  for (let at = from; at < to; at += 1) file.data[at] = random.int(0, 255);
 }
 
 /** The journal positions up to which changes are durable: for directory entries, and for each file. */
@@ -109,17 +93,5 @@ class SurvivingContent {
     const until = like ?? this.random.int(Math.max(first, this.synced.get(file) ?? 0), last);
     this.drawn.set(key, until);
     return until;
-  }
-}
-
-type Write = Change & { readonly kind: 'write' };
-
-/** Splits a write at sector boundaries. */
-function* sectorsOf(write: Write): Generator<Write> {
-  const { position, data } = write;
-  for (let at = 0; at < data.length;) {
-    const end = Math.min(data.length, at + SECTOR - ((position + at) % SECTOR));
-    yield { ...write, position: position + at, data: data.subarray(at, end) };
-    at = end;
   }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { lostNote } from './lost-files.ts';
-import { imageOf, volumeWith, writing } from './testing/volumes.ts';
-import type { Change, Inode } from './volume.ts';
+import { imageOf, volumeWith, writing } from '../testing/volumes.ts';
+import type { Change, Inode } from '../volume.ts';
 
 const creating = (name: string, kind: Inode['kind'], target = ''): Change => ({
   kind: 'link',

@@ -1,0 +1,47 @@
+import { describe, expect, it } from 'vitest';
+import { FILE_SYSTEMS, canLeave } from '../../programs/os/disk/power-loss/disk-models.ts';
+import { describeVolume, generateSequence, imageAfter } from '../../programs/os/disk/testing/file-steps.ts';
+import type { Sequence } from '../../programs/os/disk/testing/file-steps.ts';
+import { PATTERNS, showsLoss } from '../../programs/os/disk/testing/patterns.ts';
+import { streams } from '../../sim/index.ts';
+import { realPowerLosses } from './testing/real-power-losses.ts';
+
+const SEQUENCES_PER_TEST = 200;
+
+describe.each(FILE_SYSTEMS)('a real power loss on %s', (fileSystem) => {
+  function impossibleStates(sequences: readonly Sequence[]): readonly object[] {
+    return realPowerLosses(fileSystem, sequences).flatMap((volume, at) =>
+      canLeave(fileSystem, imageAfter(sequences[at]), volume)
+        ? []
+        : { ...sequences[at], found: describeVolume(volume) },
+    );
+  }
+
+  it('leaves a state that the model allows after each pattern', () => {
+    expect(impossibleStates(Object.values(PATTERNS))).toEqual([]);
+  });
+
+  it('takes something after each pattern that the model calls unsafe, unless it is a race with write-back', () => {
+    // ext4 starts to write the data of a file that replaces or rewrites another, and XFS that of a rewritten one.
+    const races = /^(?:rename an unsynced file|rewrite),/;
+    const unsafe = Object.entries(PATTERNS).filter(
+      ([name, { losesOn }]) => losesOn.includes(fileSystem) && !races.test(name),
+    );
+    const found = realPowerLosses(
+      fileSystem,
+      unsafe.map(([, pattern]) => pattern),
+    );
+    const kept = unsafe.filter(([, pattern], at) => !showsLoss(pattern, describeVolume(found[at])));
+    expect(kept.map(([name]) => name)).toEqual([]);
+  });
+
+  it.each([1, 201, 401, 601, 801])(
+    'leaves a state that the model allows after the sequences from seed %i',
+    (first) => {
+      const seeds = Array.from({ length: SEQUENCES_PER_TEST }, (_, at) => first + at);
+      expect(
+        impossibleStates(seeds.map((seed) => generateSequence(streams(seed).stream('sequence')))),
+      ).toEqual([]);
+    },
+  );
+});
