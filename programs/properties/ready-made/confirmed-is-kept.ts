@@ -1,6 +1,10 @@
 import type { PropertyWithWorkload, ViolationDetail } from '../../../sim/index.ts';
+import { parseDurationMicros } from '../../runtime/duration.ts';
+import type { Duration } from '../../runtime/duration.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
+import { LossWindow } from './loss-window.ts';
+import type { Moment } from './loss-window.ts';
 import {
   Interruptions,
   formatOperationRequest,
@@ -18,6 +22,7 @@ import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
+import { recordFinding } from '../recovery/recovery-findings.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
 
@@ -29,18 +34,24 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
   readonly read: Ask;
   /** Whether overlapping writes of one node must take effect in the order of their calls. Default: false. */
   readonly inOrder?: boolean;
+  /**
+   * The promise of a store that syncs or saves periodically: a crash may take the writes that were acknowledged within
+   * this time before it. Time in a pause, a disk fault or a sync does not count. Default: none.
+   */
+  readonly mayLose?: Duration;
 }
 
 const ID = 'confirmed-is-kept';
-
-const POWER_LOSS_HINT =
-  "If the program promises nothing about power loss, kill only its process: faults: ['kill'].";
 
 /** A write operation and the value that it stores. */
 interface Write {
   readonly operation: Operation;
   readonly value: string;
+  /** The moment of its acknowledgement; null before that. */
+  acknowledged: Moment | null;
 }
+
+type Acknowledged = Write & { readonly acknowledged: Moment };
 
 function wasRead(reading: Operation): boolean {
   return hasResponse(reading) && isServed(reading.response) === true;
@@ -48,7 +59,7 @@ function wasRead(reading: Operation): boolean {
 
 /**
  * Durability: every acknowledged write is still there at the end, unless it was overwritten. Assumes that all target
- * nodes share one store without expiry. A program that never syncs a file may lose writes in a power loss.
+ * nodes share one store without expiry. If no program has synced a file, a power loss may take the writes of the last 30 s.
  *
  * ```ts
  * properties: [confirmedIsKept({ write: 'set', read: 'get' })],
@@ -57,7 +68,12 @@ function wasRead(reading: Operation): boolean {
  * @throws {TypeError} if the options are invalid
  */
 export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWorkload {
-  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', 'quiet', 'inOrder']);
+  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', 'quiet', 'inOrder', 'mayLose']);
+  const mayLose = options.mayLose === undefined ? null : parseDurationMicros(options.mayLose);
+  if (mayLose === null && options.mayLose !== undefined)
+    throw new TypeError(
+      `confirmedIsKept: mayLose must be a time such as '1s', and is ${JSON.stringify(options.mayLose)}`,
+    );
   const write = new RequestTemplate('confirmedIsKept: write', options.write, ['key', 'value']).expect(
     'value',
   );
@@ -85,13 +101,9 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       /** The writes of each key, in the order in which they were requested. */
       const writes = new Map<string, Write[]>();
       const unanswered = new Map<Operation, string | undefined>();
-      let syncs = false;
-      /**
-       * The number of the last event at which a power loss discarded file changes before any program had
-       * synced a file. Writes requested up to that event may be lost without a violation.
-       */
-      let excusedUpTo = -1;
-      let hasLostPower = false;
+      const window = new LossWindow(view, mayLose);
+      /** The age of the oldest write whose loss the window has excused. */
+      let oldestLoss = -1;
 
       /** The first failure of each final read that has not succeeded since, by node and key. */
       const failed = new Map<string, Outstanding & { readonly subject: Operation }>();
@@ -104,35 +116,58 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         for (const { subject } of failed.values()) report.probe?.(subject.node, subject.request);
       };
 
+      /** Warns that a write is lost, although the store may lose it. */
+      const warnOf = ({ operation, acknowledged }: Acknowledged): void => {
+        const excuse = window.excuseOf({ ...operation, acknowledged });
+        if (excuse === null || excuse.age <= oldestLoss) return;
+        oldestLoss = excuse.age;
+        const reason = mayLose === null ? 'the store never syncs' : `mayLose is '${options.mayLose}'`;
+        const text = `${ID} tolerated the loss of a write from ${excuse.when}, because ${reason}`;
+        recordFinding(view, { kind: 'tolerated-loss', subjects: [], text });
+      };
       const checkKey = (reading: Operation, all: readonly Write[]): ViolationDetail | null => {
         const acknowledgedWrites = all.filter(
-          ({ operation }) =>
-            isAcknowledged(operation) &&
-            operation.requestEvent > excusedUpTo &&
-            operation.responseEvent < reading.requestEvent,
+          (each): each is Acknowledged =>
+            each.acknowledged !== null && each.operation.responseEvent < reading.requestEvent,
         );
-        const last = acknowledgedWrites.at(-1);
-        if (last === undefined) return null;
-        report.exercise(ID);
+        const required = acknowledgedWrites.filter(
+          ({ operation, acknowledged }) => window.excuseOf({ ...operation, acknowledged }) === null,
+        );
         const isRead = wasRead(reading);
         const tokens = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
         const found = all.filter(({ value }) => tokens.has(value));
-        const replacing = ({ operation }: Write): Write | undefined =>
-          acknowledgedWrites.findLast((later) => precedes(operation, later.operation));
-        if (found.some((each) => replacing(each) === undefined)) return null;
-        const lost = (found[0] && replacing(found[0])) ?? last;
-        const remedy = timeoutHint(reading) ?? (hasLostPower ? POWER_LOSS_HINT : null);
+        /** Returns the write among some that the read contradicts, if any. */
+        const lostAmong = (some: readonly Acknowledged[]): Acknowledged | undefined => {
+          const replacing = ({ operation }: Write): Acknowledged | undefined =>
+            some.findLast((later) => precedes(operation, later.operation));
+          if (found.some((each) => replacing(each) === undefined)) return undefined;
+          return (found[0] && replacing(found[0])) ?? some.at(-1);
+        };
+        if (required.length > 0) report.exercise(ID);
+        const lost = lostAmong(required);
+        if (lost === undefined) {
+          const tolerated = isRead ? lostAmong(acknowledgedWrites) : undefined;
+          if (tolerated !== undefined) warnOf(tolerated);
+          return null;
+        }
+        const {
+          when,
+          cause,
+          remedy: hint,
+        } = window.describe({ ...lost.operation, acknowledged: lost.acknowledged });
+        const remedy = timeoutHint(reading) ?? hint;
         return {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
-          expected: `${lost.value.replace(/-+$/, '')}, since ${formatOperationRequest(lost.operation)} was acknowledged`,
+          expected: `${lost.value.replace(/-+$/, '')}, since ${formatOperationRequest(lost.operation)} was acknowledged${when}`,
           seen: formatOperation(reading),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
             ...interruptions.since(lost.operation),
           ],
-          ...(remedy !== null && { remedy }),
+          ...(cause !== undefined && { cause }),
+          ...(remedy !== undefined && { remedy }),
         };
       };
       /** Checks a final read. A read without a key is checked against all keys. */
@@ -163,14 +198,17 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       };
 
       return {
-        parts: [interruptions],
+        parts: [interruptions, window],
         ...trackOperations(view, (operation) => {
           const written = write.fieldsOf(operation.request);
           if (written !== null) {
             const { key = '', value = '' } = written;
-            writes.set(key, [...(writes.get(key) ?? []), { operation, value }]);
+            const tracked: Write = { operation, value, acknowledged: null };
+            writes.set(key, [...(writes.get(key) ?? []), tracked]);
             if (!wait.isWaiting) time.restart();
-            return null;
+            return () => {
+              if (isAcknowledged(operation)) tracked.acknowledged = window.mark();
+            };
           }
           const readFields = time.isOver || wait.isWaiting ? read.fieldsOf(operation.request) : null;
           if (readFields === null) return null;
@@ -178,13 +216,6 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           report.wakeAt(view.now + DEFAULT_TIMEOUT);
           return () => checkRead(operation, readFields.key);
         }),
-        onNote(_node, note) {
-          const kind = (note as { readonly kind?: unknown } | null)?.kind;
-          if (kind === 'fsync' || kind === 'fsync-done') syncs = true;
-          if (kind !== 'lost') return;
-          if (syncs) hasLostPower = true;
-          else excusedUpTo = view.events;
-        },
         overtime: (end) => wait.overtime(end),
         onWake() {
           wait.onWake();

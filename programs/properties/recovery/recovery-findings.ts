@@ -1,8 +1,15 @@
 import { UNDECIDED } from '../../../sim/index.ts';
 import type { Finding, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
 
-/** The slow recoveries of each observed run. */
-const slowRecoveries = new WeakMap<WorldView<ProcessTypes>, Finding[]>();
+/** The warnings that the properties of each observed run have recorded. */
+const recorded = new WeakMap<WorldView<ProcessTypes>, Finding[]>();
+
+/** Records a property's warning. It replaces an earlier one of the same kind. */
+export function recordFinding(view: WorldView<ProcessTypes>, finding: Finding): void {
+  const findings = recorded.get(view) ?? [];
+  const at = findings.findIndex(({ kind }) => kind === finding.kind);
+  findings[at < 0 ? findings.length : at] = finding;
+}
 
 /** Records that a property came true only because the run waited for it. `seen` is what was wrong at first. */
 export function recordSlowRecovery(
@@ -12,16 +19,16 @@ export function recordSlowRecovery(
   seen: string,
 ): void {
   const text = `${property} held only ${waited} into the recovery; before that: ${seen}`;
-  slowRecoveries.get(view)?.push({ kind: 'slow-recovery', subjects: [], text });
+  recorded.get(view)?.push({ kind: 'slow-recovery', subjects: [], text });
 }
 
-/** Warns of the properties that are undecided, and of those that took long to come true. */
+/** Warns of the properties that are undecided, took long to come true, or have tolerated a loss. */
 export function recoveryFindings(): RunObserver<ProcessTypes> {
-  const slow: Finding[] = [];
+  const warnings: Finding[] = [];
   return {
     watches: [
       (view) => {
-        slowRecoveries.set(view, slow);
+        recorded.set(view, warnings);
         return {};
       },
     ],
@@ -31,7 +38,7 @@ export function recoveryFindings(): RunObserver<ProcessTypes> {
           ? []
           : { kind: UNDECIDED, subjects: [], text: `${id} is undecided: ${undecided}` },
       );
-      return { findings: [...open, ...slow] };
+      return { findings: [...open, ...warnings] };
     },
   };
 }

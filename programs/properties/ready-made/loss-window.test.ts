@@ -1,0 +1,104 @@
+import { describe, expect, it } from 'vitest';
+import { recoveryFindings } from '../recovery/recovery-findings.ts';
+import { ANN } from '../testing/mock-program.ts';
+import { MockWorld } from '../testing/mock-world.ts';
+import { confirmedIsKept } from './confirmed-is-kept.ts';
+import type { ConfirmedIsKeptOptions } from './confirmed-is-kept.ts';
+
+const LOST = { kind: 'lost', fileSystems: ['ext4'] };
+const SYNC = [{ kind: 'fsync' }, { kind: 'fsync-done' }];
+const PAUSE = { kind: 'pause', node: 'other' };
+
+type History = (world: MockWorld) => unknown;
+
+const powerLossAt =
+  (seconds: number, note: object = LOST): History =>
+  (world) =>
+    world
+      .at(seconds)
+      .emit('onStop', ANN)
+      .at(seconds + 20)
+      .note(ANN, note);
+const syncing =
+  (history: History): History =>
+  (world) =>
+    history(world.note(ANN, ...SYNC));
+
+/** Acknowledges a write at time 0, and finds it missing after a history. */
+function loseWrite(history: History, options: Partial<ConfirmedIsKeptOptions> = {}) {
+  const world = new MockWorld(confirmedIsKept({ write: 'set', read: 'get', ...options }));
+  const observer = recoveryFindings();
+  for (const watch of observer.watches) watch(world.worldView, { wakeAt() {} });
+  history(world.exchange(ANN, { call: 'set', with: ['k', 'a'] }));
+  const { violation } = world
+    .at(90)
+    .exchange(ANN, { call: 'get', with: ['k'] }, { result: null })
+    .end();
+  const warnings = observer.findings({ properties: [] } as never).findings?.map(({ text }) => text);
+  return { violation, warnings };
+}
+
+describe('a store that never syncs', () => {
+  it('may lose a young write in a power loss, with a warning that gives its age', () => {
+    expect(loseWrite(powerLossAt(29))).toEqual({
+      violation: null,
+      warnings: [
+        'confirmed-is-kept tolerated the loss of a write from 29 s before a power loss, because the store never syncs',
+      ],
+    });
+  });
+
+  it('must keep a write that the kernel has written back', () => {
+    expect(loseWrite(powerLossAt(40)).violation).toMatchObject({
+      expected: 'a, since set("k", "a") was acknowledged 40 s before a power loss',
+      cause: 'an old write',
+      remedy: expect.not.stringContaining('mayLose') as string,
+    });
+  });
+
+  it('may lose any write in a run that names no disk model', () => {
+    expect(loseWrite(powerLossAt(40, { kind: 'lost' })).violation).toBeNull();
+  });
+
+  it('must keep a young write if only its process ends', () => {
+    expect(loseWrite((world) => world.at(1.5).exit(ANN, 1)).violation?.remedy).toContain(
+      "1.5 s before a crash. If the store saves only periodically, state what it may lose, as with mayLose: '2s'",
+    );
+  });
+});
+
+describe('a store that syncs', () => {
+  it('fails for a young write, with its age and the option that would allow the loss', () => {
+    expect(loseWrite(syncing(powerLossAt(0.4))).violation).toMatchObject({
+      expected: 'a, since set("k", "a") was acknowledged 400 ms before a power loss',
+      remedy: expect.stringContaining("mayLose: '1s'") as string,
+    });
+  });
+
+  it.each<[string, History, boolean]>([
+    ['a power loss within it', powerLossAt(1.05), true],
+    ['a power loss after it', powerLossAt(1.2), false],
+    ['an exit within it', (world) => world.at(0.9).exit(ANN, 1), true],
+    ['an exit after it', (world) => world.at(2).exit(ANN, 1), false],
+    ['no crash', () => {}, false],
+    [
+      'a power loss during a pause',
+      (world) => powerLossAt(5)(world.at(0.5).emit('onFault', PAUSE, false)),
+      true,
+    ],
+    [
+      'a power loss long after a pause',
+      (world) => powerLossAt(5)(world.emit('onFault', PAUSE, false).at(2).emit('onFault', PAUSE, true)),
+      false,
+    ],
+    ['a power loss during a slow sync', (world) => powerLossAt(5)(world.at(0.9).note(ANN, SYNC[0])), true],
+  ])('is held to a window of a second after %s', (_name, history, isAllowed) => {
+    expect(loseWrite(syncing(history), { mayLose: '1s' }).violation === null).toBe(isAllowed);
+  });
+});
+
+it('refuses a window that is no duration', () => {
+  expect(() => confirmedIsKept({ write: 'set', read: 'get', mayLose: 1000 as never })).toThrow(
+    "mayLose must be a time such as '1s', and is 1000",
+  );
+});

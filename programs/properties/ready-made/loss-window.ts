@@ -1,0 +1,176 @@
+import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import { SECOND } from '../../../sim/index.ts';
+import type { Fault, Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
+import { WRITE_BACK_MICROS } from '../../os/disk/disk.ts';
+import type { SyncNote } from '../../os/disk/files.ts';
+import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
+import { runsAfter } from '../../runtime/termination.ts';
+
+/** The age from which the kernel has certainly written data back. */
+const WRITTEN_BACK: Micros = WRITE_BACK_MICROS[1];
+
+/** The share by which a write may be older than a window, because timers fire late and clocks drift. */
+const TOLERANCE = 0.1;
+
+/** The faults that keep a periodic sync from running or from succeeding. */
+const DELAYING: ReadonlySet<Fault['kind']> = new Set(['pause', 'diskSlow', 'diskFull', 'syncError']);
+
+const KILL_HINT = "faults: ['kill']";
+
+/** A moment of a run. `running` is its time without the periods in which no new sync could complete. */
+export interface Moment {
+  readonly now: Micros;
+  readonly running: Micros;
+}
+
+/** A write, as far as its loss is concerned. */
+export interface AcknowledgedWrite {
+  readonly requestEvent: number;
+  readonly acknowledged: Moment;
+}
+
+/** The end of a program, or a power loss that has taken changes of files. */
+interface Interruption extends Moment {
+  readonly kind: 'exit' | 'power loss';
+  readonly event: number;
+  /** The age up to which it may take an acknowledged write, or null if it may take none. */
+  readonly window: Micros | null;
+}
+
+/** What a report says about a lost write. */
+export interface LossDescription {
+  /** Continues the sentence that the write was acknowledged. */
+  readonly when: string;
+  readonly cause?: string;
+  readonly remedy?: string;
+}
+
+/**
+ * Decides which acknowledged writes a store may lose. With a stated window, those are the writes just before any
+ * interruption. Without one, a store that has never synced may lose in a power loss what the kernel has not yet written.
+ */
+export class LossWindow implements Monitor<ProcessTypes> {
+  private readonly view: WorldView<ProcessTypes>;
+  private readonly stated: Micros | null;
+  private readonly interruptions: Interruption[] = [];
+  private readonly stoppedAt = new Map<NodeIndex, Moment>();
+  /** The active faults that delay syncs. */
+  private readonly faults = new Set<Fault>();
+  /** The number of each node's syncs that are in progress. */
+  private readonly syncing = new Map<NodeIndex, number>();
+  private last: Moment = { now: 0, running: 0 };
+  private hasSynced = false;
+  /** False once a power loss shows that the run names no disk model. Its stored verdict and texts must not change. */
+  private hasDiskModel = true;
+
+  constructor(view: WorldView<ProcessTypes>, stated: Micros | null) {
+    this.view = view;
+    this.stated = stated;
+  }
+
+  /** The current moment. Every change of `faults` or `syncing` is preceded by a call. */
+  mark(): Moment {
+    const { now } = this.view;
+    const isDelayed = this.faults.size + this.syncing.size > 0;
+    return (this.last = { now, running: this.last.running + (isDelayed ? 0 : now - this.last.now) });
+  }
+
+  onFault(fault: Fault, ended: boolean): void {
+    if (!DELAYING.has(fault.kind)) return;
+    this.mark();
+    if (ended) this.faults.delete(fault);
+    else this.faults.add(fault);
+  }
+
+  onStop(node: NodeIndex): void {
+    this.stoppedAt.set(node, this.interrupt(node));
+    // A power loss ends a pause without a report of its own.
+    for (const fault of this.faults)
+      if (fault.kind === 'pause' && fault.node === this.view.name(node)) this.faults.delete(fault);
+  }
+
+  onNote(node: NodeIndex, observed: unknown): void {
+    const note = observed as SyncNote | LostNote | null;
+    if (runsAfter(note) === false) this.interrupt(node);
+    else if (note?.kind === 'lost') this.recordLoss(node, note);
+    else if (note?.kind === 'fsync' || note?.kind === 'fsync-done' || note?.kind === 'fsync-failed') {
+      this.mark();
+      this.hasSynced = true;
+      const open = (this.syncing.get(node) ?? 0) + (note.kind === 'fsync' ? 1 : -1);
+      if (open > 0) this.syncing.set(node, open);
+      else this.syncing.delete(node);
+    }
+  }
+
+  /** Describes why a write may be lost, as in `400 ms before a power loss`, with that age. Null if it must be kept. */
+  excuseOf(write: AcknowledgedWrite): { readonly age: Micros; readonly when: string } | null {
+    const excusing = this.after(write).filter(
+      ({ window, running }) =>
+        window !== null && running - write.acknowledged.running <= window * (1 + TOLERANCE),
+    );
+    const found = excusing.find(({ kind }) => kind === 'power loss') ?? excusing[0];
+    return found === undefined ? null : { age: ageAt(found, write), when: formatAge(found, write) };
+  }
+
+  /** Describes the loss of a write that must be kept. */
+  describe(write: AcknowledgedWrite): LossDescription {
+    const later = this.after(write);
+    const loss = later.find(({ kind }) => kind === 'power loss');
+    if (!this.hasDiskModel) {
+      const remedy = `If the program promises nothing about power loss, kill only its process: ${KILL_HINT}.`;
+      return {
+        when: '',
+        ...(this.interruptions.some(({ kind, window }) => kind === 'power loss' && window === null) && {
+          remedy,
+        }),
+      };
+    }
+    const first = loss ?? later[0];
+    if (first === undefined) return { when: '' };
+    const age = ageAt(first, write);
+    const option = `mayLose: '${Math.max(1, Math.ceil(age / SECOND))}s'`;
+    if (loss === undefined) {
+      const remedy = `It was acknowledged ${formatAge(first, write)}. If the store saves only periodically, state what it may lose, as with ${option}.`;
+      return { when: '', ...(age <= WRITTEN_BACK && { remedy }) };
+    }
+    const when = ` ${formatAge(loss, write)}`;
+    if (age <= WRITTEN_BACK)
+      return {
+        when,
+        remedy: `If the store syncs only periodically, state what it may lose, as with ${option}. To test it without power loss, use ${KILL_HINT}.`,
+      };
+    return {
+      when,
+      cause: 'an old write',
+      remedy: `Data of this age is lost if a file is rewritten, or replaced by one that is not synced. To test without power loss, use ${KILL_HINT}.`,
+    };
+  }
+
+  private after({ requestEvent }: AcknowledgedWrite): readonly Interruption[] {
+    return this.interruptions.filter(({ event }) => event >= requestEvent);
+  }
+
+  private interrupt(node: NodeIndex): Moment {
+    const moment = this.mark();
+    this.syncing.delete(node);
+    this.interruptions.push({ ...moment, kind: 'exit', event: this.view.events, window: this.stated });
+    return moment;
+  }
+
+  /** The note comes when the machine boots again. */
+  private recordLoss(node: NodeIndex, note: LostNote): void {
+    this.hasDiskModel = 'fileSystems' in note;
+    const unsynced = this.hasDiskModel ? WRITTEN_BACK : Infinity;
+    const window = this.stated ?? (this.hasSynced ? null : unsynced);
+    const moment = this.stoppedAt.get(node) ?? this.mark();
+    this.interruptions.push({ ...moment, kind: 'power loss', event: this.view.events, window });
+  }
+}
+
+function ageAt({ now }: Interruption, { acknowledged }: AcknowledgedWrite): Micros {
+  return Math.max(0, now - acknowledged.now);
+}
+
+function formatAge(interruption: Interruption, write: AcknowledgedWrite): string {
+  return `${durationOfMicros(ageAt(interruption, write))} before ${interruption.kind === 'exit' ? 'a crash' : 'a power loss'}`;
+}
