@@ -9,6 +9,7 @@ import { Mappings } from './files/mappings.ts';
 import type { GoMemory } from './memory.ts';
 import { Signals } from './signals.ts';
 import { BoundPorts } from './sockets/bound-ports.ts';
+import { DatagramPorts } from './sockets/datagram-ports.ts';
 
 /** A trace note: a Go program has used a part of Linux that is not simulated, and its call has failed. */
 export interface UnsimulatedNote {
@@ -37,7 +38,11 @@ export class LinuxProcess {
   readonly mappings: Mappings;
   readonly ports: BoundPorts;
   readonly signals: Signals;
-  private readonly refused = new Set<string>();
+  readonly datagramPorts: DatagramPorts;
+  /** The parts of Linux that the process has called, and that are not simulated. */
+  readonly refused = new Set<string>();
+  /** The hosts, commands and system files that the process has looked for, and that a real machine may have. */
+  readonly missing = new Set<string>();
 
   constructor(running: RunningProgram, owner: ProcessOwner) {
     this.running = running;
@@ -45,6 +50,7 @@ export class LinuxProcess {
     this.devices = devicesOf(owner.output);
     this.mappings = new Mappings(owner.memory, owner.reserve);
     this.ports = new BoundPorts(running.kernel);
+    this.datagramPorts = new DatagramPorts(running.kernel);
     this.signals = new Signals(running, owner.handleSignal);
     this.descriptors = new Descriptors((closed) => {
       // Closing any descriptor of a file releases the POSIX locks of the process on it.

@@ -23,11 +23,9 @@ export interface CallEvents {
 
 /** Go tries these calls first, and uses older ones if the kernel or the file does not support them. */
 const WITH_FALLBACK: Calls = {
-  sendfile: () => ERRNO.EINVAL,
   splice: () => ERRNO.EINVAL,
   copy_file_range: () => ERRNO.ENOSYS,
   faccessat2: () => ERRNO.ENOSYS,
-  fchmodat2: () => ERRNO.ENOSYS,
   pidfd_open: () => ERRNO.ENOSYS,
 };
 
@@ -88,6 +86,7 @@ export function linuxImports(
       const description = descriptors.get(descriptor);
       // As with epoll, a file that is always ready cannot be watched.
       if (description instanceof DiskFile || description instanceof Device) return -ERRNO.EPERM;
+      if (pollDescriptor !== 0 && description.watchers.has(descriptor)) return -ERRNO.EEXIST;
       if (pollDescriptor === 0) description.watchers.delete(descriptor);
       else description.watch(descriptor, (readiness) => events.ready(pollDescriptor >>> 0, readiness));
       return 0;

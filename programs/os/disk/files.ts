@@ -302,6 +302,8 @@ export class Files {
     const { node } = location;
     if (node === null) throw this.failure('ENOENT', 'rmdir', path);
     if (node.kind !== 'folder') throw systemError('ENOTDIR', 'rmdir', path);
+    if (location.dots !== undefined)
+      throw systemError(location.dots === '.' ? 'EINVAL' : 'ENOTEMPTY', 'rmdir', path);
     if (this.mounts.has(location.path)) throw systemError('EBUSY', 'rmdir', path);
     if (node.entries.size > 0) throw systemError('ENOTEMPTY', 'rmdir', path);
     location.store.change({ kind: 'unlink', ...entryOf(location) });
@@ -324,7 +326,7 @@ export class Files {
     const how = { errorPaths: [path, dest], last: 'entry' } as const;
     const [from, to] = [this.lookUp('rename', path, how), this.lookUp('rename', dest, how)];
     if (from.node === null) return fail('ENOENT');
-    if (this.mounts.has(from.path) || this.mounts.has(to.path)) fail('EBUSY');
+    if ([from, to].some((each) => each.dots !== undefined || this.mounts.has(each.path))) fail('EBUSY');
     if (from.store !== to.store) fail('EXDEV');
     if (to.path.startsWith(`${from.path}/`)) fail('EINVAL');
     if (from.path.startsWith(`${to.path}/`)) fail('ENOTEMPTY');

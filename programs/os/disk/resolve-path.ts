@@ -11,6 +11,8 @@ export interface ResolvedPath {
   readonly node: Inode | null;
   /** The absolute path, with symlinks resolved. */
   readonly path: string;
+  /** The last component, if that is `.` or `..`. Such a path names a folder, but no entry that can be removed. */
+  readonly dots?: '.' | '..';
 }
 
 /** The path arguments of a call as the program passed them, for error messages. */
@@ -26,6 +28,8 @@ export interface ResolveOptions {
   readonly last?: 'target' | 'link' | 'entry';
   /** Set for `O_CREAT`. Such a file is the program's own, and is not taken from its project. */
   readonly createsFile?: boolean;
+  /** Called for each folder in which a name is looked up. It may throw. */
+  readonly onSearch?: (folder: FolderInode) => void;
 }
 
 /** The disks of a program, and its working directory. */
@@ -44,7 +48,7 @@ export function resolvePath(
   { disk, mounts, directory }: Namespace,
   call: string,
   path: string,
-  { errorPaths = [path], last = 'target', createsFile = false }: ResolveOptions = {},
+  { errorPaths = [path], last = 'target', createsFile = false, onSearch }: ResolveOptions = {},
 ): ResolvedPath {
   if (path === '') throw systemError('ENOENT', call, ...errorPaths);
   const { root } = disk.volume;
@@ -55,11 +59,13 @@ export function resolvePath(
   let needsFolder = last !== 'entry' && path.endsWith('/');
   let links = 0;
   for (let name = pending.shift(); name !== undefined; name = pending.shift()) {
-    if (name === '..') {
-      trail.pop();
+    const isLast = pending.length === 0;
+    onSearch?.((trail.at(-1) ?? top).node);
+    if (name === '.' || name === '..') {
+      if (name === '..') trail.pop();
+      if (isLast) return { ...(trail.at(-1) ?? top), dots: name };
       continue;
     }
-    const isLast = pending.length === 0;
     if (isLast && needsFolder && createsFile) throw systemError('EISDIR', call, ...errorPaths);
     const { node: folder, ...parent } = trail.at(-1) ?? top;
     const here = trail.length === 0 ? `/${name}` : `${parent.path}/${name}`;
@@ -90,5 +96,5 @@ export function resolvePath(
 }
 
 function namesIn(path: string): string[] {
-  return path.split('/').filter((name) => name !== '' && name !== '.');
+  return path.split('/').filter((name) => name !== '');
 }

@@ -54,7 +54,7 @@ export class Connection implements Transport, SenderConnection {
   /** Whether the segment being handled has caused `drained`, for the result of `handleSegment`. */
   private hasDrained = false;
   private keepAliveSettings: KeepAliveSettings | null = null;
-  /** Derived from `keepAliveSettings` by `keepAlive`; null until established, and always on loopback. */
+  /** Derived from `keepAliveSettings` by `keepAlive`; null until established, and on loopback without a user timeout. */
   private prober: KeepAlive | null = null;
   /**
    * The progress of an injected connection reset that truncates the output: `part` if some of the next write
@@ -245,7 +245,8 @@ export class Connection implements Transport, SenderConnection {
   keepAlive(settings: KeepAliveSettings | null): void {
     this.keepAliveSettings = settings;
     this.prober?.stop();
-    this.prober = settings !== null && this.isOpen && !this.isLocal ? new KeepAlive(this, settings) : null;
+    const isNeeded = settings !== null && (!this.isLocal || settings.userTimeout > 0);
+    this.prober = isNeeded && this.isOpen ? new KeepAlive(this, settings) : null;
   }
 
   probe(): void {
@@ -277,6 +278,7 @@ export class Connection implements Transport, SenderConnection {
     if (segment.kind === 'syn-ack') this.scheduleAck();
     if (this.phase === 'opening') this.establish();
     if (segment.kind === 'syn-ack') return true;
+    if (this.sending.isNews(segment.received)) this.prober?.onProgress();
     this.sending.acknowledge(segment.received, segment.room);
     if (segment.kind !== 'ack') this.handleDataOrFin(segment);
     this.finishIfOver();

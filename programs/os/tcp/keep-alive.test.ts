@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import { ManualClock } from '../../testing/manual-clock.ts';
 import { KeepAlive, nodeKeepAlive } from './keep-alive.ts';
 
-it.each<[number, Record<number, 'segment' | 'write' | 'ack' | 'stop'>, string]>([
+it.each<[number, Record<number, 'segment' | 'progress' | 'write' | 'ack' | 'stop'>, string]>([
   [0, {}, 'probe@100, probe@110, timeout@120'],
   [0, { 30: 'segment' }, 'probe@130, probe@140, timeout@150'],
   [0, { 105: 'segment' }, 'probe@100, probe@205, probe@215, timeout@225'],
@@ -13,7 +13,9 @@ it.each<[number, Record<number, 'segment' | 'write' | 'ack' | 'stop'>, string]>(
   [130, {}, 'probe@100, probe@110, probe@120, timeout@130'],
   [20, {}, 'probe@100, timeout@110'],
   [20, { 30: 'write', 40: 'write' }, 'timeout@50'],
-  [20, { 30: 'write', 40: 'segment' }, 'timeout@60'],
+  // A peer with a zero window responds, but acknowledges nothing.
+  [20, { 30: 'write', 40: 'segment' }, 'timeout@50'],
+  [20, { 30: 'write', 40: 'progress' }, 'timeout@60'],
   [250, { 30: 'write' }, 'timeout@280'],
   [120, { 1: 'write', 2: 'ack' }, 'probe@102, probe@112, timeout@122'],
 ])('follows tcp(7) with a user timeout of %i ms and the events %j', (userTimeout, events, expected) => {
@@ -33,8 +35,9 @@ it.each<[number, Record<number, 'segment' | 'write' | 'ack' | 'stop'>, string]>(
     clock.after(Number(ms) * MILLISECOND, () => {
       if (event === 'stop') keepAlive.stop();
       else if (event === 'write') keepAlive.beforeWrite();
+      else if (event === 'progress') keepAlive.onProgress();
       else keepAlive.onSegment();
-      if (event !== 'segment') connection.queued = Number(event === 'write');
+      if (event !== 'segment' && event !== 'progress') connection.queued = Number(event === 'write');
     });
   expect(clock.run(1000)).toBe(expected);
 });

@@ -55,8 +55,8 @@ export class KeepAlive {
   private readonly connection: ProbedConnection;
   private readonly settings: KeepAliveSettings;
   private lastReceivedAt: Micros;
-  /** When data was last written while none was unacknowledged. A partial acknowledgement does not move it. */
-  private writtenAt: Micros;
+  /** When data was last acknowledged, or written while none was outstanding. A zero window does not move it. */
+  private progressAt: Micros;
   /** The probes sent since the last segment arrived. */
   private probes = 0;
   private timer: Timer | null = null;
@@ -65,7 +65,7 @@ export class KeepAlive {
     this.connection = connection;
     this.settings = settings;
     this.lastReceivedAt = connection.now;
-    this.writtenAt = connection.now;
+    this.progressAt = connection.now;
     this.checkAfter(Math.min(settings.idle, settings.userTimeout || Infinity));
   }
 
@@ -75,11 +75,16 @@ export class KeepAlive {
     this.probes = 0;
   }
 
+  /** Restarts the user timeout, because the peer has acknowledged more data. */
+  onProgress(): void {
+    this.progressAt = this.connection.now;
+  }
+
   /** Starts the user timeout if data is about to be written while none is outstanding. */
   beforeWrite(): void {
     const { now, queued } = this.connection;
     if (queued > 0) return;
-    this.writtenAt = now;
+    this.progressAt = now;
     const { userTimeout } = this.settings;
     if (userTimeout > 0 && now + userTimeout < (this.timer?.due ?? 0)) this.checkAfter(userTimeout);
   }
@@ -95,7 +100,7 @@ export class KeepAlive {
     const silence = connection.now - this.lastReceivedAt;
     if (connection.queued > 0) {
       // Retransmissions take the place of probes.
-      const left = (userTimeout || Infinity) - Math.min(silence, connection.now - this.writtenAt);
+      const left = (userTimeout || Infinity) - (connection.now - this.progressAt);
       if (left <= 0) connection.timedOut();
       else this.checkAfter(Math.min(left, idle));
     } else if (silence < idle) this.checkAfter(idle - silence);

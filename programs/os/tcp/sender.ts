@@ -150,6 +150,11 @@ export class Sender {
       this.restartTimer();
   }
 
+  /** Whether an acknowledgement number covers data that has not been acknowledged yet. */
+  isNews(received: number): boolean {
+    return Math.min(received, this.written) > this.acknowledged;
+  }
+
   /** Handles an ACK. `received` counts one extra byte for the FIN. */
   acknowledge(received: number, room: number): void {
     this.peerWindow = room;

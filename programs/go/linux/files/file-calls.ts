@@ -17,6 +17,8 @@ const MREMAP_MAYMOVE = 1;
 const MS_SYNC = 4;
 const MADV_DONTNEED = 4;
 const PAGE_BYTES = 4096;
+/** The most that one call of `sendfile` sends. */
+const SEND_FILE_BYTES = 16 * PAGE_BYTES;
 /** The bytes of a `struct linux_dirent64` before its name. */
 const ENTRY_HEADER_BYTES = 19;
 
@@ -50,6 +52,22 @@ export function fileCalls(process: LinuxProcess): Calls {
       return file.isWritable
         ? file.transfer('change', () => file.writeAt(memory.slice(from, size), offset))
         : ERRNO.EBADF;
+    },
+    sendfile(to, from, offsetAt, size) {
+      const [target, file] = [descriptors.get(to), fileOf(from, ERRNO.EINVAL)];
+      if (!file.isReadable) return ERRNO.EBADF;
+      // In the other cases, Go reads and writes by itself.
+      if (target.type !== 'socket' || file.type !== 'file') return ERRNO.EINVAL;
+      return target.transfer('change', () => {
+        const offset = offsetAt === 0 ? file.position : memory.int64(offsetAt);
+        const chunk = Buffer.alloc(Math.min(size, SEND_FILE_BYTES));
+        const count = file.readAt(chunk, offset);
+        const sent = count === 0 ? 0 : target.write(chunk.subarray(0, count));
+        if (sent <= 0) return sent;
+        if (offsetAt === 0) file.position += sent;
+        else memory.setInt64(offsetAt, offset + sent);
+        return sent;
+      });
     },
     lseek(descriptor, offset, whence) {
       if (descriptors.get(descriptor).type === 'device') return 0;

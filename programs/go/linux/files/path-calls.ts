@@ -8,12 +8,17 @@ import { ERRNO, errnoOf, fail } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { DiskFile } from './disk-file.ts';
 import { AT_FDCWD, pathAt, pathOfFolder } from './paths.ts';
+import { MAY, expectPermissions } from './permissions.ts';
+import type { Needs } from './permissions.ts';
 import { writeDiskStatus, writeSpecialStatus, writeStatus } from './status.ts';
 
 const AT_SYMLINK_NOFOLLOW = 0x100;
 const AT_REMOVEDIR = 0x200;
 const RENAME_NOREPLACE = 1;
-const X_OK = 1;
+const [ADDS, REMOVES, REPLACES] = (['absent', 'present', 'always'] as const).map((changesFolder): Needs => ({
+  last: 'entry',
+  changesFolder,
+}));
 /** The nanoseconds that stand for the current time, and for no change, in `utimensat`. */
 const [UTIME_NOW, UTIME_OMIT] = [2 ** 30 - 1, 2 ** 30 - 2];
 
@@ -22,17 +27,36 @@ export function changeOwner(user: number, group: number): number {
   return [user, group].every((id) => (id | 0) === -1 || id === USER_ID) ? 0 : ERRNO.EPERM;
 }
 
+function lastOf(flags: number): 'target' | 'link' {
+  return (flags & AT_SYMLINK_NOFOLLOW) === 0 ? 'target' : 'link';
+}
+
+function needsOfOpen(flags: number): Needs {
+  const access = flags & O.ACCMODE;
+  const isExclusive = (flags & O.CREAT) !== 0 && (flags & O.EXCL) !== 0;
+  const [reads, writes] = [access !== O.WRONLY, access !== O.RDONLY || (flags & O.TRUNC) !== 0];
+  return {
+    last: isExclusive || (flags & O.NOFOLLOW) !== 0 ? 'link' : 'target',
+    onFile: isExclusive ? 0 : (reads ? MAY.READ : 0) | (writes ? MAY.WRITE : 0),
+    ...((flags & O.CREAT) !== 0 && { changesFolder: 'absent' }),
+  };
+}
+
 /** The system calls that take a path. */
 export function pathCalls(process: LinuxProcess): Calls {
   const { memory, descriptors, devices, running } = process;
   const { files } = running;
   const read = (action: () => number | void): Pending => onDisk('read', action);
   const change = (action: () => number | void): Pending => onDisk('change', action);
-  const path = (folder: number, pointer: number): string => pathAt(process, folder, pointer);
-  const find = (call: string, at: string, flags = 0): Inode =>
-    files.find(call, at, (flags & AT_SYMLINK_NOFOLLOW) === 0 ? 'target' : 'link');
+  const path = (folder: number, pointer: number, needs?: Needs): string => {
+    const found = pathAt(process, folder, pointer);
+    expectPermissions(files, found, needs);
+    return found;
+  };
+  const find = (call: string, at: string, flags = 0): Inode => files.find(call, at, lastOf(flags));
   const enter = (folder: string): void => {
     if (find('chdir', folder).kind !== 'folder') fail(ERRNO.ENOTDIR);
+    expectPermissions(files, folder, { onFile: MAY.EXECUTE });
     files.directory = files.realPath(folder);
   };
   const exists = (at: string): boolean => {
@@ -46,11 +70,18 @@ export function pathCalls(process: LinuxProcess): Calls {
     if ((flags & ~RENAME_NOREPLACE) !== 0)
       return process.unsimulated(`renameat2 with the flags ${flags}`, ERRNO.EINVAL);
     return change(() => {
-      const [source, target] = [path(fromFolder, from), path(toFolder, to)];
+      const [source, target] = [path(fromFolder, from, REMOVES), path(toFolder, to, REPLACES)];
       if (flags === RENAME_NOREPLACE && exists(source) && exists(target)) fail(ERRNO.EEXIST);
       files.rename(source, target);
     });
   };
+  const changeMode = (folder: number, name: number, mode: number, flags: number): Result =>
+    change(() => {
+      const at = path(folder, name);
+      const node = find('chmod', at, flags);
+      if (node.kind === 'link') fail(ERRNO.EOPNOTSUPP);
+      files.touch(at, node, { mode: (node.mode & ~0o7777) | (mode & 0o7777) });
+    });
   /** Reads a `struct timespec` as milliseconds since 1970; undefined if it asks for no change. */
   const timeAt = (pointer: number): number | undefined => {
     const nanos = memory.int64(pointer + 8);
@@ -65,29 +96,27 @@ export function pathCalls(process: LinuxProcess): Calls {
       if ((flags & (O.PATH | O.TMPFILE)) !== 0)
         return process.unsimulated('open with O_PATH or O_TMPFILE', ERRNO.EOPNOTSUPP);
       return onDisk((flags & (O.CREAT | O.TRUNC)) === 0 ? 'read' : 'change', () =>
-        descriptors.add(new DiskFile(process, path(folder, name), flags, mode)),
+        descriptors.add(new DiskFile(process, path(folder, name, needsOfOpen(flags)), flags, mode)),
       );
     },
     newfstatat(folder, name, into, flags) {
       const device = devices.get(memory.text(name));
       if (device !== undefined) return writeSpecialStatus(process, new Device(0, device).type, into);
-      return read(() => writeStatus(process, find('stat', path(folder, name), flags), into));
+      return read(() =>
+        writeStatus(process, find('stat', path(folder, name, { last: lastOf(flags) }), flags), into),
+      );
     },
     statfs: (name, into) =>
       read(() => {
         find('statfs', path(AT_FDCWD, name));
         return writeDiskStatus(process, into);
       }),
-    faccessat: (folder, name, mode) =>
-      read(() => {
-        const isExecutable = (find('access', path(folder, name)).mode & 0o111) !== 0;
-        return (mode & X_OK) === 0 || isExecutable ? 0 : ERRNO.EACCES;
-      }),
+    faccessat: (folder, name, mode) => read(() => void find('access', path(folder, name, { onFile: mode }))),
     readlinkat(folder, name, into, size) {
       const put = (target: string): number => Buffer.from(target).copy(memory.slice(into, size));
       if (memory.text(name) === '/proc/self/exe') return put(running.invocation.file);
       return read(() => {
-        const node = find('readlink', path(folder, name), AT_SYMLINK_NOFOLLOW);
+        const node = find('readlink', path(folder, name, { last: 'link' }), AT_SYMLINK_NOFOLLOW);
         return node.kind === 'link' ? put(node.target) : ERRNO.EINVAL;
       });
     },
@@ -98,25 +127,25 @@ export function pathCalls(process: LinuxProcess): Calls {
     chdir: (name) => read(() => enter(path(AT_FDCWD, name))),
     fchdir: (folder) => read(() => enter(pathOfFolder(process, folder))),
     mkdirat: (folder, name, mode) =>
-      change(() => files.makeFolder(path(folder, name), mode & 0o1777 & ~files.umask)),
+      change(() => files.makeFolder(path(folder, name, ADDS), mode & 0o1777 & ~files.umask)),
     unlinkat: (folder, name, flags) =>
       change(() =>
         (flags & AT_REMOVEDIR) === 0
-          ? files.unlink(path(folder, name))
-          : files.removeFolder(path(folder, name)),
+          ? files.unlink(path(folder, name, REMOVES))
+          : files.removeFolder(path(folder, name, REMOVES)),
       ),
     symlinkat: (target, folder, name) =>
-      change(() => files.makeLink(memory.text(target), path(folder, name))),
+      change(() => files.makeLink(memory.text(target), path(folder, name, ADDS))),
     linkat: (fromFolder, from, toFolder, to, flags) =>
       flags === 0
-        ? change(() => files.link(path(fromFolder, from), path(toFolder, to)))
+        ? change(() => files.link(path(fromFolder, from, { last: 'link' }), path(toFolder, to, ADDS)))
         : process.unsimulated(`linkat with the flags ${flags}`, ERRNO.EINVAL),
     renameat: (fromFolder, from, toFolder, to) => rename(fromFolder, from, toFolder, to, 0),
     renameat2: rename,
     truncate(name, size) {
       if (size < 0) return ERRNO.EINVAL;
       return change(() => {
-        const file = new DiskFile(process, path(AT_FDCWD, name), O.WRONLY, 0);
+        const file = new DiskFile(process, path(AT_FDCWD, name, { onFile: MAY.WRITE }), O.WRONLY, 0);
         file.retain();
         try {
           file.resize(size);
@@ -125,12 +154,8 @@ export function pathCalls(process: LinuxProcess): Calls {
         }
       });
     },
-    fchmodat: (folder, name, mode) =>
-      change(() => {
-        const at = path(folder, name);
-        const node = find('chmod', at);
-        files.touch(at, node, { mode: (node.mode & ~0o7777) | (mode & 0o7777) });
-      }),
+    fchmodat: (folder, name, mode) => changeMode(folder, name, mode, 0),
+    fchmodat2: changeMode,
     fchownat: (folder, name, user, group, flags) =>
       read(() => {
         find('chown', path(folder, name), flags);

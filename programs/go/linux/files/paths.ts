@@ -6,9 +6,18 @@ import { DiskFile } from './disk-file.ts';
 /** The descriptor that stands for the working directory. */
 export const AT_FDCWD = -100;
 
+const COMMAND = /^(?:\/usr(?:\/local)?)?\/s?bin\/([^/]+)$/;
+
+/** The files that show the kernel's state. Package net reads its limit of connections there, and does without it. */
+const KERNEL_FILE = /^\/(?:proc|sys|dev)\/(?!sys\/net\/core\/somaxconn)/;
+
 /** Reads the path argument of a call such as `openat`, and makes it independent of the folder's descriptor. */
 export function pathAt(process: LinuxProcess, folder: number, pointer: number): string {
   const name = process.memory.text(pointer);
+  const [, command] = COMMAND.exec(name) ?? [];
+  if (command !== undefined && name !== process.running.invocation.file)
+    process.missing.add(`the command ${command}`);
+  else if (KERNEL_FILE.test(name)) process.missing.add(`the file ${name.replace(/\/\d+\b/g, '/N')}`);
   if (folder === AT_FDCWD || name === '' || name.startsWith('/')) return name;
   return `${pathOfFolder(process, folder)}/${name}`.replace(/^\/\//, '/');
 }

@@ -25,6 +25,26 @@ export function isLoopback(host: string): boolean {
   return host === IPV6_LOOPBACK || host.startsWith('127.');
 }
 
+/** What decides which addresses a bound socket serves. */
+interface Bound {
+  readonly family: Family;
+  readonly name: Address;
+  readonly options: { readonly IPV6_V6ONLY: number };
+}
+
+/** Whether a socket that is bound to a host gets what is sent to an address. */
+export function serves({ family, options }: Bound, bound: string, address: string): boolean {
+  if (bound !== ANY_HOST) return bound === address;
+  return address === IPV6_LOOPBACK ? family === AF.INET6 : family === AF.INET || options.IPV6_V6ONLY === 0;
+}
+
+/** Whether a socket that is bound to a host would serve an address that another one serves. */
+export function overlap(socket: Bound, host: string, other: Bound): boolean {
+  return [host, other.name.host, '127.0.0.1', IPV6_LOOPBACK].some(
+    (each) => each !== ANY_HOST && serves(other, other.name.host, each) && serves(socket, host, each),
+  );
+}
+
 /** Reads a `struct sockaddr`, which must be of the socket's family. */
 export function readAddress(family: Family, bytes: Buffer): Address {
   if (bytes.length < SIZES[family]) fail(ERRNO.EINVAL);

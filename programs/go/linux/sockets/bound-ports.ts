@@ -1,7 +1,7 @@
 import { publicAddressOf } from '../../../os/tcp/addresses.ts';
 import type { Connection } from '../../../os/tcp/connection.ts';
 import type { Kernel } from '../../../runtime/kernel.ts';
-import { AF, ANY_HOST, IPV6_LOOPBACK } from './address.ts';
+import { ANY_HOST, overlap, serves } from './address.ts';
 import type { Address } from './address.ts';
 import type { Socket } from './socket.ts';
 
@@ -45,9 +45,7 @@ export class BoundPorts {
     return (this.listeners.get(port) ?? []).some(
       (other) =>
         !(other.options.SO_REUSEPORT !== 0 && socket.options.SO_REUSEPORT !== 0) &&
-        [host, other.name.host, '127.0.0.1', IPV6_LOOPBACK].some(
-          (each) => each !== ANY_HOST && serves(other, other.name.host, each) && serves(socket, host, each),
-        ),
+        overlap(socket, host, other),
     );
   }
 
@@ -84,14 +82,9 @@ export class BoundPorts {
     this.ownEnds.delete(id);
     const all = this.listeners.get(port) ?? [];
     // As for a Node program, other machines reach a port even if it is bound to the loopback address alone.
-    const listener = all.find((each) => serves(each, each.name.host, ends.local)) ?? all[0];
+    const fitting = all.filter((each) => serves(each, each.name.host, ends.local));
+    const listener = fitting.find(({ name }) => name.host !== ANY_HOST) ?? fitting[0] ?? all[0];
     if (listener === undefined) connection.reset();
     else listener.enqueue(connection, ends);
   }
-}
-
-/** Whether a socket that is bound to a host gets the connections to an address. */
-function serves({ family, options }: Listener, bound: string, address: string): boolean {
-  if (bound !== ANY_HOST) return bound === address;
-  return address === IPV6_LOOPBACK ? family === AF.INET6 : family === AF.INET || options.IPV6_V6ONLY === 0;
 }

@@ -1,8 +1,9 @@
 import { AF, IPV6_LOOPBACK, encodeAddress, isLoopback } from './address.ts';
 import type { Socket } from './socket.ts';
 
-/** The levels and types of the control messages for UDP (ip(7), ipv6(7)). */
+/** The levels and types of the control messages (unix(7), ip(7), ipv6(7)). */
 const TYPES = {
+  SCM_RIGHTS: [1, 1],
   IP_TOS: [0, 1],
   IP_PKTINFO: [0, 8],
   IPV6_PKTINFO: [41, 50],
@@ -35,21 +36,35 @@ export function controlMessagesFor({ family, options }: Socket, host: string): r
 }
 
 /**
- * Whether control messages set only the traffic class and the source address. Neither has an effect, because the
- * network clears the one, and a machine has one address for each destination.
+ * Returns the descriptors that control messages pass, or null if one of them is not simulated. The others set the
+ * traffic class and the source address. Neither has an effect, because the network clears the one, and a machine has one
+ * address for each destination.
  */
-export function areRoutingHints(control: Buffer): boolean {
+export function descriptorsIn(control: Buffer): readonly number[] | null {
+  const descriptors: number[] = [];
   for (let at = 0; at + HEADER_BYTES <= control.length;) {
     const [size, level, type] = [
       control.readUInt32LE(at),
       control.readInt32LE(at + 8),
       control.readInt32LE(at + 12),
     ];
-    if (size < HEADER_BYTES || !Object.values(TYPES).some((each) => each[0] === level && each[1] === type))
-      return false;
+    const known = Object.values(TYPES).find((each) => each[0] === level && each[1] === type);
+    if (size < HEADER_BYTES || at + size > control.length || known === undefined) return null;
+    for (let next = at + HEADER_BYTES; known === TYPES.SCM_RIGHTS && next + 4 <= at + size; next += 4)
+      descriptors.push(control.readInt32LE(next));
     at += aligned(size);
   }
-  return true;
+  return descriptors;
+}
+
+/** The number of passed descriptors that fit into a buffer for control messages. */
+export function roomForDescriptors(bytes: number): number {
+  return Math.max(0, Math.floor((bytes - HEADER_BYTES) / 4));
+}
+
+/** The control message that passes descriptors. */
+export function rightsMessage(descriptors: readonly number[]): Buffer {
+  return encode('SCM_RIGHTS', Buffer.from(Int32Array.from(descriptors).buffer));
 }
 
 function encode(name: keyof typeof TYPES, ...parts: readonly Buffer[]): Buffer {

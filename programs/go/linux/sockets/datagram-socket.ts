@@ -1,10 +1,8 @@
-import type { NodeIndex } from '../../../../sim/index.ts';
-import { publicAddressOf } from '../../../os/tcp/addresses.ts';
-import type { Datagram } from '../../../os/tcp/segment.ts';
+import type { Kernel } from '../../../runtime/kernel.ts';
 import { ERRNO } from '../errno.ts';
-import { ANY_HOST } from './address.ts';
-import type { Address } from './address.ts';
-import { RECEIVE_BUFFER_BYTES, Socket } from './socket.ts';
+import type { Address, Family } from './address.ts';
+import type { DatagramPorts } from './datagram-ports.ts';
+import { Socket } from './socket.ts';
 import type { Arrival } from './socket.ts';
 
 const MAX_DATAGRAM_BYTES = 65_507;
@@ -14,13 +12,17 @@ export class DatagramSocket extends Socket {
   private readonly queue: { readonly bytes: Buffer; readonly sender: Address; readonly receiver: string }[] =
     [];
   private queuedBytes = 0;
+  private readonly ports: DatagramPorts;
+
+  constructor(kernel: Kernel, ports: DatagramPorts, family: Family, flags: number) {
+    super(kernel, family, flags);
+    this.ports = ports;
+  }
 
   bind({ host, port }: Address): number {
     if (this.local !== null) return ERRNO.EINVAL;
     if (!this.isOwnHost(host)) return ERRNO.EADDRNOTAVAIL;
-    const chosen = this.kernel.ports.listenForDatagrams(Number(port), (...arrived) =>
-      this.enqueue(...arrived),
-    );
+    const chosen = this.ports.bind(this, host, Number(port));
     if (chosen === null) return ERRNO.EADDRINUSE;
     this.local = { host, port: chosen };
     return 0;
@@ -62,34 +64,37 @@ export class DatagramSocket extends Socket {
     if (this.local === null) this.bind(this.name);
     const { ports, self } = this.kernel;
     const [port, sender] = [Number(target.port), Number(this.name.port)];
-    ports.send(route.node, {
-      kind: 'datagram',
-      connection: 'udp',
-      port,
-      sender,
-      data: bytes.toString('latin1'),
-    });
-    // Only the own machine sends the ICMP error for a closed port.
-    if (this.peer !== null && route.node === self && !ports.isTaken(port, 'udp')) {
-      this.error = ERRNO.ECONNREFUSED;
-      this.notify('read');
-    }
+    if (route.node !== self)
+      ports.send(route.node, {
+        kind: 'datagram',
+        connection: 'udp',
+        port,
+        sender,
+        data: bytes.toString('latin1'),
+      });
+    else if (
+      !this.ports.deliver(Buffer.from(bytes), { host: route.from, port: sender }, { host: route.to, port })
+    )
+      this.refused();
     return bytes.length;
   }
 
-  protected close(): void {
-    if (this.local !== null) this.kernel.ports.stopDatagrams(Number(this.local.port));
+  /** Takes a datagram for the local host `receiver`, unless the buffer is full. */
+  enqueue(bytes: Buffer, sender: Address, receiver: string): void {
+    if (this.queuedBytes >= this.options.SO_RCVBUF) return;
+    this.queue.push({ bytes, sender, receiver });
+    this.queuedBytes += bytes.length;
+    this.notify('read');
   }
 
-  private enqueue(from: NodeIndex, { sender: port, data, group }: Datagram): void {
-    const own = this.name.host === ANY_HOST ? '127.0.0.1' : this.name.host;
-    const sender = { host: from === this.kernel.self ? own : publicAddressOf(from), port };
-    const isForeign =
-      this.peer !== null && (this.peer.port !== port || this.routeTo(this.peer.host)?.node !== from);
-    if (group !== undefined || isForeign || this.queuedBytes >= RECEIVE_BUFFER_BYTES) return;
-    const receiver = from === this.kernel.self ? own : publicAddressOf(this.kernel.self);
-    this.queue.push({ bytes: Buffer.from(data, 'latin1'), sender, receiver });
-    this.queuedBytes += data.length;
+  /** Handles the ICMP error for a closed port, which only the own machine sends, and only a connected socket reports. */
+  private refused(): void {
+    if (this.peer === null) return;
+    this.error = ERRNO.ECONNREFUSED;
     this.notify('read');
+  }
+
+  protected close(): void {
+    if (this.local !== null) this.ports.unbind(this);
   }
 }

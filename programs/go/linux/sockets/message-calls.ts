@@ -4,7 +4,7 @@ import { ERRNO } from '../errno.ts';
 import type { LinuxProcess } from '../linux-process.ts';
 import { encodeAddress, readAddress, storeValue } from './address.ts';
 import type { Address } from './address.ts';
-import { areRoutingHints, controlMessagesFor } from './control-messages.ts';
+import { controlMessagesFor, descriptorsIn, rightsMessage, roomForDescriptors } from './control-messages.ts';
 import { MSG } from './socket.ts';
 import type { Arrival, Socket } from './socket.ts';
 
@@ -26,12 +26,17 @@ const BATCH_ENTRY = { bytes: 64, count: 56 };
 
 /** The system calls that send and receive on a socket. `socketOf` fails the call for any other descriptor. */
 export function messageCalls(process: LinuxProcess, socketOf: (descriptor: number) => Socket): Calls {
-  const { memory } = process;
+  const { memory, descriptors } = process;
   const field = (header: number, name: keyof typeof HEADER): number => memory.int64(header + HEADER[name]);
   const addressAt = ({ family }: Socket, pointer: number, size: number): Address | null =>
     pointer === 0 ? null : readAddress(family, memory.slice(pointer, size));
   const storeSender = ({ family }: Socket, { sender }: Arrival, into: number, size: number): 0 =>
-    storeValue(memory, sender === undefined ? Buffer.alloc(0) : encodeAddress(family, sender), into, size);
+    storeValue(
+      memory,
+      sender === undefined || sender.port === '' ? Buffer.alloc(0) : encodeAddress(family, sender),
+      into,
+      size,
+    );
 
   const transfer = (descriptor: number, flags: number, attempt: (socket: Socket) => number): Result => {
     const socket = socketOf(descriptor);
@@ -41,9 +46,10 @@ export function messageCalls(process: LinuxProcess, socketOf: (descriptor: numbe
   };
 
   const sendMessage = (socket: Socket, header: number): number => {
-    if (!areRoutingHints(memory.slice(field(header, 'control'), field(header, 'controlSize'))))
+    const passed = descriptorsIn(memory.slice(field(header, 'control'), field(header, 'controlSize')));
+    if (passed === null)
       return process.unsimulated(
-        'a control message other than a traffic class or a source address',
+        'a control message other than descriptors, a traffic class or a source address',
         ERRNO.EINVAL,
       );
     const size = memory.int32(header + HEADER.nameSize);
@@ -51,6 +57,7 @@ export function messageCalls(process: LinuxProcess, socketOf: (descriptor: numbe
     return socket.send(
       Buffer.concat(memory.vectors(field(header, 'vectors'), field(header, 'vectorCount'))),
       to,
+      passed.map((descriptor) => descriptors.get(descriptor)),
     );
   };
 
@@ -62,7 +69,15 @@ export function messageCalls(process: LinuxProcess, socketOf: (descriptor: numbe
     if (count < 0) return count;
     storeSender(socket, arrival, field(header, 'name'), header + HEADER.nameSize);
     const space = memory.slice(field(header, 'control'), field(header, 'controlSize'));
-    let [used, resultFlags] = [0, arrival.isTruncated === true ? MSG.TRUNC : 0];
+    let [used, resultFlags] = [
+      0,
+      (flags & MSG.CMSG_CLOEXEC) | (arrival.isTruncated === true ? MSG.TRUNC : 0),
+    ];
+    const { rights = [] } = arrival;
+    const taken = rights.slice(0, roomForDescriptors(space.length)).map((each) => descriptors.add(each));
+    for (const each of rights) each.release();
+    if (taken.length > 0) used = rightsMessage(taken).copy(space);
+    if (taken.length < rights.length) resultFlags |= MSG.CTRUNC;
     for (const message of arrival.receiver === undefined ? [] : controlMessagesFor(socket, arrival.receiver))
       if (used + message.length <= space.length) used += message.copy(space, used);
       else resultFlags |= MSG.CTRUNC;
@@ -90,7 +105,7 @@ export function messageCalls(process: LinuxProcess, socketOf: (descriptor: numbe
     recvfrom: (descriptor, into, size, flags, address, addressSize) =>
       transfer(descriptor, flags, (socket) => {
         const arrival: Arrival = {};
-        const count = socket.receive(memory.slice(into, size), (flags & MSG.PEEK) !== 0, arrival);
+        const count = socket.receiveData(memory.slice(into, size), (flags & MSG.PEEK) !== 0, arrival);
         if (count >= 0) storeSender(socket, arrival, address, addressSize);
         return count;
       }),

@@ -5,9 +5,13 @@ import type { LinuxProcess } from '../linux-process.ts';
 /** The results of a lookup, as `overlay/net/names.go` numbers them. */
 const [FOUND, UNKNOWN, SERVER_DOWN] = [0, 1, 2];
 
+/** The names that no real name server knows (RFC 6761), and those that are no host names. */
+const RESERVED_NAME = /(?:^|\.)(?:invalid|test|example)$|[^\w.-]|^$/;
+
 /** The host functions of `overlay/net/names.go`. */
 export function nameImports({
   memory,
+  missing,
   running: { kernel },
 }: LinuxProcess): Readonly<Record<string, (...values: number[]) => number | void>> {
   const store = (address: string, into: number): void =>
@@ -25,6 +29,7 @@ export function nameImports({
       if (node === null) {
         // This records the failure in the trace, with a hint.
         hostNotFound(name, 0);
+        if (!RESERVED_NAME.test(name)) missing.add(`the host ${name}`);
         return UNKNOWN;
       }
       // Members of a cluster resolve their own name to advertise it, so it must not yield the loopback address.

@@ -6,13 +6,14 @@ import { AF, encodeAddress, readAddress, storeValue } from './address.ts';
 import type { Address } from './address.ts';
 import { DatagramSocket } from './datagram-socket.ts';
 import { messageCalls } from './message-calls.ts';
-import { IPPROTO_TCP, IPPROTO_UDP, SOCK_DGRAM, SOCK_STREAM, getOption, setOption } from './socket-options.ts';
-import { ConnectionSocket, Socket } from './socket.ts';
+import { IPPROTO_TCP, IPPROTO_UDP, getOption, setOption } from './socket-options.ts';
+import { ConnectionSocket, SOCK, Socket } from './socket.ts';
 import { TcpSocket } from './tcp-socket.ts';
+import { UnixDatagramSocket } from './unix-datagram-socket.ts';
+import { UnixNames } from './unix-names.ts';
 import { UnixSocket } from './unix-socket.ts';
-import type { UnixNames } from './unix-socket.ts';
 
-const TYPE_BITS = 0xf;
+const SOCK_RAW = 3;
 /** Go tries Multipath TCP for each listener, and falls back to TCP. */
 const IPPROTO_MPTCP = 262;
 
@@ -20,7 +21,22 @@ const IPPROTO_MPTCP = 262;
 export function socketCalls(process: LinuxProcess): Calls {
   const { memory, descriptors, ports, running } = process;
   running.kernel.ports.queuesConnections = true;
-  const unixNames: UnixNames = new Map();
+  const { kernel, files } = running;
+  const unixNames = new UnixNames(files);
+  const unixSocket = (flags: number): UnixSocket | UnixDatagramSocket | null => {
+    const type = flags & SOCK.TYPE_BITS;
+    if (type === SOCK.DGRAM) return new UnixDatagramSocket(kernel, unixNames, flags);
+    return type === SOCK.STREAM || type === SOCK.SEQPACKET ? new UnixSocket(kernel, unixNames, flags) : null;
+  };
+  const newSocket = (domain: number, flags: number, protocol: number): Socket | null => {
+    const type = flags & SOCK.TYPE_BITS;
+    if (domain === AF.UNIX) return unixSocket(flags);
+    if (domain !== AF.INET && domain !== AF.INET6) return null;
+    if (type === SOCK.STREAM && [0, IPPROTO_TCP].includes(protocol))
+      return new TcpSocket(kernel, ports, domain, flags);
+    const isUdp = type === SOCK.DGRAM && [0, IPPROTO_UDP].includes(protocol);
+    return isUdp ? new DatagramSocket(kernel, process.datagramPorts, domain, flags) : null;
+  };
   const socketOf = (descriptor: number): Socket => {
     const found = descriptors.get(descriptor);
     return found instanceof Socket ? found : fail(ERRNO.ENOTSOCK);
@@ -46,32 +62,22 @@ export function socketCalls(process: LinuxProcess): Calls {
   };
 
   return {
-    socket(domain, typeAndFlags, protocol) {
-      const family = Object.values(AF).find((each) => each === domain);
-      const type = typeAndFlags & TYPE_BITS;
+    socket(domain, flags, protocol) {
       if (protocol === IPPROTO_MPTCP) return ERRNO.EPROTONOSUPPORT;
-      if (family === AF.UNIX && type === SOCK_STREAM)
-        return descriptors.add(new UnixSocket(running, unixNames, typeAndFlags));
-      if (family !== undefined && type === SOCK_STREAM && [0, IPPROTO_TCP].includes(protocol))
-        return descriptors.add(new TcpSocket(running.kernel, ports, family, typeAndFlags));
-      if (
-        family !== undefined &&
-        family !== AF.UNIX &&
-        type === SOCK_DGRAM &&
-        [0, IPPROTO_UDP].includes(protocol)
-      )
-        return descriptors.add(new DatagramSocket(running.kernel, family, typeAndFlags));
+      const socket = newSocket(domain, flags, protocol);
+      if (socket !== null) return descriptors.add(socket);
+      const type = flags & SOCK.TYPE_BITS;
+      // Raw sockets need a privilege, which the program's user lacks.
+      if (type === SOCK_RAW && (domain === AF.INET || domain === AF.INET6)) return ERRNO.EPERM;
       return process.unsimulated(`a socket of family ${domain} and type ${type}`, ERRNO.EAFNOSUPPORT);
     },
-    socketpair(domain, typeAndFlags, _protocol, into) {
-      if (domain !== AF.UNIX || (typeAndFlags & TYPE_BITS) !== SOCK_STREAM)
-        return process.unsimulated('a pair of sockets that are not Unix streams', ERRNO.EOPNOTSUPP);
-      const ends = [
-        new UnixSocket(running, unixNames, typeAndFlags),
-        new UnixSocket(running, unixNames, typeAndFlags),
-      ] as const;
-      UnixSocket.join(...ends);
-      for (const [at, end] of ends.entries()) memory.setInt32(into + 4 * at, descriptors.add(end));
+    socketpair(domain, flags, _protocol, into) {
+      const [a, b] = domain === AF.UNIX ? [unixSocket(flags), unixSocket(flags)] : [];
+      if (a instanceof UnixSocket && b instanceof UnixSocket) UnixSocket.join(a, b);
+      else if (a instanceof UnixDatagramSocket && b instanceof UnixDatagramSocket)
+        UnixDatagramSocket.join(a, b);
+      else return ERRNO.EOPNOTSUPP;
+      for (const [at, end] of [a, b].entries()) memory.setInt32(into + 4 * at, descriptors.add(end));
       return 0;
     },
     bind(descriptor, address, size) {
@@ -84,6 +90,8 @@ export function socketCalls(process: LinuxProcess): Calls {
     connect(descriptor, address, size) {
       const socket = socketOf(descriptor);
       const result = socket.connect(addressAt(socket, address, size));
+      if (result === ERRNO.ENETUNREACH)
+        process.missing.add(`a route to ${addressAt(socket, address, size).host}`);
       if (result !== ERRNO.EINPROGRESS || (socket.flags & O.NONBLOCK) !== 0) return result;
       return socket.transfer('none', () =>
         streamOf(descriptor).state === 'connecting' ? ERRNO.EAGAIN : socket.takeError(),

@@ -8,7 +8,7 @@ type Option = IntegerOption | `SO_${'TYPE' | 'ERROR' | 'LINGER' | 'ACCEPTCONN' |
 
 /** The options by level and number. */
 const OPTIONS: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
-  0: { 1: 'IP_TOS', 8: 'IP_PKTINFO', 10: 'IP_MTU_DISCOVER', 13: 'IP_RECVTOS' },
+  0: { 1: 'IP_TOS', 2: 'IP_TTL', 8: 'IP_PKTINFO', 10: 'IP_MTU_DISCOVER', 13: 'IP_RECVTOS' },
   1: {
     2: 'SO_REUSEADDR',
     3: 'SO_TYPE',
@@ -31,11 +31,18 @@ const OPTIONS: Readonly<Record<number, Readonly<Record<number, Option>>>> = {
     12: 'TCP_QUICKACK',
     18: 'TCP_USER_TIMEOUT',
   },
-  41: { 23: 'IPV6_MTU_DISCOVER', 26: 'IPV6_V6ONLY', 49: 'IPV6_RECVPKTINFO', 66: 'IPV6_RECVTCLASS' },
+  41: {
+    16: 'IPV6_UNICAST_HOPS',
+    67: 'IPV6_TCLASS',
+    23: 'IPV6_MTU_DISCOVER',
+    26: 'IPV6_V6ONLY',
+    49: 'IPV6_RECVPKTINFO',
+    66: 'IPV6_RECVTCLASS',
+  },
 };
 
-/** The types of socket, and the protocols of the Internet. */
-export const [SOCK_STREAM, SOCK_DGRAM, IPPROTO_TCP, IPPROTO_UDP] = [1, 2, 6, 17];
+/** The protocols of the Internet. */
+export const [IPPROTO_TCP, IPPROTO_UDP] = [6, 17];
 
 const IPPROTO_IPV6 = 41;
 
@@ -45,10 +52,12 @@ const UDP_SEGMENT = 103;
 /** The names of the levels, for messages. */
 const LEVELS: Readonly<Record<number, string>> = { 0: 'IP', 1: 'SOCKET', 6: 'TCP', 17: 'UDP', 41: 'IPV6' };
 
-const MAX_KEEP_ALIVE: Partial<Record<Option, number>> = {
+/** The options whose value is at least 1, with their maximum. */
+const MAX_VALUES: Partial<Record<Option, number>> = {
   TCP_KEEPIDLE: 32_767,
   TCP_KEEPINTVL: 32_767,
   TCP_KEEPCNT: 127,
+  IP_TTL: 255,
 };
 
 /** Returns the value of an option, or a negated errno. */
@@ -63,7 +72,7 @@ export function getOption(
   const encode = (...values: readonly number[]): Buffer => Buffer.from(Int32Array.from(values).buffer);
   if (typeof option === 'number') return option;
   if (option === 'SO_ERROR') return encode(-socket.takeError());
-  if (option === 'SO_TYPE') return encode(isStream ? SOCK_STREAM : SOCK_DGRAM);
+  if (option === 'SO_TYPE') return encode(socket.socketType);
   if (option === 'SO_DOMAIN') return encode(socket.family);
   if (option === 'SO_PROTOCOL')
     return encode(socket.family === AF.UNIX ? 0 : isStream ? IPPROTO_TCP : IPPROTO_UDP);
@@ -89,7 +98,7 @@ export function setOption(
     return 0;
   }
   if (!(option in socket.options)) return ERRNO.ENOPROTOOPT;
-  const max = MAX_KEEP_ALIVE[option];
+  const max = MAX_VALUES[option];
   if (max !== undefined && (value < 1 || value > max)) return ERRNO.EINVAL;
   // Linux doubles the size of a buffer.
   socket.options[option as IntegerOption] = option.endsWith('BUF') ? 2 * value : value;

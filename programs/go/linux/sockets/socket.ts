@@ -10,6 +10,9 @@ import type { Address, Family } from './address.ts';
 /** The bytes that a socket holds until the program reads them: the default of `net.core.rmem_default`. */
 export const RECEIVE_BUFFER_BYTES = 212_992;
 
+/** The types of socket. */
+export const SOCK = { STREAM: 1, DGRAM: 2, SEQPACKET: 5, TYPE_BITS: 0xf } as const;
+
 /** The flags of `recv` and `send`. */
 export const MSG = {
   PEEK: 2,
@@ -30,6 +33,9 @@ function defaultOptions(): Record<IntegerOption, number> {
     SO_SNDBUF: RECEIVE_BUFFER_BYTES,
     SO_RCVBUF: RECEIVE_BUFFER_BYTES,
     IP_TOS: 0,
+    IP_TTL: 64,
+    IPV6_UNICAST_HOPS: 64,
+    IPV6_TCLASS: 0,
     IP_PKTINFO: 0,
     IP_RECVTOS: 0,
     IP_MTU_DISCOVER: 1,
@@ -50,8 +56,8 @@ function defaultOptions(): Record<IntegerOption, number> {
 export type IntegerOption =
   | `SO_${'REUSEADDR' | 'REUSEPORT' | 'BROADCAST' | 'KEEPALIVE' | 'SNDBUF' | 'RCVBUF'}`
   | `TCP_${'NODELAY' | 'QUICKACK' | 'KEEPIDLE' | 'KEEPINTVL' | 'KEEPCNT' | 'USER_TIMEOUT'}`
-  | `IP_${'TOS' | 'PKTINFO' | 'RECVTOS' | 'MTU_DISCOVER'}`
-  | `IPV6_${'V6ONLY' | 'RECVPKTINFO' | 'RECVTCLASS' | 'MTU_DISCOVER'}`;
+  | `IP_${'TOS' | 'TTL' | 'PKTINFO' | 'RECVTOS' | 'MTU_DISCOVER'}`
+  | `IPV6_${'V6ONLY' | 'UNICAST_HOPS' | 'TCLASS' | 'RECVPKTINFO' | 'RECVTCLASS' | 'MTU_DISCOVER'}`;
 
 /** What `receive` has found besides its bytes. */
 export interface Arrival {
@@ -59,6 +65,8 @@ export interface Arrival {
   /** The local host to which a datagram was sent. */
   receiver?: string;
   isTruncated?: boolean;
+  /** The open files that a Unix socket has received. Whoever gets them must release each. */
+  rights?: readonly Description[];
 }
 
 /** The directions that `shutdown` ends. */
@@ -76,6 +84,8 @@ export interface Directions {
 export abstract class Socket extends Description {
   readonly type = 'socket';
   readonly family: Family;
+  /** One of the values of {@link SOCK}. */
+  readonly socketType: number;
   /** The values in the units of `setsockopt`: seconds for keep-alive, milliseconds for `TCP_USER_TIMEOUT`. */
   options = defaultOptions();
   /** The seconds of `SO_LINGER`; null while it is off. */
@@ -88,23 +98,33 @@ export abstract class Socket extends Description {
   protected error = 0;
   protected readonly kernel: Kernel;
 
+  /** `flags` is the second argument of `socket`, which has the type too. */
   constructor(kernel: Kernel, family: Family, flags: number) {
     super(O.RDWR | (flags & O.NONBLOCK));
     this.kernel = kernel;
     this.family = family;
+    this.socketType = flags & SOCK.TYPE_BITS;
   }
 
   abstract bind(address: Address): number;
   abstract connect(address: Address): number;
   abstract shutdown(how: Directions): number;
   abstract receive(into: Buffer, isPeek: boolean, arrival: Arrival): number;
-  abstract send(bytes: Buffer, to: Address | null): number;
+  /** Only a Unix socket passes `rights`. */
+  abstract send(bytes: Buffer, to: Address | null, rights?: readonly Description[]): number;
 
   /** Called after a change of the options. */
   applyOptions(): void {}
 
   read(into: Buffer): number {
-    return into.length === 0 ? 0 : this.receive(into, false, {});
+    return into.length === 0 ? 0 : this.receiveData(into, false, {});
+  }
+
+  /** Like `receive`, for a call that has no room for passed files, which are therefore closed. */
+  receiveData(into: Buffer, isPeek: boolean, arrival: Arrival): number {
+    const count = this.receive(into, isPeek, arrival);
+    for (const each of arrival.rights ?? []) each.release();
+    return count;
   }
 
   write(bytes: Buffer): number {
@@ -142,7 +162,7 @@ export abstract class Socket extends Description {
   }
 }
 
-/** A socket of the type `SOCK_STREAM`. */
+/** A socket of the type `SOCK_STREAM` or `SOCK_SEQPACKET`. */
 export abstract class ConnectionSocket extends Socket {
   /** `closed` is a connection that has failed. */
   state: 'new' | 'listening' | 'connecting' | 'connected' | 'closed' = 'new';

@@ -63,7 +63,7 @@ export class TcpSocket extends ConnectionSocket implements ConnectionUser {
 
   /** Puts a new connection into the accept queue. It inherits the options. */
   enqueue(connection: Connection, ends: Ends): void {
-    const socket = new TcpSocket(this.kernel, this.ports, this.family, 0);
+    const socket = new TcpSocket(this.kernel, this.ports, this.family, this.socketType);
     socket.options = { ...this.options };
     socket.local = { host: ends.local, port: connection.port };
     socket.peer = { host: ends.peer, port: connection.sender };
