@@ -132,6 +132,8 @@ export { answersInTheEnd } from '../programs/properties/ready-made/answers-in-th
 export type { AnswersOptions } from '../programs/properties/ready-made/answers-in-the-end.ts';
 export { confirmedIsKept } from '../programs/properties/ready-made/confirmed-is-kept.ts';
 export type { ConfirmedIsKeptOptions } from '../programs/properties/ready-made/confirmed-is-kept.ts';
+export { linearizableStore } from '../programs/properties/ready-made/linearizable-store.ts';
+export type { LinearizableStoreOptions } from '../programs/properties/ready-made/linearizable-store.ts';
 export { converges } from '../programs/properties/ready-made/converges.ts';
 export type { ConvergesOptions } from '../programs/properties/ready-made/converges.ts';
 export { doneAtLeastOnce, doneAtMostOnce } from '../programs/properties/ready-made/jobs.ts';

@@ -6,6 +6,7 @@ import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { keyValueStore } from '../../sim/linearizability/models/key-value-store.ts';
 import { postgres } from '../databases/postgres/postgres.ts';
 import { linearizable } from '../properties/linearizable.ts';
+import { converges } from '../properties/ready-made/converges.ts';
 import { inTheEnd } from '../properties/recovery/in-the-end.ts';
 import { simulate } from '../script/simulate.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
@@ -52,6 +53,18 @@ describe('the scheduler', () => {
 });
 
 describe('a Go program', () => {
+  it('gets the requests of a ready-made property that have only a path', async () => {
+    const nodes = {
+      one: probe('serve'),
+      two: probe('serve'),
+      idle: probe('machine', { files: { 'config.txt': '' } }),
+    };
+    const properties = [converges({ read: { url: '/owner' } })];
+    const { responses } = await observedRun(defineSystem({ nodes, faults: [], chaos: SECOND, properties }));
+
+    expect(responses).toMatchObject([{ body: 'GET /owner ' }, { body: 'GET /owner ' }]);
+  });
+
   it('finds a file whose name lies above 2 GiB', async () => {
     expect(await stateAfter(['high-memory'])).toEqual({ isFound: true });
   });

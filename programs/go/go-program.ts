@@ -52,6 +52,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   return {
     ...process,
     hasRealTls: true,
+    takesPaths: true,
     properties: () => [...(process.properties?.() ?? []), programsRestart],
   };
 }

@@ -45,6 +45,7 @@ export function profileOfRun(
   const syncing: string[] = [];
   const changing: string[] = [];
   const connecting: string[] = [];
+  const listening: string[] = [];
   const functions = new Map<string, readonly string[]>();
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = view.state(node);
@@ -54,6 +55,7 @@ export function profileOfRun(
     if (profile.syncsFiles) syncing.push(name);
     if (profile.changesFiles === true) changing.push(name);
     if (profile.connects === true) connecting.push(name);
+    if (typeof profile.port === 'number') listening.push(name);
     if (profile.functions !== undefined) functions.set(name, profile.functions);
   }
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
@@ -63,6 +65,7 @@ export function profileOfRun(
     syncing,
     changing,
     connecting,
+    listening,
     silent,
     functions,
   };

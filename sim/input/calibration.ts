@@ -20,6 +20,8 @@ export interface ProgramProfile {
   readonly changing?: readonly string[];
   /** The nodes whose programs open TCP connections to other machines. Default: none. */
   readonly connecting?: readonly string[];
+  /** The nodes whose programs listen on a TCP port. Default: unknown. */
+  readonly listening?: readonly string[];
 }
 
 /** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */

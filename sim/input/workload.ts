@@ -10,6 +10,9 @@ import type { SystemInput } from './system-input.ts';
 /** Two calls still contend with each other. */
 const MAX_OPEN_CALLS = 2;
 
+/** The share of seeds with fast clients. Some bugs need them, but they make a run slower, and can repair its damage. */
+const INTENSE_SHARE = 1 / 8;
+
 /** The information about a run that a workload can use to generate its requests. */
 export interface WorkloadRun {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
@@ -20,6 +23,8 @@ export interface WorkloadRun {
    * loaded. It is empty before that.
    */
   readonly habits: ProgramProfile;
+  /** Whether the seed wants a spell in which requests come far faster than usual. Default: false. */
+  readonly isIntense?: boolean;
   /** The requests that the system and the workloads before this one have planned. */
   readonly planned: readonly TimedRequest[];
 }
@@ -69,10 +74,11 @@ export function withWorkloads(
     .filter(({ key }, at) => all.findIndex((other) => other.key === key) === at)
     .toSorted((a, b) => Number(a.repeats ?? false) - Number(b.repeats ?? false));
   const random = streams(input.seed);
+  const isIntense = random.stream('generate/intensity').chance(INTENSE_SHARE);
   let planned = input.plan.requests.filter(({ at }) => !needsQuiet || at < chaos);
   for (const workload of workloads) {
     const stream = random.stream(`generate/workload/${workload.key}`);
-    planned = [...planned, ...workload.requests(stream, { ...run, chaos, planned })];
+    planned = [...planned, ...workload.requests(stream, { ...run, chaos, planned, isIntense })];
   }
   const profile = workloads.length === 0 ? input.profile : { ...input.profile, maxOpenCalls: MAX_OPEN_CALLS };
   return { ...input, profile, plan: { ...input.plan, requests: planned.toSorted((a, b) => a.at - b.at) } };

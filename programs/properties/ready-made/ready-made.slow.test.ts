@@ -10,6 +10,7 @@ import {
   doneAtLeastOnce,
   doneAtMostOnce,
   httpClient,
+  linearizableStore,
   oneOwner,
   program,
   runSystem,
@@ -35,6 +36,23 @@ async function verdictOf(parts: SystemParts): Promise<string> {
   }
   return exercised > 0 ? 'passes' : 'never exercised';
 }
+
+describe('linearizableStore', () => {
+  const properties = [linearizableStore({ write: 'set', read: 'get' })];
+  const replica = (other: string) => program('./testing/replica.ts', { args: [other, 'once'] });
+
+  it('passes a store with one copy', async () => {
+    const nodes = { app: program('./testing/store.ts', { args: ['synced'] }) };
+    expect(await verdictOf({ nodes, faults: [], properties, chaos: SECOND })).toBe('passes');
+  });
+
+  it('finds a stale read of a replica', async () => {
+    const nodes = { a: replica('b'), b: replica('a') };
+    expect(await verdictOf({ nodes, faults: [], properties })).toBe(
+      'A read does not return the latest write.',
+    );
+  });
+});
 
 describe('confirmedIsKept', () => {
   const store = (way: string) => program('./testing/store.ts', { args: [way], restart: '1s' });

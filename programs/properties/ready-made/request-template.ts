@@ -78,7 +78,8 @@ export class RequestTemplate {
 
   /**
    * Returns the nodes that get the request: those in `at`, or else all clients if the URL has a host, and all
-   * programs otherwise. A call goes only to nodes that export its function.
+   * programs otherwise. A call goes only to nodes that export its function. Go programs get a path unless a Node
+   * program listens, since they may then be its servers.
    *
    * @throws {TypeError} if no node qualifies, or `at` names an unknown node
    */
@@ -89,12 +90,16 @@ export class RequestTemplate {
       throw new TypeError(
         `${this.option} targets '${unknown}', which is not a node; available: ${names.join(', ')}`,
       );
-    const nodesWith = (mark: 'isClient' | 'takesCalls'): readonly string[] =>
+    const nodesWith = (mark: 'isClient' | 'takesCalls' | 'takesPaths'): readonly string[] =>
       nodes
         .filter(({ process }) => (process as Partial<SettlingProcess<never>>)[mark] === true)
         .map(({ name }) => name);
-    const clients = 'url' in this.request && !this.request.url.startsWith('/') ? nodesWith('isClient') : [];
-    const targetNames = at ?? (clients.length > 0 ? clients : nodesWith('takesCalls'));
+    const clients = 'url' in this.request && !isPath(this.request) ? nodesWith('isClient') : [];
+    const listens = (name: string): boolean => habits.listening?.includes(name) ?? true;
+    const [inNode, inGo] = [nodesWith('takesCalls'), nodesWith('takesPaths')];
+    const isForGo = isPath(this.request) && !inNode.some(listens);
+    const candidates = [clients, ...(isForGo ? [inGo.filter(listens), inGo] : []), inNode];
+    const targetNames = at ?? candidates.find(({ length }) => length > 0) ?? [];
     if (targetNames.length === 0)
       throw new TypeError(`${this.option} needs a program() or an httpClient() to send it`);
     if (!('call' in this.request)) return targetNames;
@@ -123,6 +128,10 @@ function matches(template: unknown, value: unknown, fields: Partial<Record<Field
   const found = new RegExp(`^${pattern}$`).exec(value);
   for (const [at, text] of found?.slice(1).entries() ?? []) fields[parts[2 * at + 1] as Field] = text;
   return found !== null;
+}
+
+function isPath(request: ProgramRequest): boolean {
+  return 'url' in request && request.url.startsWith('/');
 }
 
 function escapeRegExp(text: string): string {

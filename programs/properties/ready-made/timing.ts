@@ -107,13 +107,16 @@ export class QuietTimer {
   }
 }
 
+/** The additional bursts of an intense run, and the times within which they can come. */
+const SPELL = { bursts: 40, lengths: [200 * MILLISECOND, 2 * SECOND, 10 * SECOND] };
+
 /**
  * Draws request times for the fault phase, in bursts of one to four. Most races need a request that overlaps
  * another: during the same system call, the same disk write, or just when the other's timer fires.
  */
 export function bursts(
   random: Stream,
-  { chaos, habits: { delays } }: WorkloadRun,
+  { chaos, isIntense = false, habits: { delays } }: WorkloadRun,
 ): readonly (readonly Micros[])[] {
   if (chaos === 0) return [];
   const gap = (): Micros => {
@@ -122,7 +125,17 @@ export function bursts(
   };
   // Some runs get very few bursts, because later requests can repair the damage of earlier ones.
   const count = Math.ceil(chaos / (random.pick([1, 3, 10, 30]) * SECOND));
-  return Array.from({ length: count }, () => random.int(0, Math.ceil(chaos / MILLISECOND) - 1) * MILLISECOND)
+  const timesIn = (from: Micros, length: Micros, times: number): readonly Micros[] =>
+    Array.from(
+      { length: times },
+      () => from + random.int(0, Math.ceil(length / MILLISECOND) - 1) * MILLISECOND,
+    );
+  const spell = (length: Micros): readonly Micros[] =>
+    timesIn(random.int(0, chaos - length), length, SPELL.bursts);
+  return [
+    ...timesIn(0, chaos, count),
+    ...(isIntense ? spell(Math.min(chaos, random.pick(SPELL.lengths))) : []),
+  ]
     .toSorted((a, b) => a - b)
     .map((first) => {
       let at = first;

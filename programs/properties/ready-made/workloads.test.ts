@@ -5,6 +5,7 @@ import { answersInTheEnd } from './answers-in-the-end.ts';
 import { confirmedIsKept } from './confirmed-is-kept.ts';
 import { doneAtMostOnce } from './jobs.ts';
 import { oneOwner } from './one-owner.ts';
+import { RequestTemplate } from './request-template.ts';
 
 const nodes = [
   { name: 'app', process: { takesCalls: true } },
@@ -18,6 +19,7 @@ function planOf(
   seed: number,
   planned = [EARLIER],
   chaos = 10 * SECOND,
+  isIntense = false,
 ) {
   return (
     workload?.requests(streams(seed).stream('test'), {
@@ -25,6 +27,7 @@ function planOf(
       chaos,
       habits: { delays: [3 * SECOND] },
       planned,
+      isIntense,
     }) ?? []
   );
 }
@@ -57,6 +60,24 @@ it('submits jobs in the order of their numbers, and none without a time for faul
       plan.map((_, at) => ({ body: { with: [`job${at + 2}`], whenLoaded: true } })),
     );
   expect(planOf(jobs, 1, [], 0)).toEqual([]);
+});
+
+it('sends many more requests within the time for faults if the seed is intense', () => {
+  for (const plan of SEEDS.map((seed) => planOf(jobs, seed, [], 10 * SECOND, true))) {
+    expect(plan.length).toBeGreaterThan(60);
+    expect(plan.filter(({ at }) => at >= 10 * SECOND)).toEqual([]);
+  }
+});
+
+it.each([
+  [undefined, ['app']],
+  [['app', 'go1'], ['app']],
+  [['go1'], ['go1']],
+  [[], ['go1', 'go2']],
+])('sends a path to the Go programs unless a Node program listens: %j', (listening, targets) => {
+  const all = [...nodes, ...['go1', 'go2'].map((name) => ({ name, process: { takesPaths: true } }))];
+  const template = new RequestTemplate('ask', { url: '/' }, []);
+  expect(template.targetNodes({ nodes: all, habits: { listening } }, undefined)).toEqual(targets);
 });
 
 it.each([

@@ -28,6 +28,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly isClient?: boolean;
   /** Whether the process runs a user's module whose functions a plan can call. Default: false. */
   readonly takesCalls?: boolean;
+  /** Whether it runs a user's program that has no such functions, but can get HTTP requests with a path. Default: false. */
+  readonly takesPaths?: boolean;
   /** Whether the process is a database server. Default: false. */
   readonly isDatabase?: boolean;
   /** Returns the properties for a system that declares none. */

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { SECOND, streams } from '../../../sim/index.ts';
+import { TOO_MANY_CALLS } from '../../runtime/requests/open-calls.ts';
+import { ANN, BOB } from '../testing/mock-program.ts';
+import { MockWorld } from '../testing/mock-world.ts';
+import { linearizableStore } from './linearizable-store.ts';
+
+const store = linearizableStore({ write: 'set', read: 'get' });
+const set = (value: string) => ({ call: 'set', with: ['key1', value] });
+const GET = { call: 'get', with: ['key1'] };
+
+/** A world in which `value1` has been acknowledged, and the write of `value2` has got this response. */
+const afterWrites = (response: unknown = { result: true }): MockWorld =>
+  new MockWorld(store).exchange(ANN, set('value1')).exchange(ANN, set('value2'), response);
+
+it('is violated by a stale read, and cites the write that it misses', () => {
+  expect(afterWrites().exchange(BOB, GET, { result: 'value1' }).violation).toMatchObject({
+    node: BOB,
+    others: [ANN],
+    expected: 'nothing older than set("key1", "value2")',
+    seen: 'get("key1") returns "value1"',
+  });
+});
+
+it.each([
+  [{ status: 200, body: { item: 'value2' } }, 'holds'],
+  [{ status: 404 }, 'is violated'],
+  [{ result: null }, 'is violated'],
+  [{ status: 421, body: 'not the leader' }, 'is not exercised'],
+  [{ error: 'ECONNREFUSED' }, 'is not exercised'],
+  [{ result: 'value9' }, 'is not exercised'],
+])('with the response %j to a read, it %s', (response, verdict) => {
+  const { violation, exercised } = afterWrites().exchange(BOB, GET, response);
+
+  expect(violation !== null ? 'is violated' : exercised > 0 ? 'holds' : 'is not exercised').toBe(verdict);
+});
+
+it('lets a failed write take effect late, but not be undone', () => {
+  const world = afterWrites({ status: 503 });
+  for (const result of ['value1', 'value2']) world.exchange(BOB, GET, { result });
+
+  expect(world.violation).toBeNull();
+  expect(world.exchange(BOB, GET, { result: 'value1' }).violation?.expected).toBe(
+    'nothing older than get("key1") returns "value2"',
+  );
+});
+
+it('is violated by the value of a write that was never sent', () => {
+  const world = afterWrites({ error: TOO_MANY_CALLS });
+
+  expect(world.exchange(BOB, GET, { result: 'value2' }).violation).not.toBeNull();
+});
+
+it('is undecided if a response has several values', () => {
+  expect(afterWrites().exchange(BOB, GET, { result: ['value1', 'value2'] }).undecided).toHaveLength(1);
+});
+
+it('refuses a key that only one of its requests has', () => {
+  expect(() => linearizableStore({ write: 'set', read: { url: '/value' } })).toThrow('must both have');
+});
+
+it('has slow clients in some seeds and fast ones in others, and writes each value once', () => {
+  const run = {
+    nodes: [{ name: 'app', process: { takesCalls: true } }],
+    chaos: 60 * SECOND,
+    habits: {},
+    planned: [],
+  };
+  const plans = Array.from({ length: 20 }, (_, seed) =>
+    store.workload.requests(streams(seed).stream('test'), run),
+  );
+  const rates = plans.map((plan) => (plan.length * SECOND) / (plan.at(-1).at - plan[0].at));
+
+  expect(Math.min(...rates)).toBeLessThan(3);
+  expect(Math.max(...rates)).toBeGreaterThan(150);
+  for (const plan of plans) {
+    const values = plan.flatMap(({ body }) => (body as typeof GET).with.slice(1));
+    expect(new Set(values).size).toBe(values.length);
+  }
+});

@@ -1,0 +1,173 @@
+import { LinearizabilityWatch, MILLISECOND } from '../../../sim/index.ts';
+import type { PropertyWithWorkload, TimedRequest, ViolationDetail, Workload } from '../../../sim/index.ts';
+import { keyValueStore } from '../../../sim/linearizability/models/key-value-store.ts';
+import { expectKnown } from '../../runtime/expect-known.ts';
+import type { HttpResponse } from '../../runtime/requests/request-types.ts';
+import { isServed } from '../responses.ts';
+import {
+  Interruptions,
+  contentOf,
+  eventsOf,
+  formatOperation,
+  formatOperationRequest,
+  hasResponse,
+  isAcknowledged,
+  trackOperations,
+} from './operations.ts';
+import type { Operation } from './operations.ts';
+import { RequestTemplate } from './request-template.ts';
+import type { Ask } from './request-template.ts';
+
+/** Options of {@link linearizableStore}. */
+export interface LinearizableStoreOptions {
+  /** The request that stores `{value}` under `{key}`. A string names an exported function `(key, value)`. */
+  readonly write: Ask;
+  /** The request whose response contains the value of `{key}`. A string names an exported function `(key)`. */
+  readonly read: Ask;
+  /** The nodes that get the requests. Default: all programs, or all `httpClient()` nodes if the URL has a host. */
+  readonly at?: readonly string[];
+}
+
+const ID = 'linearizable-store';
+
+/** The mean times between two requests, of which a seed picks one. A stale read may last only for milliseconds. */
+const MEAN_GAPS = [5, 25, 100, 500].map((ms) => ms * MILLISECOND);
+
+/** The most requests of a run. Fast clients therefore work only for a part of it. */
+const MAX_REQUESTS = 800;
+
+/** The keys of other workloads begin at 1. */
+const FIRST_KEY = 1001;
+
+/** The most operations that a violation cites. */
+const MAX_EVIDENCE = 3;
+
+const NOT_FOUND = 404;
+
+/**
+ * Linearizability: every read returns the latest write, as if there were a single copy of the data. A write that fails or
+ * gets no response may take effect at any later time. A read counts if it is acknowledged or gets the status 404. Assumes
+ * a store without expiry that is empty at first, and responses that contain at most one value.
+ *
+ * ```ts
+ * properties: [linearizableStore({ write: 'set', read: 'get' })],
+ * ```
+ *
+ * @throws {TypeError} if the options are invalid
+ */
+export function linearizableStore(options: LinearizableStoreOptions): PropertyWithWorkload {
+  expectKnown('linearizableStore', options, ['write', 'read', 'at']);
+  const write = new RequestTemplate('linearizableStore: write', options.write, ['key', 'value']).expect(
+    'value',
+  );
+  const read = new RequestTemplate('linearizableStore: read', options.read, ['key']);
+  if (write.has('key') !== read.has('key'))
+    throw new TypeError(
+      "linearizableStore: write and read must both have the placeholder '{key}', or neither",
+    );
+  return {
+    name: ID,
+    properties: [
+      {
+        id: ID,
+        sentence: 'Every read returns the latest write, as if there were a single copy of the data.',
+        requirements: [],
+        kind: 'always',
+      },
+    ],
+    workload: steadyWorkload(write, read, options.at),
+    monitor(view, report) {
+      const watch = new LinearizabilityWatch(keyValueStore);
+      const interruptions = new Interruptions(view);
+      /** The operations by their id in `watch`. */
+      const operations = new Map<number, Operation>();
+      const written = new Set<string>();
+
+      const violationBy = (reading: Operation): ViolationDetail => {
+        const others = (watch.window?.operations ?? [])
+          .flatMap(({ invokedAt }) => operations.get(invokedAt) ?? [])
+          .filter((each) => each !== reading && hasResponse(each))
+          .sort((a, b) => a.responseEvent - b.responseEvent)
+          .slice(-MAX_EVIDENCE);
+        const last = others.findLast(({ responseEvent }) => responseEvent < reading.requestEvent);
+        const earlier =
+          last && (write.fieldsOf(last.request) === null ? formatOperation : formatOperationRequest)(last);
+        return {
+          node: reading.node,
+          others: [...new Set(others.map(({ node }) => node))].filter((node) => node !== reading.node),
+          message: 'A read does not return the latest write.',
+          expected:
+            earlier === undefined ? 'a value that a single copy could have' : `nothing older than ${earlier}`,
+          seen: formatOperation(reading),
+          evidence: [
+            ...eventsOf(...others, reading),
+            ...(last === undefined ? [] : interruptions.since(last)),
+          ],
+        };
+      };
+      const onRead = (reading: Operation, id: number): void => {
+        const isAnswered =
+          isAcknowledged(reading) || (reading.response as HttpResponse | null)?.status === NOT_FOUND;
+        const values = isAnswered ? [...new Set(contentOf(reading).match(/\bvalue\d+-*/g))] : [];
+        if (values.length > 1) report.undecided?.(ID, 'the response to a read has several values');
+        // Another workload may have written the value with a request of its own.
+        if (!isAnswered || values.length > 1 || values.some((value) => !written.has(value)))
+          return void watch.fail(id);
+        if (values.length > 0) report.exercise(ID);
+        if (watch.ok(id, values[0] ?? null) === 'not-linearizable') report.violate(ID, violationBy(reading));
+      };
+
+      return {
+        parts: [interruptions],
+        ...trackOperations(view, (operation) => {
+          const { key = '', value } =
+            write.fieldsOf(operation.request) ?? read.fieldsOf(operation.request) ?? {};
+          if (value === undefined && read.fieldsOf(operation.request) === null) return null;
+          const id = watch.invoke(
+            view.name(operation.node),
+            value === undefined ? { kind: 'get', key } : { kind: 'put', key, value },
+          );
+          operations.set(id, operation);
+          if (value === undefined) return () => onRead(operation, id);
+          written.add(value);
+          return () => {
+            if (isServed(operation.response) === null) watch.fail(id);
+            else if (isAcknowledged(operation)) watch.ok(id, null);
+            else watch.info(id);
+          };
+        }),
+        onEnd() {
+          if (watch.verdict === 'unknown') report.undecided?.(ID, 'the search has reached its limit');
+        },
+      };
+    },
+  };
+}
+
+/** Returns a workload of reads and unique writes of a few keys, at a rate that the seed picks. */
+function steadyWorkload(
+  write: RequestTemplate,
+  read: RequestTemplate,
+  at: readonly string[] | undefined,
+): Workload {
+  return {
+    key: JSON.stringify([ID, write.text, read.text, at]),
+    requests(random, run) {
+      const [writers, readers] = [write.targetNodes(run, at), read.targetNodes(run, at)];
+      const [gap, keys, writeChance] = [
+        random.pick(MEAN_GAPS),
+        random.pick([1, 2, 4]),
+        random.pick([0.2, 0.5]),
+      ];
+      const requests: TimedRequest[] = [];
+      let time = random.int(0, Math.max(0, run.chaos - gap * MAX_REQUESTS));
+      for (; time < run.chaos && requests.length < MAX_REQUESTS; time += random.int(0, 2 * gap)) {
+        const key = `key${FIRST_KEY + random.int(0, keys - 1)}`;
+        const value = `value${run.planned.length + requests.length + 1}`;
+        const [template, nodes] = random.chance(writeChance) ? [write, writers] : [read, readers];
+        requests.push({ at: time, node: random.pick(nodes), body: template.with({ key, value }) });
+      }
+      return requests;
+    },
+  };
+}
